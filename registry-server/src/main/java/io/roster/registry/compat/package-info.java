@@ -1,6 +1,6 @@
 /**
- * The interfaces for programs that do not know Roster: the APIs of Eureka and Consul,
- * DNS, and targets for Prometheus. Each package translates one protocol.
+ * Adapters for programs that have no Roster client: the Eureka and Consul APIs, DNS, and
+ * Prometheus service discovery. Each subpackage implements one protocol.
  */
 @NullMarked
 package io.roster.registry.compat;

@@ -8,24 +8,26 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events that are alike and follow each other closely, as one line of the console's feed.
+ * A line in the console's activity feed, which summarizes similar events that occurred in
+ * close succession.
  *
- * @param id names the line
- * @param kind services, ensemble, locks or config
- * @param subject what it happened to
- * @param change what happened
- * @param cause why, or what is the case now
- * @param principal who did it, if known
- * @param reason what that person said, if known
- * @param before what was the case before the first event
- * @param value what is the case since the last event
+ * @param id the id of the line
+ * @param kind the category: services, ensemble, locks or config
+ * @param subject the affected object
+ * @param change the type of change
+ * @param cause the cause of the change, or the resulting status
+ * @param principal the principal that made the change, if known
+ * @param reason the reason that the principal gave, if known
+ * @param before the value before the first event
+ * @param value the value after the last event
  * @param count the number of events
- * @param since when the first event was
- * @param at when the last event was
- * @param places the places with the most events, and their numbers of events
- * @param placeCount the number of all places
- * @param minutes the number of events in each minute since 1970, for the last hour of the
- * line
+ * @param since the time of the first event
+ * @param at the time of the last event
+ * @param places the event counts of the places (addresses or lease owners) with the most
+ * events
+ * @param placeCount the total number of places
+ * @param minutes the event counts for the last hour of the line, by minute since the
+ * epoch
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Activity(String id, String kind, List<String> subject, String change, @Nullable String cause,

@@ -6,35 +6,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened once. The console shows events that are alike as one
+ * A single event for the activity feed. The console shows similar events as one
  * {@link Activity}.
  *
- * @param kind the view of the console that shows more: services, ensemble, locks or
+ * @param kind the console view that shows the details: services, ensemble, locks or
  * config
- * @param subject what it happened to, such as a service, or an application and its
+ * @param subject the affected object, such as a service, or an application and its
  * property
- * @param change what happened
- * @param cause why, or what is the case now
- * @param place where: an address, or the owner of a lease; {@code null} if the subject
- * says it
- * @param at when
- * @param principal who did it, if known
- * @param reason what that person said, if known
- * @param before what was the case before
- * @param value what is the case now
+ * @param change the type of change
+ * @param cause the cause of the change, or the resulting status
+ * @param place the affected address or lease owner, or {@code null} if the subject is
+ * sufficient
+ * @param at the time of the event
+ * @param principal the principal that made the change, if known
+ * @param reason the reason that the principal gave, if known
+ * @param before the previous value
+ * @param value the new value
  */
 public record ActivityEvent(String kind, List<String> subject, String change, @Nullable String cause,
 		@Nullable String place, Instant at, @Nullable String principal, @Nullable String reason,
 		@Nullable String before, @Nullable String value) {
 
 	/**
-	 * An event without a person and without values.
-	 * @param kind the view
-	 * @param subject what it happened to
-	 * @param change what happened
-	 * @param cause why
-	 * @param place where
-	 * @param at when
+	 * Creates an event without a principal, reason or values.
+	 * @param kind the console view that shows the details
+	 * @param subject the affected object
+	 * @param change the type of change
+	 * @param cause the cause of the change
+	 * @param place the affected address or lease owner
+	 * @param at the time of the event
 	 * @return the event
 	 */
 	public static ActivityEvent of(String kind, String subject, String change, @Nullable String cause,
@@ -42,7 +42,10 @@ public record ActivityEvent(String kind, List<String> subject, String change, @N
 		return new ActivityEvent(kind, List.of(subject), change, cause, place, at, null, null, null, null);
 	}
 
-	/** Events with the same key are alike. */
+	/**
+	 * Returns the key by which similar events are grouped. The key excludes the place,
+	 * the time and the values.
+	 */
 	List<String> key() {
 		return List.of(this.kind, String.join("/", this.subject), this.change, String.valueOf(this.cause),
 				String.valueOf(this.principal), String.valueOf(this.reason));

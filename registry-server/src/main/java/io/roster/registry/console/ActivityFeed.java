@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code activity}: what happened to instances, to the ensemble and to the
- * configuration.
+ * Publishes {@code activity} events, which summarize the recent changes to instances, the
+ * ensemble and the configuration.
  */
 @Component
 class ActivityFeed implements ConsoleFeed {
@@ -41,7 +41,7 @@ class ActivityFeed implements ConsoleFeed {
 
 	ActivityFeed(InstanceHistory history, EnsembleMonitor monitor, ConfigTree tree, ChangeLog log) {
 		ActivityLines services = new ActivityLines(() -> {
-			// Changes of znodes are not for every viewer.
+			// Not every viewer is allowed to see changes to znodes.
 			Map<String, ChangeView> byRevision = log.latest()
 				.filter((change) -> change.area() != Area.ZNODE)
 				.collect(Collectors.toMap(ChangeView::revision, Function.identity(), (one, other) -> one));
@@ -57,7 +57,8 @@ class ActivityFeed implements ConsoleFeed {
 		ActivityLines config = new ActivityLines(
 				() -> tree.changesSince(Instant.now().minus(CONFIG_AGE)).stream().map(ActivityFeed::event).toList());
 		this.all = List.of(services, ensemble, config);
-		// The sources end with the application, as this feed does.
+		// These subscriptions are never closed, because this feed and its sources live as
+		// long as the application.
 		history.subscribe((event) -> services.changed());
 		monitor.onChange((view) -> ensemble.changed());
 		monitor.onElection((election) -> ensemble.changed());
@@ -70,6 +71,10 @@ class ActivityFeed implements ConsoleFeed {
 		return () -> reader.forEach(Subscription::close);
 	}
 
+	/**
+	 * Converts an event of the instance history, adding the principal and reason from the
+	 * matching change log entry, if any.
+	 */
 	private static ActivityEvent event(HistoryEvent event, @Nullable ChangeView change) {
 		String cause = (event.change() == HistoryEvent.Change.UPDATED) ? event.status() : event.cause().name();
 		return new ActivityEvent("services", List.of(event.service()), event.change().name(), cause, event.endpoint(),

@@ -11,17 +11,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Folds repeated events into one line. The lines depend on the events alone, so that all
- * replicas show the same.
+ * Groups repeated events into the lines of the activity feed. The result depends only on
+ * the events, so all replicas show the same lines.
  */
 public final class ActivityFold {
 
-	/** After a longer pause, a new line begins. */
+	/**
+	 * The maximum gap between two events of the same line.
+	 */
 	private static final Duration PAUSE = Duration.ofMinutes(10);
 
 	private static final int MOST_LINES = 500;
 
-	/** The console shows all of this time: who is missing, and who comes and goes. */
+	/**
+	 * The period for which the console needs all lines, to show which instances are
+	 * missing or flapping.
+	 */
 	private static final Duration RECENT = Duration.ofHours(1);
 
 	private static final int MOST_RECENT_LINES = 5_000;
@@ -34,10 +39,10 @@ public final class ActivityFold {
 	}
 
 	/**
-	 * Folds events.
-	 * @param events in any order
-	 * @return the lines, the one with the newest event first: the newest 500, or all that
-	 * belong to the hour before the newest event, at most 5,000
+	 * Groups similar events that occurred in close succession into lines.
+	 * @param events the events, in any order
+	 * @return the lines, newest first: the newest 500, or up to 5,000 if they belong to
+	 * the hour before the newest event
 	 */
 	public static List<Activity> fold(Collection<ActivityEvent> events) {
 		List<ActivityEvent> latest = events.stream()
@@ -60,7 +65,9 @@ public final class ActivityFold {
 		return lines.stream().map(Line::activity).toList();
 	}
 
-	/** Takes its events from the newest to the oldest. */
+	/**
+	 * Accumulates the events of one line, which must be added from newest to oldest.
+	 */
 	private static final class Line {
 
 		private final ActivityEvent newest;
@@ -79,6 +86,10 @@ public final class ActivityFold {
 			add(newest);
 		}
 
+		/**
+		 * Adds an event as the oldest so far, and updates the counts in total, per place
+		 * and per minute.
+		 */
 		void add(ActivityEvent event) {
 			this.oldest = event;
 			this.count++;

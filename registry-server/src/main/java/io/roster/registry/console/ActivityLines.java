@@ -14,8 +14,9 @@ import io.roster.http.stream.StreamEvent;
 import lombok.RequiredArgsConstructor;
 
 /**
- * The lines of one source, for all readers. They are folded anew after a change, at most
- * once in a second, and only if somebody reads them.
+ * The activity lines of one event source, shared by all subscribers. The lines are
+ * recomputed after a change, at most once per second, and only while there are
+ * subscribers.
  */
 @RequiredArgsConstructor
 final class ActivityLines {
@@ -30,13 +31,20 @@ final class ActivityLines {
 
 	private final AtomicBoolean outdated = new AtomicBoolean(true);
 
-	/** The source has something new. Never blocks: ZooKeeper's event thread calls it. */
+	/**
+	 * Schedules an update, unless the lines are already marked as outdated. Never blocks,
+	 * because it is called on ZooKeeper's event thread.
+	 */
 	void changed() {
 		if (this.outdated.compareAndSet(false, true)) {
 			CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS).execute(this::update);
 		}
 	}
 
+	/**
+	 * Adds a subscriber, which immediately receives all current lines and later their
+	 * changes.
+	 */
 	synchronized Subscription subscribe(Consumer<StreamEvent> events) {
 		if (this.readers.isEmpty()) {
 			fold();
@@ -52,6 +60,9 @@ final class ActivityLines {
 		}
 	}
 
+	/**
+	 * Recomputes the lines from the source, and sends any differences to the subscribers.
+	 */
 	private void fold() {
 		this.outdated.set(false);
 		List<Activity> now = ActivityFold.fold(this.source.get());

@@ -7,18 +7,19 @@ import java.util.Set;
 import io.roster.http.stream.StreamEvent;
 
 /**
- * What is new in the feed, the data of an {@code activity} event.
+ * The difference between two states of the activity feed, sent as the data of an
+ * {@code activity} event.
  *
- * @param changed lines that are new or have other events than before
- * @param gone the ids of lines that are no more
+ * @param changed the new and changed lines
+ * @param gone the ids of the removed lines
  */
 public record ActivityNews(List<Activity> changed, List<String> gone) {
 
 	/**
-	 * Compares two states of the same lines.
-	 * @param before the lines that the reader has
-	 * @param now the lines as they are
-	 * @return what the reader does not know
+	 * Computes the difference between two states of the feed.
+	 * @param before the lines that the subscriber already has
+	 * @param now the current lines
+	 * @return the difference
 	 */
 	public static ActivityNews between(List<Activity> before, List<Activity> now) {
 		Set<Activity> known = new HashSet<>(before);
@@ -28,15 +29,15 @@ public record ActivityNews(List<Activity> changed, List<String> gone) {
 	}
 
 	/**
-	 * Whether there is nothing new.
-	 * @return true for a reader that knows all
+	 * Returns whether this difference is empty.
+	 * @return {@code true} if no line was added, changed or removed
 	 */
 	public boolean empty() {
 		return this.changed.isEmpty() && this.gone.isEmpty();
 	}
 
 	/**
-	 * The event of the stream.
+	 * Wraps this difference in an {@code activity} event.
 	 * @return an event without an id
 	 */
 	public StreamEvent event() {

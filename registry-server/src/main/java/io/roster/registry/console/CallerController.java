@@ -9,7 +9,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Says who is asking, so that a page can leave out what he may not do.
+ * Returns the caller's principal and role, so that the console can hide the actions that
+ * the caller may not perform.
  */
 @Tag(name = "Console")
 @RestController

@@ -4,11 +4,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a request, and what he may do.
+ * The identity and role of a caller.
  *
- * @param principal the name
- * @param role the role: viewer, client or operator; {@code null} for a token without one
- * @param credentials whether this server asks for credentials
+ * @param principal the name of the caller
+ * @param role viewer, client or operator, or {@code null} for a token without a role
+ * @param credentials whether this server requires credentials
  */
 @Schema(example = """
 		{"principal":"ann","role":"operator","credentials":true}""")

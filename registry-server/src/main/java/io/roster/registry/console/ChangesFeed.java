@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code changes}: who changed instances and configuration, and why. Changes of
- * znodes are not for every viewer.
+ * Publishes {@code changes} events, which report who changed instances or configuration,
+ * and why. Changes to znodes are omitted, because not every viewer is allowed to see
+ * them.
  */
 @Component
 @RequiredArgsConstructor
@@ -35,7 +36,10 @@ class ChangesFeed implements ConsoleFeed {
 		});
 	}
 
-	/** Of older ones, those that set a status: the console shows who did it. */
+	/**
+	 * Returns the {@value #LATEST} latest changes, followed by the older changes that set
+	 * the status of an instance. The console needs these to show who set a status.
+	 */
 	private Changes latest() {
 		List<ChangeView> all = this.log.latest().filter((change) -> change.area() != Area.ZNODE).toList();
 		return new Changes(Stream.concat(all.stream().limit(LATEST),
@@ -44,9 +48,9 @@ class ChangesFeed implements ConsoleFeed {
 	}
 
 	/**
-	 * Some changes.
+	 * The data of a {@code changes} event.
 	 *
-	 * @param changes the latest first
+	 * @param changes the changes, newest first
 	 */
 	record Changes(List<ChangeView> changes) {
 	}

@@ -16,14 +16,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code config}: whose configuration has changed, and {@code refusals}: what
- * running instances refuse.
+ * Publishes {@code config} events, which name an application whose configuration or usage
+ * reports have changed, and {@code refusals} events, which list the values that running
+ * instances have rejected.
  */
 @Component
 @RequiredArgsConstructor
 class ConfigFeed implements ConsoleFeed {
 
-	/** If the reports about more applications change, one event stands for all. */
+	/**
+	 * The maximum number of applications that receive individual events. If the reports
+	 * of more applications change, a single event covers all of them.
+	 */
 	private static final int MOST_NAMED = 5;
 
 	private final ConfigTree tree;

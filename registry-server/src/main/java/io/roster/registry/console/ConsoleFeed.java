@@ -7,18 +7,20 @@ import io.roster.http.stream.StreamEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of what the console's stream tells. Each bean of this type adds its events.
+ * A source of events for the console's stream. Each bean of this type contributes its
+ * events.
  */
 public interface ConsoleFeed {
 
 	/**
-	 * Begins to tell one reader: what there is, and then what changes. An event may
-	 * repeat an earlier event. It may also be older than an earlier event. Then the newer
+	 * Sends the current state to a subscriber, followed by all changes. An event may be a
+	 * duplicate. An event may also be older than a previous one, in which case the newer
 	 * state follows.
-	 * @param authorization the reader's {@code Authorization}; {@code null} where nobody
-	 * is asked for it
-	 * @param events takes events without ids, from any thread, and never blocks
-	 * @return ends it
+	 * @param authorization the subscriber's {@code Authorization} header, or {@code null}
+	 * if no credentials are required
+	 * @param events receives events without ids. It is called on any thread and must not
+	 * block
+	 * @return a subscription that stops the events when closed
 	 */
 	Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events);
 

@@ -22,7 +22,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * All that the console shows, over one connection, of which a browser has six.
+ * Streams the events of all {@link ConsoleFeed} beans over a single connection, because a
+ * browser allows only six connections per server.
  */
 @Tag(name = "Console")
 @RestController

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code ensemble} when a member or the quorum has changed, and {@code elections}
- * with all that are known when there was one more.
+ * Publishes an {@code ensemble} event when a member or the quorum changes, and an
+ * {@code elections} event with all known elections after each new election.
  */
 @Component
 @RequiredArgsConstructor

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
-/** Tells {@code shares}, the percentages by lane, {@code reserves} and {@code calls}. */
+/**
+ * Publishes the routing events: {@code shares} with the traffic percentage of each lane,
+ * {@code reserves} and {@code calls}.
+ */
 @Component
 @RequiredArgsConstructor
 class RoutingFeed implements ConsoleFeed {

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code services}, which has all instances of all services; {@code instance} for
- * each that is added, updated or removed; and {@code state} when what is known here
- * becomes stale, and when it is up to date again.
+ * Publishes the contents of the directory. A {@code services} event contains all
+ * instances of all services, and an {@code instance} event reports one added, updated or
+ * removed instance. A {@code state} event is sent when the directory becomes stale or is
+ * up to date again.
  */
 @Component
 @RequiredArgsConstructor
@@ -33,7 +34,8 @@ class ServicesFeed implements ConsoleFeed {
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		Services services = new Services(events);
 		services.tellAll();
-		// Also of an ensemble without services, of which the directory tells nothing.
+		// Send another snapshot after loading, because the directory emits no event if
+		// there are no services.
 		CompletableFuture<Void> read = this.directory.readFromEnsemble().thenRun(services::tellAll);
 		Subscription instances = this.directory.subscribe(services);
 		Subscription staleness = this.directory.subscribeToStaleness((stale) -> events.accept(state()));
@@ -44,7 +46,10 @@ class ServicesFeed implements ConsoleFeed {
 		};
 	}
 
-	/** How new it is what this server knows. */
+	/**
+	 * Creates a {@code state} event with the revision, staleness and age of the
+	 * directory.
+	 */
 	StreamEvent state() {
 		return new StreamEvent("state", null, () -> new StateView(this.directory.revision(), this.directory.stale(),
 				this.directory.age().toMillis()));
@@ -60,16 +65,24 @@ class ServicesFeed implements ConsoleFeed {
 					.toList());
 	}
 
-	/** What one reader is told. */
+	/**
+	 * Forwards the directory's events to one subscriber.
+	 */
 	@RequiredArgsConstructor
 	private final class Services implements ServiceListener {
 
 		private final Consumer<StreamEvent> events;
 
-		/** One event with everything is on its way, and is not made yet. */
+		/**
+		 * Whether a {@code services} event is queued whose data has not been computed
+		 * yet.
+		 */
 		private final AtomicBoolean waiting = new AtomicBoolean();
 
-		/** Once for the snapshots of a thousand services that come together. */
+		/**
+		 * Sends a {@code services} event with all instances, unless one is still pending.
+		 * A burst of snapshots for many services thus results in a single event.
+		 */
 		void tellAll() {
 			if (this.waiting.compareAndSet(false, true)) {
 				this.events.accept(new StreamEvent("services", null, () -> {
@@ -103,23 +116,25 @@ class ServicesFeed implements ConsoleFeed {
 	}
 
 	/**
-	 * What has happened to an instance.
+	 * The data of an {@code instance} event.
 	 *
 	 * @param change added, updated or removed
-	 * @param revision of its service's list
-	 * @param instance as it is now, or was
+	 * @param revision the revision of the service's instance list
+	 * @param instance the current state of the instance, or its last state if it was
+	 * removed
 	 */
 	record InstanceChange(String change, String revision, InstanceView instance) {
 	}
 
 	/**
-	 * Everything that is registered.
+	 * The data of a {@code services} event.
 	 *
-	 * @param loaded whether the ensemble has been read; there are no services before
-	 * @param revision names the content of the whole directory
-	 * @param stale whether it may be behind, because the ensemble is away
-	 * @param ageMs how long ago the ensemble was last heard of, in milliseconds
-	 * @param services the services that have instances, by name
+	 * @param loaded whether the directory has been read from the ensemble. Until then,
+	 * there are no services
+	 * @param revision the revision of the whole directory
+	 * @param stale whether the data may be outdated because the ensemble is unreachable
+	 * @param ageMs the time since the last contact with the ensemble, in milliseconds
+	 * @param services the services that have instances, ordered by name
 	 */
 	record ServicesView(boolean loaded, String revision, boolean stale, long ageMs, List<Service> services) {
 
@@ -129,11 +144,11 @@ class ServicesFeed implements ConsoleFeed {
 	}
 
 	/**
-	 * How new it is what this server knows.
+	 * The data of a {@code state} event, which describes how recent the directory is.
 	 *
-	 * @param revision names the content of the whole directory
-	 * @param stale whether it may be behind, because the ensemble is away
-	 * @param ageMs how long ago the ensemble was last heard of, in milliseconds
+	 * @param revision the revision of the whole directory
+	 * @param stale whether the data may be outdated because the ensemble is unreachable
+	 * @param ageMs the time since the last contact with the ensemble, in milliseconds
 	 */
 	record StateView(String revision, boolean stale, long ageMs) {
 

@@ -1,14 +1,14 @@
 /**
- * What the web console needs besides the API. Its pages are in {@code static/}. Begin
- * with {@code ConsoleStreamController}.
+ * The endpoints that the web console needs in addition to the public API. The console's
+ * pages are in {@code static/}. Begin with {@code ConsoleStreamController}.
  * <p>
  * <b>The console shows the new status.</b>
  * <ol>
- * <li>registry-server has the same lists as the callers. {@code ServicesFeed} sends the
- * instance to the browser, with its {@code StatusSetting}: who has set the status, and
- * why.</li>
- * <li>There, {@code app.js} hands it to {@code model.js}, from which
- * {@code services/services.js} draws the view.</li>
+ * <li>registry-server has the same instance lists as the callers. {@code ServicesFeed}
+ * sends the instance to the browser with its {@code StatusSetting}, which records who set
+ * the status and why.</li>
+ * <li>In the browser, {@code app.js} passes the instance to {@code model.js}, from which
+ * {@code services/services.js} renders the view.</li>
  * </ol>
  */
 @NullMarked

@@ -34,9 +34,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The calls of Consul's clients to their agent. A real agent runs on the machine of its
- * clients. Here, the clients of one address have an agent of their own: they see and
- * change what was registered from this address.
+ * Implements Consul's agent API. A real agent runs on the same machine as its clients.
+ * This controller therefore simulates one agent per client address: a client sees and
+ * changes the services that were registered from its own address.
  */
 @Slf4j
 @Hidden
@@ -57,6 +57,10 @@ class AgentController extends ConsulErrors {
 
 	private final ConsulProperties properties;
 
+	/**
+	 * Registers a service, or updates its registration. Existing checks that the request
+	 * omits are kept unless {@code replace-existing-checks} is set.
+	 */
 	@PutMapping("/service/register")
 	CompletableFuture<Void> register(@RequestBody(required = false) byte @Nullable [] body,
 			@RequestParam(name = "replace-existing-checks", required = false) @Nullable String replace,
@@ -72,7 +76,10 @@ class AgentController extends ConsulErrors {
 			.thenRun(() -> warnOfAnotherAddress(known, read));
 	}
 
-	/** Two instances with the same id overwrite each other. */
+	/**
+	 * Logs a warning if a service is registered again with a different address. The cause
+	 * may be two instances with the same id, which overwrite each other.
+	 */
 	private static void warnOfAnotherAddress(@Nullable ClientState known, ConsulRegistration read) {
 		String now = read.registration().fields().path(Field.ADDRESS.key).asString("");
 		String before = (known != null) ? Field.ADDRESS.of(known) : now;
@@ -93,6 +100,10 @@ class AgentController extends ConsulErrors {
 		});
 	}
 
+	/**
+	 * Turns the maintenance mode of a service on or off, by setting or removing the
+	 * status override {@code OUT_OF_SERVICE}.
+	 */
 	@PutMapping("/service/maintenance/{*id}")
 	CompletableFuture<Void> maintain(@PathVariable String id, @RequestParam String enable,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
@@ -101,23 +112,35 @@ class AgentController extends ConsulErrors {
 				RegistrationOwner.of(request));
 	}
 
-	/** The console shows it in one line. */
+	/**
+	 * Converts a reason to a single line of limited length for display in the console.
+	 * Returns {@code null} if the reason is missing or blank.
+	 */
 	private static @Nullable String line(@Nullable String reason) {
 		String text = (reason != null) ? reason.replaceAll("\\p{Cntrl}", " ").strip() : "";
 		int[] first = text.codePoints().limit(LONGEST_REASON).toArray();
 		return text.isEmpty() ? null : new String(first, 0, first.length);
 	}
 
+	/**
+	 * Returns the registration key for the service id in the path, in the scope of the
+	 * caller's address.
+	 */
 	private RegistrationKey key(String path, HttpServletRequest request) {
 		return ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), withoutSlash(path));
 	}
 
-	/** An id is the rest of a path: it may have slashes of its own, as in Consul. */
+	/**
+	 * Removes the leading slash from a captured id. The id is captured as the rest of the
+	 * path because it may contain slashes, as in Consul.
+	 */
 	private static String withoutSlash(String path) {
 		return path.startsWith("/") ? path.substring(1) : path;
 	}
 
-	/** Adds a check to a service that is there. */
+	/**
+	 * Adds a check to a registered service.
+	 */
 	@PutMapping("/check/register")
 	CompletableFuture<Void> addCheck(@RequestBody(required = false) byte @Nullable [] body,
 			HttpServletRequest request) {
@@ -159,6 +182,9 @@ class AgentController extends ConsulErrors {
 		return report(check, "critical", note, request);
 	}
 
+	/**
+	 * Sets the status and output of a TTL check from the request body.
+	 */
 	@PutMapping("/check/update/{*check}")
 	CompletableFuture<Void> update(@PathVariable String check, @RequestBody(required = false) byte @Nullable [] body,
 			HttpServletRequest request) {
@@ -166,6 +192,10 @@ class AgentController extends ConsulErrors {
 		return report(check, report.text("Status"), report.text("Output"), request);
 	}
 
+	/**
+	 * Stores the status and output that a client reports for a TTL check. Rejects unknown
+	 * statuses and checks without a TTL.
+	 */
 	private CompletableFuture<Void> report(String check, String word, String output, HttpServletRequest request) {
 		HealthCheck.State state = ConsulRegistration.state(word);
 		if (state == null) {
@@ -181,7 +211,11 @@ class AgentController extends ConsulErrors {
 		}, request);
 	}
 
-	/** Changes one check, or removes it. */
+	/**
+	 * Replaces the check whose id is in the path with the result of the function, or
+	 * removes the check if the result is {@code null}. The future fails if the check does
+	 * not exist.
+	 */
 	private CompletableFuture<Void> change(String path, Function<HealthCheck, @Nullable HealthCheck> change,
 			HttpServletRequest request) {
 		String check = withoutSlash(path);
@@ -232,12 +266,19 @@ class AgentController extends ConsulErrors {
 		return checks;
 	}
 
-	/** Programs that clean up end what they see here: they see their own alone. */
+	/**
+	 * Returns the instances that were registered from the caller's address, after
+	 * rejecting unsupported query parameters. Other instances are hidden because cleanup
+	 * tools deregister everything that their agent lists.
+	 */
 	private List<ConsulViews.Entry> own(HttpServletRequest request) {
 		ConsulQueries.requireKnown(request);
 		return this.views.entriesOfAgent(request.getRemoteAddr());
 	}
 
+	/**
+	 * Describes the simulated agent, whose node name is the caller's address.
+	 */
 	@GetMapping("/self")
 	JsonNode self(HttpServletRequest request) {
 		ObjectNode self = JsonNodeFactory.instance.objectNode();

@@ -28,7 +28,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * What Consul's clients ask about all services: the catalog, and their health.
+ * Implements Consul's catalog, health and status APIs, which cover the services of all
+ * clients.
  */
 @Hidden
 @RestController
@@ -49,8 +50,9 @@ class CatalogController extends ConsulErrors {
 	private final ConsulProperties properties;
 
 	/**
-	 * Without credentials there are no services, and no error: the health of a Spring
-	 * application asks so, although the application has a token.
+	 * Lists the services with their tags. A caller without credentials receives an empty
+	 * catalog instead of an error, because the health indicator of a Spring application
+	 * sends this request without the application's token.
 	 */
 	@GetMapping("/catalog/services")
 	Object services(HttpServletRequest request) {
@@ -78,6 +80,10 @@ class CatalogController extends ConsulErrors {
 		return JSON.arrayNode().add(this.properties.datacenter());
 	}
 
+	/**
+	 * Lists the instances of a service with their checks, filtered by the {@code tag} and
+	 * {@code passing} parameters.
+	 */
 	@GetMapping("/health/service/{name}")
 	Object health(@PathVariable String name, @RequestParam(required = false) @Nullable String passing,
 			HttpServletRequest request) {
@@ -92,6 +98,10 @@ class CatalogController extends ConsulErrors {
 		return this.queries.answer(name, checks(() -> this.views.entriesInAnyCase(name), null), request);
 	}
 
+	/**
+	 * Lists the checks of all services that are in the given state, which may be
+	 * {@code any}.
+	 */
 	@GetMapping("/health/state/{state}")
 	Object state(@PathVariable String state, HttpServletRequest request) {
 		HealthCheck.State only = ConsulRegistration.state(state);
@@ -102,7 +112,11 @@ class CatalogController extends ConsulErrors {
 		return this.queries.answer(ConsulIndex.ALL, checks(() -> this.overview.withCheck(only), only), request);
 	}
 
-	/** Writes only the checks in the state: few of all checks are critical. */
+	/**
+	 * Creates a query for the instances' checks in the given state, or in any state for
+	 * {@code null}. The checks are filtered before serialization, because only a few of
+	 * them are critical.
+	 */
 	private Question<CheckOf> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State only) {
 		Supplier<List<CheckOf>> found = () -> entries.get()
 			.stream()
@@ -114,7 +128,9 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * Reads the tags from the request, because Spring would split a tag at its commas.
+	 * Returns a filter for the instances that have all requested tags, ignoring case. The
+	 * tags are read directly from the request, because Spring would split a tag at its
+	 * commas.
 	 */
 	private static Predicate<Entry> hasTags(HttpServletRequest request) {
 		String[] tags = request.getParameterValues("tag");
@@ -122,14 +138,20 @@ class CatalogController extends ConsulErrors {
 		return (entry) -> wanted.stream().allMatch((tag) -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase));
 	}
 
-	/** Clients look only whether there is one. */
+	/**
+	 * Returns this server's address as the leader, or an empty string if the directory is
+	 * stale or not loaded. Clients only check whether a leader exists.
+	 */
 	@GetMapping("/status/leader")
 	JsonNode leader(HttpServletRequest request) {
 		boolean known = this.directory.loaded() && !this.directory.stale();
 		return JSON.stringNode(known ? request.getLocalAddr() + ":8300" : "");
 	}
 
-	/** An error, because 404 means to clients that there is no such key. */
+	/**
+	 * Responds with 501 to the unsupported parts of Consul's API. Clients would interpret
+	 * 404 as a missing key.
+	 */
 	@RequestMapping(
 			path = { "/kv/**", "/session/**", "/txn", "/event/**", "/query/**", "/acl/**", "/connect/**", "/config/**",
 					"/agent/connect/**", "/agent/force-leave/**", "/agent/health/**", "/agent/host", "/agent/join/**",

@@ -28,17 +28,19 @@ import org.springframework.core.io.Resource;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes each entry once, however many clients ask: after a change, all clients that have
- * waited for the change ask at the same moment. An answer consists of the entries that
- * its client wants, and copies none of them. Thread-safe.
+ * A short-lived cache of serialized responses to Consul queries. Thread-safe.
+ * <p>
+ * After a change, all clients that were waiting for it need a response at the same
+ * moment. Each entry is therefore serialized only once. A response refers to the entries
+ * that match its client's filter, without copying them.
  */
 @Component
 @RequiredArgsConstructor
 class ConsulAnswers {
 
 	/**
-	 * How old an answer may be in what does not change the index, such as the output of a
-	 * check.
+	 * How long a result is cached. This limits the age of data that does not affect the
+	 * index, such as the output of a check.
 	 */
 	private static final long KEPT_MILLIS = 1_000;
 
@@ -46,16 +48,21 @@ class ConsulAnswers {
 
 	private final Map<Object, Written> written = new ConcurrentHashMap<>();
 
-	/** More trees at once would take more memory, and no less time. */
+	/**
+	 * Limits concurrent serialization to the number of processors. Building more JSON
+	 * trees at once would use more memory without saving time.
+	 */
 	private final Semaphore writers = new Semaphore(Runtime.getRuntime().availableProcessors());
 
 	/**
-	 * Answers a question.
-	 * @param service what the question is about
-	 * @param question the question
-	 * @param changed the last change of what the answer is about
-	 * @param index the index that stands beside the answer: the answer is at least as new
-	 * @return the answer as JSON
+	 * Returns the response body for a query, using the cached entries if they are recent
+	 * enough.
+	 * @param service the queried service
+	 * @param question the query
+	 * @param changed the index of the service's last change
+	 * @param index the index that is sent with the response. The body is at least as
+	 * recent
+	 * @return the body as JSON
 	 */
 	<T> Resource get(String service, Question<T> question, long changed, long index) {
 		Written all = this.written.compute(List.of(service, question.name()),
@@ -65,6 +72,9 @@ class ConsulAnswers {
 		return question.list() ? new Answer(inBrackets(wanted)) : new Answer(wanted);
 	}
 
+	/**
+	 * Adds the brackets and commas that turn the entries into a JSON array.
+	 */
 	private static List<byte[]> inBrackets(List<byte[]> entries) {
 		List<byte[]> list = new ArrayList<>();
 		for (byte[] entry : entries) {
@@ -75,10 +85,15 @@ class ConsulAnswers {
 		return list;
 	}
 
+	/**
+	 * Serializes all items of a query, and schedules the eviction of the result from the
+	 * cache. Blocks until a permit is available.
+	 */
 	private <T> Written write(Object key, @Nullable Written before, long changed, long index, Question<T> question) {
 		this.writers.acquireUninterruptibly();
 		try {
-			// Slow readers may still hold the last entries, and most have not changed.
+			// Reuse the byte arrays of unchanged entries, which are the majority. Slow
+			// clients may still hold them in memory.
 			Map<ByteBuffer, byte[]> last = new HashMap<>();
 			if (before != null) {
 				before.entries().forEach((entry) -> last.put(ByteBuffer.wrap(entry.json()), entry.json()));
@@ -99,19 +114,23 @@ class ConsulAnswers {
 	}
 
 	/**
-	 * What a client asks about a service, or about all.
+	 * A client's query about one service or about all services.
 	 *
-	 * @param <T> what there is an entry for
-	 * @param name equal for all questions with the same entries, wanted or not
-	 * @param list whether the answer is a list of its entries, and not its only entry
-	 * @param all what there are entries for
-	 * @param show makes an entry
-	 * @param wanted what the client wants an entry for
+	 * @param <T> the type of the queried items
+	 * @param name the part of the cache key that is equal for all queries with the same
+	 * entries before filtering
+	 * @param list whether the response is an array of entries rather than a single entry
+	 * @param all supplies the unfiltered items
+	 * @param show converts an item to JSON
+	 * @param wanted selects the items that the client has requested
 	 */
 	record Question<T>(String name, boolean list, Supplier<? extends Collection<T>> all,
 			Function<? super T, ? extends JsonNode> show, Predicate<? super T> wanted) {
 
-		/** Entries with the same name are made of the same type. */
+		/**
+		 * Returns whether the entry's item passes the filter. The cast is safe because
+		 * queries with the same name have the same item type.
+		 */
 		@SuppressWarnings("unchecked")
 		boolean wants(Entry entry) {
 			return this.wanted.test((T) entry.of());
@@ -122,11 +141,13 @@ class ConsulAnswers {
 	private record Written(long changed, long index, List<Entry> entries) {
 	}
 
-	@SuppressWarnings("ArrayRecordComponent") // shared by all who read it
+	@SuppressWarnings("ArrayRecordComponent") // shared by all responses
 	private record Entry(Object of, byte[] json) {
 	}
 
-	/** Parts that other answers have, too. */
+	/**
+	 * A response body made of byte arrays that are shared with other responses.
+	 */
 	@RequiredArgsConstructor
 	private static final class Answer extends AbstractResource {
 

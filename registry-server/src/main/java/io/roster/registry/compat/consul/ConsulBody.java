@@ -16,11 +16,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * An object that a client has sent. Clients write the names of fields in any case and
- * with underscores, {@code null} for anything, and fields that are not known here.
+ * A JSON object sent by a Consul client. The object is read leniently, because clients
+ * write field names in any case and with underscores, send {@code null} for any field,
+ * and include unknown fields.
  *
- * @param fields the fields that are not {@code null}, by their names in lower case
- * without underscores
+ * @param fields the non-null fields, keyed by their lower-case names without underscores
  */
 record ConsulBody(Map<String, JsonNode> fields) {
 
@@ -56,7 +56,10 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return this.fields.getOrDefault(name(field), MissingNode.getInstance());
 	}
 
-	/** The text of a field, {@code ""} if it is missing. */
+	/**
+	 * Returns the text of a field without surrounding whitespace, or an empty string if
+	 * the field is missing.
+	 */
 	String text(String field) {
 		return get(field).asString("").strip();
 	}
@@ -82,19 +85,26 @@ record ConsulBody(Map<String, JsonNode> fields) {
 	}
 
 	/**
-	 * Whether a field has a value that means something: not {@code ""}, 0 or
-	 * {@code false}, nor an object or an array with nothing else.
+	 * Returns whether a field is present and has a value other than a blank string, 0 or
+	 * {@code false}. An object or array must contain such a value.
 	 */
 	boolean has(String field) {
 		return !get(field).isMissingNode() && meansSomething(get(field));
 	}
 
+	/**
+	 * Returns whether the node is, or contains at any depth, a value other than
+	 * {@code null}, a blank string, 0 or {@code false}.
+	 */
 	private static boolean meansSomething(JsonNode value) {
 		return value.isContainer() ? value.valueStream().anyMatch(ConsulBody::meansSomething) : !value.isNull()
 				&& !value.asString().isBlank() && !value.asString().equals("0") && !value.asString().equals("false");
 	}
 
-	/** The objects of an array, or the only object; none if the field is missing. */
+	/**
+	 * Returns the objects of a field that holds an array or a single object. The list is
+	 * empty if the field is missing.
+	 */
 	List<ConsulBody> objects(String field) {
 		JsonNode value = get(field);
 		return value.isObject() ? List.of(of(value)) : value.valueStream().map(ConsulBody::of).toList();
@@ -104,7 +114,10 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return get(field).valueStream().map((each) -> each.asString("")).toList();
 	}
 
-	/** An object of texts, or of arrays of texts, whose keys are kept as they are. */
+	/**
+	 * Returns an object field as a map of strings, with its keys unchanged. If a value is
+	 * an array, its first element is used.
+	 */
 	Map<String, String> map(String field) {
 		Map<String, String> map = new LinkedHashMap<>();
 		get(field).properties().forEach((entry) -> {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Reads the definition of a check: by heartbeats, by HTTP or by TCP.
+ * Parses the definition of a Consul check. TTL (heartbeat), HTTP and TCP checks are
+ * supported.
  */
 final class ConsulCheck {
 
@@ -29,10 +30,15 @@ final class ConsulCheck {
 
 	private static final Set<String> METHODS = Set.of("GET", "HEAD");
 
-	/** Consul's own limit. */
+	/**
+	 * The minimum of {@code DeregisterCriticalServiceAfter}, as in Consul.
+	 */
 	private static final Duration SHORTEST_REMOVAL = Duration.ofMinutes(1);
 
-	/** A Consul agent keeps it for ever. */
+	/**
+	 * The default of {@code DeregisterCriticalServiceAfter}. A Consul agent would keep a
+	 * critical service forever.
+	 */
 	private static final Duration REMOVAL = Duration.ofDays(3);
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -47,13 +53,15 @@ final class ConsulCheck {
 	}
 
 	/**
-	 * Reads a check.
-	 * @param check what the client says
-	 * @param id the id, if the client gives none
-	 * @param name the name, if the client gives none
-	 * @param address the address of the instance. No other one is called
+	 * Parses a check definition.
+	 * @param check the definition sent by the client
+	 * @param id the id to use if the definition has none
+	 * @param name the name to use if the definition has none
+	 * @param address the address of the instance, which is the only address that is
+	 * probed
 	 * @return the check
-	 * @throws InvalidRequestException if it is none, or one that Roster does not make
+	 * @throws InvalidRequestException if the definition is invalid or of an unsupported
+	 * type
 	 */
 	static HealthCheck read(ConsulBody check, String id, String name, String address) {
 		for (String other : OTHERS) {
@@ -75,7 +83,11 @@ final class ConsulCheck {
 				Math.max(removal.toMillis(), SHORTEST_REMOVAL.toMillis()), probe);
 	}
 
-	/** The host of the URL is the instance, whatever its name: often it is localhost. */
+	/**
+	 * Creates the probe for an HTTP check. The probe always connects to the instance's
+	 * address. The host of the URL, which is often {@code localhost}, is only used for
+	 * the {@code Host} header.
+	 */
 	private static Probe http(ConsulBody check, String address) {
 		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);
 		if (!METHODS.contains(method)) {
@@ -86,7 +98,8 @@ final class ConsulCheck {
 		String scheme = (uri != null && uri.getScheme() != null) ? uri.getScheme().toLowerCase(Locale.ROOT) : "";
 		boolean secure = scheme.equals("https");
 		if (uri == null || uri.getRawAuthority() == null || !(secure || scheme.equals("http"))) {
-			// The log has this message, and the URL can contain a password.
+			// The message omits the URL, which may contain a password, because the
+			// message is logged.
 			throw new InvalidRequestException("HTTP", "HTTP is not a valid URL with http or https.");
 		}
 		String path = (uri.getRawPath() == null || uri.getRawPath().isEmpty()) ? "/" : uri.getRawPath();
@@ -109,13 +122,20 @@ final class ConsulCheck {
 		return probe(check, address, port, secure, path + query, method, Map.copyOf(headers));
 	}
 
-	/** Encodes the credentials of a URL. ISO 8859-1 keeps each escaped byte unchanged. */
+	/**
+	 * Converts the credentials of a URL to the value of an {@code Authorization} header.
+	 * ISO 8859-1 keeps each escaped byte unchanged.
+	 */
 	private static String basicAuthorization(String rawUserInfo) {
 		String credentials = rawUserInfo.contains(":") ? rawUserInfo : rawUserInfo + ":";
 		byte[] bytes = UriUtils.decode(credentials, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
 		return "Basic " + Base64.getEncoder().encodeToString(bytes);
 	}
 
+	/**
+	 * Parses a URI and escapes its non-ASCII characters. Returns {@code null} if the URI
+	 * is invalid.
+	 */
 	private static @Nullable URI uri(String text) {
 		try {
 			return URI.create(URI.create(text).toASCIIString());
@@ -129,7 +149,11 @@ final class ConsulCheck {
 		return probe(check, address, port(check.text("TCP"), 0), check.has("TCPUseTLS"), null, "GET", Map.of());
 	}
 
-	/** The number behind the last colon, which is not one of an IPv6 address. */
+	/**
+	 * Returns the port of a {@code host:port} string, or the default if it has none. The
+	 * colons within a bracketed IPv6 address are ignored.
+	 * @throws InvalidRequestException if the result is not a valid port
+	 */
 	private static int port(String authority, int byDefault) {
 		String text = authority.substring(authority.lastIndexOf(':') + 1);
 		boolean none = authority.indexOf(':') < 0 || text.indexOf(']') >= 0 || text.isEmpty();
@@ -140,6 +164,11 @@ final class ConsulCheck {
 		return port;
 	}
 
+	/**
+	 * Creates a probe with the interval, timeout and thresholds of the check, each
+	 * clamped to its supported range. The interval is required. A {@code null} path means
+	 * a TCP probe.
+	 */
 	private static Probe probe(ConsulBody check, String address, int port, boolean secure, @Nullable String path,
 			String method, Map<String, String> headers) {
 		Duration interval = check.duration("Interval", Duration.ZERO);

@@ -27,26 +27,40 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What Consul's clients have registered, as far as this replica knows. Thread-safe.
+ * This replica's index of the registrations of Consul clients. Thread-safe.
  */
 @Component
 class ConsulClients implements ClientStates.Listener {
 
-	/** In the place of an agent: any agent, for a check. */
+	/**
+	 * The placeholder for an agent's address under which the checks of all agents are
+	 * indexed.
+	 */
 	private static final String ANYWHERE = "*";
 
-	/** In the place of an agent: what a Consul agent has told. It has no clients here. */
+	/**
+	 * The placeholder for an agent's address under which the registrations imported from
+	 * a real Consul agent are indexed. These registrations have no client here.
+	 */
 	private static final String PEER = "peer";
 
-	/** The instances of lost registrations may be shown for a while. */
+	/**
+	 * The maximum number of removed registrations to retain. They are needed because
+	 * their instances may remain listed for a while.
+	 */
 	private static final int MOST_DEPARTED = 10_000;
 
 	private final Map<String, ClientState> states = new ConcurrentHashMap<>();
 
-	/** The ids of the registrations, by their {@link #keys}. */
+	/**
+	 * The registration ids, indexed by the keys from {@link #keys}.
+	 */
 	private final SetMap<List<String>, String> ids = new SetMap<>();
 
-	/** The oldest comes first. Guarded by itself. */
+	/**
+	 * The last states of removed registrations, oldest first. Guarded by the map's own
+	 * monitor.
+	 */
 	private final Map<String, ClientState> departed = new LinkedHashMap<>();
 
 	private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
@@ -62,11 +76,18 @@ class ConsulClients implements ClientStates.Listener {
 		this.loaded = true;
 	}
 
-	/** Whether this replica has read all registrations once. */
+	/**
+	 * Returns whether this replica has read all registrations at least once.
+	 */
 	boolean isLoaded() {
 		return this.loaded;
 	}
 
+	/**
+	 * Stores and indexes the new state of a Consul registration, and notifies the
+	 * listeners if the registration is new or has visibly changed. Ignores the
+	 * registrations of other protocols.
+	 */
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (!RegistrationKey.clientOf(registrationId).equals(ConsulRegistration.CLIENT)) {
@@ -85,7 +106,9 @@ class ConsulClients implements ClientStates.Listener {
 	}
 
 	/**
-	 * Stores a state, and returns the previous one. A reader always finds one of them.
+	 * Stores a state and returns the previous one. A {@code null} state moves the
+	 * registration to {@link #departed}. A concurrent reader always finds either the old
+	 * or the new state.
 	 */
 	private @Nullable ClientState replace(String registrationId, @Nullable ClientState now) {
 		synchronized (this.departed) {
@@ -99,7 +122,11 @@ class ConsulClients implements ClientStates.Listener {
 		}
 	}
 
-	/** A registration is found by its agent, and by an agent with the id of a check. */
+	/**
+	 * Returns the keys under which a registration is indexed: its agent, and each check
+	 * id paired with that agent and with {@link #ANYWHERE}. An imported registration is
+	 * only indexed under {@link #PEER}.
+	 */
 	private static List<List<String>> keys(@Nullable ClientState state) {
 		if (state == null) {
 			return List.of();
@@ -115,21 +142,28 @@ class ConsulClients implements ClientStates.Listener {
 		return keys;
 	}
 
-	/** A heartbeat says nothing new. */
+	/**
+	 * Returns the fields, check states and status override as one value for detecting
+	 * changes. A heartbeat alone does not change this value.
+	 */
 	private static Object says(ClientState state) {
 		return List.of(state.fields(), state.checks().stream().map((check) -> check.id() + check.state()).toList(),
 				Optional.ofNullable(state.override()));
 	}
 
 	/**
-	 * Tells which service looks different to Consul's clients, on ZooKeeper's event
-	 * thread.
+	 * Adds a listener that receives the name of a service whenever one of its
+	 * registrations is added or visibly changed. The listener is called on ZooKeeper's
+	 * event thread.
 	 */
 	void subscribe(Consumer<String> listener) {
 		this.listeners.add(listener);
 	}
 
-	/** What the client of an instance has said; {@code null} if that is not known. */
+	/**
+	 * Returns the state of an instance's registration, even if the registration was
+	 * recently removed, or {@code null} if the state is unknown.
+	 */
 	@Nullable ClientState state(Instance instance) {
 		String id = String.valueOf(instance.registrationId());
 		ClientState state = this.states.get(id);
@@ -138,29 +172,37 @@ class ConsulClients implements ClientStates.Listener {
 		}
 	}
 
-	/** The registrations from one address. */
+	/**
+	 * Returns the registrations that were made from the given address.
+	 */
 	Stream<ClientState> of(String agent) {
 		return this.ids.get(List.of(agent)).map(this.states::get).filter(Objects::nonNull);
 	}
 
-	/** What was registered for a Consul agent. */
+	/**
+	 * Returns the keys of the registrations that were imported from a real Consul agent.
+	 */
 	Set<RegistrationKey> replicated() {
 		return of(PEER).map((state) -> ConsulRegistration.replicatedKey(Field.AGENT.of(state), Field.ID.of(state)))
 			.collect(Collectors.toSet());
 	}
 
-	/** What a client has said; {@code null} if that is not known. */
+	/**
+	 * Returns the state of an existing registration, or {@code null} if the registration
+	 * is unknown.
+	 */
 	@Nullable ClientState state(String registrationId) {
 		return this.states.get(registrationId);
 	}
 
 	/**
-	 * Finds the registration of a check whose id its client has chosen.
-	 * @param scope where the id is unique, empty for everywhere
-	 * @param check the id
-	 * @param caller the address of the client that asks. Of several services with such a
-	 * check, the one from this address counts
-	 * @throws InvalidRequestException if it may be the check of several services
+	 * Finds the id of the registration that owns a check with a client-defined id.
+	 * @param scope the scope in which ids are unique, or an empty string for the whole
+	 * registry
+	 * @param check the id of the check
+	 * @param caller the address of the client. If several services have such a check, the
+	 * service registered from this address takes precedence
+	 * @throws InvalidRequestException if the check id is ambiguous
 	 */
 	Optional<String> withCheck(String scope, String check, String caller) {
 		List<String> found = this.ids.get(List.of(caller, check)).limit(2).toList();

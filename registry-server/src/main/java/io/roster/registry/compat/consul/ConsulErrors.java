@@ -17,9 +17,11 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /**
- * Errors as Consul's clients read them: a line of text. Some register again after 404,
- * and repeat a call after 500, but not after 503. Many do not show the text, so that the
- * log has it as well.
+ * Base class for controllers that report errors as Consul clients expect them: as one
+ * line of plain text.
+ * <p>
+ * Some clients register again after 404, and retry after 500 but not after 503. Many
+ * clients do not display the text, so rejected writes are also logged.
  */
 @Slf4j
 abstract class ConsulErrors {
@@ -34,15 +36,22 @@ abstract class ConsulErrors {
 		return reject(HttpStatus.BAD_REQUEST, "This cannot be: " + ex.getMessage() + ".", request);
 	}
 
+	/**
+	 * Creates an error response, and logs a warning unless the request is a {@code GET}.
+	 */
 	private static ResponseEntity<String> reject(HttpStatus status, String fact, HttpServletRequest request) {
 		if (!request.getMethod().equals("GET")) {
-			// What a client has sent must not look like a line of its own.
+			// Replace control characters so that a client cannot forge log lines.
 			log.warn("A client of Consul at {} was rejected: {}", request.getRemoteAddr(),
 					fact.replaceAll("\\p{Cntrl}", "?"));
 		}
 		return answer(status, fact);
 	}
 
+	/**
+	 * Translates a problem for Consul clients: 409 and 410 become 404, 503 becomes 500,
+	 * and other statuses are kept.
+	 */
 	@ExceptionHandler
 	ResponseEntity<String> onProblem(ProblemException ex, HttpServletRequest request) {
 		HttpStatus status = HttpStatus.valueOf(ex.getStatusCode().value());
@@ -60,6 +69,10 @@ abstract class ConsulErrors {
 		return reject(HttpStatus.TOO_MANY_REQUESTS, String.valueOf(Problem.quotaExceeded(ex).getDetail()), request);
 	}
 
+	/**
+	 * Responds with 500, so that clients retry, when a ZooKeeper operation fails or times
+	 * out.
+	 */
 	@ExceptionHandler({ KeeperException.class, TimeoutException.class })
 	ResponseEntity<String> onOutage(Exception ex) {
 		return answer(HttpStatus.INTERNAL_SERVER_ERROR, "ZooKeeper cannot be reached: " + ex.getMessage());

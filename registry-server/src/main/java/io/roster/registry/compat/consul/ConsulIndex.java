@@ -19,18 +19,23 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Numbers the changes, as Consul's clients need it: the number of a service grows with
- * each of its changes, and is never 0. It is the transaction of the change, so that the
- * replicas agree. What is no change in ZooKeeper, as an instance that is given up after a
- * while, gets the next number. Thread-safe.
+ * Maintains the index numbers for Consul's blocking queries. Thread-safe.
+ * <p>
+ * The index of a service grows with each of its changes and is never 0. The index is the
+ * ZooKeeper transaction id of the change, so that all replicas agree. A change without a
+ * transaction, such as dropping an instance after a timeout, increments the latest index.
  */
 @Component
 class ConsulIndex {
 
-	/** In the place of a service, it means all of them. */
+	/**
+	 * The service name that represents all services.
+	 */
 	static final String ALL = "";
 
-	/** Bounds {@link #changedServices} while no client asks. */
+	/**
+	 * Limits the size of {@link #changedServices} while no client sends queries.
+	 */
 	private static final int MOST_CHANGED_SERVICES = 10_000;
 
 	private final Directory directory;
@@ -38,29 +43,36 @@ class ConsulIndex {
 	private final Mirror instances;
 
 	/**
-	 * By the name of a service in lower case, its last change. Services without instances
-	 * are not here.
+	 * Map from lower-case service name to the index of the service's last change.
+	 * Contains no services without instances.
 	 */
 	private final Map<String, Long> services = new HashMap<>();
 
 	/**
-	 * By a name in lower case, the services that have instances and this name in any
-	 * case.
+	 * Map from lower-case name to the exact names of the matching services that have
+	 * instances.
 	 */
 	private final SetMap<String, String> names = new SetMap<>();
 
 	private final SetMap<String, Runnable> waiting = new SetMap<>();
 
+	/**
+	 * The services that {@link ConsulOverview} must read again, or {@code null} for all
+	 * services.
+	 */
 	private @Nullable Set<String> changedServices;
 
-	/** Where this replica has begun to see changes; 0 before that. */
+	/**
+	 * The index at which this replica started to observe changes, or 0 until then.
+	 */
 	private long begin;
 
 	private long newest;
 
 	/**
-	 * The last change of any service without instances. It counts for all of these, as in
-	 * Consul, so that the number of a service that comes back is greater than before.
+	 * The index of the last change of any service without instances. As in Consul, all
+	 * such services share this index, so that a service that reappears has a greater
+	 * index than before.
 	 */
 	private long newestWithoutInstances;
 
@@ -78,6 +90,10 @@ class ConsulIndex {
 		});
 	}
 
+	/**
+	 * Assigns a new index to a changed service, and notifies the listeners for that
+	 * service and for {@link #ALL}.
+	 */
 	private void changed(String name) {
 		String service = name.toLowerCase(Locale.ROOT);
 		synchronized (this) {
@@ -96,6 +112,10 @@ class ConsulIndex {
 		Stream.of(service, ALL).flatMap(this.waiting::get).forEach(Runnable::run);
 	}
 
+	/**
+	 * Adds a service to {@link #changedServices}. Also adds it to or removes it from the
+	 * case-insensitive name lookup, depending on whether it has instances.
+	 */
 	private synchronized void updateName(String name) {
 		if (this.changedServices != null) {
 			this.changedServices.add(name);
@@ -122,39 +142,49 @@ class ConsulIndex {
 		return taken;
 	}
 
-	/** The services that have this name in upper or lower case. */
+	/**
+	 * Returns the sorted names of the services that match the given name, ignoring case.
+	 */
 	synchronized List<String> names(String name) {
 		begin();
 		return this.names.get(name.toLowerCase(Locale.ROOT)).sorted().toList();
 	}
 
-	/** What changed before this replica has started may have changed just then. */
+	/**
+	 * Returns the initial index, which is at least 1. The first call after the directory
+	 * has loaded initializes this index and the name lookup. All earlier changes are
+	 * treated as if they had happened at the initial index.
+	 */
 	private synchronized long begin() {
 		if (this.begin == 0 && this.directory.loaded()) {
 			this.begin = Math.max(1, this.instances.snapshot().revision());
 			this.newest = Math.max(this.newest, this.begin);
-			// The first events of the directory may still be on their way.
+			// The directory may not have delivered its first events yet.
 			this.directory.services().services().forEach((service) -> updateName(service.name()));
 		}
 		return Math.max(1, this.begin);
 	}
 
-	/** The last change of a service, whose name is in lower case. */
+	/**
+	 * Returns the index of a service's last change. The name must be in lower case.
+	 */
 	synchronized long of(String service) {
 		return Math.max(begin(), this.services.getOrDefault(service, this.newestWithoutInstances));
 	}
 
-	/** The last change of all. */
+	/**
+	 * Returns the highest index that this replica knows.
+	 */
 	synchronized long newest() {
 		begin();
 		return Math.max(this.newest, this.instances.snapshot().revision());
 	}
 
 	/**
-	 * Waits for a change.
+	 * Subscribes to the changes of a service.
 	 * @param service the name of the service in lower case
-	 * @param listener called after each change, on the thread that has found it
-	 * @return ends the subscription when it is closed
+	 * @param listener called after each change, on the thread that detected the change
+	 * @return a subscription that removes the listener when closed
 	 */
 	Subscription subscribe(String service, Runnable listener) {
 		this.waiting.add(service, listener);

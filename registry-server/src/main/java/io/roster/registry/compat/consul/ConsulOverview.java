@@ -36,10 +36,14 @@ class ConsulOverview {
 
 	private final Map<String, Integer> instancesPerNode = new TreeMap<>();
 
-	/** By state and service, the instances that have a check in this state. */
+	/**
+	 * The instances that have a check in a given state, grouped by state and service.
+	 */
 	private final Map<HealthCheck.State, Map<String, List<Instance>>> byState = new EnumMap<>(HealthCheck.State.class);
 
-	/** By service, the instances that have any check. */
+	/**
+	 * The instances that have at least one check, grouped by service.
+	 */
 	private final Map<String, List<Instance>> checked = new TreeMap<>();
 
 	/** Returns the names of all nodes, sorted. */
@@ -59,10 +63,17 @@ class ConsulOverview {
 		return found.values().stream().flatMap(List::stream).map(this.views::entry).filter(Objects::nonNull).toList();
 	}
 
+	/**
+	 * Returns the mutable map from service to instances for a check state, creating the
+	 * map if necessary.
+	 */
 	private Map<String, List<Instance>> inState(HealthCheck.State state) {
 		return this.byState.computeIfAbsent(state, (key) -> new TreeMap<>());
 	}
 
+	/**
+	 * Indexes the services that have changed since the last query, except for lanes.
+	 */
 	private void update() {
 		Set<String> changed = this.index.takeChangedServices();
 		if (changed == null) {
@@ -72,6 +83,9 @@ class ConsulOverview {
 		changed.stream().filter((service) -> Lanes.laneOf(service) == null).forEach(this::read);
 	}
 
+	/**
+	 * Replaces the indexed nodes and checks of a service with its current ones.
+	 */
 	private void read(String service) {
 		List<Entry> entries = this.views.entries(Stream.of(service));
 		for (String node : this.nodesByService.getOrDefault(service, List.of())) {

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.http.HttpStatus;
 
 /**
- * The calls to a real Consul agent.
+ * A blocking HTTP client for a real Consul agent.
  */
 final class ConsulPeer {
 
@@ -31,8 +31,8 @@ final class ConsulPeer {
 	private final HttpClient http = BoundedCall.client(BOUND);
 
 	/**
-	 * Calls an agent.
-	 * @param url its URL. The password is the token
+	 * Creates a client for an agent.
+	 * @param url the URL of the agent, whose password is used as the ACL token
 	 */
 	ConsulPeer(URI url) {
 		String user = url.getUserInfo();
@@ -40,6 +40,10 @@ final class ConsulPeer {
 		this.address = URI.create(url.toString().replaceFirst("//[^/@]*@", "//").replaceFirst("/+$", ""));
 	}
 
+	/**
+	 * Sends a {@code GET} request and returns the JSON body.
+	 * @throws IOException if the agent does not respond with 200
+	 */
 	JsonNode get(String path) throws IOException {
 		HttpResponse<byte[]> answer = call(path, "GET", "");
 		if (answer.statusCode() != HttpStatus.OK.value()) {
@@ -49,9 +53,10 @@ final class ConsulPeer {
 	}
 
 	/**
-	 * Changes something.
-	 * @return why the agent rejects it, empty if the agent has done it
-	 * @throws IOException if the agent does not answer, or has an error
+	 * Sends a {@code PUT} request.
+	 * @return an empty string on success, or the status and message with which the agent
+	 * rejected the request
+	 * @throws IOException if the agent does not respond, or reports a server error
 	 */
 	String put(String path, String body) throws IOException {
 		HttpResponse<byte[]> answer = call(path, "PUT", body);
@@ -82,7 +87,9 @@ final class ConsulPeer {
 		}
 	}
 
-	/** A name as a part of a path. */
+	/**
+	 * Encodes a name for use as a path segment.
+	 */
 	static String encode(String name) {
 		return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
 	}

@@ -31,19 +31,24 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows the instances of a Consul agent's datacenter here, and those from here there,
- * while applications move. One replica does it at a time. Both sides forget the instances
- * of the other one when no replica is left. While the agent is away, its instances stay.
- * While ZooKeeper is away, the last replica goes on with the instances that it knows.
+ * Exchanges instances with a real Consul agent while applications migrate. Imports the
+ * instances of the agent's datacenter, and exports Roster's instances to the agent.
  * <p>
- * The agent learns of an instance only while the instance is in service: the agent
- * removes a service whose check has failed for a minute.
+ * Only one replica synchronizes at a time. When no replica is left, the copies expire on
+ * both sides. While the agent is unreachable, the imported instances are kept. While
+ * ZooKeeper is unreachable, the replica that was last responsible continues with the
+ * instances that it knows.
+ * <p>
+ * An instance is only exported while it is in service, because the agent removes a
+ * service whose check has failed for a minute.
  */
 @Slf4j
 @Component
 class ConsulPeerSync implements AutoCloseable {
 
-	/** The metadata that marks what came from here. */
+	/**
+	 * The metadata key that marks exported instances.
+	 */
 	private static final String MARK = "registered-by";
 
 	private static final String ROSTER = "roster";
@@ -65,10 +70,15 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private static final Duration RENEWAL = Duration.ofSeconds(10);
 
-	/** How long the agent's instances stay here when no replica renews them. */
+	/**
+	 * The time after which imported instances expire if no replica renews them.
+	 */
 	private static final Duration TTL = Duration.ofMinutes(10);
 
-	/** Consul rejects an instance that has any other key. */
+	/**
+	 * The pattern of valid metadata keys. Consul rejects an instance that has any other
+	 * key.
+	 */
 	private static final Pattern KEY = Pattern.compile("(?!consul-)[a-zA-Z0-9_-]{1,128}");
 
 	private static final int LONGEST_VALUE = 512;
@@ -77,7 +87,11 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private static final int HIGHEST_WEIGHT = 65_535;
 
-	/** In one round alone, the connection to ZooKeeper may be lost just then. */
+	/**
+	 * The number of rounds after which this replica assumes that another one has taken
+	 * over. One round is not enough, because the connection to ZooKeeper may have been
+	 * lost at that very moment.
+	 */
 	private static final int HANDED_OVER = 2;
 
 	private final Directory directory;
@@ -90,10 +104,14 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private final CheckingReplicas replicas;
 
-	/** What the agent has, by id. */
+	/**
+	 * The exported registrations that the agent holds, by service id.
+	 */
 	private final Map<String, JsonNode> told = new HashMap<>();
 
-	/** What the agent has rejected, by id. */
+	/**
+	 * The registrations that the agent has rejected, by service id.
+	 */
 	private final Map<String, JsonNode> rejected = new HashMap<>();
 
 	private final ImportedInstances imported;
@@ -104,10 +122,16 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private boolean failing;
 
-	/** Whether the agent may not know all instances, or may have restarted. */
+	/**
+	 * Whether the last exchange did not complete, so that the agent may lack instances or
+	 * may have restarted.
+	 */
 	private boolean behind;
 
-	/** In how many rounds another replica has done it since this one did. */
+	/**
+	 * The number of rounds in which another replica has been responsible since this
+	 * replica last was.
+	 */
 	private int roundsOfOthers = HANDED_OVER;
 
 	ConsulPeerSync(Directory directory, ConsulViews views, ConsulClients clients, Registrations registrations,
@@ -121,6 +145,9 @@ class ConsulPeerSync implements AutoCloseable {
 		this.properties = properties;
 	}
 
+	/**
+	 * Starts the periodic synchronization if a peer is configured.
+	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
 		if (this.properties.peer() != null) {
@@ -129,6 +156,11 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Runs one round of renewing, exporting and importing instances. Only clears the
+	 * cached state if another replica has taken over or the local data is not loaded yet.
+	 * Logs the first of a series of failures, and the recovery.
+	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
 		boolean holds = this.replicas.hold("consul-peer");
@@ -179,9 +211,11 @@ class ConsulPeerSync implements AutoCloseable {
 	}
 
 	/**
-	 * Looks for what the agent has lost, and for what another replica has registered
-	 * there. What is not needed any more leaves the agent only if this replica
-	 * {@code decides}.
+	 * Reconciles {@link #told} with the agent's services. Drops the entries that the
+	 * agent has lost, so that they are exported again.
+	 * @param agent the agent to query
+	 * @param decides whether to also adopt the services that other replicas have
+	 * exported, so that this replica deregisters the obsolete ones
 	 */
 	private void compare(ConsulPeer agent, boolean decides) throws IOException {
 		JsonNode there = agent.get("/v1/agent/services");
@@ -198,6 +232,10 @@ class ConsulPeerSync implements AutoCloseable {
 		return service.path("Meta").path(MARK).asString("").equals(ROSTER);
 	}
 
+	/**
+	 * Exports all instances that were not imported and have no failing check, and
+	 * deregisters the other exported instances from the agent.
+	 */
 	private void tell(ConsulPeer agent, boolean renews) throws IOException {
 		Map<String, ConsulViews.Entry> here = new LinkedHashMap<>();
 		for (ConsulViews.Entry entry : this.views.all()) {
@@ -206,7 +244,7 @@ class ConsulPeerSync implements AutoCloseable {
 			}
 		}
 		this.rejected.keySet().retainAll(here.keySet());
-		// New instances come first, so that no service is empty in between.
+		// Register before deregistering, so that no service is temporarily empty.
 		for (Map.Entry<String, ConsulViews.Entry> each : here.entrySet()) {
 			tell(agent, each.getKey(), each.getValue(), renews);
 		}
@@ -218,6 +256,11 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Registers an instance with the agent if it is new or has changed, and passes its
+	 * TTL check. An unchanged or previously rejected instance is only handled in a
+	 * renewal round. Nothing is registered while the directory is stale.
+	 */
 	private void tell(ConsulPeer agent, String id, ConsulViews.Entry entry, boolean renews) throws IOException {
 		ObjectNode body = this.views.service(entry);
 		body.remove("Datacenter");
@@ -255,7 +298,10 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
-	/** Leaves out what Consul rejects. */
+	/**
+	 * Returns the metadata entries that are within Consul's limits, plus the marker for
+	 * exported instances.
+	 */
 	private static ObjectNode metadata(JsonNode all) {
 		ObjectNode metadata = JsonNodeFactory.instance.objectNode();
 		all.properties()
@@ -267,6 +313,10 @@ class ConsulPeerSync implements AutoCloseable {
 		return metadata.put(MARK, ROSTER);
 	}
 
+	/**
+	 * Fetches the instances of the agent's datacenter, except for the Consul servers and
+	 * the instances that Roster has exported.
+	 */
 	private Map<RegistrationKey, ClientRegistration> read(ConsulPeer agent) throws IOException {
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
 		for (String service : agent.get("/v1/catalog/services").propertyNames()) {
@@ -279,6 +329,10 @@ class ConsulPeerSync implements AutoCloseable {
 		return all;
 	}
 
+	/**
+	 * Verifies that the token may read instances, by checking that the Consul servers
+	 * themselves are visible.
+	 */
 	private static void requireReadable(ConsulPeer agent) throws IOException {
 		if (agent.get(HEALTH + ITSELF).isEmpty()) {
 			throw new IOException("it hides its instances. The token needs service_prefix \"\" { policy = \"write\" }"
@@ -286,6 +340,10 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Converts an entry of Consul's health API to a registration and adds it to the map.
+	 * An invalid entry is skipped and logged once.
+	 */
 	private void read(JsonNode entry, Map<RegistrationKey, ClientRegistration> all) {
 		ObjectNode service = ((ObjectNode) entry.path("Service")).deepCopy();
 		boolean works = entry.path("Checks")

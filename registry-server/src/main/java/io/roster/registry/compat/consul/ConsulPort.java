@@ -10,8 +10,9 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.stereotype.Component;
 
 /**
- * Opens another port, with the address and the limits of the first one. A customizer
- * without an order runs last, when the first port has all its settings.
+ * Opens an additional plain HTTP port for Consul clients, with the address and limits of
+ * the main port. Fails if the main port uses TLS. This customizer has no order, so it
+ * runs last, when the main port is fully configured.
  */
 @Component
 @ConditionalOnProperty("roster.consul.port")

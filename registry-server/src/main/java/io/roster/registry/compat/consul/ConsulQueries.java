@@ -25,8 +25,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
- * Answers questions about instances, at once or when something has changed. No thread
- * waits.
+ * Answers Consul queries, either immediately or, for a blocking query, after a change or
+ * a timeout. A waiting query does not occupy a thread.
  */
 @Component
 @RequiredArgsConstructor
@@ -36,10 +36,15 @@ class ConsulQueries {
 
 	private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
-	/** For how long a replica may be behind another one that the client has asked. */
+	/**
+	 * How long this replica may lag behind the replica that the client queried before.
+	 * Limits the wait if the client's index is ahead of this replica.
+	 */
 	private static final Duration BEHIND = Duration.ofSeconds(1);
 
-	/** Lists without them would have wrong entries. */
+	/**
+	 * The unsupported query parameters. Ignoring them would return wrong entries.
+	 */
 	private static final List<String> UNKNOWN = List.of("filter", "node-meta", "ns", "partition", "peer");
 
 	private final Directory directory;
@@ -53,12 +58,13 @@ class ConsulQueries {
 	private final ConsulAnswers answers;
 
 	/**
-	 * Answers a question.
-	 * @param name about which service, in upper or lower case, or {@link ConsulIndex#ALL}
-	 * @param question what is asked about the service
-	 * @param request the request
-	 * @return a {@code ResponseEntity}, or a {@code DeferredResult} of it if the client
-	 * waits
+	 * Answers a query. If the request has an {@code index} and the service has not
+	 * changed since, the response is deferred until a change or the timeout.
+	 * @param name the name of the service, ignoring case, or {@link ConsulIndex#ALL}
+	 * @param question the query
+	 * @param request the HTTP request
+	 * @return a {@code ResponseEntity}, or a {@code DeferredResult} if the response is
+	 * deferred
 	 */
 	Object answer(String name, Question<?> question, HttpServletRequest request) {
 		String service = name.toLowerCase(Locale.ROOT);
@@ -79,7 +85,10 @@ class ConsulQueries {
 		}, () -> now(service, question, asked));
 	}
 
-	/** The number first: the list is at least as new. */
+	/**
+	 * Creates a response with the current data and Consul's headers. The index is read
+	 * first, so that the body is at least as recent as the index.
+	 */
 	private ResponseEntity<Resource> now(String service, Question<?> question, long asked) {
 		long changed = this.index.of(service);
 		long number = Math.max(changed, Math.min(asked, this.index.newest()));
@@ -120,6 +129,10 @@ class ConsulQueries {
 		}
 	}
 
+	/**
+	 * Rejects a request whose {@code dc} parameter names a datacenter other than the
+	 * configured one.
+	 */
 	private void requireDatacenter(HttpServletRequest request) {
 		String datacenter = request.getParameter("dc");
 		if (StringUtils.hasLength(datacenter) && !datacenter.equals(this.properties.datacenter())) {
@@ -129,13 +142,16 @@ class ConsulQueries {
 	}
 
 	/**
-	 * Whether a parameter is set: without a value, or not to {@code false} as Go writes
-	 * it.
+	 * Returns whether a flag parameter is set, that is, present with no value or with any
+	 * value other than Go's spellings of {@code false}.
 	 */
 	static boolean isSet(@Nullable String value) {
 		return value != null && !Set.of("false", "f", "0").contains(value.toLowerCase(Locale.ROOT));
 	}
 
+	/**
+	 * Returns the {@code index} parameter, or 0 if it is missing.
+	 */
 	private static long index(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("index"), "");
 		if (!text.matches("\\d{0,18}")) {
@@ -144,7 +160,10 @@ class ConsulQueries {
 		return text.isEmpty() ? 0 : Long.parseLong(text);
 	}
 
-	/** As in Consul: 0 is the usual time, and any other number needs a unit. */
+	/**
+	 * Returns the {@code wait} parameter, limited to the maximum. As in Consul, 0 or no
+	 * value selects the default, and any other number needs a unit.
+	 */
 	private static Duration wait(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("wait"), "");
 		if (text.matches("0*[1-9]\\d*")) {

@@ -23,25 +23,34 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads what a Consul client sends to register a service.
+ * A service registration parsed from the request of a Consul client.
  *
- * @param key the client's name for its instance
- * @param registration what is registered
+ * @param key the key by which the client identifies its instance
+ * @param registration the data to register
  */
 record ConsulRegistration(RegistrationKey key, ClientRegistration registration) {
 
-	/** The kind of client, as the API names it. */
+	/**
+	 * The client type, as shown in the API.
+	 */
 	static final String CLIENT = "consul";
 
-	/** Whether a Consul agent has told it. */
+	/**
+	 * The field that marks a registration as imported from a real Consul agent.
+	 */
 	private static final String REPLICATED = "replicated";
 
-	/** Without checks, a service stays until its client ends it. */
+	/**
+	 * The TTL of a registration. A service without checks stays registered until its
+	 * client deregisters it.
+	 */
 	private static final Duration FOR_EVER = Duration.ofDays(3_650);
 
 	private static final int HIGHEST_PORT = 65_535;
 
-	/** Where a server listens on all addresses. */
+	/**
+	 * The wildcard addresses, which a server uses to listen on all interfaces.
+	 */
 	private static final Set<String> ANY = Set.of("0.0.0.0", "::", "[::]");
 
 	static RegistrationKey key(String scope, String id) {
@@ -49,12 +58,12 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Reads a service.
-	 * @param body what the client says
-	 * @param caller the address from which the client calls
-	 * @param properties whose ids are unique
+	 * Parses a service definition.
+	 * @param body the request body
+	 * @param caller the address of the client
+	 * @param properties the settings that determine the scope of ids
 	 * @return the registration
-	 * @throws InvalidRequestException if it is no service
+	 * @throws InvalidRequestException if the definition is invalid or unsupported
 	 */
 	static ConsulRegistration read(ConsulBody body, String caller, ConsulProperties properties) {
 		String name = InvalidRequestException.checked("Name", () -> ServiceName.requireValid(body.text("Name")));
@@ -78,9 +87,11 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * This came from a Consul agent, and not from the client itself.
-	 * @param works whether its checks pass there
-	 * @param ttl how long the instance stays when no replica renews it
+	 * Marks this registration as imported from a real Consul agent, and returns a copy
+	 * without checks.
+	 * @param works whether the checks pass in Consul, which selects the status {@code UP}
+	 * or {@code OUT_OF_SERVICE}
+	 * @param ttl the time after which the instance expires if no replica renews it
 	 */
 	ClientRegistration replicated(boolean works, Duration ttl) {
 		((ObjectNode) this.registration.fields()).put(REPLICATED, true);
@@ -89,7 +100,10 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return this.registration.copy(data, ttl, List.of());
 	}
 
-	/** In Consul, an id is always unique at its node alone. */
+	/**
+	 * Returns the key for an imported instance. The key always includes the node, because
+	 * Consul's ids are only unique per node.
+	 */
 	static RegistrationKey replicatedKey(String node, String id) {
 		return key("peer " + node, id);
 	}
@@ -98,6 +112,10 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return state.fields().path(REPLICATED).asBoolean(false);
 	}
 
+	/**
+	 * Builds the instance's metadata from {@code Meta}, {@code Tags} and {@code Weights}.
+	 * Rejects the reserved status key.
+	 */
 	private static Map<String, String> metadata(ConsulBody body) {
 		Map<String, String> metadata = new LinkedHashMap<>(body.map("Meta"));
 		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
@@ -117,6 +135,10 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return metadata;
 	}
 
+	/**
+	 * Validates the address and port, and creates the instance data. A Consul service may
+	 * have no port (0), in which case the data has neither address nor port.
+	 */
 	private static InstanceData data(String address, int port) {
 		// Consul's services may have no port.
 		int at = (port != 0) ? InvalidRequestException.checked("Port", port, HIGHEST_PORT) : 1;
@@ -124,6 +146,10 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return (port != 0) ? data : new InstanceData(null, null, false, InstanceStatus.UP, Map.of());
 	}
 
+	/**
+	 * Parses the {@code Check} and {@code Checks} fields. The default check id is
+	 * {@code service:<id>}, followed by a number if there are several checks.
+	 */
 	private static List<HealthCheck> checks(ConsulBody body, String id, String name, String address) {
 		// As in Consul, an empty Check is none.
 		Stream<String> fields = body.has("Check") ? Stream.of("Check", "Checks") : Stream.of("Checks");
@@ -137,12 +163,12 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * The checks after a service was registered again: one that was there keeps its last
-	 * result.
-	 * @param before the checks that are there
-	 * @param next the checks of the registration
-	 * @param replace whether all others are dropped
-	 * @return the checks
+	 * Merges the checks of a repeated registration into the existing checks. A check that
+	 * already exists keeps its last result.
+	 * @param before the existing checks
+	 * @param next the checks of the new registration
+	 * @param replace whether to drop the existing checks that the new registration omits
+	 * @return the merged checks
 	 */
 	static List<HealthCheck> merge(List<HealthCheck> before, List<HealthCheck> next, boolean replace) {
 		Map<String, HealthCheck> merged = new LinkedHashMap<>();
@@ -155,9 +181,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Reads the result of a check.
-	 * @param text a word of Consul's
-	 * @return the state; {@code null} if the word is none
+	 * Parses the status of a check.
+	 * @param text a Consul status, such as {@code passing}
+	 * @return the state, or {@code null} if the status is unknown
 	 */
 	static HealthCheck.@Nullable State state(String text) {
 		return switch (text.toLowerCase(Locale.ROOT)) {
@@ -169,8 +195,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * The texts that are stored with a registration. The agent is the address from which
-	 * the client has called.
+	 * The text fields that are stored with a registration. {@code AGENT} is the address
+	 * from which the client registered.
 	 */
 	enum Field {
 
@@ -178,6 +204,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 
 		final String key = name().toLowerCase(Locale.ROOT);
 
+		/**
+		 * Returns the value of this field, or an empty string if it is missing.
+		 */
 		String of(ClientState state) {
 			return state.fields().path(this.key).asString("");
 		}

@@ -8,18 +8,24 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The tags of an instance. Roster has none, so they stand in its metadata, where an
- * application with Roster's starter can set them, too: {@code v1,blue}, or a JSON array
- * if a tag contains a comma.
+ * Converts Consul tags to and from instance metadata. Roster has no tags, so they are
+ * stored in a metadata entry, which applications with Roster's starter can also set. The
+ * value is a list such as {@code v1,blue}, or a JSON array if a tag contains a comma.
  */
 final class ConsulTags {
 
-	/** The key of the metadata. */
+	/**
+	 * The metadata key under which the tags are stored.
+	 */
 	static final String KEY = "tags";
 
 	private ConsulTags() {
 	}
 
+	/**
+	 * Joins the tags with commas, or returns a JSON array if the joined text would be
+	 * read back differently.
+	 */
 	static String write(List<String> tags) {
 		String text = String.join(",", tags);
 		return read(Map.of(KEY, text)).equals(tags) ? text : JsonMapper.shared().writeValueAsString(tags);
@@ -32,7 +38,7 @@ final class ConsulTags {
 				return JsonMapper.shared().readTree(text).valueStream().map((tag) -> tag.asString("")).toList();
 			}
 			catch (JacksonException ex) {
-				// A tag that begins with a bracket.
+				// The value is not JSON, but a tag that begins with a bracket.
 				return List.of(text);
 			}
 		}

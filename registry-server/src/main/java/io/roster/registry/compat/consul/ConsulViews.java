@@ -28,8 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows instances as Consul's clients know them. Each address from which clients have
- * registered is a node of its own, because the ids of services are unique there.
+ * Converts instances to Consul's JSON formats. Each address from which clients have
+ * registered appears as a separate node, because service ids are unique per address.
  */
 @Component
 class ConsulViews {
@@ -55,7 +55,10 @@ class ConsulViews {
 				all.stream().flatMap((each) -> ConsulTags.read(each.metadata()).stream()).distinct().sorted()));
 	}
 
-	/** The answer to {@code /v1/catalog/services}. */
+	/**
+	 * Returns the body for {@code /v1/catalog/services}, which maps each service outside
+	 * lanes to its tags.
+	 */
 	ObjectNode tagsOfServices() {
 		ObjectNode services = JSON.objectNode();
 		servicesOutsideLanes().forEach((name) -> services.set(name, this.tags.of(this.directory.instances(name))));
@@ -74,7 +77,9 @@ class ConsulViews {
 		return services().filter((name) -> Lanes.laneOf(name) == null);
 	}
 
-	/** The instances of all services that have this name in upper or lower case. */
+	/**
+	 * Returns the instances of all services with the given name, ignoring case.
+	 */
 	List<Entry> entriesInAnyCase(String service) {
 		return entries(this.index.names(service).stream());
 	}
@@ -83,7 +88,9 @@ class ConsulViews {
 		return entries(services());
 	}
 
-	/** The instances that were registered from one address. */
+	/**
+	 * Returns the instances that Consul clients have registered from the given address.
+	 */
 	List<Entry> entriesOfAgent(String agent) {
 		return entries(this.clients.of(agent).map(Field.SERVICE::of).distinct()).stream()
 			.filter((entry) -> !entry.replicated() && entry.node().equals(agent))
@@ -92,7 +99,8 @@ class ConsulViews {
 	}
 
 	/**
-	 * The instances of some services that have an address, in the order of the directory.
+	 * Returns the instances of the given services in the order of the directory, omitting
+	 * instances without an address.
 	 */
 	List<Entry> entries(Stream<String> services) {
 		return services.flatMap((service) -> this.directory.instances(service).instances().stream())
@@ -101,6 +109,11 @@ class ConsulViews {
 			.toList();
 	}
 
+	/**
+	 * Returns the Consul view of an instance. Returns {@code null} for a Consul client's
+	 * instance whose registration is not known yet, and for any other instance without an
+	 * address.
+	 */
 	@Nullable Entry entry(Instance instance) {
 		List<String> tags = ConsulTags.read(instance.metadata());
 		if (!RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT)) {
@@ -108,13 +121,16 @@ class ConsulViews {
 			return (address != null)
 					? new Entry(instance, instance.id(), address, address, checks(instance, null), tags, false) : null;
 		}
-		// The instance is known a moment before what its client has said.
+		// An instance becomes visible shortly before the state of its registration.
 		ClientState state = this.clients.state(instance);
 		return (state != null) ? new Entry(instance, Field.ID.of(state), Field.AGENT.of(state), Field.ADDRESS.of(state),
 				checks(instance, state), tags, ConsulRegistration.isReplicated(state)) : null;
 	}
 
-	/** Who is not UP for another reason than its checks is in maintenance. */
+	/**
+	 * Returns the checks of an instance. Adds a critical maintenance check if the
+	 * instance is not {@code UP} for a reason other than its checks.
+	 */
 	private static List<HealthCheck> checks(Instance instance, @Nullable ClientState state) {
 		List<HealthCheck> checks = new ArrayList<>((state != null) ? state.checks() : List.of());
 		boolean set = state != null && state.override() != null && state.override() != InstanceStatus.UP;
@@ -127,7 +143,9 @@ class ConsulViews {
 		return checks;
 	}
 
-	/** An entry of {@code /v1/health/service}. */
+	/**
+	 * Returns an instance in the format of {@code /v1/health/service}.
+	 */
 	ObjectNode health(Entry entry) {
 		ObjectNode shown = JSON.objectNode().set("Node", node(entry.node())).set("Service", service(entry));
 		ArrayNode checks = shown.putArray("Checks");
@@ -148,7 +166,9 @@ class ConsulViews {
 		return node;
 	}
 
-	/** A service as its agent shows it. */
+	/**
+	 * Returns an instance in the format in which an agent lists its services.
+	 */
 	ObjectNode service(Entry entry) {
 		ObjectNode service = JSON.objectNode();
 		service.put("ID", entry.id()).put("Service", entry.instance().name());
@@ -157,7 +177,7 @@ class ConsulViews {
 		StatusSetting.metadataOf(entry.instance()).forEach(metadata::put);
 		metadata.remove(ConsulTags.KEY);
 		if (entry.instance().secure()) {
-			// Spring's client looks there for https.
+			// Spring's Consul client reads this entry to choose HTTPS.
 			metadata.put("secure", "true");
 		}
 		service.put("Port", Objects.requireNonNullElse(entry.instance().port(), 0));
@@ -165,7 +185,9 @@ class ConsulViews {
 		return service.put("EnableTagOverride", false).put("Datacenter", this.properties.datacenter());
 	}
 
-	/** An entry of {@code /v1/catalog/service}. */
+	/**
+	 * Returns an instance in the format of {@code /v1/catalog/service}.
+	 */
 	ObjectNode catalog(Entry entry) {
 		ObjectNode shown = node(entry.node(), "NodeMeta");
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
@@ -177,7 +199,8 @@ class ConsulViews {
 
 	ObjectNode check(Entry entry, HealthCheck check) {
 		ObjectNode shown = JSON.objectNode();
-		// Its id is unique at the node.
+		// Append the service id to the id of a built-in check, because check ids are
+		// unique per node.
 		String id = check.id().startsWith("_") ? check.id() + ":" + entry.id() : check.id();
 		shown.put("Node", entry.node()).put("CheckID", id).put("Name", check.name());
 		shown.put("Status", check.state().name().toLowerCase(Locale.ROOT));
@@ -194,15 +217,16 @@ class ConsulViews {
 	}
 
 	/**
-	 * An instance of any client.
+	 * The Consul view of an instance, regardless of the protocol with which it was
+	 * registered.
 	 *
-	 * @param instance the instance
-	 * @param id the id that is unique at its node
-	 * @param node the address of its agent
-	 * @param address its own address
-	 * @param checks its checks
-	 * @param tags its tags
-	 * @param replicated whether a Consul agent has told it
+	 * @param instance the instance in the directory
+	 * @param id the service id, which is unique per node
+	 * @param node the address of the instance's agent
+	 * @param address the address of the instance
+	 * @param checks the health checks
+	 * @param tags the Consul tags
+	 * @param replicated whether the instance was imported from a real Consul agent
 	 */
 	record Entry(Instance instance, String id, String node, String address, List<HealthCheck> checks, List<String> tags,
 			boolean replicated) {

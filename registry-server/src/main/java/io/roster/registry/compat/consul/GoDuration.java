@@ -10,12 +10,14 @@ import io.roster.http.problem.InvalidRequestException;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * Durations as programs in Go write them: {@code 1m30s}, {@code 1.5h}, or a number of
+ * Parses durations in Go's format: {@code 1m30s}, {@code 1.5h}, or a number of
  * nanoseconds.
  */
 final class GoDuration {
 
-	/** Each part begins where the last one has ended. */
+	/**
+	 * Matches a number with its unit, directly after the previous match.
+	 */
 	private static final Pattern PART = Pattern.compile("\\G(\\d{1,18}(?:\\.\\d{0,9})?)(ns|us|µs|ms|s|m|h)");
 
 	private static final Pattern NANOS = Pattern.compile("\\d{1,18}");
@@ -26,11 +28,11 @@ final class GoDuration {
 	}
 
 	/**
-	 * Reads a duration.
-	 * @param field the field or the parameter that it is
-	 * @param text what was sent
-	 * @return the duration, up to a hundred years
-	 * @throws InvalidRequestException if it is none
+	 * Parses a duration.
+	 * @param field the name of the field or parameter, for the error message
+	 * @param text the text to parse
+	 * @return the duration, limited to a hundred years
+	 * @throws InvalidRequestException if the text is not a duration
 	 */
 	static Duration parse(String field, String text) {
 		if (NANOS.matcher(text).matches()) {

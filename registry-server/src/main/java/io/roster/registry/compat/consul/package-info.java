@@ -1,8 +1,8 @@
 /**
- * Consul's HTTP API, so that Consul's own clients register here and find each other
- * without a change to the application. What they send and need was recorded: field names,
- * status codes and the rules of the index in here are theirs. Begin with
- * {@code AgentController} and {@code CatalogController}.
+ * Implements Consul's HTTP API, so that applications with a Consul client can register
+ * and discover each other without changes. The field names, status codes and index rules
+ * follow recorded traffic of these clients. Begin with {@code AgentController} and
+ * {@code CatalogController}.
  */
 @NullMarked
 package io.roster.registry.compat.consul;

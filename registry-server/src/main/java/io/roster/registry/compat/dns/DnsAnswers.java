@@ -39,8 +39,8 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /**
- * Answers queries from the directory: authoritative for one zone, and for nothing else.
- * Only instances that are UP are told. Blocks nowhere; safe for use by many threads.
+ * Answers DNS queries from the directory, as the authoritative server for a single zone.
+ * Responses contain only instances that are {@code UP}. Non-blocking and thread-safe.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc1035">RFC 1035</a>,
  * <a href="https://www.rfc-editor.org/rfc/rfc2782">RFC 2782 (SRV)</a>,
@@ -50,7 +50,10 @@ import org.xbill.DNS.Type;
 @Slf4j
 final class DnsAnswers {
 
-	/** The size for queries. It avoids fragments, as the DNS flag day 2020 advises. */
+	/**
+	 * The UDP payload size that this server advertises for queries. DNS Flag Day 2020
+	 * recommends this size to avoid fragmentation.
+	 */
 	private static final int ADVERTISED_UDP = 1232;
 
 	/** Limits the traffic that a query with a forged sender can cause. */
@@ -60,10 +63,15 @@ final class DnsAnswers {
 
 	static final int LARGEST_TCP = 65_535;
 
-	/** With their addresses they fit into 64 kB. */
+	/**
+	 * The maximum number of instances in a response. Together with their addresses, they
+	 * fit into 64 kB.
+	 */
 	private static final int MOST_INSTANCES = 500;
 
-	/** An SRV record has 16 bits for it. */
+	/**
+	 * The maximum weight, which is a 16-bit field of an SRV record.
+	 */
 	private static final int HIGHEST_WEIGHT = 65_535;
 
 	private static final int HOUR = 3600;
@@ -94,10 +102,10 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Answers a query that came by UDP.
-	 * @param query what was received
-	 * @return the answer, cut off and marked so (TC) where the asker takes less;
-	 * {@code null} for what is to be ignored
+	 * Answers a query received over UDP.
+	 * @param query the encoded query
+	 * @return the encoded response, truncated and flagged TC if it exceeds the size that
+	 * the client accepts, or {@code null} if the message must be ignored
 	 */
 	byte @Nullable [] udp(byte[] query) {
 		return answer(query, (read) -> {
@@ -107,18 +115,21 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Answers a query that came by TCP.
-	 * @param query what was received
-	 * @return the answer; {@code null} for what is to be ignored
+	 * Answers a query received over TCP.
+	 * @param query the encoded query
+	 * @return the encoded response, or {@code null} if the message must be ignored
 	 */
 	byte @Nullable [] tcp(byte[] query) {
 		return answer(query, (read) -> LARGEST_TCP);
 	}
 
 	/**
-	 * As BIND, unbound and CoreDNS do: whoever sends a query that cannot be read learns
-	 * it, if there is a header. An answer is never answered, because two servers could
-	 * send each other errors for ever.
+	 * Parses a query and returns the encoded response, truncated to the size limit. As in
+	 * BIND, Unbound and CoreDNS, a malformed query receives an error response if its
+	 * header is readable.
+	 * <p>
+	 * Returns {@code null} if the message has no header or is itself a response.
+	 * Answering responses could make two servers exchange errors forever.
 	 */
 	private byte @Nullable [] answer(byte[] query, ToIntFunction<Message> takes) {
 		Header asked = header(query);
@@ -147,6 +158,9 @@ final class DnsAnswers {
 		}
 	}
 
+	/**
+	 * Creates an empty response with the id, opcode and RD flag of the query.
+	 */
 	private static Message answerTo(Header asked) {
 		Message answer = new Message(asked.getID());
 		answer.getHeader().setFlag(Flags.QR);
@@ -164,26 +178,30 @@ final class DnsAnswers {
 		}
 		OPTRecord edns = query.getOPT();
 		if (edns != null && edns.getVersion() != 0) {
-			// BADVERS is 16: its upper bits stand in the OPT record, and the lower ones
-			// are those of NOERROR.
+			// BADVERS is 16. Its upper bits are stored in the OPT record, and its lower
+			// bits equal NOERROR.
 			answer.addRecord(new OPTRecord(ADVERTISED_UDP, 1, 0), Section.ADDITIONAL);
 			return answer;
 		}
 		answer.getHeader().setRcode(fill(answer, query, question));
 		if (edns != null) {
-			// RFC 3225: a resolver that finds another DO bit may ask without EDNS.
+			// Echo the DO bit (RFC 3225). Otherwise, a resolver may retry without EDNS.
 			answer.addRecord(new OPTRecord(ADVERTISED_UDP, 0, 0, edns.getFlags() & ExtendedFlags.DO),
 					Section.ADDITIONAL);
 		}
 		return answer;
 	}
 
+	/**
+	 * Validates a query, adds the matching records to the response, and returns the
+	 * response code. A negative response receives the zone's SOA record.
+	 */
 	private int fill(Message answer, Message query, @Nullable Record question) {
 		Header asked = query.getHeader();
 		if (asked.getOpcode() != Opcode.QUERY) {
 			return Rcode.NOTIMP;
 		}
-		// RFC 6891 has at most one OPT record.
+		// RFC 6891 allows at most one OPT record.
 		long edns = query.getSection(Section.ADDITIONAL).stream().filter(OPTRecord.class::isInstance).count();
 		if (question == null || asked.getCount(Section.QUESTION) != 1 || edns > 1) {
 			return Rcode.FORMERR;
@@ -205,10 +223,14 @@ final class DnsAnswers {
 		return found.isPresent() ? Rcode.NOERROR : Rcode.NXDOMAIN;
 	}
 
+	/**
+	 * Adds the records of the queried type for the routable instances, in random order.
+	 * The name of the zone itself only has an SOA record.
+	 */
 	private void records(Message answer, Record question, DnsQuestion.Found found) {
 		Name name = question.getName();
 		int type = question.getType();
-		// Who takes the first one takes another one each time.
+		// Shuffle to spread the load of clients that always use the first record.
 		List<Instance> all = new ArrayList<>(found.instances());
 		Collections.shuffle(all);
 		List<Instance> up = all.stream().filter(Instance::routable).limit(MOST_INSTANCES).toList();
@@ -235,9 +257,10 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Returns a CNAME record for the first host name, as Consul does. In a resolver's
-	 * cache, this record hides all others of its name. So there is none if an instance
-	 * has an IP address, or if the name is meant for SRV queries.
+	 * Returns a CNAME record for the first instance with a host name, as Consul does. In
+	 * a resolver's cache, a CNAME record hides all other records of the same name. The
+	 * result is therefore empty if any instance has an IP address, or if the name is
+	 * meant for SRV queries.
 	 */
 	private Optional<Record> alias(Name name, List<Instance> instances) {
 		boolean hasIpAddress = instances.stream().anyMatch((instance) -> address(name, instance).isPresent());
@@ -253,6 +276,10 @@ final class DnsAnswers {
 		return Optional.empty();
 	}
 
+	/**
+	 * Adds the SRV record of an instance, and an additional address record if the target
+	 * is in this zone. Skips an instance without a target or port.
+	 */
 	private void service(Message answer, Name name, Instance instance) {
 		Name target = target(instance);
 		Integer port = instance.port();
@@ -266,7 +293,11 @@ final class DnsAnswers {
 		}
 	}
 
-	/** An address that is a name stands for itself; the others get names of their own. */
+	/**
+	 * Returns the DNS name that SRV and CNAME records point to: the instance's host name,
+	 * or a generated name in this zone if the instance has an IP address. Returns
+	 * {@code null} if the instance has no address or no valid DNS name.
+	 */
 	private @Nullable Name target(Instance instance) {
 		String address = instance.address();
 		if (address == null) {
@@ -282,12 +313,16 @@ final class DnsAnswers {
 			return Name.fromString(escape(DnsQuestion.label(instance)) + "." + service + "." + this.zone);
 		}
 		catch (TextParseException ex) {
-			// A service whose name does not fit into DNS is not in it.
+			// A service whose name is not valid in DNS is omitted.
 			log.debug("{} has no name in DNS", instance.path(), ex);
 			return null;
 		}
 	}
 
+	/**
+	 * Converts a label to lower case, and escapes its special bytes as decimal codes in
+	 * zone file syntax.
+	 */
 	private static String escape(String label) {
 		StringBuilder escaped = new StringBuilder();
 		for (byte each : label.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8)) {
@@ -298,6 +333,10 @@ final class DnsAnswers {
 		return escaped.toString();
 	}
 
+	/**
+	 * Returns an A or AAAA record for the instance, or an empty result if the instance
+	 * has no IP address.
+	 */
 	private Optional<Record> address(Name name, Instance instance) {
 		return Optional.ofNullable(instance.address())
 			.flatMap(DnsAnswers::literal)
@@ -305,7 +344,9 @@ final class DnsAnswers {
 					: new AAAARecord(name, DClass.IN, this.ttl, address));
 	}
 
-	/** Asks nobody. */
+	/**
+	 * Parses an IP address without a DNS lookup. The result is empty for a host name.
+	 */
 	private static Optional<InetAddress> literal(String address) {
 		try {
 			return Optional.of(Address.getByAddress(address));

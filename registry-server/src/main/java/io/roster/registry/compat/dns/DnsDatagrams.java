@@ -19,16 +19,20 @@ import java.util.stream.Collectors;
 import lombok.extern.slf4j.Slf4j;
 
 /**
- * Answers queries by UDP, on one thread. A client drops an answer that comes from another
- * address than it has asked, and Java does not say to which address a datagram was sent.
- * So a server that listens on all addresses has a further socket for each of them, which
- * gets the datagrams for this address. The first socket gets the others: those to
- * addresses that the machine has got since, or that it does not list, such as 127.0.0.2.
+ * Serves DNS queries over UDP on a single thread.
+ * <p>
+ * A client drops a response that does not come from the address that it queried, and Java
+ * does not expose the destination address of a datagram. A server that listens on the
+ * wildcard address therefore opens an additional socket for each local address. The main
+ * socket receives the remaining datagrams: those for addresses that were added later, or
+ * that the machine does not list, such as 127.0.0.2.
  */
 @Slf4j
 final class DnsDatagrams implements AutoCloseable {
 
-	/** The shortest time between two looks for new addresses. */
+	/**
+	 * The minimum interval between two scans for new local addresses.
+	 */
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
 	private final DnsAnswers answers;
@@ -39,7 +43,9 @@ final class DnsDatagrams implements AutoCloseable {
 
 	private final boolean everywhere;
 
-	/** Sockets for one address each. */
+	/**
+	 * The additional sockets, by local address.
+	 */
 	private final Map<String, DatagramChannel> further = new HashMap<>();
 
 	private final ByteBuffer buffer = ByteBuffer.allocate(DnsAnswers.LARGEST_TCP);
@@ -47,10 +53,10 @@ final class DnsDatagrams implements AutoCloseable {
 	private long looked;
 
 	/**
-	 * Binds the port.
-	 * @param answers answers the queries
-	 * @param address where to listen. Nothing else may listen there
-	 * @throws IOException if the port is taken
+	 * Binds the UDP port.
+	 * @param answers creates the responses
+	 * @param address the address to bind exclusively
+	 * @throws IOException if the port is in use
 	 */
 	DnsDatagrams(DnsAnswers answers, InetSocketAddress address) throws IOException {
 		this.answers = answers;
@@ -67,6 +73,11 @@ final class DnsDatagrams implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Binds a non-blocking channel and registers it with the selector. If the channel
+	 * shares its port with the main socket, address reuse is enabled during the bind
+	 * only.
+	 */
 	private DatagramChannel open(InetSocketAddress address, boolean besideFirst) throws IOException {
 		DatagramChannel channel = DatagramChannel.open();
 		try {
@@ -83,7 +94,11 @@ final class DnsDatagrams implements AutoCloseable {
 		}
 	}
 
-	/** Only while this runs, the port can be bound twice. */
+	/**
+	 * Opens a socket for each new local address, and closes the sockets of addresses that
+	 * no longer exist. The main socket allows reuse of its port only while this method
+	 * runs.
+	 */
 	private void findAddresses(int port) throws IOException {
 		this.looked = System.nanoTime();
 		Map<String, InetAddress> machine = NetworkInterface.networkInterfaces()
@@ -105,17 +120,24 @@ final class DnsDatagrams implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Opens and stores the additional socket for a local address. A failure is only
+	 * logged.
+	 */
 	private void listen(String name, InetSocketAddress address) {
 		try {
 			this.further.put(name, open(address, true));
 		}
 		catch (IOException ex) {
-			// An IPv6 address is not usable at once. The first socket answers until then.
+			// A new IPv6 address is not usable immediately. The main socket serves it
+			// until then.
 			log.debug("no socket for {}", address, ex);
 		}
 	}
 
-	/** Answers until this is closed. */
+	/**
+	 * Serves queries on the calling thread until {@link #close()} is called.
+	 */
 	void run() {
 		while (this.selector.isOpen()) {
 			try {
@@ -129,7 +151,7 @@ final class DnsDatagrams implements AutoCloseable {
 				}
 			}
 			catch (IOException | RuntimeException | Error ex) {
-				// One query that cannot be answered must not be the last one.
+				// A failed query must not stop the server.
 				if (this.selector.isOpen()) {
 					log.warn("a query by UDP failed", ex);
 				}
@@ -137,6 +159,10 @@ final class DnsDatagrams implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Receives and answers one datagram. A datagram on the wildcard socket may indicate a
+	 * new local address, so it also triggers a rate-limited scan of the addresses.
+	 */
 	private void answer(DatagramChannel channel) throws IOException {
 		SocketAddress client = channel.receive(this.buffer.clear());
 		if (client == null) {

@@ -25,7 +25,7 @@ public record DnsProperties(@DefaultValue("-1") int port, @DefaultValue("127.0.0
 		@DefaultValue("100") int maxTcpConnections, @DefaultValue("10s") Duration tcpIdle) {
 
 	/**
-	 * Checks the values.
+	 * Validates the zone, the TTL and the TCP limits.
 	 */
 	public DnsProperties {
 		if (!zone.endsWith(".") || zone.length() < 2) {

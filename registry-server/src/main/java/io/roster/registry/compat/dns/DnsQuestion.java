@@ -18,18 +18,22 @@ import lombok.RequiredArgsConstructor;
 import org.xbill.DNS.Name;
 
 /**
- * What a name in the zone stands for. With the zone {@code roster.}:
- * {@code bikesvc.roster.} and {@code _bikesvc._tcp.roster.} are a service, and so is
- * {@code _http._tcp.bikesvc.roster.} with any protocol in front;
- * {@code bikesvc0000000010.bikesvc.roster.} is one instance. Upper and lower case are
- * alike.
+ * Resolves the names in the DNS zone to instances, ignoring case.
+ * <p>
+ * In the zone {@code roster.}, the names {@code bikesvc.roster.} and
+ * {@code _bikesvc._tcp.roster.} refer to a service. So does
+ * {@code _http._tcp.bikesvc.roster.}, with any protocol as the first label. The name
+ * {@code bikesvc0000000010.bikesvc.roster.} refers to a single instance.
  */
 @RequiredArgsConstructor
 final class DnsQuestion {
 
 	private static final Set<String> PROTOCOLS = Set.of("_tcp", "_udp");
 
-	/** In bytes, see <a href="https://www.rfc-editor.org/rfc/rfc1035">RFC 1035</a>. */
+	/**
+	 * The maximum length of a label in bytes, as defined in
+	 * <a href="https://www.rfc-editor.org/rfc/rfc1035">RFC 1035</a>.
+	 */
 	private static final int LONGEST_LABEL = 63;
 
 	private static final int LONGEST_NAME = 255;
@@ -41,9 +45,10 @@ final class DnsQuestion {
 	private volatile Names names = new Names("", Map.of(), Set.of());
 
 	/**
-	 * Looks a name up.
+	 * Resolves a name. A name that only exists as the parent of other names has a result
+	 * without instances.
 	 * @param name a name in the zone
-	 * @return what it stands for; empty if there is no such name
+	 * @return the result, or empty if the name does not exist
 	 */
 	Optional<Found> find(Name name) {
 		List<String> labels = labels(name);
@@ -52,8 +57,9 @@ final class DnsQuestion {
 	}
 
 	/**
-	 * Whether there are names below. Then there is this name, too, without records: see
-	 * <a href="https://www.rfc-editor.org/rfc/rfc8020">RFC 8020</a>.
+	 * Returns whether other names exist below the given name. If so, the name itself
+	 * exists even without records (<a href="https://www.rfc-editor.org/rfc/rfc8020">RFC
+	 * 8020</a>).
 	 */
 	private boolean isAboveOthers(List<String> labels) {
 		if (labels.isEmpty() || names().parents().contains(String.join(".", labels))) {
@@ -63,6 +69,10 @@ final class DnsQuestion {
 				&& (labels.size() == 1 || service(labels.subList(1, labels.size())).isPresent());
 	}
 
+	/**
+	 * Resolves the labels as a service name, in SRV or plain form, or else as the name of
+	 * an instance.
+	 */
 	private Optional<Found> withRecords(List<String> labels) {
 		if (labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1))) {
 			List<String> service = (labels.size() == 2) ? List.of(labels.get(0).substring(1))
@@ -72,6 +82,10 @@ final class DnsQuestion {
 		return service(labels).map((each) -> new Found(each, true)).or(() -> instance(labels));
 	}
 
+	/**
+	 * Finds the instance that the first label identifies, in the service that the other
+	 * labels name.
+	 */
 	private Optional<Found> instance(List<String> labels) {
 		return (labels.size() < 2) ? Optional.empty()
 				: service(labels.subList(1, labels.size())).flatMap((instances) -> instances.stream()
@@ -81,8 +95,9 @@ final class DnsQuestion {
 	}
 
 	/**
-	 * The first label of the name of an instance: its id. Where that is too long for a
-	 * label, the number behind the name of the service, which stands in the next labels.
+	 * Returns the first label of an instance's DNS name, which is its id in lower case.
+	 * If the id is too long for a label, the service name is removed from its start,
+	 * since the following labels repeat that name.
 	 */
 	static String label(Instance instance) {
 		String id = instance.id().toLowerCase(Locale.ROOT);
@@ -91,6 +106,10 @@ final class DnsQuestion {
 		return (tooLong && id.startsWith(service)) ? id.substring(service.length()) : id;
 	}
 
+	/**
+	 * Returns the instances of all services that the labels name, ignoring case, or an
+	 * empty result if there is no such service.
+	 */
 	private Optional<List<Instance>> service(List<String> labels) {
 		List<String> services = names().services().getOrDefault(String.join(".", labels), List.of());
 		return services.stream()
@@ -98,6 +117,10 @@ final class DnsQuestion {
 			.reduce((one, other) -> Stream.concat(one.stream(), other.stream()).toList());
 	}
 
+	/**
+	 * Returns the cached index of service names, rebuilding it first if the directory has
+	 * changed.
+	 */
 	private Names names() {
 		Names known = this.names;
 		if (!known.revision().equals(this.directory.revision())) {
@@ -107,7 +130,8 @@ final class DnsQuestion {
 			for (ServiceCatalog.Entry service : catalog.services()) {
 				String name = service.name();
 				all.computeIfAbsent(name, (same) -> new ArrayList<>()).add(name);
-				// The name of a znode may be far longer than any question.
+				// A znode name may be far longer than any DNS name, so only its end is
+				// indexed.
 				int from = name.length() - LONGEST_NAME;
 				for (int dot = name.indexOf('.', from); dot >= 0; dot = name.indexOf('.', dot + 1)) {
 					parents.add(name.substring(dot + 1).toLowerCase(Locale.ROOT));
@@ -119,7 +143,9 @@ final class DnsQuestion {
 		return known;
 	}
 
-	/** In lower case, without those of the zone. */
+	/**
+	 * Returns the labels of a name in lower case, without the labels of the zone.
+	 */
 	private List<String> labels(Name name) {
 		List<String> labels = new ArrayList<>();
 		for (int i = 0; i < name.labels() - this.zone.labels(); i++) {
@@ -130,19 +156,20 @@ final class DnsQuestion {
 	}
 
 	/**
-	 * What a name stands for.
+	 * The result of resolving a name.
 	 *
-	 * @param instances its instances, whatever their status
-	 * @param service whether it is that of a service, and has SRV records
+	 * @param instances the matching instances, regardless of their status
+	 * @param service whether the name refers to a service and therefore has SRV records
 	 */
 	record Found(List<Instance> instances, boolean service) {
 	}
 
 	/**
-	 * The names of one revision of the directory.
+	 * An index of the service names at one revision of the directory.
 	 *
-	 * @param services by a name in any case, the services with this name
-	 * @param parents in lower case, the names that have services below them
+	 * @param services case-insensitive map from a name to the exact names of the matching
+	 * services
+	 * @param parents the lower-case names that have services below them
 	 */
 	private record Names(String revision, Map<String, List<String>> services, Set<String> parents) {
 	}

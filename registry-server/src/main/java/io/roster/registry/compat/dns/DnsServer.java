@@ -25,11 +25,12 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes queries by UDP on one thread, and by TCP on one for each connection, up to a
- * bound. A connection that is silent for too long is closed. A further one takes the
- * place of another: that of the address with the most connections whose last query is the
- * oldest. So nobody can hold all places, whether by silence, by slow queries or by never
- * reading an answer.
+ * A DNS server with one thread for UDP and one thread per TCP connection.
+ * <p>
+ * Idle connections are closed after a timeout. At the connection limit, a new connection
+ * evicts the least recently used connection of the address with the most connections. No
+ * client can therefore lock out the others by staying idle, sending slowly, or never
+ * reading its responses.
  */
 @Slf4j
 @Component
@@ -44,7 +45,9 @@ final class DnsServer implements AutoCloseable {
 
 	private final ExecutorService threads;
 
-	/** Each with the time of its last query, by {@link System#nanoTime}. */
+	/**
+	 * Map from open connection to the {@link System#nanoTime} of its last query.
+	 */
 	private final Map<Socket, Long> connections = new ConcurrentHashMap<>();
 
 	private @Nullable DnsDatagrams udp;
@@ -62,8 +65,8 @@ final class DnsServer implements AutoCloseable {
 	}
 
 	/**
-	 * Binds both ports, which have the same number. The port -1 turns the server off.
-	 * @throws IllegalStateException if they cannot be bound
+	 * Starts the server on the same port for UDP and TCP. Does nothing if the port is -1.
+	 * @throws IllegalStateException if the port cannot be bound
 	 */
 	@PostConstruct
 	void start() {
@@ -74,6 +77,10 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Binds the TCP and UDP sockets and starts their threads. Retries only if the
+	 * configured port is 0, which selects a random port.
+	 */
 	private void bind(int tries) {
 		try {
 			InetAddress address = InetAddress.getByName(this.properties.address());
@@ -88,7 +95,7 @@ final class DnsServer implements AutoCloseable {
 		catch (IOException ex) {
 			close(this.tcp);
 			if (this.properties.port() == 0 && tries > 1) {
-				// Free for TCP, and not for UDP.
+				// The random port was free for TCP, but not for UDP.
 				bind(tries - 1);
 				return;
 			}
@@ -98,17 +105,27 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns the bound port, or -1 if the server has not been started.
+	 */
 	int port() {
 		ServerSocket socket = this.tcp;
 		return (socket != null) ? socket.getLocalPort() : -1;
 	}
 
+	/**
+	 * Logs a warning about a failed operation, unless the server has been closed.
+	 */
 	private void failed(String what, Throwable ex) {
 		if (!this.closed) {
 			log.warn("{} failed", what, ex);
 		}
 	}
 
+	/**
+	 * Accepts TCP connections until the server is closed, evicting a connection whenever
+	 * the limit is reached.
+	 */
 	private void accept(ServerSocket listening) {
 		while (!this.closed) {
 			try {
@@ -125,18 +142,25 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Serves a connection on its own thread. Closes the connection and rethrows the
+	 * failure if the task cannot be started.
+	 */
 	private void serveLater(Socket connection) {
 		try {
 			this.threads.execute(() -> serve(connection));
 		}
 		catch (RuntimeException | Error ex) {
-			// There may be no thread for it.
+			// The executor may be unable to create another thread.
 			this.connections.remove(connection);
 			close(connection);
 			throw ex;
 		}
 	}
 
+	/**
+	 * Closes the least recently used connection of the address with the most connections.
+	 */
 	private void makeRoom() {
 		Map<InetAddress, Long> counts = this.connections.keySet()
 			.stream()
@@ -151,6 +175,10 @@ final class DnsServer implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Answers length-prefixed queries until the connection ends, times out, or delivers a
+	 * message that is not a query. Then closes the connection.
+	 */
 	private void serve(Socket connection) {
 		try (connection) {
 			connection.setSoTimeout(Math.toIntExact(this.properties.tcpIdle().toMillis()));

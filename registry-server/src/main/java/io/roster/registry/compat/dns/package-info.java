@@ -1,7 +1,7 @@
 /**
- * The instances for programs that know nothing but DNS. Off unless a port is set. It
- * reads the directory in memory, and knows no zone but its own. Begin with
- * {@code DnsServer}.
+ * A DNS server for programs that can only discover instances through DNS. The server is
+ * disabled unless a port is set. It answers from the in-memory directory, and only for
+ * its own zone. Begin with {@code DnsServer}.
  */
 @NullMarked
 package io.roster.registry.compat.dns;

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows all instances as Eureka's clients know them. When somebody asks after a change,
- * the list gets the instances that have changed. Thread-safe.
+ * Provides all instances in Eureka's format. The list is updated lazily: the first
+ * request after a change converts the instances that have changed. Thread-safe.
  */
 @Component
 @RequiredArgsConstructor
@@ -42,46 +42,58 @@ class EurekaApplications {
 
 	private final EurekaList list = new EurekaList();
 
-	/** By name, what the list has. Guarded by this. */
+	/**
+	 * The services in the list, by name. Guarded by {@code this}.
+	 */
 	private Map<String, Service> services = new HashMap<>();
 
-	/** By the id of a registration, the services that have its instance. */
+	/**
+	 * Map from registration id to the services that contain the registration's instance.
+	 */
 	private final SetMap<String, String> servicesByRegistration = new SetMap<>();
 
-	/** The count of {@link ClientStates#changes()} that the list has. Guarded by this. */
+	/**
+	 * The value of {@link ClientStates#changes()} at the last update. Guarded by
+	 * {@code this}.
+	 */
 	private long listedChanges;
 
 	private volatile String listedRevision = "";
 
 	/**
-	 * All instances.
-	 * @return the present list
-	 * @throws ProblemException if nothing is known yet: clients would drop everything
+	 * Returns the list of all instances, updating it first if necessary.
+	 * @return the current list
+	 * @throws ProblemException if the data is not loaded yet, because an empty list would
+	 * make clients drop all instances
 	 */
 	EurekaList list() {
 		return this.listedRevision.equals(revision()) ? this.list : update();
 	}
 
 	/**
-	 * What has changed since a client's list.
-	 * @param asOf what {@link #asOf} was then, {@code null} if the client does not tell
-	 * it
+	 * Returns the changes since a client last fetched the list.
+	 * @param asOf the value of {@link #asOf()} at that time, or {@code null} if the
+	 * client did not send it
 	 * @return the changes, or {@link EurekaList#UNKNOWN_CHANGES}
-	 * @throws ProblemException if nothing is known yet
+	 * @throws ProblemException if the data is not loaded yet
 	 */
 	EurekaDocument changes(@Nullable Long asOf) {
 		return list().changes(asOf, this.clock.millis());
 	}
 
 	/**
-	 * When the present list was surely right: some time ago if ZooKeeper is away.
-	 * @return a time in milliseconds
+	 * Returns the time at which the list was last known to be up to date. This time is in
+	 * the past while ZooKeeper is unreachable.
+	 * @return the time in milliseconds since the epoch
 	 */
 	long asOf() {
 		return this.clock.millis() - this.directory.age().toMillis();
 	}
 
-	/** What comes meanwhile belongs to the next update. */
+	/**
+	 * Applies the changes since the last update, and returns the list. Changes that
+	 * arrive during the update trigger another update on the next request.
+	 */
 	private synchronized EurekaList update() {
 		long now = this.clock.millis();
 		String revision = revision();
@@ -105,7 +117,11 @@ class EurekaApplications {
 		return this.list;
 	}
 
-	/** A lost record changes nothing: its instance leaves, or stays as a suspect. */
+	/**
+	 * Returns the services whose registration records were created or changed since the
+	 * last call. Deleted records are ignored, because their instances are either removed
+	 * or kept as suspects.
+	 */
 	private Set<String> takeServicesWithNewRecords() {
 		long since = this.listedChanges;
 		this.listedChanges = this.states.changes();
@@ -115,6 +131,9 @@ class EurekaApplications {
 			.collect(Collectors.toSet());
 	}
 
+	/**
+	 * Replaces the registrations of a service in {@link #servicesByRegistration}.
+	 */
 	private void indexRegistrations(String service, List<Instance> before, List<Instance> now) {
 		registrationIds(before).forEach((id) -> this.servicesByRegistration.remove(id, service));
 		registrationIds(now).forEach((id) -> this.servicesByRegistration.add(id, service));
@@ -124,7 +143,10 @@ class EurekaApplications {
 		return instances.stream().map(Instance::registrationId).filter(Objects::nonNull);
 	}
 
-	/** Reads a service, and notes how it differs from what the list has. */
+	/**
+	 * Returns the current state of a service, and appends its differences from the listed
+	 * state to the two lists. A changed instance is reported as both removed and added.
+	 */
 	@SuppressWarnings("ReferenceEquality")
 	private Service read(String name, boolean hasNewRecords, List<EurekaInstance> gone, List<EurekaInstance> added) {
 		List<Instance> instances = this.directory.instances(name).instances();
@@ -148,14 +170,24 @@ class EurekaApplications {
 		return new Service(instances, shown);
 	}
 
+	/**
+	 * Returns a value that changes whenever the directory or a registration record
+	 * changes.
+	 * @throws ProblemException if the data is not loaded yet
+	 */
 	private String revision() {
 		Problem.requireLoaded(this.directory.loaded() && this.states.loaded(), this.directory::refusal);
 		return this.directory.revision() + "-" + this.states.changes();
 	}
 
 	/**
-	 * Shows an instance. One that was changed and changed back is another object: a
-	 * client may have heard of the change in between from another replica.
+	 * Converts an instance to Eureka's format, reusing the previous result if nothing has
+	 * changed. Returns {@code null} if the instance has no address or port, or if its
+	 * registration record has not arrived yet.
+	 * <p>
+	 * Instances are compared by identity, so an instance that was changed and changed
+	 * back counts as modified. A client may have received the intermediate state from
+	 * another replica.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private @Nullable EurekaInstance show(Instance instance, @Nullable EurekaInstance known) {
@@ -172,7 +204,7 @@ class EurekaApplications {
 		JsonNode fields = registered ? ((state != null) ? state.fields() : null)
 				: EurekaInstance.fieldsOf(instance, instance.address(), instance.port());
 		if (fields == null && known != null) {
-			// The record of a suspect is gone.
+			// A suspect instance no longer has a record, so keep its last fields.
 			fields = known.fields();
 		}
 		// The instance is known a moment before its record.
@@ -183,10 +215,10 @@ class EurekaApplications {
 	}
 
 	/**
-	 * One instance.
-	 * @param app its application, {@code null} for any
-	 * @param id its id
-	 * @return the document; {@code null} if there is none
+	 * Returns the document for a single instance, with the time of its last renewal.
+	 * @param app the name of the application, or {@code null} for any application
+	 * @param id the instance id
+	 * @return the document, or {@code null} if there is no such instance
 	 */
 	@Nullable EurekaDocument instance(@Nullable String app, String id) {
 		return list().newest(app, id)
@@ -194,16 +226,19 @@ class EurekaApplications {
 			.orElse(null);
 	}
 
-	/** An instance with a session of its own needs no heartbeats. */
+	/**
+	 * Returns the time of an instance's last stored heartbeat. Returns {@link #asOf()}
+	 * for an instance with its own ZooKeeper session, which needs no heartbeats.
+	 */
 	private long renewedAt(Instance instance) {
 		ClientState state = this.states.state(instance);
 		return (state != null) ? state.renewedAt() : asOf();
 	}
 
 	/**
-	 * A service as it was read last.
+	 * The state of a service at the last update.
 	 *
-	 * @param shown by path
+	 * @param shown the converted instances, by znode path
 	 */
 	private record Service(List<Instance> instances, Map<String, EurekaInstance> shown) {
 	}

@@ -48,8 +48,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The calls of Eureka's clients. An answer that says only whether something worked has no
- * body: clients would read it as an instance. A 404 makes a client register again.
+ * Implements the REST API for Eureka clients. A response that only reports success or
+ * failure has no body, because clients would parse the body as an instance. A 404 makes a
+ * client register again.
  */
 @Hidden
 @RestController
@@ -57,17 +58,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class EurekaController {
 
-	/** To a Eureka client both mean: register again. */
+	/**
+	 * The statuses that are translated to 404, so that the client registers again.
+	 */
 	private static final Set<HttpStatus> MISSING = Set.of(HttpStatus.GONE, HttpStatus.CONFLICT);
 
-	/** In the place of an application's name, it asks for the latest changes. */
+	/**
+	 * The reserved application name with which clients request the recent changes.
+	 */
 	private static final String DELTA = "delta";
 
 	/**
-	 * The cookie that says when the list of a client was right. Spring Cloud's client
-	 * keeps cookies. So a client that could not ask for some minutes fetches the whole
-	 * list, also if the hash code has not changed: one instance may have replaced
-	 * another.
+	 * The cookie that stores when a client's list was last up to date. Spring Cloud's
+	 * client keeps cookies, so a client that was cut off for several minutes can be made
+	 * to fetch the whole list. The hash code is not sufficient for this, because it stays
+	 * the same when one instance replaces another.
 	 */
 	private static final String AS_OF = "roster-eureka-as-of";
 
@@ -86,7 +91,9 @@ class EurekaController {
 		answer(all, request, response);
 	}
 
-	/** For an answer with which the client has the present list. */
+	/**
+	 * Creates the {@link #AS_OF} cookie for a response that brings the client up to date.
+	 */
 	private Cookie asOf() {
 		Cookie cookie = new Cookie(AS_OF, String.valueOf(this.applications.asOf()));
 		cookie.setPath("/eureka");
@@ -94,6 +101,10 @@ class EurekaController {
 		return cookie;
 	}
 
+	/**
+	 * Responds with one application, or with the recent changes if the name is
+	 * {@code delta}.
+	 */
 	@GetMapping("/apps/{app}")
 	void application(@PathVariable String app, @CookieValue(name = AS_OF, required = false) @Nullable Long asOf,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -124,8 +135,9 @@ class EurekaController {
 	}
 
 	/**
-	 * A client that does not ask for JSON gets XML. The bytes are ready, and need no
-	 * converter.
+	 * Writes a document to the response, or responds with 404 if the document is
+	 * {@code null}. Uses XML unless the client accepts JSON, and gzip if the client
+	 * accepts it. The document provides its bytes, so no message converter is needed.
 	 */
 	private static void answer(@Nullable EurekaDocument document, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
@@ -145,7 +157,10 @@ class EurekaController {
 		response.getOutputStream().write(body);
 	}
 
-	/** The client itself takes the place of what a Eureka server has said of it. */
+	/**
+	 * Registers an instance, unless the stored registration is newer. A client's own
+	 * registration always replaces one that was replicated from a Eureka server.
+	 */
 	@PostMapping("/apps/{app}")
 	CompletableFuture<ResponseEntity<@Nullable Void>> register(@PathVariable String app, @RequestBody byte[] body,
 			HttpServletRequest request) {
@@ -159,9 +174,10 @@ class EurekaController {
 	}
 
 	/**
-	 * A client whose instance has changed sends the time of the change. If that is newer
-	 * than what was registered, its registration was lost. An instance that came here by
-	 * a Eureka server has not registered itself yet.
+	 * Renews the lease of an instance. Responds with 404, so that the client registers
+	 * again, if the instance is unknown or was only replicated from a Eureka server. The
+	 * same applies if {@code lastDirtyTimestamp} is newer than the stored one, which
+	 * means that a registration was lost.
 	 */
 	@PutMapping("/apps/{app}/{id}")
 	@ResponseStatus(HttpStatus.OK)
@@ -174,10 +190,10 @@ class EurekaController {
 	}
 
 	/**
-	 * Half of all calls are heartbeats, and most are answered within milliseconds. To
-	 * wait for that on the thread of the call costs less than to go through the filters
-	 * and Spring MVC a second time.
-	 * @return {@code null} if it is done; the future if it takes longer or fails
+	 * Waits briefly for a heartbeat to complete. Half of all requests are heartbeats, and
+	 * most complete within milliseconds. Waiting on the request thread is cheaper than a
+	 * second dispatch through the filters and Spring MVC.
+	 * @return {@code null} if the future succeeded in time, or else the future
 	 */
 	private static @Nullable CompletableFuture<Void> promptly(CompletableFuture<Void> answer) {
 		try {
@@ -216,6 +232,10 @@ class EurekaController {
 		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), null, RegistrationOwner.of(request));
 	}
 
+	/**
+	 * Adds the query parameters to the metadata of an instance. Rejects the reserved
+	 * status key.
+	 */
 	@PutMapping("/apps/{app}/{id}/metadata")
 	CompletableFuture<Void> describe(@PathVariable String app, @PathVariable String id,
 			@RequestParam Map<String, String> metadata, HttpServletRequest request) {
@@ -226,6 +246,10 @@ class EurekaController {
 		return this.registrations.addMetadata(EurekaRegistration.key(app, id), metadata, RegistrationOwner.of(request));
 	}
 
+	/**
+	 * Translates 409 and 410 to an empty 404 response, and returns other problems
+	 * unchanged.
+	 */
 	@ExceptionHandler
 	ResponseEntity<@Nullable ProblemDetail> onProblem(ProblemException ex) {
 		boolean gone = MISSING.contains(HttpStatus.valueOf(ex.getStatusCode().value()));

@@ -13,8 +13,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * An answer in each form that clients ask for. Each form is made once, when it is asked
- * for first, of parts that other documents can share. Thread-safe.
+ * A response body that is available as JSON or XML, with or without gzip. Each
+ * representation is created on first use and then cached. A document consists of parts,
+ * which other documents can share. Thread-safe.
  */
 @RequiredArgsConstructor
 final class EurekaDocument {
@@ -25,7 +26,10 @@ final class EurekaDocument {
 
 	private final Map<Format, byte[]> compressed = new ConcurrentHashMap<>();
 
-	/** The content must not change afterwards. */
+	/**
+	 * Creates a document with the content under the given root element. The content is
+	 * serialized lazily, so it must not be modified afterwards.
+	 */
 	static EurekaDocument of(String root, JsonNode content) {
 		return new EurekaDocument(List.of(new Part((format) -> format.either("{\"" + root + "\":", "")
 				+ format.value(root, content) + format.either("}", ""))));
@@ -49,22 +53,33 @@ final class EurekaDocument {
 			.toList());
 	}
 
-	/** What clients read. */
+	/**
+	 * The formats that clients can request.
+	 */
 	enum Format {
 
 		JSON, XML;
 
+		/**
+		 * Returns the argument that belongs to this format.
+		 */
 		<T> T either(T json, T xml) {
 			return (this == JSON) ? json : xml;
 		}
 
-		/** Writes a value. Only XML has the name around it. */
+		/**
+		 * Serializes a value. XML wraps the value in an element with the given name,
+		 * whereas JSON ignores the name.
+		 */
 		String value(String name, JsonNode value) {
 			return (this == JSON) ? new String(JsonMapper.shared().writeValueAsBytes(value), StandardCharsets.UTF_8)
 					: EurekaXml.of(name, value);
 		}
 
-		/** Writes a field that another field follows. */
+		/**
+		 * Serializes a named text field. The JSON form ends with a comma, so another
+		 * field must follow.
+		 */
 		String field(String name, String text) {
 			String value = value(name, JsonNodeFactory.instance.stringNode(text));
 			return either("\"" + name + "\":" + value + ",", value);
@@ -72,7 +87,9 @@ final class EurekaDocument {
 
 	}
 
-	/** A piece of text that is written and compressed once. */
+	/**
+	 * A fragment of a document that caches its plain and compressed text for each format.
+	 */
 	@RequiredArgsConstructor
 	static final class Part {
 

@@ -11,12 +11,13 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An instance as Eureka's clients see it.
+ * An instance in Eureka's format.
  *
  * @param instance the instance in the directory
  * @param version the version of the fields
- * @param fields what its client has registered, or would have registered
- * @param shown what Eureka's clients see; not to be changed
+ * @param fields the fields that the Eureka client registered, or generated fields for
+ * other instances
+ * @param shown the JSON that is sent to Eureka clients, which must not be modified
  */
 record EurekaInstance(Instance instance, long version, ObjectNode fields, ObjectNode shown) {
 
@@ -37,15 +38,18 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		return new EurekaInstance(instance, version, fields, show(instance, fields, overrideText).put(ACTION, action));
 	}
 
+	/**
+	 * Returns a copy with the action type {@code DELETED}.
+	 */
 	EurekaInstance deleted() {
 		return new EurekaInstance(this.instance, this.version, this.fields,
 				this.shown.deepCopy().put(ACTION, "DELETED"));
 	}
 
 	/**
-	 * What clients see who ask for this instance alone. A list is made once for all who
-	 * ask, and no heartbeat changes it.
-	 * @param renewedAt when the last heartbeat came, in milliseconds
+	 * Returns a copy of the JSON with the given renewal time, for a request for this
+	 * instance alone. Lists are shared by all clients and are not updated by heartbeats.
+	 * @param renewedAt the time of the last heartbeat, in milliseconds since the epoch
 	 */
 	ObjectNode renewed(long renewedAt) {
 		ObjectNode renewed = this.shown.deepCopy();
@@ -61,7 +65,9 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		return this.shown.get("instanceId").asString();
 	}
 
-	/** What Eureka calls the instance: {@code APP/id}. */
+	/**
+	 * Returns the name that identifies the instance in Eureka: {@code APP/id}.
+	 */
 	String name() {
 		return app() + "/" + id();
 	}
@@ -70,7 +76,10 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		return this.shown.get("status").asString();
 	}
 
-	/** What a client would have registered for an instance that came by another way. */
+	/**
+	 * Generates Eureka's registration fields for an instance that was not registered by a
+	 * Eureka client.
+	 */
 	static ObjectNode fieldsOf(Instance instance, String address, int port) {
 		String host = (address.indexOf(':') >= 0) ? "[" + address + "]" : address;
 		String app = instance.name().toUpperCase(Locale.ROOT);
@@ -91,6 +100,10 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		return fields;
 	}
 
+	/**
+	 * Creates the JSON for clients from a copy of the registered fields, adding the
+	 * effective status, the timestamps and the current metadata.
+	 */
 	private static ObjectNode show(Instance instance, ObjectNode fields, @Nullable String overrideText) {
 		ObjectNode shown = fields.deepCopy();
 		shown.remove(EurekaRegistration.REPLICATED);
@@ -106,7 +119,7 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 			.put("serviceUpTimestamp", since);
 		ObjectNode metadata = shown.putObject("metadata");
 		StatusSetting.metadataOf(instance).forEach((key, value) -> {
-			// To clients these are no keys, but say how to read the rest.
+			// Skip the keys that clients would interpret as instructions for the parser.
 			if (!key.isEmpty() && !key.startsWith("@") && !key.equals("$")) {
 				metadata.put(key, value);
 			}
@@ -117,9 +130,10 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	}
 
 	/**
-	 * Clients do not know DRAINING, and reject a list that has it. If the instance itself
-	 * says that it is down or starting, that counts more than what an operator says, as
-	 * in Eureka's {@code DownOrStartingRule}.
+	 * Returns the status to report to Eureka clients. The result is never
+	 * {@code DRAINING}, because clients reject a list with an unknown status. For an
+	 * instance that is not {@code UP}, its own report of being down or starting takes
+	 * precedence over an operator's override, as in Eureka's {@code DownOrStartingRule}.
 	 */
 	private static String status(InstanceStatus status, String own, @Nullable String overrideText) {
 		if (status == InstanceStatus.UP) {

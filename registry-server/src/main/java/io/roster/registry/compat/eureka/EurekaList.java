@@ -22,49 +22,73 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * All instances, and the changes of the last minutes. Eureka's clients fetch the whole
- * list once, and then the changes. With these comes a hash code, which counts the
- * instances by status: a client that counts something else fetches the whole list again.
- * Thread-safe.
+ * The list of all instances, with the changes of the last few minutes. Thread-safe.
+ * <p>
+ * Eureka clients fetch the whole list once, and then only the changes. The changes
+ * include a hash code that counts the instances by status. A client whose own counts
+ * differ fetches the whole list again.
  */
 final class EurekaList {
 
-	/** Changes without a hash code: clients then fetch the whole list at once. */
+	/**
+	 * An empty delta without a hash code, which makes clients fetch the whole list
+	 * immediately.
+	 */
 	static final EurekaDocument UNKNOWN_CHANGES = new EurekaPages().document(1, null, List.of());
 
-	/** A Eureka server sends a change for the same time. */
+	/**
+	 * How long changes are retained, as on a Eureka server.
+	 */
 	private static final long KEPT = Duration.ofMinutes(3).toMillis();
 
-	/** By how much two replicas may differ: their clocks, and what they know. */
+	/**
+	 * The tolerated difference between two replicas, due to clock skew and replication
+	 * lag.
+	 */
 	private static final long TOLERANCE = Duration.ofSeconds(10).toMillis();
 
-	/** A client may have lost so many answers, and keeps the cookie of a lost one. */
+	/**
+	 * How far a delta reaches back before the time in the client's cookie. A client may
+	 * have lost the responses of this period, but still have stored their cookie.
+	 */
 	private static final long LOST = Duration.ofSeconds(90).toMillis();
 
-	/** The clients of so long share an answer. */
+	/**
+	 * The length of a time bucket. Clients whose deltas start in the same bucket share a
+	 * response.
+	 */
 	private static final long STEP = Duration.ofSeconds(10).toMillis();
 
 	/**
-	 * By id, of all applications. Clients keep one instance for an application and an id,
-	 * so only the newest is listed. A client that has registered again may still be there
-	 * as a suspect.
+	 * The instances of all applications, by instance id. After a client has registered
+	 * again, its old instance may still exist as a suspect. Only the newest is listed,
+	 * because clients keep one instance per application and id.
 	 */
 	private final Map<String, List<EurekaInstance>> byId = new HashMap<>();
 
-	/** By {@link #position}, what is listed and what was deleted lately. */
+	/**
+	 * The listed and the recently deleted instances, ordered by {@link #position}.
+	 */
 	private final NavigableMap<String, Entry> entries = new TreeMap<>();
 
-	/** By field and virtual address, the positions of the listed instances. */
+	/**
+	 * Map from field name and virtual address to the sort keys of the listed instances.
+	 */
 	private final SetMap<List<String>, String> byAddress = new SetMap<>();
 
 	private final Map<String, Integer> statuses = new TreeMap<>();
 
 	private final EurekaPages whole = new EurekaPages();
 
-	/** The changes since a time, by the number of the {@link #STEP} in which it lies. */
+	/**
+	 * The page caches for deltas, by the number of the time bucket in which the delta
+	 * starts.
+	 */
 	private final NavigableMap<Long, EurekaPages> steps = new TreeMap<>();
 
-	/** By question, the answers since the last change. */
+	/**
+	 * The documents that were created since the last change, by query.
+	 */
 	private final Map<Object, EurekaDocument> answers = new HashMap<>();
 
 	private long firstMadeAt = Long.MAX_VALUE;
@@ -72,11 +96,11 @@ final class EurekaList {
 	private long madeAt;
 
 	/**
-	 * Changes the list at once.
-	 * @param gone what was added before, and is gone or has changed
-	 * @param added what is new or has changed
-	 * @param now the time in milliseconds, when the instances were read or a little
-	 * before
+	 * Applies changes atomically, and invalidates the cached documents.
+	 * @param gone the removed instances, and the old versions of changed instances
+	 * @param added the new instances, and the new versions of changed instances
+	 * @param now the time at which the instances were read, or slightly earlier, in
+	 * milliseconds
 	 */
 	synchronized void change(Collection<EurekaInstance> gone, Collection<EurekaInstance> added, long now) {
 		gone.forEach((each) -> withSameId(each).remove(each));
@@ -90,10 +114,19 @@ final class EurekaList {
 		this.answers.clear();
 	}
 
+	/**
+	 * Returns the mutable list of the instances with the same id, creating the list if
+	 * necessary.
+	 */
 	private List<EurekaInstance> withSameId(EurekaInstance instance) {
 		return this.byId.computeIfAbsent(instance.id(), (id) -> new ArrayList<>(1));
 	}
 
+	/**
+	 * Updates the entry for the application and id of a changed instance: lists the
+	 * newest such instance, or records a deletion if none is left. Also updates the
+	 * status counts and the address index.
+	 */
 	private void listNewest(EurekaInstance changed, long now) {
 		String position = position(changed, false);
 		Entry before = this.entries.remove(position);
@@ -111,9 +144,9 @@ final class EurekaList {
 	}
 
 	/**
-	 * The instance that is listed with an id.
-	 * @param app its application in any case; {@code null} for the first application that
-	 * has the id
+	 * Returns the most recently created instance with the given id.
+	 * @param app the name of the application, ignoring case, or {@code null} for the
+	 * alphabetically first application that has the id
 	 */
 	synchronized Optional<EurekaInstance> newest(@Nullable String app, String id) {
 		return this.byId.getOrDefault(id, List.of())
@@ -123,13 +156,18 @@ final class EurekaList {
 	}
 
 	/**
-	 * A client that does not know an application yet takes over all that is sent of it.
-	 * What is deleted comes last, so that the client removes it again.
+	 * Returns a key that sorts by application, then listed before deleted instances, then
+	 * by id. A client that does not know an application yet adopts all instances that it
+	 * receives for it. Deleted instances come last so that the client removes them again.
 	 */
 	private static String position(EurekaInstance instance, boolean deleted) {
 		return instance.app() + (deleted ? "\1" : "\0") + instance.id();
 	}
 
+	/**
+	 * Returns a pair of field name and address for each plain and secure virtual address
+	 * of an instance.
+	 */
 	private static Stream<List<String>> addresses(EurekaInstance instance) {
 		return Stream.of("vipAddress", "secureVipAddress").flatMap((field) -> {
 			String addresses = instance.shown().path(field).asString("");
@@ -137,6 +175,10 @@ final class EurekaList {
 		});
 	}
 
+	/**
+	 * Formats the instance counts by status as Eureka's hash code, such as
+	 * {@code DOWN_1_UP_3_}.
+	 */
 	private static String hash(Map<String, Integer> statuses) {
 		return statuses.entrySet()
 			.stream()
@@ -144,12 +186,19 @@ final class EurekaList {
 			.collect(Collectors.joining());
 	}
 
+	/**
+	 * Returns the document that is cached for the given pages, or creates it from the
+	 * entries that match the filter.
+	 */
 	private EurekaDocument document(EurekaPages pages, Predicate<Entry> wanted) {
 		return this.answers.computeIfAbsent(pages, (key) -> pages.document(this.madeAt, hash(this.statuses),
 				this.entries.values().stream().filter(wanted).toList()));
 	}
 
-	/** The instances of an application in any case; of all for {@code null}. */
+	/**
+	 * Returns the listed instances of an application, ignoring case, or of all
+	 * applications if the name is {@code null}.
+	 */
 	synchronized List<EurekaInstance> instances(@Nullable String name) {
 		String app = (name != null) ? name.toUpperCase(Locale.ROOT) : null;
 		Map<String, Entry> found = (app != null) ? this.entries.subMap(app + "\0", app + "\1") : this.entries;
@@ -161,9 +210,10 @@ final class EurekaList {
 	}
 
 	/**
-	 * One application, made once for all who ask: it can be nearly as large as the list.
-	 * @param name its name in any case
-	 * @return the document; {@code null} if there is none
+	 * Returns the document for one application. The document is cached because it can be
+	 * nearly as large as the whole list.
+	 * @param name the name of the application, ignoring case
+	 * @return the document, or {@code null} if the application has no instances
 	 */
 	synchronized @Nullable EurekaDocument application(String name) {
 		String app = name.toUpperCase(Locale.ROOT);
@@ -175,10 +225,11 @@ final class EurekaList {
 	}
 
 	/**
-	 * The instances with a virtual address.
-	 * @param field the field of the address, which may name several with commas
-	 * @param address the address, as Eureka in exactly this form
-	 * @return the document, also if there is no such instance
+	 * Returns the document with the instances that have a virtual address.
+	 * @param field the name of the address field, whose value may be a comma-separated
+	 * list
+	 * @param address the address, which must match exactly, as in Eureka
+	 * @return the document, which is empty if no instance matches
 	 */
 	synchronized EurekaDocument withAddress(String field, String address) {
 		EurekaDocument known = this.answers.computeIfAbsent(List.of(field, address), (key) -> {
@@ -191,12 +242,13 @@ final class EurekaList {
 	}
 
 	/**
-	 * What has changed since a client's list.
-	 * @param asOf when the client's list was right, in milliseconds; {@code null} if the
-	 * client does not tell this. It then asks more often than every three minutes, as
-	 * Eureka's clients usually do
-	 * @param now the time in milliseconds
-	 * @return the changes; {@link #UNKNOWN_CHANGES} if this replica may not know all
+	 * Returns the changes since a client last fetched the list.
+	 * @param asOf the time at which the client's list was up to date, in milliseconds. If
+	 * {@code null}, the client is assumed to poll more often than every three minutes, as
+	 * Eureka clients usually do
+	 * @param now the current time in milliseconds
+	 * @return the changes, or {@link #UNKNOWN_CHANGES} if this replica may not know all
+	 * of them
 	 */
 	synchronized EurekaDocument changes(@Nullable Long asOf, long now) {
 		long kept = now - KEPT;
@@ -208,7 +260,7 @@ final class EurekaList {
 		old.values().forEach(this.answers::remove);
 		old.clear();
 		long step = ((asOf != null) ? Math.max(kept, Math.min(asOf - LOST, now)) : kept) / STEP;
-		// What stands in the first list may be old.
+		// The entries of the initial list may be old, so they do not count as changes.
 		return document(this.steps.computeIfAbsent(step, (key) -> new EurekaPages()),
 				(each) -> each.changedAt >= step * STEP && each.changedAt > this.firstMadeAt);
 	}

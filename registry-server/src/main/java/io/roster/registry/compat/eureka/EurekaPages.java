@@ -10,18 +10,20 @@ import io.roster.registry.compat.eureka.EurekaDocument.Part;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one list again and again, in pages of about 32 instances. A page that has not
- * changed is taken from the document before. The name of an instance decides whether a
- * page ends there, so a new instance does not move the other pages. Not thread-safe.
+ * Creates the documents for successive versions of one list, in pages of about 32
+ * instances. Unchanged pages are reused from the previous document. Page boundaries
+ * depend on the names of the instances, so a new instance does not shift the other pages.
+ * Not thread-safe.
  */
 final class EurekaPages {
 
 	private Map<Page, Part> pages = Map.of();
 
 	/**
-	 * Makes the next document.
-	 * @param hash the hash code for clients, {@code null} for none
-	 * @param entries ordered by application
+	 * Creates the document for the next version of the list, and retains its pages for
+	 * reuse.
+	 * @param hash the hash code for clients, or {@code null} to omit it
+	 * @param entries the entries, ordered by application
 	 */
 	EurekaDocument document(long version, @Nullable String hash, List<Entry> entries) {
 		List<Part> parts = new ArrayList<>();
@@ -44,14 +46,19 @@ final class EurekaPages {
 		return new EurekaDocument(parts);
 	}
 
-	/** An instance in a list. Each change makes another entry, which equals no other. */
+	/**
+	 * An instance in a list. Entries are compared by identity, and each change creates a
+	 * new entry.
+	 */
 	static final class Entry {
 
 		final EurekaInstance instance;
 
 		final boolean deleted;
 
-		/** When this replica noticed the change, in milliseconds. */
+		/**
+		 * The time at which this replica detected the change, in milliseconds.
+		 */
 		final long changedAt;
 
 		private final String app;
@@ -63,19 +70,24 @@ final class EurekaPages {
 			this.deleted = deleted;
 			this.changedAt = changedAt;
 			this.app = instance.app();
-			// Five bits of a multiplicative hash, which spreads names that are alike.
+			// Use five bits of a multiplicative hash, which spreads similar names evenly.
 			this.endsPage = (instance.name().hashCode() * 0x9e3779b9) >>> 27 == 0;
 		}
 
 	}
 
 	/**
-	 * Instances that follow each other.
+	 * A sequence of consecutive entries.
 	 *
-	 * @param open the application with which the page before ends
+	 * @param open the last application of the previous page, or {@code null} for the
+	 * first page
 	 */
 	private record Page(@Nullable String open, List<Entry> entries) {
 
+		/**
+		 * Serializes the entries, grouped by application. The element of the last
+		 * application is left open.
+		 */
 		String text(Format format) {
 			StringBuilder text = new StringBuilder();
 			String app = this.open;

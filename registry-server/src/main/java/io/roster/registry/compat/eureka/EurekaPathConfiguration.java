@@ -9,7 +9,7 @@ import org.springframework.core.Ordered;
 import org.springframework.web.filter.UrlHandlerFilter;
 
 /**
- * Accepts the paths of Eureka's clients with a final slash, as a Eureka server does.
+ * Accepts a trailing slash in the paths of the Eureka API, as a Eureka server does.
  */
 @Configuration(proxyBeanMethods = false)
 class EurekaPathConfiguration {

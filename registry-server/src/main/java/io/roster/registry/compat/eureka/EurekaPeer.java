@@ -25,18 +25,23 @@ import tools.jackson.databind.node.ObjectNode;
 import org.springframework.http.HttpStatus;
 
 /**
- * One Eureka server, which takes this process for another Eureka server. Confined to one
- * thread.
+ * Replicates instances to one Eureka server, which treats this process as a peer Eureka
+ * server. Confined to one thread.
  */
 @Slf4j
 final class EurekaPeer {
 
 	private static final Duration BOUND = Duration.ofSeconds(10);
 
-	/** A Eureka server keeps an instance for 90 seconds by default. */
+	/**
+	 * The interval between heartbeats. A Eureka server keeps an instance for 90 seconds
+	 * by default.
+	 */
 	private static final long RENEWAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-	/** As many as a Eureka server sends at once. */
+	/**
+	 * The maximum number of changes per request, as on a Eureka server.
+	 */
 	private static final int BATCH = 250;
 
 	private final URI address;
@@ -45,13 +50,19 @@ final class EurekaPeer {
 
 	private final HttpClient http = BoundedCall.client(BOUND);
 
-	/** What the server knows, by name. */
+	/**
+	 * The instances that the server has accepted, by name.
+	 */
 	private final Map<String, JsonNode> told = new HashMap<>();
 
 	private long renewed;
 
 	private boolean failing;
 
+	/**
+	 * Creates a client for the server at the given URL. Credentials in the URL are used
+	 * for basic authentication.
+	 */
 	EurekaPeer(URI url) {
 		String user = url.getUserInfo();
 		this.credentials = (user == null) ? null
@@ -61,15 +72,17 @@ final class EurekaPeer {
 	}
 
 	/**
-	 * Tells what has changed since the last time.
-	 * @param instances all instances that are to be told
-	 * @param others the names of those that the server has told
+	 * Sends the registrations and cancellations since the last call, and heartbeats if
+	 * they are due. Stops at the first batch that fails.
+	 * @param instances all instances to export, by name
+	 * @param others the names of the instances that were replicated from a Eureka server,
+	 * which are never cancelled
 	 */
 	void tell(Map<String, JsonNode> instances, Set<String> others) {
 		boolean renews = System.nanoTime() - this.renewed >= RENEWAL_NANOS;
 		List<ObjectNode> changes = new ArrayList<>();
 		instances.forEach((name, instance) -> {
-			// After a failure the server may know nothing.
+			// After a failure, the server may have lost all instances.
 			if (this.failing || !instance.equals(this.told.get(name))) {
 				changes.add(change("Register", instance));
 			}
@@ -78,7 +91,7 @@ final class EurekaPeer {
 			}
 		});
 		this.told.forEach((name, instance) -> {
-			// One that went back to the server is the server's again.
+			// Do not cancel an instance that has moved back to the Eureka server.
 			if (!instances.containsKey(name) && !others.contains(name)) {
 				changes.add(change("Cancel", instance));
 			}
@@ -94,18 +107,28 @@ final class EurekaPeer {
 		}
 	}
 
+	/**
+	 * Creates an item of a replication batch. Only a {@code Register} item contains the
+	 * whole instance.
+	 */
 	private static ObjectNode change(String action, JsonNode instance) {
 		ObjectNode change = JsonNodeFactory.instance.objectNode();
 		change.put("appName", instance.get("app").asString()).put("id", instance.get("instanceId").asString());
 		change.put("lastDirtyTimestamp", instance.get("lastDirtyTimestamp").asLong(0));
 		change.put("status", instance.get("status").asString()).put("action", action);
 		if (action.equals("Register")) {
-			// The server would keep an override, also when the instance is UP again.
+			// Clear the override, which the server would keep even after the instance is
+			// UP again.
 			change.set("instanceInfo", ((ObjectNode) instance.deepCopy()).put("overriddenStatus", "UNKNOWN"));
 		}
 		return change;
 	}
 
+	/**
+	 * Sends one batch and records the result of each change. Logs the first of a series
+	 * of failures, and the recovery.
+	 * @return whether the request succeeded
+	 */
 	private boolean send(List<ObjectNode> changes, Map<String, JsonNode> instances) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode();
 		body.putArray("replicationList").addAll(changes);
@@ -145,7 +168,10 @@ final class EurekaPeer {
 		return false;
 	}
 
-	/** What the server does not know is registered the next time. */
+	/**
+	 * Updates {@link #told} with the result of one change. A cancelled or rejected
+	 * instance is removed, so that the next round registers it again if it still exists.
+	 */
 	private void took(ObjectNode change, int status, Map<String, JsonNode> instances) {
 		String name = change.get("appName").asString() + "/" + change.get("id").asString();
 		JsonNode instance = instances.get(name);

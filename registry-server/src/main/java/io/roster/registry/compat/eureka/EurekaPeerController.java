@@ -28,8 +28,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Takes in what a Eureka server tells its peers. So the instances of that server are
- * here, too, while applications move.
+ * Receives the changes that a Eureka server replicates to its peers, so that the server's
+ * instances are also available in Roster while applications migrate.
  */
 @Slf4j
 @Hidden
@@ -42,6 +42,9 @@ class EurekaPeerController {
 
 	private final RegistrationProperties properties;
 
+	/**
+	 * Applies a batch of changes, and responds with a status code for each change.
+	 */
 	@PostMapping({ "/batch", "/batch/" })
 	CompletableFuture<ResponseEntity<byte[]>> replicate(@RequestBody byte[] body) {
 		JsonNode changes = EurekaRegistration.parse(body).path("replicationList");
@@ -57,7 +60,10 @@ class EurekaPeerController {
 		});
 	}
 
-	/** One change that cannot be made must not keep the others. */
+	/**
+	 * Applies one change and completes with its HTTP status. A failure is converted to a
+	 * status so that it does not affect the rest of the batch.
+	 */
 	private CompletableFuture<Integer> answer(JsonNode change) {
 		try {
 			return apply(change).handle((done, failure) -> (failure != null) ? status(failure) : HttpStatus.OK.value());
@@ -68,6 +74,10 @@ class EurekaPeerController {
 		}
 	}
 
+	/**
+	 * Performs the action of a change: a registration, a heartbeat, a cancellation, or
+	 * setting or deleting a status override.
+	 */
 	private CompletableFuture<?> apply(JsonNode change) {
 		String app = change.path("appName").asString("");
 		RegistrationKey key = EurekaRegistration.key(app, change.path("id").asString(""));
@@ -101,8 +111,9 @@ class EurekaPeerController {
 	}
 
 	/**
-	 * After 404, the Eureka server sends the whole instance. That helps only if the
-	 * instance is missing here, or has changed.
+	 * Returns the HTTP status for a failed change: 429 for an exceeded ZooKeeper quota,
+	 * 404 for a missing or outdated instance, and otherwise 503. A 404 makes the Eureka
+	 * server send the whole instance, which would not help in the other cases.
 	 */
 	private static int status(Throwable failure) {
 		if (failure instanceof QuotaExceededException || failure.getCause() instanceof QuotaExceededException) {

@@ -18,9 +18,9 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells Eureka servers which instances are here, while applications move. Their own
- * instances are not told back. All replicas do it: a change that was told twice is the
- * same change.
+ * Periodically replicates Roster's instances to the configured Eureka servers while
+ * applications migrate. Instances that came from those servers are not sent back. All
+ * replicas replicate independently, which is safe because the changes are idempotent.
  */
 @Slf4j
 @Component
@@ -43,6 +43,10 @@ class EurekaPeers implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Runs one round of replication to all peers. Does nothing until the instances are
+	 * loaded.
+	 */
 	private void tell(List<EurekaPeer> peers) {
 		try {
 			Map<String, JsonNode> instances = new HashMap<>();

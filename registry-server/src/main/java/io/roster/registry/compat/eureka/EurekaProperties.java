@@ -7,9 +7,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings for the time in which applications move from Eureka servers to Roster.
+ * Settings for migrating applications from Eureka servers to Roster.
  *
- * @param peers the URLs of the Eureka servers that learn of all instances here, while
+ * @param peers the URLs of the Eureka servers to which all instances are replicated while
  * applications move from Eureka to Roster
  */
 @ConfigurationProperties("roster.eureka")

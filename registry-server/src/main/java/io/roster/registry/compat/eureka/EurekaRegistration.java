@@ -25,22 +25,30 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads what a Eureka client sends to register. Only known fields with values of the
- * right kind are kept, because one wrong value in a list makes other clients reject the
- * whole list.
+ * A registration parsed from the request of a Eureka client. Only known fields with
+ * values of the correct type are kept, because a single invalid value makes other clients
+ * reject the whole list.
  *
- * @param key the client's name for its instance
- * @param registration what is registered; its fields are those of an answer to clients
+ * @param key the key by which the client identifies its instance
+ * @param registration the data to register, with the fields in the format of Eureka's
+ * responses
  */
 record EurekaRegistration(RegistrationKey key, ClientRegistration registration) {
 
-	/** The kind of client, as the API names it. */
+	/**
+	 * The client type, as shown in the API.
+	 */
 	static final String CLIENT = "eureka";
 
-	/** What clients understand. One other word makes them reject a whole list. */
+	/**
+	 * The statuses that Eureka clients support. Any other status makes them reject the
+	 * whole list.
+	 */
 	static final Set<String> STATUSES = Set.of("UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN");
 
-	/** No field of Eureka's: whether another server registers the instance here. */
+	/**
+	 * An internal field that marks a registration as replicated from a Eureka server.
+	 */
 	static final String REPLICATED = "replicated";
 
 	private static final String CHANGED_AT = "lastDirtyTimestamp";
@@ -50,7 +58,9 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	private static final String AMAZON = "Amazon";
 
-	/** As in com.netflix.appinfo.LeaseInfo. */
+	/**
+	 * The default lease duration in seconds, as in {@code com.netflix.appinfo.LeaseInfo}.
+	 */
 	private static final int DEFAULT_DURATION = 90;
 
 	private static final int DEFAULT_RENEWAL = 30;
@@ -64,19 +74,20 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Reads an instance.
-	 * @param app its application
-	 * @param instance what the client says of it
-	 * @param properties the bounds of a time to live
+	 * Parses and validates an instance.
+	 * @param app the name of the application
+	 * @param instance the instance as sent by the client
+	 * @param properties the settings that limit the TTL
 	 * @return the registration
-	 * @throws InvalidRequestException if it is no instance
+	 * @throws InvalidRequestException if the instance is invalid
 	 */
 	static EurekaRegistration read(String app, JsonNode instance, RegistrationProperties properties) {
 		if (!instance.isObject()) {
 			throw new InvalidRequestException("instance", "There is no object 'instance'.");
 		}
 		Problem.requireCharacters("instance", instance.toString());
-		// Also if vipAddress names the service: clients see both names.
+		// Validate the application name even if vipAddress names the service, because
+		// clients see both names.
 		InvalidRequestException.checked("app", () -> {
 			ServiceName.requireNode("the name of an application", app);
 			return app;
@@ -120,26 +131,36 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 				new ClientRegistration(service, data, ttl(duration, properties), fields));
 	}
 
-	/** What Roster's consumers see for a word of Eureka's. */
+	/**
+	 * Converts a Eureka status to Roster's status. Everything except {@code UP} becomes
+	 * {@code OUT_OF_SERVICE}.
+	 */
 	static InstanceStatus status(String word) {
 		return word.equals("UP") ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
 	}
 
-	/** A word that {@link #status} alone does not tell; {@code null} for the others. */
+	/**
+	 * Returns the Eureka status if {@link #status} cannot represent it ({@code DOWN},
+	 * {@code STARTING} or {@code UNKNOWN}), or else {@code null}.
+	 */
 	static @Nullable String overrideText(String word) {
 		return (STATUSES.contains(word) && !word.equals("UP") && !word.equals("OUT_OF_SERVICE")) ? word : null;
 	}
 
-	/** This came from a Eureka server, and not from the instance itself. */
+	/**
+	 * Marks this registration as replicated from a Eureka server, and returns this
+	 * registration.
+	 */
 	EurekaRegistration replicated() {
 		((ObjectNode) this.registration.fields()).put(REPLICATED, true);
 		return this;
 	}
 
 	/**
-	 * Whether the instance has changed since this was said of it. Then Eureka's
-	 * {@code AbstractInstanceRegistry.register} keeps what it has.
-	 * @param fields the fields that are registered
+	 * Returns whether this registration has a {@code lastDirtyTimestamp} that is older
+	 * than the stored one. In that case, Eureka's
+	 * {@code AbstractInstanceRegistry.register} keeps the stored instance.
+	 * @param fields the fields of the stored registration
 	 */
 	boolean isOlderThan(JsonNode fields) {
 		long said = changedAt(this.registration.fields());
@@ -151,19 +172,19 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * When the instance itself changed, by its own clock.
-	 * @param fields the fields of an instance, or of what a Eureka server says of it
-	 * @return milliseconds; 0 if nobody has said it
+	 * Returns the time of the instance's last change, according to its own clock.
+	 * @param fields the fields of an instance or of a replicated change
+	 * @return the time in milliseconds, or 0 if the field is missing
 	 */
 	static long changedAt(JsonNode fields) {
 		return fields.path(CHANGED_AT).asLong(0);
 	}
 
 	/**
-	 * Reads a body.
-	 * @param body JSON, or XML as some clients write it
-	 * @return the JSON
-	 * @throws InvalidRequestException if it is neither of them
+	 * Parses a JSON or XML body.
+	 * @param body the body, which some clients send as XML
+	 * @return the content as a JSON tree
+	 * @throws InvalidRequestException if the body is neither JSON nor XML
 	 */
 	static JsonNode parse(byte[] body) {
 		try {
@@ -174,7 +195,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		}
 	}
 
-	/** The bytes of a byte order mark are negative. */
+	/**
+	 * Returns whether the body starts with {@code <} after any whitespace. A byte order
+	 * mark is skipped as well, because its bytes are negative.
+	 */
 	private static boolean isXml(byte[] body) {
 		int start = 0;
 		while (start < body.length && body[start] <= ' ') {
@@ -183,13 +207,20 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return start < body.length && body[start] == '<';
 	}
 
-	/** As {@code InstanceInfo.getId} of Eureka's client finds the id. */
+	/**
+	 * Returns the id for an instance without {@code instanceId}: the Amazon instance id
+	 * if there is one, or else the host. This follows {@code InstanceInfo.getId} of
+	 * Eureka's client.
+	 */
 	private static String uniqueId(JsonNode dataCenter, String host) {
 		return dataCenter.path("name").asString("").equals(AMAZON)
 				? text(dataCenter.path("metadata"), "instance-id", host) : host;
 	}
 
-	/** The id stands in the path of each heartbeat, as it is. */
+	/**
+	 * Returns the id after checking that it is usable as a path segment. Clients put the
+	 * id into the path of each heartbeat without encoding it.
+	 */
 	private static String id(String id) {
 		if (id.isBlank() || id.chars().anyMatch((each) -> "/\\;?#".indexOf(each) >= 0)) {
 			throw new InvalidRequestException("instanceId",
@@ -198,19 +229,29 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return id;
 	}
 
+	/**
+	 * Returns the validated service name: the first virtual address, or else the
+	 * application name in lower case.
+	 */
 	private static String service(String vipAddress, String app) {
 		String first = vipAddress.split(",", 2)[0].strip();
 		return InvalidRequestException.checked("vipAddress",
 				() -> ServiceName.requireValid(first.isEmpty() ? app.toLowerCase(Locale.ROOT) : first));
 	}
 
-	/** Clients write {@code {"$":8080,"@enabled":"true"}}, or the number alone. */
+	/**
+	 * Normalizes a port to the form {@code {"$":8080,"@enabled":"true"}}. Clients send
+	 * either this form or a plain number. A missing port is disabled.
+	 */
 	private static ObjectNode port(JsonNode node, boolean enabledByDefault) {
 		int number = number(node.isObject() ? node.path("$") : node, 0);
 		boolean enabled = number > 0 && node.path("@enabled").asBoolean(enabledByDefault);
 		return port(number, enabled);
 	}
 
+	/**
+	 * Creates a port in Eureka's JSON format.
+	 */
 	static ObjectNode port(int number, boolean enabled) {
 		return JsonNodeFactory.instance.objectNode().put("$", number).put("@enabled", String.valueOf(enabled));
 	}
@@ -220,7 +261,11 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return (number > 0) ? number : byDefault;
 	}
 
-	/** Without a class that they know, clients reject the whole list. */
+	/**
+	 * Normalizes {@code dataCenterInfo} to either Amazon, with its metadata, or the
+	 * default data center. Clients reject the whole list if it names a class that they do
+	 * not know.
+	 */
 	static ObjectNode dataCenter(JsonNode node) {
 		ObjectNode info = JsonNodeFactory.instance.objectNode();
 		if (!node.path("name").asString("").equals(AMAZON) || !node.path("metadata").isObject()) {
@@ -232,6 +277,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return info;
 	}
 
+	/**
+	 * Validates the host and port, and creates the instance data. Removes the brackets
+	 * around an IPv6 address.
+	 */
 	private static InstanceData data(String host, int port) {
 		String address = (host.startsWith("[") && host.endsWith("]")) ? host.substring(1, host.length() - 1) : host;
 		if (port < 1 || port > HIGHEST_PORT) {
@@ -240,6 +289,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return InvalidRequestException.checked("hostName", () -> InstanceData.at(address, port));
 	}
 
+	/**
+	 * Returns the non-null scalar fields of an object as strings, except for attributes
+	 * such as {@code @class}.
+	 */
 	private static Map<String, String> metadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
 		node.properties().forEach((entry) -> {

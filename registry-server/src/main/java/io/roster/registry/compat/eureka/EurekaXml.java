@@ -12,15 +12,19 @@ import lombok.RequiredArgsConstructor;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Writes Eureka's JSON as Eureka's XML. The JSON says where they differ: {@code @name} is
- * an attribute, {@code $} the text beside it, and an array an element for each value.
+ * Converts Eureka's JSON format to its XML format. A field {@code @name} becomes an
+ * attribute, the field {@code $} becomes the element's text, and an array becomes one
+ * element per value.
  */
 @RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 final class EurekaXml {
 
 	private static final XMLOutputFactory FACTORY = XMLOutputFactory.newFactory();
 
-	/** Java rejects a document with a longer one ({@code jdk.xml.maxXMLNameLimit}). */
+	/**
+	 * The maximum length of an element name. Java rejects a document with a longer name
+	 * ({@code jdk.xml.maxXMLNameLimit}).
+	 */
 	private static final int LONGEST_NAME = 1_000;
 
 	private static final Pattern NO_CHARACTER = Pattern
@@ -28,7 +32,9 @@ final class EurekaXml {
 
 	private final XMLStreamWriter writer;
 
-	/** Writes an element. */
+	/**
+	 * Returns the JSON value as an XML element with the given name.
+	 */
 	static String of(String name, JsonNode json) {
 		StringWriter text = new StringWriter();
 		try {
@@ -59,7 +65,10 @@ final class EurekaXml {
 		}
 	}
 
-	/** One key that cannot be a name must not keep clients from reading the rest. */
+	/**
+	 * Writes an element with its attributes and content. Skips the element if its name is
+	 * empty or too long, so that clients can still parse the rest of the document.
+	 */
 	private void element(String key, JsonNode value) throws XMLStreamException {
 		String name = name(key);
 		if (name.isEmpty() || name.length() > LONGEST_NAME) {
@@ -81,8 +90,8 @@ final class EurekaXml {
 	}
 
 	/**
-	 * The name of a field, or a key of the metadata, which may be any text. Eureka's
-	 * clients read it as XStream's {@code XmlFriendlyNameCoder} writes it.
+	 * Encodes a field name or an arbitrary metadata key as an XML name. Eureka clients
+	 * expect the encoding of XStream's {@code XmlFriendlyNameCoder}.
 	 */
 	static String name(String name) {
 		if (name.equals("overriddenStatus")) {
@@ -104,7 +113,10 @@ final class EurekaXml {
 		return result.toString();
 	}
 
-	/** XML has no place for most control characters, not even escaped. */
+	/**
+	 * Replaces the characters that XML does not allow with U+FFFD. Most control
+	 * characters are illegal even when escaped.
+	 */
 	private static String characters(String text) {
 		return NO_CHARACTER.matcher(text).replaceAll("\uFFFD");
 	}

@@ -16,14 +16,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads an instance that is written in Eureka's XML as the same instance in Eureka's
- * JSON: an attribute is {@code @name}, and the text beside attributes is {@code $}. Lists
- * are not read, because clients send none.
+ * Converts an instance from Eureka's XML format to its JSON format. An attribute becomes
+ * a field {@code @name}, and the text of an element with attributes becomes the field
+ * {@code $}. Lists are not supported, because clients do not send any.
  */
 @RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 final class EurekaXmlReader {
 
-	/** An instance needs four levels. */
+	/**
+	 * The maximum nesting depth. An instance needs four levels.
+	 */
 	private static final int DEEPEST = 10;
 
 	private static final Pattern ESCAPE = Pattern.compile("__|_-|_\\.([0-9a-f]{4})");
@@ -31,8 +33,9 @@ final class EurekaXmlReader {
 	private final XMLStreamReader reader;
 
 	/**
-	 * Without document types there are no entities that name files or grow. The factory
-	 * of the JDK is not safe for several threads.
+	 * Creates a factory with DTDs disabled, which prevents external entities and entity
+	 * expansion. The factory is not shared because the JDK's implementation is not
+	 * thread-safe.
 	 */
 	private static XMLInputFactory factory() {
 		XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
@@ -44,15 +47,15 @@ final class EurekaXmlReader {
 	}
 
 	/**
-	 * Reads a document.
-	 * @param xml the document, in any encoding that it names
-	 * @return an object with one field, the root
-	 * @throws XMLStreamException if it is no XML, or has a document type
+	 * Parses an XML document.
+	 * @param xml the document, in the encoding that it declares
+	 * @return an object whose only field is the root element
+	 * @throws XMLStreamException if the document is malformed or has a DTD
 	 */
 	static JsonNode read(byte[] xml) throws XMLStreamException {
-		// A reader of bytes in memory has nothing to close.
+		// An in-memory reader does not need to be closed.
 		XMLStreamReader reader = factory().createXMLStreamReader(new ByteArrayInputStream(xml));
-		// Rejects a document type.
+		// This call fails if the document has a DTD.
 		reader.nextTag();
 		ObjectNode document = JsonNodeFactory.instance.objectNode();
 		document.set(name(reader.getLocalName()), new EurekaXmlReader(reader).element(1));
@@ -62,7 +65,10 @@ final class EurekaXmlReader {
 		return document;
 	}
 
-	/** Reads from the start of an element to its end. */
+	/**
+	 * Reads the current element up to its end tag. Returns an object if the element has
+	 * children or attributes, or else a string.
+	 */
 	private JsonNode element(int depth) throws XMLStreamException {
 		if (depth > DEEPEST) {
 			throw new XMLStreamException("There are more than " + DEEPEST + " levels", this.reader.getLocation());
@@ -90,8 +96,8 @@ final class EurekaXmlReader {
 	}
 
 	/**
-	 * The name that {@link EurekaXml#name} has written. Other names stay as they are:
-	 * programs without XStream do not write names in its way.
+	 * Decodes the escape sequences of {@link EurekaXml#name}. All other characters are
+	 * kept, because clients that do not use XStream send unescaped names.
 	 */
 	static String name(String written) {
 		return ESCAPE.matcher(written).replaceAll((escape) -> Matcher.quoteReplacement(switch (escape.group()) {

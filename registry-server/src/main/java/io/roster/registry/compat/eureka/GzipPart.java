@@ -10,13 +10,14 @@ import java.util.zip.Deflater;
 
 /**
  * Compressed text that can be joined with other parts without compressing it again. The
- * result is one member of gzip (RFC 1952), because some clients stop after the first.
+ * result is a single gzip member (RFC 1952), because some clients stop reading after the
+ * first member.
  *
- * @param blocks whole blocks of RFC 1951, without a final block
- * @param length the bytes of the text
+ * @param blocks complete deflate blocks (RFC 1951), without a final block
+ * @param length the length of the uncompressed text in bytes
  * @param checksum the CRC-32 of the text
- * @param shift x to the power of the bits of the text: the factor for the checksum of the
- * text before this part
+ * @param shift the polynomial {@code x^n}, where {@code n} is the length of the text in
+ * bits. Appending this part multiplies the checksum of the preceding text by this factor
  */
 @SuppressWarnings("ArrayRecordComponent") // written once
 record GzipPart(byte[] blocks, int length, int checksum, int shift) {
@@ -27,12 +28,14 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 
 	private static final int POLYNOMIAL = 0xedb88320;
 
-	/** CRC-32 has the lowest power in the highest bit. */
+	/**
+	 * The polynomial 1. CRC-32 stores the lowest power in the highest bit.
+	 */
 	private static final int ONE = 1 << 31;
 
 	static GzipPart of(String text) {
 		byte[] plain = text.getBytes(StandardCharsets.UTF_8);
-		// Far more than text grows that cannot be compressed.
+		// The buffer has ample room even for incompressible text.
 		byte[] blocks = new byte[plain.length + plain.length / 4 + 64];
 		Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
 		deflater.setInput(plain);
@@ -44,6 +47,10 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 				power(ONE >>> Byte.SIZE, plain.length));
 	}
 
+	/**
+	 * Concatenates the parts into a complete gzip stream with their combined checksum and
+	 * length.
+	 */
 	static byte[] join(List<GzipPart> parts) {
 		int size = parts.stream().mapToInt((part) -> part.blocks.length).sum();
 		ByteBuffer gzip = ByteBuffer.allocate(HEADER.length + size + FINAL_BLOCK.length + 2 * Integer.BYTES);
@@ -56,6 +63,9 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 		return gzip.put(FINAL_BLOCK).putInt(checksum).putInt(parts.stream().mapToInt(GzipPart::length).sum()).array();
 	}
 
+	/**
+	 * Raises a polynomial to a power, modulo the polynomial of CRC-32.
+	 */
 	private static int power(int base, int exponent) {
 		return (exponent == 0) ? ONE
 				: product((exponent % 2 == 0) ? ONE : base, power(product(base, base), exponent / 2));

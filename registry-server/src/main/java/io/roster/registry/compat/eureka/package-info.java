@@ -1,8 +1,8 @@
 /**
- * Eureka's HTTP API, so that Eureka's own clients register here and find each other
- * without a change to the application. What they send and need was recorded: field names,
- * status codes and empty bodies in here are theirs. Begin with {@code EurekaController}
- * and {@code EurekaApplications}.
+ * Implements Eureka's HTTP API, so that applications with a Eureka client can register
+ * and discover each other without changes. The field names, status codes and empty bodies
+ * follow recorded traffic of these clients. Begin with {@code EurekaController} and
+ * {@code EurekaApplications}.
  */
 @NullMarked
 package io.roster.registry.compat.eureka;

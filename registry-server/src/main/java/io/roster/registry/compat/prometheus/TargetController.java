@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Prometheus' HTTP service discovery.
+ * Implements Prometheus' HTTP service discovery.
  */
 @Tag(name = "Prometheus")
 @RestController
@@ -39,7 +39,7 @@ class TargetController {
 			.stream()
 			.flatMap((service) -> this.directory.instances(service.name()).instances().stream())
 			.filter((instance) -> instance.address() != null)
-			// Its own centre scrapes it.
+			// An instance from another centre is scraped in that centre.
 			.filter((instance) -> !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY))
 			.map(TargetGroup::of)
 			.toList();

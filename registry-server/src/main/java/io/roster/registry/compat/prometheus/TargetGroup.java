@@ -13,12 +13,12 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.springframework.util.StringUtils;
 
 /**
- * One instance in the form of Prometheus' HTTP service discovery.
+ * An instance in the format of Prometheus' HTTP service discovery.
  *
- * @param targets the host and port of its actuator
- * @param labels what can be relabelled: the service, the instance's id, its status, and
- * its metadata with the characters of label names. An instance in a lane also has the
- * label {@code instance_lane}
+ * @param targets the host and port of the instance's Actuator
+ * @param labels the labels for relabelling: the service, the instance's id and status,
+ * and its metadata with the keys converted to valid label names. An instance in a lane
+ * also has the label {@code instance_lane}
  * @see <a href="https://prometheus.io/docs/prometheus/latest/http_sd/">Prometheus: HTTP
  * SD</a>
  */
@@ -29,7 +29,10 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 
 	private static final String PREFIX = "__meta_roster_";
 
-	/** An actuator on a port of its own; the starter writes these into the metadata. */
+	/**
+	 * The metadata key for a separate Actuator port. The starter writes this key and the
+	 * following two.
+	 */
 	private static final String MANAGEMENT_PORT = "management.port";
 
 	private static final String MANAGEMENT_PATH = "management.context-path";
@@ -60,15 +63,19 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 	}
 
 	/**
-	 * Prometheus takes this one, whatever the {@code scheme} of the job is. With another
-	 * word it would drop the target.
+	 * Returns the management scheme if it is {@code http} or {@code https}, or else the
+	 * instance's own scheme. The result overrides the {@code scheme} of the Prometheus
+	 * job, and any other value would make Prometheus drop the target.
 	 */
 	private static String scheme(Instance instance) {
 		String scheme = instance.metadata().getOrDefault(MANAGEMENT_SCHEME, "").toLowerCase(Locale.ROOT);
 		return SCHEMES.contains(scheme) ? scheme : instance.secure() ? "https" : "http";
 	}
 
-	/** The host and the port of the actuator. */
+	/**
+	 * Returns the Actuator's {@code host:port}, using the instance's own port if there is
+	 * no valid management port.
+	 */
 	private static String target(Instance instance) {
 		String port = instance.metadata().getOrDefault(MANAGEMENT_PORT, "");
 		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= HIGHEST_PORT;

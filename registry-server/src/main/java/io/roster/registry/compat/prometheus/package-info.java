@@ -1,5 +1,6 @@
 /**
- * The instances as Prometheus finds its targets. Begin with {@code TargetController}.
+ * Exposes the instances as targets for Prometheus' service discovery. Begin with
+ * {@code TargetController}.
  */
 @NullMarked
 package io.roster.registry.compat.prometheus;

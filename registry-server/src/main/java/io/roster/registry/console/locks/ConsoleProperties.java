@@ -34,7 +34,10 @@ record ConsoleProperties(@DefaultValue("http://127.0.0.1:8770") String lockServi
 						+ lockService);
 	}
 
-	/** Where the API of the lock service is. */
+	/**
+	 * Returns the base URL of the lock service's API, or {@code null} if no lock service
+	 * is configured.
+	 */
 	@Nullable URI api() {
 		return this.lockService.isEmpty() ? null : URI.create(this.lockService + "/api/v1");
 	}

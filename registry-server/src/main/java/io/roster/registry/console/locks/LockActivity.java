@@ -16,20 +16,29 @@ import io.roster.registry.console.ActivityNews;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Which leases have expired or were taken away, as the audit trail of the lock service
- * says it to one reader. Only operators may read the audit trail.
+ * Builds the activity lines for expired, revoked and forcibly released leases from the
+ * lock service's audit trail, as read with one set of credentials. Only operators may
+ * read the audit trail.
  */
 final class LockActivity {
 
-	/** Grants happen all the time. */
+	/**
+	 * The types of audit records to show. Grants are omitted because they are too
+	 * frequent.
+	 */
 	private static final Set<String> CHANGES = Set.of("EXPIRED", "REVOKED", "FORCED");
 
-	/** A waiter loses no lock when it is removed. */
+	/**
+	 * The type of change that is shown for a waiter, which loses no lock when it is
+	 * removed.
+	 */
 	private static final String REMOVED = "REMOVED";
 
 	private static final int MOST = 200;
 
-	/** The trail is read no more often, and so is what could not be read. */
+	/**
+	 * The minimum interval between reads of the audit trail, including retries.
+	 */
 	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private final Deque<ActivityEvent> events = new ArrayDeque<>();
@@ -45,10 +54,11 @@ final class LockActivity {
 	private long readAt = System.nanoTime() - PAUSE_NANOS;
 
 	/**
-	 * Reads what is new.
-	 * @param changed whether something has happened to the locks since the last call
-	 * @param trail reads a path of the lock service
-	 * @return what the reader does not know yet
+	 * Reads new audit records and updates the lines. Does nothing if no change is
+	 * pending, the last read was too recent, or the credentials have been rejected.
+	 * @param changed whether any lock has changed since the last call
+	 * @param trail fetches a path from the lock service
+	 * @return the changes to the lines, or empty if there are none
 	 */
 	Optional<ActivityNews> read(boolean changed, Function<String, JsonNode> trail) {
 		this.outdated |= changed;
@@ -66,7 +76,8 @@ final class LockActivity {
 			this.outdated = false;
 		}
 		catch (LockServiceException ex) {
-			// The queues can be seen also while the trail cannot be read.
+			// Do not propagate the failure, so that the queues stay visible without the
+			// audit trail.
 			this.refused = ex.trouble() == LocksView.Trouble.REFUSED;
 		}
 		List<Activity> now = ActivityFold.fold(this.events);
@@ -76,12 +87,16 @@ final class LockActivity {
 	}
 
 	/**
-	 * All that was read, for a reader who comes later. May be called on any thread.
+	 * Returns all current lines, for a new subscriber. May be called on any thread.
 	 */
 	ActivityNews all() {
 		return ActivityNews.between(List.of(), this.lines);
 	}
 
+	/**
+	 * Advances the read position to an audit record, and stores the record as an event if
+	 * its type is shown. Drops the oldest event when the limit is exceeded.
+	 */
 	private void add(JsonNode entry) {
 		this.revision = entry.path("revision").asString();
 		String change = entry.path("change").asString();

@@ -26,8 +26,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 
 /**
- * Calls the lock service in somebody's name. Calls block, up to the bound of the
- * properties.
+ * An HTTP client that calls the lock service with the credentials of a console user.
+ * Calls block for at most the configured timeout.
  */
 @Component
 @EnableConfigurationProperties(ConsoleProperties.class)
@@ -49,13 +49,13 @@ class LockServiceClient {
 	}
 
 	/**
-	 * Makes a call.
-	 * @param method of HTTP
-	 * @param path below {@code /api/v1}, encoded
-	 * @param body JSON, if there is one
-	 * @param authorization the caller's {@code Authorization}, if he has one
-	 * @return the answer, whatever its status is
-	 * @throws LockServiceException there is none
+	 * Sends a request and waits for the response.
+	 * @param method the HTTP method
+	 * @param path the encoded path, relative to {@code /api/v1}
+	 * @param body the JSON body, if any
+	 * @param authorization the caller's {@code Authorization} header, if any
+	 * @return the response, regardless of its status
+	 * @throws LockServiceException if no complete response is received
 	 */
 	HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body, @Nullable String authorization) {
 		HttpRequest.Builder request = request(path, authorization);
@@ -69,11 +69,12 @@ class LockServiceClient {
 	}
 
 	/**
-	 * Reads something.
-	 * @param path below {@code /api/v1}, encoded
-	 * @param authorization the reader's {@code Authorization}, if he has one
-	 * @return what it is
-	 * @throws LockServiceException it cannot be read
+	 * Sends a {@code GET} request and parses the response.
+	 * @param path the encoded path, relative to {@code /api/v1}
+	 * @param authorization the caller's {@code Authorization} header, if any
+	 * @return the JSON body
+	 * @throws LockServiceException if the request fails, the status is not 200, or the
+	 * body is not JSON
 	 */
 	JsonNode read(String path, @Nullable String authorization) {
 		HttpResponse<byte[]> response = call("GET", path, null, authorization);
@@ -87,18 +88,23 @@ class LockServiceClient {
 	}
 
 	/**
-	 * Begins to read the stream of all queues.
-	 * @param parts takes what comes
-	 * @param authorization the reader's {@code Authorization}, if he has one
-	 * @return ends it when it is cancelled
+	 * Opens the event stream of all lock queues, without blocking.
+	 * @param parts receives the chunks of the stream
+	 * @param authorization the caller's {@code Authorization} header, if any
+	 * @return a future that closes the stream when cancelled
 	 */
 	CompletableFuture<HttpResponse<Void>> stream(Consumer<byte[]> parts, @Nullable String authorization) {
-		// The parameter is for a process that has both services.
+		// The parameter selects the lock stream if one process runs both the registry and
+		// the lock service.
 		HttpRequest request = request("/stream?locks", authorization).header(HttpHeaders.ACCEPT, "text/event-stream")
 			.build();
 		return this.http.get().sendAsync(request, BodyHandlers.ofByteArrayConsumer((part) -> part.ifPresent(parts)));
 	}
 
+	/**
+	 * Prepares a request with the configured timeout and the given credentials.
+	 * @throws LockServiceException if no lock service is configured
+	 */
 	private HttpRequest.Builder request(String path, @Nullable String authorization) {
 		URI api = this.properties.api();
 		if (api == null) {
@@ -112,6 +118,10 @@ class LockServiceClient {
 		return request;
 	}
 
+	/**
+	 * Waits for a response, and cancels the request on a timeout or interrupt. Reports
+	 * failures as {@link LockServiceException}.
+	 */
 	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> answer) {
 		try {
 			return answer.get(this.properties.lockServiceTimeout().toNanos(), TimeUnit.NANOSECONDS);
@@ -140,6 +150,10 @@ class LockServiceClient {
 				"No answer from %s: %s".formatted(this.properties.lockService(), fact));
 	}
 
+	/**
+	 * Throws a {@link LockServiceException} unless the status is 200. The statuses 401
+	 * and 403 are reported as rejected credentials.
+	 */
 	private void require(int status) {
 		if (status == 401 || status == 403) {
 			throw new LockServiceException(LocksView.Trouble.REFUSED,

@@ -27,9 +27,9 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Passes on to the lock service what the console asks it, with the caller's own
- * credentials: a browser speaks to the server of its page only. What it answers is passed
- * back as it is. Hidden, because the lock service describes its API itself.
+ * Forwards the console's requests to the lock service with the caller's own credentials,
+ * because a browser only calls the server that served the page. Responses are returned
+ * unchanged. Hidden from OpenAPI, because the lock service documents its own API.
  */
 @Hidden
 @RestController
@@ -37,7 +37,9 @@ import org.springframework.web.util.UriUtils;
 @RequiredArgsConstructor
 class LockServiceController {
 
-	/** What else it answers is for its own caller. */
+	/**
+	 * The content types of the responses that are forwarded to the browser.
+	 */
 	private static final Set<MediaType> PASSED = Set.of(MediaType.APPLICATION_JSON, MediaType.APPLICATION_PROBLEM_JSON);
 
 	private final LockServiceClient lockServiceClient;
@@ -72,6 +74,9 @@ class LockServiceController {
 				request);
 	}
 
+	/**
+	 * Forwards a request to forcibly release a lease.
+	 */
 	@DeleteMapping("/locks/{lock}/leases/{lease}")
 	ResponseEntity<byte[]> forceLease(@PathVariable String lock, @PathVariable String lease,
 			@RequestParam(defaultValue = "") String reason, HttpServletRequest request) {
@@ -79,6 +84,9 @@ class LockServiceController {
 				null, request);
 	}
 
+	/**
+	 * Forwards a request to forcibly remove a node from the queue of a lock.
+	 */
 	@DeleteMapping("/locks/{lock}/places/{node}")
 	ResponseEntity<byte[]> forcePlace(@PathVariable String lock, @PathVariable String node,
 			@RequestParam(defaultValue = "") String reason, HttpServletRequest request) {
@@ -93,6 +101,11 @@ class LockServiceController {
 		return kind.exception(String.valueOf(ex.getMessage())).toResponse();
 	}
 
+	/**
+	 * Forwards a request with the caller's credentials. Returns the status and body of
+	 * the response with its {@code Retry-After} and {@code Roster-Stale} headers.
+	 * @throws LockServiceException if no JSON response is received
+	 */
 	private ResponseEntity<byte[]> pass(String method, String path, byte @Nullable [] body,
 			HttpServletRequest request) {
 		HttpResponse<byte[]> answer = this.lockServiceClient.call(method, path, body,
@@ -110,7 +123,10 @@ class LockServiceController {
 		return passed.body(answer.body());
 	}
 
-	/** One segment of a path, and never another path. */
+	/**
+	 * Encodes a value as a single path segment. Rejects {@code .} and {@code ..} to
+	 * prevent path traversal.
+	 */
 	private static String segment(String field, String value) {
 		if (value.equals(".") || value.equals("..")) {
 			throw new InvalidRequestException(field, "%s is a name, and not '%s'.".formatted(field, value));

@@ -1,7 +1,7 @@
 package io.roster.registry.console.locks;
 
 /**
- * The lock service gives no answer that could be passed on.
+ * Thrown when the lock service is not configured or returns no usable response.
  */
 final class LockServiceException extends RuntimeException {
 

@@ -14,16 +14,22 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Which queues have changed, as the lock service's stream tells it. What a place is, it
- * does not keep: the queues are read again.
+ * Collects the names of changed locks from the lock service's event stream. The rest of
+ * each event is discarded, because the caller fetches the queues again.
  */
 @RequiredArgsConstructor
 final class LockStreamReader {
 
-	/** More than the name of a lock takes, with which a place begins. */
+	/**
+	 * The maximum number of bytes to keep per line. This is enough for the lock name,
+	 * which comes first in the data of an event.
+	 */
 	private static final int MOST_BYTES = 64 * 1024;
 
-	/** Begins to read the stream; the future ends with it, and ends it. */
+	/**
+	 * Opens the stream. The returned future completes when the stream ends, and
+	 * cancelling it closes the stream.
+	 */
 	private final Function<Consumer<byte[]>, CompletableFuture<?>> open;
 
 	private final Set<String> changed = new HashSet<>();
@@ -33,8 +39,8 @@ final class LockStreamReader {
 	private boolean closed;
 
 	/**
-	 * Sees to it that the stream is read.
-	 * @return whether it is a new one, so that anything may have changed
+	 * Opens the stream, unless it is already open or this reader is closed.
+	 * @return whether a new stream was opened, in which case changes may have been missed
 	 */
 	synchronized boolean follow() {
 		if (this.closed || !this.stream.isDone()) {
@@ -45,7 +51,9 @@ final class LockStreamReader {
 		return true;
 	}
 
-	/** The names of the queues that have changed since this was called last. */
+	/**
+	 * Returns and clears the names of the locks that have changed since the last call.
+	 */
 	synchronized Set<String> take() {
 		Set<String> taken = Set.copyOf(this.changed);
 		this.changed.clear();
@@ -53,9 +61,10 @@ final class LockStreamReader {
 	}
 
 	/**
-	 * Blocks until something has changed, or for a time.
-	 * @param most how long, in milliseconds
-	 * @param least how long in any case, unless it is closed
+	 * Blocks until a lock has changed, the maximum time has passed, or this reader is
+	 * closed.
+	 * @param most the maximum time to wait, in milliseconds
+	 * @param least the minimum time to wait even if a lock has changed, in milliseconds
 	 */
 	synchronized void await(long most, long least) throws InterruptedException {
 		long start = System.nanoTime();
@@ -81,8 +90,9 @@ final class LockStreamReader {
 	}
 
 	/**
-	 * Keeps only the beginning of a line: the snapshot of all locks is one line of many
-	 * megabytes.
+	 * Appends a chunk to the line buffer and processes each completed line. Only the
+	 * beginning of a line is kept, because the snapshot of all locks is a single line of
+	 * many megabytes.
 	 */
 	private void split(byte[] part, ByteArrayOutputStream line) {
 		for (byte next : part) {
@@ -96,7 +106,11 @@ final class LockStreamReader {
 		}
 	}
 
-	/** Reads only the name of the lock, because the rest of the line may be cut off. */
+	/**
+	 * Marks the lock that a {@code data} line names as changed, and ignores other lines.
+	 * Only the name is parsed, because the line may be truncated. Malformed JSON closes
+	 * the stream.
+	 */
 	private void read(String line) {
 		String data = line.startsWith("data:") ? line.substring("data:".length()).strip() : "";
 		if (!data.startsWith("{\"lock\"")) {
@@ -108,11 +122,15 @@ final class LockStreamReader {
 			add(parser.getString());
 		}
 		catch (JacksonException ex) {
-			// What sends this is no lock service, and reading the queues says so.
+			// The sender is not a lock service. The next request for the queues reports
+			// that.
 			this.stream.cancel(true);
 		}
 	}
 
+	/**
+	 * Records a changed lock and wakes the waiting thread.
+	 */
 	private synchronized void add(String lock) {
 		this.changed.add(lock);
 		notifyAll();

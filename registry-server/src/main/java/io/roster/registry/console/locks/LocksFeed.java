@@ -15,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells {@code locks}, which has the locks, or why they are not known; {@code lock} for
- * each whose queue has changed; {@code lock-counts} when there are more or fewer; and
- * {@code deadlocks} when there are others. Each reader is told what the lock service
- * tells him, because he may not see all that others may. The lock service is asked once
- * for all tabs with the same credentials, and not at all while there are none.
+ * Publishes the state of the lock service. A {@code locks} event contains the locks, or
+ * the reason why they are unavailable. The events {@code lock}, {@code lock-counts} and
+ * {@code deadlocks} report changes to one queue, to the totals and to the deadlocks.
+ * <p>
+ * The lock service is queried with each subscriber's credentials, because subscribers may
+ * have different permissions. All browser tabs with the same credentials share one
+ * {@link LocksWatch}. No requests are sent while there are no subscribers.
  */
 @Component
 @RequiredArgsConstructor
@@ -29,7 +31,10 @@ class LocksFeed implements ConsoleFeed {
 
 	private final WriterThreads threads;
 
-	/** By the header Authorization; empty where nobody is asked for it. */
+	/**
+	 * The watches by {@code Authorization} header. The key is empty if no credentials are
+	 * required.
+	 */
 	private final Map<String, LocksWatch> watches = new HashMap<>();
 
 	@Override
@@ -46,6 +51,9 @@ class LocksFeed implements ConsoleFeed {
 		return () -> leave(key, watch, events);
 	}
 
+	/**
+	 * Removes a subscriber, and closes and discards the watch if no subscribers remain.
+	 */
 	private synchronized void leave(String key, LocksWatch watch, Consumer<StreamEvent> events) {
 		if (watch.remove(events)) {
 			watch.close();

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the console shows of the locks.
+ * The overview of the locks that the console displays.
  *
- * @param available whether the lock service tells it
- * @param trouble why not
- * @param reason the same as a sentence
- * @param locks the locks that are in use; if there are very many, those with the longest
- * waits
- * @param counts how many are in use in all
+ * @param available whether the locks could be read from the lock service
+ * @param trouble the kind of failure, if the locks are unavailable
+ * @param reason the description of the failure
+ * @param locks the locks in use, limited to those with the longest waits if there are
+ * very many
+ * @param counts the totals of all locks in use
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String reason, List<Queue> locks,
@@ -31,12 +31,13 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 	}
 
 	/**
-	 * The numbers of all locks in use.
+	 * The totals of all locks in use.
 	 *
-	 * @param locks how many there are
-	 * @param holders how many hold them
-	 * @param waiters how many wait for them
-	 * @param tasks how many scheduled tasks have a claim; the other numbers exclude them
+	 * @param locks the number of locks
+	 * @param holders the number of holders
+	 * @param waiters the number of waiters
+	 * @param tasks the number of scheduled tasks with a claim, which the other totals
+	 * exclude
 	 */
 	record Counts(int locks, int holders, int waiters, int tasks) {
 
@@ -44,54 +45,76 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 
 	}
 
-	/** Why nothing is known of the locks. */
+	/**
+	 * The reason why the locks are unavailable.
+	 */
 	enum Trouble {
 
-		/** There is no address of a lock service. */
+		/**
+		 * No lock service is configured.
+		 */
 		@JsonProperty("none")
 		NONE,
 
-		/** It does not answer. */
+		/**
+		 * The lock service does not respond.
+		 */
 		@JsonProperty("unreachable")
 		UNREACHABLE,
 
-		/** It does not accept the reader's credentials. */
+		/**
+		 * The lock service rejects the user's credentials.
+		 */
 		@JsonProperty("refused")
 		REFUSED,
 
-		/** It answers with an error. */
+		/**
+		 * The lock service returns an error or an unusable response.
+		 */
 		@JsonProperty("failed")
 		FAILED
 
 	}
 
 	/**
-	 * One lock.
+	 * A summary of one lock and its queue.
 	 *
-	 * @param name its name
-	 * @param kind what it is
-	 * @param holders how many hold it
-	 * @param waiters how many wait for it
-	 * @param holder the owner or the principal of the first holder, if it is known
-	 * @param heldSince since when the first holder has held it, in milliseconds since
-	 * 1970
-	 * @param waitingSince since when the first waiter has waited, likewise
+	 * @param name the name of the lock
+	 * @param kind the type of the lock
+	 * @param holders the number of holders
+	 * @param waiters the number of waiters
+	 * @param holder the owner or principal of the first holder, if known
+	 * @param heldSince the time at which the first holder acquired the lock, in
+	 * milliseconds since the epoch
+	 * @param waitingSince the time at which the first waiter started to wait, in
+	 * milliseconds since the epoch
 	 * @param task the name and the last due time of the scheduled task, if the lock
-	 * stores its claims
+	 * stores a task's claims
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Queue(String name, String kind, int holders, int waiters, @Nullable String holder, @Nullable Long heldSince,
 			@Nullable Long waitingSince, @Nullable JsonNode task) {
 
-		/** Ages are told in milliseconds, and take some to arrive. */
+		/**
+		 * The tolerance for comparing timestamps, in milliseconds. The timestamps are
+		 * computed from reported ages, so they vary with the latency of the response.
+		 */
 		private static final long TOLERANCE = 1_000;
 
+		/**
+		 * Returns whether another summary of this lock has the same content, ignoring
+		 * small differences in the timestamps.
+		 */
 		boolean isSame(Queue other) {
 			return this.holders == other.holders && this.waiters == other.waiters && this.kind.equals(other.kind)
 					&& Objects.equals(this.holder, other.holder) && isSame(this.heldSince, other.heldSince)
 					&& isSame(this.waitingSince, other.waitingSince) && Objects.equals(this.task, other.task);
 		}
 
+		/**
+		 * Returns whether two timestamps are both {@code null} or differ by less than the
+		 * tolerance.
+		 */
 		private static boolean isSame(@Nullable Long one, @Nullable Long other) {
 			return (one != null && other != null) ? Math.abs(one - other) < TOLERANCE : one == null && other == null;
 		}

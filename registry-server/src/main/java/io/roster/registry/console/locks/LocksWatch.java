@@ -16,18 +16,24 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Follows the lock service for all readers with the same credentials: its stream says
- * which queues have changed, and these are read again, no more often than every
+ * Watches the lock service for all subscribers with the same credentials. When the
+ * service's stream reports a change, the queues are fetched again, at most once every
  * {@value #PAUSE} ms.
  */
 final class LocksWatch {
 
-	/** No more locks than somebody may look through; one may have names of 25 KB. */
+	/**
+	 * The path for listing locks. The list is limited to what a person can browse, since
+	 * a single lock may contain 25 KB of names.
+	 */
 	static final String LOCKS = "/locks?limit=500";
 
 	private static final long PAUSE = 250;
 
-	/** How often deadlocks are asked for, and whether the lock service is back. */
+	/**
+	 * The interval in milliseconds for polling deadlocks and for retrying after a
+	 * failure.
+	 */
 	private static final long ROUND = 1_000;
 
 	private final LockServiceClient lockServiceClient;
@@ -35,8 +41,9 @@ final class LocksWatch {
 	private final @Nullable String authorization;
 
 	/**
-	 * The monitor of this watch guards the readers, and all that was sent to them. It is
-	 * never held during a call to the lock service.
+	 * The subscribers. The monitor of this watch guards this list and the state that was
+	 * sent to the subscribers. The monitor is never held during a call to the lock
+	 * service.
 	 */
 	private final List<Consumer<StreamEvent>> readers = new ArrayList<>();
 
@@ -48,7 +55,10 @@ final class LocksWatch {
 
 	private final LockActivity activity = new LockActivity();
 
-	/** What was said last: that all is well, or what is wrong. */
+	/**
+	 * The availability or failure that was last published, or {@code null} before the
+	 * first poll.
+	 */
 	private @Nullable LocksView state;
 
 	private LocksView.Counts counts = LocksView.Counts.NONE;
@@ -62,7 +72,10 @@ final class LocksWatch {
 		this.changes = new LockStreamReader((lines) -> lockServiceClient.stream(lines, authorization));
 	}
 
-	/** Tells one more reader, first what the others know already. */
+	/**
+	 * Adds a subscriber, after sending it the locks, activity and deadlocks that were
+	 * already published.
+	 */
 	synchronized void add(Consumer<StreamEvent> events) {
 		if (this.state != null) {
 			events.accept(event("locks", this.state.available() ? all() : this.state));
@@ -76,13 +89,18 @@ final class LocksWatch {
 		this.readers.add(events);
 	}
 
-	/** Tells a reader no more, and says whether he was the last. */
+	/**
+	 * Removes a subscriber, and returns whether no subscribers remain.
+	 */
 	synchronized boolean remove(Consumer<StreamEvent> events) {
 		this.readers.remove(events);
 		return this.readers.isEmpty();
 	}
 
-	/** Tells until it is closed. */
+	/**
+	 * Polls the lock service and publishes the changes, blocking until this watch is
+	 * closed or the thread is interrupted.
+	 */
 	void run() {
 		try {
 			while (!this.changes.closed()) {
@@ -106,6 +124,11 @@ final class LocksWatch {
 		return this.changes.closed();
 	}
 
+	/**
+	 * Runs one round: reopens the stream if necessary, fetches the locks and the audit
+	 * trail if they may have changed, fetches the deadlocks, and publishes the
+	 * differences. A failure is published as unavailability.
+	 */
 	private void look() {
 		try {
 			boolean all = this.changes.follow() || this.state == null || !this.state.available();
@@ -123,18 +146,26 @@ final class LocksWatch {
 		}
 	}
 
+	/**
+	 * Fetches the deadlocks and publishes any change. Ignores an error response, but
+	 * propagates connection and authorization failures.
+	 */
 	private void readDeadlocks() {
 		try {
 			tellDeadlocks(this.lockServiceClient.read("/deadlocks", this.authorization));
 		}
 		catch (LockServiceException ex) {
-			// The locks can be seen also while there are too many deadlocks to read.
+			// The locks stay visible even if there are too many deadlocks to read.
 			if (ex.trouble() != LocksView.Trouble.FAILED) {
 				throw ex;
 			}
 		}
 	}
 
+	/**
+	 * Publishes that the locks are unavailable, unless the same failure was already
+	 * published. Clears the cached locks and deadlocks.
+	 */
 	private synchronized void tell(LocksView without) {
 		if (!without.equals(this.state)) {
 			this.state = without;
@@ -144,6 +175,14 @@ final class LocksWatch {
 		this.deadlocks = null;
 	}
 
+	/**
+	 * Stores a fetched list of locks and publishes it.
+	 * @param list the response of the lock service
+	 * @param all whether to send one complete {@code locks} event, rather than events for
+	 * the changed locks and totals
+	 * @param changed the locks that the stream reported as changed, which are published
+	 * even if their summaries are the same
+	 */
 	private synchronized void tell(JsonNode list, boolean all, Set<String> changed) {
 		Map<String, LocksView.Queue> now = new HashMap<>();
 		list.path("locks").forEach((lock) -> {
@@ -153,7 +192,8 @@ final class LocksWatch {
 				now.put(queue.name(), known.isSame(queue) ? known : queue);
 			}
 		});
-		// Only the locks that readers see, or saw: thousands of others may change.
+		// Only publish locks that are or were in the list. Thousands of others may
+		// change.
 		Set<String> news = new HashSet<>(this.told.keySet());
 		news.addAll(now.keySet());
 		news.removeIf((name) -> !changed.contains(name) && Objects.equals(now.get(name), this.told.get(name)));
@@ -177,7 +217,10 @@ final class LocksWatch {
 		return LocksView.of(List.copyOf(this.told.values()), this.counts);
 	}
 
-	/** The lock service counts only where its list has not all locks. */
+	/**
+	 * Returns the totals that the lock service reported, or else computes them from the
+	 * queues. The lock service only reports totals if its list is incomplete.
+	 */
 	private static LocksView.Counts counts(JsonNode all, Collection<LocksView.Queue> queues) {
 		if (all.isObject()) {
 			return new LocksView.Counts(all.path("locks").asInt(), all.path("held").asInt(),
@@ -188,8 +231,11 @@ final class LocksWatch {
 				locks.stream().mapToInt(LocksView.Queue::waiters).sum(), queues.size() - locks.size());
 	}
 
+	/**
+	 * Stores and publishes the deadlocks if they differ from the last published ones.
+	 */
 	private synchronized void tellDeadlocks(JsonNode list) {
-		// The revision changes with each queue.
+		// Ignore the revision in the response, which changes whenever any queue changes.
 		if (this.deadlocks == null || !list.path("deadlocks").equals(this.deadlocks.path("deadlocks"))) {
 			this.deadlocks = list;
 			say("deadlocks", list);
@@ -203,6 +249,10 @@ final class LocksWatch {
 				since(lock.path("waitingMs")), lock.get("task"));
 	}
 
+	/**
+	 * Converts an age in milliseconds to a timestamp, or returns {@code null} if the age
+	 * is missing.
+	 */
 	private @Nullable Long since(JsonNode age) {
 		return age.isNumber() ? this.clock.millis() - age.asLong() : null;
 	}

@@ -1,6 +1,7 @@
 /**
- * The locks in the console. The registry server asks the lock service for them, with the
- * credentials of the reader. Begin with {@code LockServiceController}.
+ * Provides the locks for the console. The registry server fetches them from the lock
+ * service with the credentials of the console user. Begin with
+ * {@code LockServiceController}.
  */
 @NullMarked
 package io.roster.registry.console.locks;
