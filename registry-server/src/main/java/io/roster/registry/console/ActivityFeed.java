@@ -2,6 +2,7 @@ package io.roster.registry.console;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -67,8 +68,11 @@ class ActivityFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		List<Subscription> reader = this.all.stream().map((lines) -> lines.subscribe(events)).toList();
-		return () -> reader.forEach(Subscription::close);
+		List<Subscription> subscriptions = new ArrayList<>();
+		for (ActivityLines lines : this.all) {
+			subscriptions.add(lines.subscribe(events));
+		}
+		return () -> subscriptions.forEach(Subscription::close);
 	}
 
 	/**
@@ -76,10 +80,12 @@ class ActivityFeed implements ConsoleFeed {
 	 * matching change log entry, if any.
 	 */
 	private static ActivityEvent event(HistoryEvent event, @Nullable ChangeView change) {
-		String cause = (event.change() == HistoryEvent.Change.UPDATED) ? event.status() : event.cause().name();
+		boolean updated = event.change() == HistoryEvent.Change.UPDATED;
+		String cause = updated ? event.status() : event.cause().name();
+		String principal = (change != null) ? change.by() : null;
+		String reason = (change != null) ? change.reason() : null;
 		return new ActivityEvent("services", List.of(event.service()), event.change().name(), cause, event.endpoint(),
-				event.at(), (change != null) ? change.by() : null, (change != null) ? change.reason() : null, null,
-				null);
+				event.at(), principal, reason, null, null);
 	}
 
 	private static ActivityEvent event(ElectionView election) {
@@ -89,15 +95,17 @@ class ActivityFeed implements ConsoleFeed {
 	}
 
 	private static ActivityEvent event(MemberChange change) {
-		String what = change.answers() ? "BACK" : "AWAY";
-		return ActivityEvent.of("ensemble", Integer.toString(change.member()),
-				(change.member() == MemberChange.MAJORITY) ? "QUORUM_" + what : what, null, null, change.at());
+		String type = change.answers() ? "BACK" : "AWAY";
+		if (change.member() == MemberChange.MAJORITY) {
+			type = "QUORUM_" + type;
+		}
+		return ActivityEvent.of("ensemble", Integer.toString(change.member()), type, null, null, change.at());
 	}
 
 	private static ActivityEvent event(ConfigChange change) {
-		return new ActivityEvent("config", List.of(change.application(), change.key()),
-				(change.value() != null) ? "WRITTEN" : "DELETED", null, null, change.at(), change.by(), change.reason(),
-				Change.shortened(change.before()), Change.shortened(change.value()));
+		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
+		return new ActivityEvent("config", List.of(change.application(), change.key()), type, null, null, change.at(),
+				change.by(), change.reason(), Change.shortened(change.before()), Change.shortened(change.value()));
 	}
 
 }

@@ -33,7 +33,10 @@ public final class ActivityFold {
 
 	private static final int MOST_PLACES = 50;
 
-	private static final int MINUTES = 60;
+	private static final int SECONDS_PER_MINUTE = 60;
+
+	/** The number of minutes for which a line counts its events per minute. */
+	private static final int HISTOGRAM_MINUTES = 60;
 
 	private ActivityFold() {
 	}
@@ -50,18 +53,19 @@ public final class ActivityFold {
 			.toList();
 		List<Line> lines = new ArrayList<>();
 		Map<List<String>, Line> open = new HashMap<>();
-		latest.forEach((event) -> {
+		for (ActivityEvent event : latest) {
 			boolean isRecent = event.at().isAfter(latest.get(0).at().minus(RECENT));
+			int maxLines = isRecent ? MOST_RECENT_LINES : MOST_LINES;
 			Line line = open.get(event.key());
 			if (line != null && !event.at().isBefore(line.oldest.at().minus(PAUSE))) {
 				line.add(event);
 			}
-			else if (lines.size() < (isRecent ? MOST_RECENT_LINES : MOST_LINES)) {
+			else if (lines.size() < maxLines) {
 				Line next = new Line(event);
 				lines.add(next);
 				open.put(event.key(), next);
 			}
-		});
+		}
 		return lines.stream().map(Line::activity).toList();
 	}
 
@@ -96,20 +100,24 @@ public final class ActivityFold {
 			if (event.place() != null) {
 				this.places.merge(event.place(), 1, Integer::sum);
 			}
-			long minute = event.at().getEpochSecond() / MINUTES;
-			if (minute > this.newest.at().getEpochSecond() / MINUTES - MINUTES) {
+			long minute = event.at().getEpochSecond() / SECONDS_PER_MINUTE;
+			long newestMinute = this.newest.at().getEpochSecond() / SECONDS_PER_MINUTE;
+			if (minute > newestMinute - HISTOGRAM_MINUTES) {
 				this.minutes.merge(minute, 1, Integer::sum);
 			}
 		}
 
 		Activity activity() {
-			Map<String, Integer> most = new LinkedHashMap<>();
-			this.places.entrySet()
+			List<Map.Entry<String, Integer>> ranking = this.places.entrySet()
 				.stream()
 				.sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder())
 					.thenComparing(Map.Entry.comparingByKey()))
 				.limit(MOST_PLACES)
-				.forEach((place) -> most.put(place.getKey(), place.getValue()));
+				.toList();
+			Map<String, Integer> most = new LinkedHashMap<>();
+			for (Map.Entry<String, Integer> place : ranking) {
+				most.put(place.getKey(), place.getValue());
+			}
 			return new Activity(String.join(" ", this.newest.key()) + " " + this.oldest.at(), this.newest.kind(),
 					this.newest.subject(), this.newest.change(), this.newest.cause(), this.newest.principal(),
 					this.newest.reason(), this.oldest.before(), this.newest.value(), this.count, this.oldest.at(),

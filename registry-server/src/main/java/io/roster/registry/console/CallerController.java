@@ -20,8 +20,9 @@ class CallerController {
 	@GetMapping("/api/v1/caller")
 	CallerView caller(HttpServletRequest request) {
 		Caller caller = Caller.of(request).orElseThrow();
-		return new CallerView(caller.name(), (caller.role() != null) ? caller.role().text() : null,
-				!caller.name().equals(Caller.ANONYMOUS));
+		String role = (caller.role() != null) ? caller.role().text() : null;
+		boolean authenticated = !caller.name().equals(Caller.ANONYMOUS);
+		return new CallerView(caller.name(), role, authenticated);
 	}
 
 }

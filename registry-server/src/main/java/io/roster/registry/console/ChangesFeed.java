@@ -42,9 +42,11 @@ class ChangesFeed implements ConsoleFeed {
 	 */
 	private Changes latest() {
 		List<ChangeView> all = this.log.latest().filter((change) -> change.area() != Area.ZNODE).toList();
-		return new Changes(Stream.concat(all.stream().limit(LATEST),
-				all.stream().skip(LATEST).filter((change) -> change.area() == Area.INSTANCE && change.detail() != null))
-			.toList());
+		Stream<ChangeView> recent = all.stream().limit(LATEST);
+		Stream<ChangeView> olderStatusChanges = all.stream()
+			.skip(LATEST)
+			.filter((change) -> change.area() == Area.INSTANCE && change.detail() != null);
+		return new Changes(Stream.concat(recent, olderStatusChanges).toList());
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.roster.registry.console;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
@@ -41,8 +40,12 @@ class ConfigFeed implements ConsoleFeed {
 		StreamEvent refusals = new StreamEvent("refusals", null, this.views::refusals);
 		Subscription values = this.tree.onChange((application) -> events.accept(changed(application)));
 		Subscription usage = this.reports.onChange((applications) -> {
-			((applications.size() > MOST_NAMED) ? Set.of("application") : applications)
-				.forEach((application) -> events.accept(changed(application)));
+			if (applications.size() > MOST_NAMED) {
+				events.accept(changed("application"));
+			}
+			else {
+				applications.forEach((application) -> events.accept(changed(application)));
+			}
 			events.accept(refusals);
 		});
 		events.accept(refusals);

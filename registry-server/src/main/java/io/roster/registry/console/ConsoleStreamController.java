@@ -1,5 +1,6 @@
 package io.roster.registry.console;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -48,9 +49,10 @@ class ConsoleStreamController {
 
 			@Override
 			public Runnable subscribe(Consumer<StreamEvent> events) {
-				List<Subscription> subscriptions = ConsoleStreamController.this.feeds.stream()
-					.map((feed) -> feed.subscribe(authorization, events))
-					.toList();
+				List<Subscription> subscriptions = new ArrayList<>();
+				for (ConsoleFeed feed : ConsoleStreamController.this.feeds) {
+					subscriptions.add(feed.subscribe(authorization, events));
+				}
 				return () -> subscriptions.forEach(Subscription::close);
 			}
 

@@ -144,7 +144,7 @@ class ServicesFeed implements ConsoleFeed {
 	}
 
 	/**
-	 * The data of a {@code state} event, which describes how recent the directory is.
+	 * The data of a state event, which describes how recent the directory is.
 	 *
 	 * @param revision the revision of the whole directory
 	 * @param stale whether the data may be outdated because the ensemble is unreachable

@@ -1,11 +1,10 @@
 package io.roster.registry.compat.consul;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.InvalidRequestException;
@@ -107,9 +106,9 @@ class AgentController extends ConsulErrors {
 	@PutMapping("/service/maintenance/{*id}")
 	CompletableFuture<Void> maintain(@PathVariable String id, @RequestParam String enable,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
-		return this.registrations.overrideStatus(key(id, request),
-				ConsulQueries.isSet(enable) ? InstanceStatus.OUT_OF_SERVICE : null, null, line(reason),
-				RegistrationOwner.of(request));
+		RegistrationKey key = key(id, request);
+		InstanceStatus override = ConsulQueries.isSet(enable) ? InstanceStatus.OUT_OF_SERVICE : null;
+		return this.registrations.overrideStatus(key, override, null, line(reason), RegistrationOwner.of(request));
 	}
 
 	/**
@@ -117,9 +116,15 @@ class AgentController extends ConsulErrors {
 	 * Returns {@code null} if the reason is missing or blank.
 	 */
 	private static @Nullable String line(@Nullable String reason) {
-		String text = (reason != null) ? reason.replaceAll("\\p{Cntrl}", " ").strip() : "";
-		int[] first = text.codePoints().limit(LONGEST_REASON).toArray();
-		return text.isEmpty() ? null : new String(first, 0, first.length);
+		if (reason == null) {
+			return null;
+		}
+		String text = reason.replaceAll("\\p{Cntrl}", " ").strip();
+		if (text.isEmpty()) {
+			return null;
+		}
+		int[] codePoints = text.codePoints().limit(LONGEST_REASON).toArray();
+		return new String(codePoints, 0, codePoints.length);
 	}
 
 	/**
@@ -148,12 +153,14 @@ class AgentController extends ConsulErrors {
 		String service = check.text("ServiceID");
 		if (service.isEmpty()) {
 			throw new InvalidRequestException("ServiceID",
-					"ServiceID is missing: Roster checks services, and no machines.");
+					"ServiceID is missing: Roster supports service checks, but not node checks.");
 		}
 		String id = ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), service).registrationId();
-		String address = Optional.ofNullable(this.clients.state(id))
-			.map(Field.ADDRESS::of)
-			.orElseThrow(() -> unknown("service", service));
+		ClientState state = this.clients.state(id);
+		if (state == null) {
+			throw unknown("service", service);
+		}
+		String address = Field.ADDRESS.of(state);
 		HealthCheck read = ConsulCheck.read(check, check.text("Name", CHECK + service), check.text("Name"), address);
 		return this.registrations.addChecks(id, service,
 				(before) -> ConsulRegistration.merge(before, List.of(read), false), RegistrationOwner.of(request));
@@ -200,12 +207,12 @@ class AgentController extends ConsulErrors {
 		HealthCheck.State state = ConsulRegistration.state(word);
 		if (state == null) {
 			throw new InvalidRequestException("Status",
-					"Status is passing, warning or critical, and not '" + word + "'.");
+					"Status must be passing, warning or critical, but is '" + word + "'.");
 		}
 		return change(check, (found) -> {
 			if (found.ttlMs() == 0) {
 				throw new InvalidRequestException("CheckID",
-						"Check '" + found.id() + "' has no TTL: Roster makes it itself.");
+						"Check '" + found.id() + "' has no TTL: Roster runs this check itself.");
 			}
 			return found.reported(state, output);
 		}, request);
@@ -219,21 +226,36 @@ class AgentController extends ConsulErrors {
 	private CompletableFuture<Void> change(String path, Function<HealthCheck, @Nullable HealthCheck> change,
 			HttpServletRequest request) {
 		String check = withoutSlash(path);
-		String scope = this.properties.scope(request.getRemoteAddr());
-		String usual = ConsulRegistration.key(scope, check.startsWith(CHECK) ? check.substring(CHECK.length()) : check)
-			.registrationId();
-		// Every replica finds the usual id at once, also when it has not heard of it yet.
-		String id = ConsulClients.hasCheck(this.clients.state(usual), check) ? usual
-				: this.clients.withCheck(scope, check, request.getRemoteAddr()).orElse(usual);
+		String id = findRegistrationId(check, request.getRemoteAddr());
 		UnaryOperator<List<HealthCheck>> changes = (before) -> {
 			if (before.stream().noneMatch((each) -> each.id().equals(check))) {
 				throw unknown("check", check);
 			}
-			return before.stream()
-				.flatMap((each) -> Stream.ofNullable(each.id().equals(check) ? change.apply(each) : each))
-				.toList();
+			List<HealthCheck> after = new ArrayList<>();
+			for (HealthCheck existing : before) {
+				HealthCheck updated = existing.id().equals(check) ? change.apply(existing) : existing;
+				if (updated != null) {
+					after.add(updated);
+				}
+			}
+			return List.copyOf(after);
 		};
 		return this.registrations.changeChecks(id, check, changes, RegistrationOwner.of(request));
+	}
+
+	/**
+	 * Returns the id of the registration that owns a check. Falls back to the id that
+	 * follows from the default check id, {@code service:<service id>}. Every replica can
+	 * derive that id, even before it has received the registration.
+	 */
+	private String findRegistrationId(String checkId, String clientAddress) {
+		String scope = this.properties.scope(clientAddress);
+		String serviceId = checkId.startsWith(CHECK) ? checkId.substring(CHECK.length()) : checkId;
+		String derivedId = ConsulRegistration.key(scope, serviceId).registrationId();
+		if (ConsulClients.hasCheck(this.clients.state(derivedId), checkId)) {
+			return derivedId;
+		}
+		return this.clients.withCheck(scope, checkId, clientAddress).orElse(derivedId);
 	}
 
 	private static RuntimeException unknown(String kind, String id) {
@@ -259,10 +281,12 @@ class AgentController extends ConsulErrors {
 	@GetMapping("/checks")
 	JsonNode checks(HttpServletRequest request) {
 		ObjectNode checks = JsonNodeFactory.instance.objectNode();
-		own(request).forEach((entry) -> entry.checks().forEach((check) -> {
-			ObjectNode shown = this.views.check(entry, check);
-			checks.set(shown.get("CheckID").asString(), shown);
-		}));
+		for (ConsulViews.Entry entry : own(request)) {
+			for (HealthCheck check : entry.checks()) {
+				ObjectNode json = this.views.check(entry, check);
+				checks.set(json.get("CheckID").asString(), json);
+			}
+		}
 		return checks;
 	}
 

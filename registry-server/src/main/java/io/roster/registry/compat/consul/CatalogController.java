@@ -107,7 +107,7 @@ class CatalogController extends ConsulErrors {
 		HealthCheck.State only = ConsulRegistration.state(state);
 		if (only == null && !state.equals("any")) {
 			throw new InvalidRequestException("state",
-					"The state is any, passing, warning or critical, and not '" + state + "'.");
+					"The state must be any, passing, warning or critical, but is '" + state + "'.");
 		}
 		return this.queries.answer(ConsulIndex.ALL, checks(() -> this.overview.withCheck(only), only), request);
 	}
@@ -134,7 +134,10 @@ class CatalogController extends ConsulErrors {
 	 */
 	private static Predicate<Entry> hasTags(HttpServletRequest request) {
 		String[] tags = request.getParameterValues("tag");
-		List<String> wanted = (tags != null) ? Stream.of(tags).filter((tag) -> !tag.isEmpty()).toList() : List.of();
+		if (tags == null) {
+			return (entry) -> true;
+		}
+		List<String> wanted = Stream.of(tags).filter((tag) -> !tag.isEmpty()).toList();
 		return (entry) -> wanted.stream().allMatch((tag) -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase));
 	}
 
@@ -144,8 +147,9 @@ class CatalogController extends ConsulErrors {
 	 */
 	@GetMapping("/status/leader")
 	JsonNode leader(HttpServletRequest request) {
-		boolean known = this.directory.loaded() && !this.directory.stale();
-		return JSON.stringNode(known ? request.getLocalAddr() + ":8300" : "");
+		boolean upToDate = this.directory.loaded() && !this.directory.stale();
+		String leader = upToDate ? request.getLocalAddr() + ":8300" : "";
+		return JSON.stringNode(leader);
 	}
 
 	/**

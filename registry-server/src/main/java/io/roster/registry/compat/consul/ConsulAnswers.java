@@ -65,23 +65,31 @@ class ConsulAnswers {
 	 * @return the body as JSON
 	 */
 	<T> Resource get(String service, Question<T> question, long changed, long index) {
-		Written all = this.written.compute(List.of(service, question.name()),
-				(key, known) -> (known != null && known.changed() >= changed && known.index() >= index) ? known
-						: write(key, known, changed, index, question));
+		Written all = this.written.compute(List.of(service, question.name()), (key, cached) -> {
+			if (cached != null && cached.changed() >= changed && cached.index() >= index) {
+				return cached;
+			}
+			return write(key, cached, changed, index, question);
+		});
 		List<byte[]> wanted = all.entries().stream().filter(question::wants).map(Entry::json).toList();
-		return question.list() ? new Answer(inBrackets(wanted)) : new Answer(wanted);
+		List<byte[]> parts = question.list() ? inBrackets(wanted) : wanted;
+		return new Answer(parts);
 	}
 
 	/**
 	 * Adds the brackets and commas that turn the entries into a JSON array.
 	 */
 	private static List<byte[]> inBrackets(List<byte[]> entries) {
+		if (entries.isEmpty()) {
+			return List.of(Answer.NOTHING);
+		}
 		List<byte[]> list = new ArrayList<>();
 		for (byte[] entry : entries) {
-			list.add(list.isEmpty() ? Answer.BEGIN : Answer.COMMA);
+			byte[] prefix = list.isEmpty() ? Answer.BEGIN : Answer.COMMA;
+			list.add(prefix);
 			list.add(entry);
 		}
-		list.add(list.isEmpty() ? Answer.NOTHING : Answer.END);
+		list.add(Answer.END);
 		return list;
 	}
 

@@ -25,26 +25,27 @@ import tools.jackson.databind.node.MissingNode;
 record ConsulBody(Map<String, JsonNode> fields) {
 
 	static ConsulBody parse(byte @Nullable [] body) {
+		byte[] bytes = (body != null) ? body : new byte[0];
 		try {
-			JsonNode root = JsonMapper.shared().readTree((body != null) ? body : new byte[0]);
+			JsonNode root = JsonMapper.shared().readTree(bytes);
 			Problem.requireCharacters("body", root.toString());
 			if (root.isObject()) {
 				return of(root);
 			}
 		}
 		catch (JacksonException ex) {
-			throw new InvalidRequestException("body", "The body is no JSON.");
+			throw new InvalidRequestException("body", "The body is not valid JSON.");
 		}
-		throw new InvalidRequestException("body", "The body is no JSON object.");
+		throw new InvalidRequestException("body", "The body is not a JSON object.");
 	}
 
 	static ConsulBody of(JsonNode object) {
 		Map<String, JsonNode> fields = new HashMap<>();
-		object.properties().forEach((entry) -> {
+		for (Map.Entry<String, JsonNode> entry : object.properties()) {
 			if (!entry.getValue().isNull()) {
 				fields.put(name(entry.getKey()), entry.getValue());
 			}
-		});
+		}
 		return new ConsulBody(fields);
 	}
 
@@ -75,7 +76,7 @@ record ConsulBody(Map<String, JsonNode> fields) {
 			return text.isEmpty() ? byDefault : Integer.parseInt(text);
 		}
 		catch (NumberFormatException ex) {
-			throw new InvalidRequestException(field, field + " is a number, and not '" + text + "'.");
+			throw new InvalidRequestException(field, field + " must be a number, but is '" + text + "'.");
 		}
 	}
 
@@ -97,8 +98,14 @@ record ConsulBody(Map<String, JsonNode> fields) {
 	 * {@code null}, a blank string, 0 or {@code false}.
 	 */
 	private static boolean meansSomething(JsonNode value) {
-		return value.isContainer() ? value.valueStream().anyMatch(ConsulBody::meansSomething) : !value.isNull()
-				&& !value.asString().isBlank() && !value.asString().equals("0") && !value.asString().equals("false");
+		if (value.isContainer()) {
+			return value.valueStream().anyMatch(ConsulBody::meansSomething);
+		}
+		if (value.isNull()) {
+			return false;
+		}
+		String text = value.asString();
+		return !text.isBlank() && !text.equals("0") && !text.equals("false");
 	}
 
 	/**
@@ -107,7 +114,10 @@ record ConsulBody(Map<String, JsonNode> fields) {
 	 */
 	List<ConsulBody> objects(String field) {
 		JsonNode value = get(field);
-		return value.isObject() ? List.of(of(value)) : value.valueStream().map(ConsulBody::of).toList();
+		if (value.isObject()) {
+			return List.of(of(value));
+		}
+		return value.valueStream().map(ConsulBody::of).toList();
 	}
 
 	List<String> texts(String field) {
@@ -120,12 +130,15 @@ record ConsulBody(Map<String, JsonNode> fields) {
 	 */
 	Map<String, String> map(String field) {
 		Map<String, String> map = new LinkedHashMap<>();
-		get(field).properties().forEach((entry) -> {
-			JsonNode text = entry.getValue().isArray() ? entry.getValue().path(0) : entry.getValue();
-			if (text.isValueNode() && !text.isNull()) {
-				map.put(entry.getKey(), text.asString());
+		for (Map.Entry<String, JsonNode> entry : get(field).properties()) {
+			JsonNode value = entry.getValue();
+			if (value.isArray()) {
+				value = value.path(0);
 			}
-		});
+			if (value.isValueNode() && !value.isNull()) {
+				map.put(entry.getKey(), value.asString());
+			}
+		}
 		return map;
 	}
 

@@ -17,6 +17,7 @@ import io.roster.registry.instances.registration.HealthCheck.State;
 import io.roster.registry.instances.registration.Probe;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.StringUtils;
 import org.springframework.web.util.UriUtils;
 
 /**
@@ -67,20 +68,34 @@ final class ConsulCheck {
 		for (String other : OTHERS) {
 			if (check.has(other)) {
 				throw new InvalidRequestException(other,
-						"Roster makes checks by TTL, HTTP and TCP, and not by " + other + ".");
+						"Roster supports TTL, HTTP and TCP checks, but not " + other + ".");
 			}
 		}
 		Duration ttl = check.duration("TTL", Duration.ZERO);
-		Probe probe = check.has("HTTP") ? http(check, address) : check.has("TCP") ? tcp(check, address) : null;
-		if (ttl.isZero() == (probe == null)) {
-			throw new InvalidRequestException("Check", "A check has one of TTL, HTTP and TCP.");
+		Probe probe = null;
+		if (check.has("HTTP")) {
+			probe = http(check, address);
+		}
+		else if (check.has("TCP")) {
+			probe = tcp(check, address);
+		}
+		boolean hasNoType = ttl.isZero() && probe == null;
+		boolean hasTtlAndProbe = !ttl.isZero() && probe != null;
+		if (hasNoType || hasTtlAndProbe) {
+			throw new InvalidRequestException("Check", "A check must have one of TTL, HTTP and TCP.");
 		}
 		State state = ConsulRegistration.state(check.text("Status", "critical"));
+		if (state == null) {
+			state = State.CRITICAL;
+		}
+		long ttlMillis = 0;
+		if (probe == null) {
+			ttlMillis = Math.max(ttl.toMillis(), Probe.SHORTEST.toMillis());
+		}
 		Duration removal = check.duration("DeregisterCriticalServiceAfter", REMOVAL);
-		return new HealthCheck(check.text("CheckID", check.text("ID", id)), check.text("Name", name),
-				(state != null) ? state : State.CRITICAL, "", 0,
-				(probe == null) ? Math.max(ttl.toMillis(), Probe.SHORTEST.toMillis()) : 0,
-				Math.max(removal.toMillis(), SHORTEST_REMOVAL.toMillis()), probe);
+		long removalMillis = Math.max(removal.toMillis(), SHORTEST_REMOVAL.toMillis());
+		String checkId = check.text("CheckID", check.text("ID", id));
+		return new HealthCheck(checkId, check.text("Name", name), state, "", 0, ttlMillis, removalMillis, probe);
 	}
 
 	/**
@@ -95,19 +110,23 @@ final class ConsulCheck {
 					"Roster checks with GET and HEAD, and not with " + method + ".");
 		}
 		URI uri = uri(check.text("HTTP"));
-		String scheme = (uri != null && uri.getScheme() != null) ? uri.getScheme().toLowerCase(Locale.ROOT) : "";
+		String scheme = "";
+		if (uri != null && uri.getScheme() != null) {
+			scheme = uri.getScheme().toLowerCase(Locale.ROOT);
+		}
 		boolean secure = scheme.equals("https");
 		if (uri == null || uri.getRawAuthority() == null || !(secure || scheme.equals("http"))) {
 			// The message omits the URL, which may contain a password, because the
 			// message is logged.
 			throw new InvalidRequestException("HTTP", "HTTP is not a valid URL with http or https.");
 		}
-		String path = (uri.getRawPath() == null || uri.getRawPath().isEmpty()) ? "/" : uri.getRawPath();
+		String path = StringUtils.hasLength(uri.getRawPath()) ? uri.getRawPath() : "/";
 		String query = (uri.getRawQuery() != null) ? "?" + uri.getRawQuery() : "";
 		String authority = uri.getRawAuthority();
 		int at = authority.lastIndexOf('@');
 		String host = authority.substring(at + 1);
-		int port = port(host, secure ? HTTPS_PORT : HTTP_PORT);
+		int defaultPort = secure ? HTTPS_PORT : HTTP_PORT;
+		int port = port(host, defaultPort);
 		Map<String, String> fromUrl = new HashMap<>();
 		if (!host.equals(address + ":" + port)) {
 			fromUrl.put("Host", host);
@@ -156,8 +175,14 @@ final class ConsulCheck {
 	 */
 	private static int port(String authority, int byDefault) {
 		String text = authority.substring(authority.lastIndexOf(':') + 1);
-		boolean none = authority.indexOf(':') < 0 || text.indexOf(']') >= 0 || text.isEmpty();
-		int port = none ? byDefault : (text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0);
+		boolean portMissing = authority.indexOf(':') < 0 || text.indexOf(']') >= 0 || text.isEmpty();
+		int port = 0;
+		if (portMissing) {
+			port = byDefault;
+		}
+		else if (text.matches("\\d{1,5}")) {
+			port = Integer.parseInt(text);
+		}
 		if (port < 1 || port > 65_535) {
 			throw new InvalidRequestException("Check", "'" + authority + "' has no port from 1 to 65535.");
 		}

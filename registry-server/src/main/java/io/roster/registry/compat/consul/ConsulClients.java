@@ -97,9 +97,11 @@ class ConsulClients implements ClientStates.Listener {
 		ClientState before = replace(registrationId, now);
 		List<List<String>> keys = keys(now);
 		keys.forEach((key) -> this.ids.add(key, registrationId));
-		keys(before).stream()
-			.filter((key) -> !keys.contains(key))
-			.forEach((key) -> this.ids.remove(key, registrationId));
+		for (List<String> oldKey : keys(before)) {
+			if (!keys.contains(oldKey)) {
+				this.ids.remove(oldKey, registrationId);
+			}
+		}
 		if (now != null && (before == null || !says(now).equals(says(before)))) {
 			this.listeners.forEach((listener) -> listener.accept(Field.SERVICE.of(now)));
 		}
@@ -107,14 +109,22 @@ class ConsulClients implements ClientStates.Listener {
 
 	/**
 	 * Stores a state and returns the previous one. A {@code null} state moves the
-	 * registration to {@link #departed}. A concurrent reader always finds either the old
-	 * or the new state.
+	 * registration to {@link #departed}. During that move, a concurrent reader finds the
+	 * state in one of the two maps.
 	 */
 	private @Nullable ClientState replace(String registrationId, @Nullable ClientState now) {
 		synchronized (this.departed) {
-			ClientState before = (now != null) ? this.states.put(registrationId, now)
-					: this.states.remove(registrationId);
-			this.departed.compute(registrationId, (id, old) -> (now == null) ? before : null);
+			if (now != null) {
+				this.departed.remove(registrationId);
+				return this.states.put(registrationId, now);
+			}
+			ClientState before = this.states.remove(registrationId);
+			if (before != null) {
+				this.departed.put(registrationId, before);
+			}
+			else {
+				this.departed.remove(registrationId);
+			}
 			if (this.departed.size() > MOST_DEPARTED) {
 				this.departed.remove(this.departed.keySet().iterator().next());
 			}

@@ -33,7 +33,7 @@ abstract class ConsulErrors {
 
 	@ExceptionHandler
 	ResponseEntity<String> onTooLarge(InstanceTooLargeException ex, HttpServletRequest request) {
-		return reject(HttpStatus.BAD_REQUEST, "This cannot be: " + ex.getMessage() + ".", request);
+		return reject(HttpStatus.BAD_REQUEST, "Invalid value: " + ex.getMessage() + ".", request);
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
@@ -65,7 +64,7 @@ class ConsulIndex {
 	/**
 	 * The index at which this replica started to observe changes, or 0 until then.
 	 */
-	private long begin;
+	private long initialIndex;
 
 	private long newest;
 
@@ -109,7 +108,8 @@ class ConsulIndex {
 				this.services.put(service, this.newest);
 			}
 		}
-		Stream.of(service, ALL).flatMap(this.waiting::get).forEach(Runnable::run);
+		this.waiting.get(service).forEach(Runnable::run);
+		this.waiting.get(ALL).forEach(Runnable::run);
 	}
 
 	/**
@@ -156,13 +156,13 @@ class ConsulIndex {
 	 * treated as if they had happened at the initial index.
 	 */
 	private synchronized long begin() {
-		if (this.begin == 0 && this.directory.loaded()) {
-			this.begin = Math.max(1, this.instances.snapshot().revision());
-			this.newest = Math.max(this.newest, this.begin);
+		if (this.initialIndex == 0 && this.directory.loaded()) {
+			this.initialIndex = Math.max(1, this.instances.snapshot().revision());
+			this.newest = Math.max(this.newest, this.initialIndex);
 			// The directory may not have delivered its first events yet.
 			this.directory.services().services().forEach((service) -> updateName(service.name()));
 		}
-		return Math.max(1, this.begin);
+		return Math.max(1, this.initialIndex);
 	}
 
 	/**

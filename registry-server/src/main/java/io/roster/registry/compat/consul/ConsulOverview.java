@@ -80,7 +80,11 @@ class ConsulOverview {
 			changed = new HashSet<>(this.nodesByService.keySet());
 			this.views.services().forEach(changed::add);
 		}
-		changed.stream().filter((service) -> Lanes.laneOf(service) == null).forEach(this::read);
+		for (String service : changed) {
+			if (Lanes.laneOf(service) == null) {
+				read(service);
+			}
+		}
 	}
 
 	/**
@@ -89,7 +93,8 @@ class ConsulOverview {
 	private void read(String service) {
 		List<Entry> entries = this.views.entries(Stream.of(service));
 		for (String node : this.nodesByService.getOrDefault(service, List.of())) {
-			this.instancesPerNode.computeIfPresent(node, (key, count) -> (count > 1) ? count - 1 : null);
+			this.instancesPerNode.computeIfPresent(node, (key, count) -> count - 1);
+			this.instancesPerNode.remove(node, 0);
 		}
 		List<String> nodes = entries.stream().map(Entry::node).toList();
 		nodes.forEach((node) -> this.instancesPerNode.merge(node, 1, Integer::sum));
@@ -108,7 +113,12 @@ class ConsulOverview {
 	}
 
 	private static <T> void putOrRemove(Map<String, List<T>> byService, String service, List<T> values) {
-		byService.compute(service, (key, before) -> values.isEmpty() ? null : values);
+		if (values.isEmpty()) {
+			byService.remove(service);
+		}
+		else {
+			byService.put(service, values);
+		}
 	}
 
 }

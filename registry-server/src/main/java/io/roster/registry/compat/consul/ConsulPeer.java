@@ -63,12 +63,15 @@ final class ConsulPeer {
 		if (answer.statusCode() >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
 			throw failure(answer, path);
 		}
-		return (answer.statusCode() == HttpStatus.OK.value()) ? "" : answer.statusCode() + " "
-				+ new String(answer.body(), StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}", "?");
+		if (answer.statusCode() == HttpStatus.OK.value()) {
+			return "";
+		}
+		String message = new String(answer.body(), StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}", "?");
+		return answer.statusCode() + " " + message;
 	}
 
 	private static IOException failure(HttpResponse<byte[]> answer, String path) {
-		return new IOException("it answers " + answer.statusCode() + " to " + path);
+		return new IOException("the agent responded with " + answer.statusCode() + " to " + path);
 	}
 
 	private HttpResponse<byte[]> call(String path, String method, String body) throws IOException {

@@ -221,10 +221,11 @@ class ConsulPeerSync implements AutoCloseable {
 		JsonNode there = agent.get("/v1/agent/services");
 		this.told.keySet().retainAll(there.propertyNames());
 		if (decides) {
-			there.properties()
-				.stream()
-				.filter((service) -> service.getKey().startsWith(PREFIX) && isMarked(service.getValue()))
-				.forEach((service) -> this.told.putIfAbsent(service.getKey(), MissingNode.getInstance()));
+			for (Map.Entry<String, JsonNode> service : there.properties()) {
+				if (service.getKey().startsWith(PREFIX) && isMarked(service.getValue())) {
+					this.told.putIfAbsent(service.getKey(), MissingNode.getInstance());
+				}
+			}
 		}
 	}
 
@@ -262,6 +263,41 @@ class ConsulPeerSync implements AutoCloseable {
 	 * renewal round. Nothing is registered while the directory is stale.
 	 */
 	private void tell(ConsulPeer agent, String id, ConsulViews.Entry entry, boolean renews) throws IOException {
+		ObjectNode body = createRegistrationBody(id, entry);
+		boolean changed = !body.equals(this.told.get(id));
+		if (changed && this.directory.stale()) {
+			// Another replica may already know that the instance is gone.
+			return;
+		}
+		boolean alreadySent = !changed || body.equals(this.rejected.get(id));
+		if (alreadySent && !renews) {
+			return;
+		}
+		String reason = "";
+		if (changed) {
+			reason = agent.put("/v1/agent/service/register?replace-existing-checks=true", body.toString());
+		}
+		if (reason.isEmpty()) {
+			// A repeated registration keeps the state of the check.
+			reason = agent.put("/v1/agent/check/pass/" + ConsulPeer.encode("service:" + id), "");
+		}
+		if (reason.isEmpty()) {
+			this.rejected.remove(id);
+			this.told.put(id, body);
+			return;
+		}
+		boolean firstRejection = this.rejected.put(id, body) == null;
+		if (firstRejection) {
+			log.warn("The Consul agent at {} rejects the instance {} of {}: {}", agent, entry.instance().id(),
+					entry.instance().name(), reason);
+		}
+	}
+
+	/**
+	 * Creates the request body that registers an instance with the agent, including a TTL
+	 * check.
+	 */
+	private ObjectNode createRegistrationBody(String id, ConsulViews.Entry entry) {
 		ObjectNode body = this.views.service(entry);
 		body.remove("Datacenter");
 		body.set("Name", body.remove("Service"));
@@ -274,28 +310,7 @@ class ConsulPeerSync implements AutoCloseable {
 			.put("Passing", Math.max(1, Math.min(entry.instance().weight(), HIGHEST_WEIGHT)))
 			.put("Warning", 1);
 		body.putObject("Check").put("TTL", "30s").put("Status", "passing").put("DeregisterCriticalServiceAfter", "1m");
-		boolean news = !body.equals(this.told.get(id));
-		if (news && this.directory.stale()) {
-			// Perhaps another replica knows that the instance has gone.
-			return;
-		}
-		if (!renews && (!news || body.equals(this.rejected.get(id)))) {
-			return;
-		}
-		String reason = news ? agent.put("/v1/agent/service/register?replace-existing-checks=true", body.toString())
-				: "";
-		if (reason.isEmpty()) {
-			// A repeated registration keeps the state of the check.
-			reason = agent.put("/v1/agent/check/pass/" + ConsulPeer.encode("service:" + id), "");
-		}
-		if (reason.isEmpty()) {
-			this.rejected.remove(id);
-			this.told.put(id, body);
-		}
-		else if (this.rejected.put(id, body) == null) {
-			log.warn("The Consul agent at {} rejects the instance {} of {}: {}", agent, entry.instance().id(),
-					entry.instance().name(), reason);
-		}
+		return body;
 	}
 
 	/**
@@ -304,12 +319,17 @@ class ConsulPeerSync implements AutoCloseable {
 	 */
 	private static ObjectNode metadata(JsonNode all) {
 		ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-		all.properties()
-			.stream()
-			.filter((entry) -> KEY.matcher(entry.getKey()).matches()
-					&& entry.getValue().asString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_VALUE)
-			.limit(MOST_KEYS - 1)
-			.forEach((entry) -> metadata.set(entry.getKey(), entry.getValue()));
+		for (Map.Entry<String, JsonNode> entry : all.properties()) {
+			// One key is reserved for the marker.
+			if (metadata.size() == MOST_KEYS - 1) {
+				break;
+			}
+			boolean valid = KEY.matcher(entry.getKey()).matches()
+					&& entry.getValue().asString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_VALUE;
+			if (valid) {
+				metadata.set(entry.getKey(), entry.getValue());
+			}
+		}
 		return metadata.put(MARK, ROSTER);
 	}
 
@@ -335,8 +355,9 @@ class ConsulPeerSync implements AutoCloseable {
 	 */
 	private static void requireReadable(ConsulPeer agent) throws IOException {
 		if (agent.get(HEALTH + ITSELF).isEmpty()) {
-			throw new IOException("it hides its instances. The token needs service_prefix \"\" { policy = \"write\" }"
-					+ " and node_prefix \"\" { policy = \"read\" }");
+			throw new IOException(
+					"the agent hides its instances. The token needs service_prefix \"\" { policy = \"write\" }"
+							+ " and node_prefix \"\" { policy = \"read\" }");
 		}
 	}
 

@@ -75,8 +75,11 @@ class ConsulQueries {
 		if (asked == 0 || this.index.of(service) > asked) {
 			return now(service, question, asked);
 		}
-		Duration bound = (asked > this.index.newest() && wait.compareTo(BEHIND) > 0) ? BEHIND : wait;
-		return this.longPolls.answer(request, bound, (changed) -> {
+		boolean clientIsAhead = asked > this.index.newest();
+		if (clientIsAhead && wait.compareTo(BEHIND) > 0) {
+			wait = BEHIND;
+		}
+		return this.longPolls.answer(request, wait, (changed) -> {
 			Subscription subscription = this.index.subscribe(service, changed);
 			if (this.index.of(service) > asked) {
 				changed.run();
@@ -155,7 +158,7 @@ class ConsulQueries {
 	private static long index(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("index"), "");
 		if (!text.matches("\\d{0,18}")) {
-			throw new InvalidRequestException("index", "index is a number, and not '" + text + "'.");
+			throw new InvalidRequestException("index", "index must be a number, but is '" + text + "'.");
 		}
 		return text.isEmpty() ? 0 : Long.parseLong(text);
 	}

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
@@ -74,7 +73,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		String address = body.text("Address", caller);
 		if (ANY.contains(address)) {
 			throw new InvalidRequestException("Address",
-					"Address is '" + address + "', which is no address that others can call.");
+					"Address is '" + address + "', a wildcard address that other services cannot call.");
 		}
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		fields.put(Field.ID.key, id).put(Field.SERVICE.key, name);
@@ -95,8 +94,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	ClientRegistration replicated(boolean works, Duration ttl) {
 		((ObjectNode) this.registration.fields()).put(REPLICATED, true);
-		InstanceData data = this.registration.data()
-			.withStatus(works ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE);
+		InstanceStatus status = works ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
+		InstanceData data = this.registration.data().withStatus(status);
 		return this.registration.copy(data, ttl, List.of());
 	}
 
@@ -120,7 +119,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		Map<String, String> metadata = new LinkedHashMap<>(body.map("Meta"));
 		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
 			throw new InvalidRequestException("Meta",
-					InstanceData.STATUS_KEY + " is no entry of Meta: the checks say the status.");
+					InstanceData.STATUS_KEY + " is not allowed in Meta: the checks determine the status.");
 		}
 		List<String> tags = body.texts("Tags");
 		if (!tags.isEmpty()) {
@@ -140,10 +139,13 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * have no port (0), in which case the data has neither address nor port.
 	 */
 	private static InstanceData data(String address, int port) {
-		// Consul's services may have no port.
-		int at = (port != 0) ? InvalidRequestException.checked("Port", port, HIGHEST_PORT) : 1;
-		InstanceData data = InvalidRequestException.checked("Address", () -> InstanceData.at(address, at));
-		return (port != 0) ? data : new InstanceData(null, null, false, InstanceStatus.UP, Map.of());
+		if (port == 0) {
+			// The placeholder port only serves to validate the address.
+			InvalidRequestException.checked("Address", () -> InstanceData.at(address, 1));
+			return new InstanceData(null, null, false, InstanceStatus.UP, Map.of());
+		}
+		int validPort = InvalidRequestException.checked("Port", port, HIGHEST_PORT);
+		return InvalidRequestException.checked("Address", () -> InstanceData.at(address, validPort));
 	}
 
 	/**
@@ -151,12 +153,18 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * {@code service:<id>}, followed by a number if there are several checks.
 	 */
 	private static List<HealthCheck> checks(ConsulBody body, String id, String name, String address) {
-		// As in Consul, an empty Check is none.
-		Stream<String> fields = body.has("Check") ? Stream.of("Check", "Checks") : Stream.of("Checks");
-		List<ConsulBody> all = fields.flatMap((field) -> body.objects(field).stream()).toList();
+		List<ConsulBody> all = new ArrayList<>();
+		// As in Consul, an empty Check is ignored.
+		if (body.has("Check")) {
+			all.addAll(body.objects("Check"));
+		}
+		all.addAll(body.objects("Checks"));
 		List<HealthCheck> checks = new ArrayList<>();
 		for (ConsulBody check : all) {
-			String byDefault = "service:" + id + ((all.size() > 1) ? ":" + (checks.size() + 1) : "");
+			String byDefault = "service:" + id;
+			if (all.size() > 1) {
+				byDefault += ":" + (checks.size() + 1);
+			}
 			checks.add(ConsulCheck.read(check, byDefault, "Service '" + name + "' check", address));
 		}
 		return checks;

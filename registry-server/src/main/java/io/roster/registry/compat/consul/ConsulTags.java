@@ -28,7 +28,10 @@ final class ConsulTags {
 	 */
 	static String write(List<String> tags) {
 		String text = String.join(",", tags);
-		return read(Map.of(KEY, text)).equals(tags) ? text : JsonMapper.shared().writeValueAsString(tags);
+		if (read(Map.of(KEY, text)).equals(tags)) {
+			return text;
+		}
+		return JsonMapper.shared().writeValueAsString(tags);
 	}
 
 	static List<String> read(Map<String, String> metadata) {
@@ -42,8 +45,12 @@ final class ConsulTags {
 				return List.of(text);
 			}
 		}
-		// No pattern for the spaces: it would try each of a hundred thousand in a row.
-		return text.isEmpty() ? List.of() : Stream.of(text.split(",")).map(String::strip).toList();
+		if (text.isEmpty()) {
+			return List.of();
+		}
+		// A regular expression for the spaces would retry at each position of a very long
+		// run of spaces.
+		return Stream.of(text.split(",")).map(String::strip).toList();
 	}
 
 }

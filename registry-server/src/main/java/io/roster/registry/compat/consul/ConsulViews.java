@@ -61,7 +61,9 @@ class ConsulViews {
 	 */
 	ObjectNode tagsOfServices() {
 		ObjectNode services = JSON.objectNode();
-		servicesOutsideLanes().forEach((name) -> services.set(name, this.tags.of(this.directory.instances(name))));
+		for (String name : servicesOutsideLanes().toList()) {
+			services.set(name, this.tags.of(this.directory.instances(name)));
+		}
 		return services;
 	}
 
@@ -118,13 +120,18 @@ class ConsulViews {
 		List<String> tags = ConsulTags.read(instance.metadata());
 		if (!RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT)) {
 			String address = instance.address();
-			return (address != null)
-					? new Entry(instance, instance.id(), address, address, checks(instance, null), tags, false) : null;
+			if (address == null) {
+				return null;
+			}
+			return new Entry(instance, instance.id(), address, address, checks(instance, null), tags, false);
 		}
 		// An instance becomes visible shortly before the state of its registration.
 		ClientState state = this.clients.state(instance);
-		return (state != null) ? new Entry(instance, Field.ID.of(state), Field.AGENT.of(state), Field.ADDRESS.of(state),
-				checks(instance, state), tags, ConsulRegistration.isReplicated(state)) : null;
+		if (state == null) {
+			return null;
+		}
+		return new Entry(instance, Field.ID.of(state), Field.AGENT.of(state), Field.ADDRESS.of(state),
+				checks(instance, state), tags, ConsulRegistration.isReplicated(state));
 	}
 
 	/**
@@ -132,11 +139,19 @@ class ConsulViews {
 	 * instance is not {@code UP} for a reason other than its checks.
 	 */
 	private static List<HealthCheck> checks(Instance instance, @Nullable ClientState state) {
-		List<HealthCheck> checks = new ArrayList<>((state != null) ? state.checks() : List.of());
-		boolean set = state != null && state.override() != null && state.override() != InstanceStatus.UP;
-		if (set || (instance.status() != InstanceStatus.UP && checks.stream().noneMatch(HealthCheck::fails))) {
+		List<HealthCheck> checks = new ArrayList<>();
+		if (state != null) {
+			checks.addAll(state.checks());
+		}
+		boolean downByOverride = state != null && state.override() != null && state.override() != InstanceStatus.UP;
+		boolean downWithoutFailedCheck = instance.status() != InstanceStatus.UP
+				&& checks.stream().noneMatch(HealthCheck::fails);
+		if (downByOverride || downWithoutFailedCheck) {
 			StatusSetting setting = StatusSetting.of(instance);
-			String reason = (setting != null && setting.reason() != null) ? " " + setting.reason() : "";
+			String reason = "";
+			if (setting != null && setting.reason() != null) {
+				reason = " " + setting.reason();
+			}
 			checks.add(new HealthCheck("_service_maintenance", "Service Maintenance Mode", HealthCheck.State.CRITICAL,
 					"The instance is " + instance.status() + "." + reason, 0, 0, 0, null));
 		}
@@ -192,8 +207,9 @@ class ConsulViews {
 		ObjectNode shown = node(entry.node(), "NodeMeta");
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
 		ObjectNode service = service(entry);
-		Stream.of("Tags", "Address", "Port", "Meta", "Weights", "EnableTagOverride")
-			.forEach((field) -> shown.set("Service" + field, service.get(field)));
+		for (String field : List.of("Tags", "Address", "Port", "Meta", "Weights", "EnableTagOverride")) {
+			shown.set("Service" + field, service.get(field));
+		}
 		return shown;
 	}
 
@@ -207,9 +223,19 @@ class ConsulViews {
 		shown.put("Notes", "").put("Output", check.output());
 		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
 		shown.set("ServiceTags", array(entry.tags().stream()));
+		return shown.put("Type", checkType(check));
+	}
+
+	/** Returns Consul's name for the type of a check. */
+	private static String checkType(HealthCheck check) {
+		if (check.ttlMs() > 0) {
+			return "ttl";
+		}
 		Probe probe = check.probe();
-		String type = (probe == null) ? "maintenance" : (probe.path() != null) ? "http" : "tcp";
-		return shown.put("Type", (check.ttlMs() > 0) ? "ttl" : type);
+		if (probe == null) {
+			return "maintenance";
+		}
+		return (probe.path() != null) ? "http" : "tcp";
 	}
 
 	private static ArrayNode array(Stream<String> texts) {

@@ -48,7 +48,7 @@ final class GoDuration {
 		}
 		if (end == 0 || end < text.length()) {
 			throw new InvalidRequestException(field,
-					field + " is a duration such as 10s or 1m30s, and not '" + text + "'.");
+					field + " must be a duration such as 10s or 1m30s, but is '" + text + "'.");
 		}
 		return Duration.ofNanos(nanos.min(LONGEST).longValue());
 	}

@@ -96,7 +96,7 @@ final class DnsAnswers {
 		}
 		catch (TextParseException ex) {
 			throw new IllegalArgumentException(
-					"roster.dns.zone must be a name of DNS, and not '" + properties.zone() + "'", ex);
+					"roster.dns.zone must be a valid DNS name, but is '" + properties.zone() + "'", ex);
 		}
 		this.questions = new DnsQuestion(directory, this.zone);
 	}
@@ -110,7 +110,10 @@ final class DnsAnswers {
 	byte @Nullable [] udp(byte[] query) {
 		return answer(query, (read) -> {
 			OPTRecord edns = read.getOPT();
-			return (edns != null) ? Math.max(SMALLEST_UDP, Math.min(edns.getPayloadSize(), LARGEST_UDP)) : SMALLEST_UDP;
+			if (edns == null) {
+				return SMALLEST_UDP;
+			}
+			return Math.max(SMALLEST_UDP, Math.min(edns.getPayloadSize(), LARGEST_UDP));
 		});
 	}
 
@@ -139,11 +142,12 @@ final class DnsAnswers {
 		Message answer = answerTo(asked);
 		try {
 			Message read = new Message(query);
-			return DnsTruncation.toWire(answer(answer, read), takes.applyAsInt(read));
+			return DnsTruncation.toWire(completeResponse(answer, read), takes.applyAsInt(read));
 		}
 		catch (IOException ex) {
-			log.debug("no query of DNS", ex);
-			answer.getHeader().setRcode((asked.getOpcode() == Opcode.QUERY) ? Rcode.FORMERR : Rcode.NOTIMP);
+			log.debug("Received a malformed DNS query", ex);
+			int rcode = (asked.getOpcode() == Opcode.QUERY) ? Rcode.FORMERR : Rcode.NOTIMP;
+			answer.getHeader().setRcode(rcode);
 			return answer.toWire();
 		}
 	}
@@ -153,7 +157,7 @@ final class DnsAnswers {
 			return new Header(query);
 		}
 		catch (IOException ex) {
-			log.debug("no message of DNS", ex);
+			log.debug("Ignoring a message without a DNS header", ex);
 			return null;
 		}
 	}
@@ -171,7 +175,12 @@ final class DnsAnswers {
 		return answer;
 	}
 
-	private Message answer(Message answer, Message query) {
+	/**
+	 * Adds the question, the records, the response code and the EDNS record to an empty
+	 * response, and returns that response. An unsupported EDNS version results in
+	 * BADVERS.
+	 */
+	private Message completeResponse(Message answer, Message query) {
 		Record question = query.getQuestion();
 		if (question != null) {
 			answer.addRecord(question, Section.QUESTION);
@@ -242,11 +251,14 @@ final class DnsAnswers {
 			return;
 		}
 		if (type == Type.A || type == Type.AAAA || any) {
-			up.stream()
+			List<Record> addresses = up.stream()
 				.flatMap((instance) -> address(name, instance).stream())
 				.filter((record) -> any || record.getType() == type)
 				.distinct()
-				.forEach((record) -> answer.addRecord(record, Section.ANSWER));
+				.toList();
+			for (Record address : addresses) {
+				answer.addRecord(address, Section.ANSWER);
+			}
 		}
 		if (type == Type.A || type == Type.AAAA || type == Type.CNAME) {
 			alias(name, up).ifPresent((record) -> answer.addRecord(record, Section.ANSWER));
@@ -305,7 +317,8 @@ final class DnsAnswers {
 		}
 		try {
 			if (literal(address).isEmpty()) {
-				return Name.fromString(address.endsWith(".") ? address : address + ".");
+				String absoluteName = address.endsWith(".") ? address : address + ".";
+				return Name.fromString(absoluteName);
 			}
 			String service = Stream.of(instance.name().split("\\.", -1))
 				.map(DnsAnswers::escape)
@@ -328,7 +341,12 @@ final class DnsAnswers {
 		for (byte each : label.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8)) {
 			int code = each & 0xff;
 			boolean plain = (code < 0x80 && Character.isLetterOrDigit(code)) || code == '-' || code == '_';
-			escaped.append(plain ? Character.toString(code) : "\\%03d".formatted(code));
+			if (plain) {
+				escaped.append((char) code);
+			}
+			else {
+				escaped.append("\\%03d".formatted(code));
+			}
 		}
 		return escaped.toString();
 	}
@@ -338,10 +356,16 @@ final class DnsAnswers {
 	 * has no IP address.
 	 */
 	private Optional<Record> address(Name name, Instance instance) {
-		return Optional.ofNullable(instance.address())
-			.flatMap(DnsAnswers::literal)
-			.map((address) -> (address instanceof Inet4Address) ? new ARecord(name, DClass.IN, this.ttl, address)
-					: new AAAARecord(name, DClass.IN, this.ttl, address));
+		String host = instance.address();
+		if (host == null) {
+			return Optional.empty();
+		}
+		return literal(host).map((address) -> {
+			if (address instanceof Inet4Address) {
+				return new ARecord(name, DClass.IN, this.ttl, address);
+			}
+			return new AAAARecord(name, DClass.IN, this.ttl, address);
+		});
 	}
 
 	/**

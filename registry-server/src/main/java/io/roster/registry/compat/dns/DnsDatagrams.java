@@ -131,7 +131,7 @@ final class DnsDatagrams implements AutoCloseable {
 		catch (IOException ex) {
 			// A new IPv6 address is not usable immediately. The main socket serves it
 			// until then.
-			log.debug("no socket for {}", address, ex);
+			log.debug("Could not open a DNS socket for {}", address, ex);
 		}
 	}
 
@@ -153,7 +153,7 @@ final class DnsDatagrams implements AutoCloseable {
 			catch (IOException | RuntimeException | Error ex) {
 				// A failed query must not stop the server.
 				if (this.selector.isOpen()) {
-					log.warn("a query by UDP failed", ex);
+					log.warn("A DNS query over UDP failed", ex);
 				}
 			}
 		}
@@ -174,7 +174,8 @@ final class DnsDatagrams implements AutoCloseable {
 		if (answer != null) {
 			channel.send(ByteBuffer.wrap(answer), client);
 		}
-		if (this.everywhere && channel == this.first && System.nanoTime() - this.looked > PAUSE.toNanos()) {
+		boolean receivedOnWildcard = this.everywhere && channel == this.first;
+		if (receivedOnWildcard && System.nanoTime() - this.looked > PAUSE.toNanos()) {
 			findAddresses(channel.socket().getLocalPort());
 		}
 	}

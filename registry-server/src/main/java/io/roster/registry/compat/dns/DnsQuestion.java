@@ -52,8 +52,11 @@ final class DnsQuestion {
 	 */
 	Optional<Found> find(Name name) {
 		List<String> labels = labels(name);
-		return withRecords(labels)
-			.or(() -> isAboveOthers(labels) ? Optional.of(new Found(List.of(), false)) : Optional.empty());
+		Optional<Found> found = withRecords(labels);
+		if (found.isEmpty() && isAboveOthers(labels)) {
+			return Optional.of(new Found(List.of(), false));
+		}
+		return found;
 	}
 
 	/**
@@ -74,9 +77,12 @@ final class DnsQuestion {
 	 * an instance.
 	 */
 	private Optional<Found> withRecords(List<String> labels) {
-		if (labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1))) {
-			List<String> service = (labels.size() == 2) ? List.of(labels.get(0).substring(1))
-					: labels.subList(2, labels.size());
+		boolean isSrvName = labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1));
+		if (isSrvName) {
+			List<String> service = labels.subList(2, labels.size());
+			if (service.isEmpty()) {
+				service = List.of(labels.get(0).substring(1));
+			}
 			return service(service).map((each) -> new Found(each, true));
 		}
 		return service(labels).map((each) -> new Found(each, true)).or(() -> instance(labels));
@@ -87,11 +93,16 @@ final class DnsQuestion {
 	 * labels name.
 	 */
 	private Optional<Found> instance(List<String> labels) {
-		return (labels.size() < 2) ? Optional.empty()
-				: service(labels.subList(1, labels.size())).flatMap((instances) -> instances.stream()
-					.filter((instance) -> label(instance).equals(labels.get(0)))
-					.findFirst()
-					.map((instance) -> new Found(List.of(instance), false)));
+		if (labels.size() < 2) {
+			return Optional.empty();
+		}
+		List<Instance> instances = service(labels.subList(1, labels.size())).orElse(List.of());
+		for (Instance instance : instances) {
+			if (label(instance).equals(labels.get(0))) {
+				return Optional.of(new Found(List.of(instance), false));
+			}
+		}
+		return Optional.empty();
 	}
 
 	/**
@@ -103,7 +114,10 @@ final class DnsQuestion {
 		String id = instance.id().toLowerCase(Locale.ROOT);
 		String service = instance.name().toLowerCase(Locale.ROOT);
 		boolean tooLong = id.getBytes(StandardCharsets.UTF_8).length > LONGEST_LABEL;
-		return (tooLong && id.startsWith(service)) ? id.substring(service.length()) : id;
+		if (tooLong && id.startsWith(service)) {
+			return id.substring(service.length());
+		}
+		return id;
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -137,7 +138,7 @@ final class DnsServer implements AutoCloseable {
 				serveLater(connection);
 			}
 			catch (IOException | RuntimeException | Error ex) {
-				failed("a connection by TCP", ex);
+				failed("A DNS connection over TCP", ex);
 			}
 		}
 	}
@@ -169,10 +170,14 @@ final class DnsServer implements AutoCloseable {
 		Comparator<Map.Entry<Socket, Long>> byClient = Comparator
 			.comparing((each) -> counts.getOrDefault(each.getKey().getInetAddress(), 0L));
 		Comparator<Map.Entry<Socket, Long>> bySilence = Comparator.comparing((each) -> now - each.getValue());
-		this.connections.entrySet().stream().max(byClient.thenComparing(bySilence)).ifPresent((each) -> {
-			this.connections.remove(each.getKey());
-			close(each.getKey());
-		});
+		Optional<Map.Entry<Socket, Long>> evicted = this.connections.entrySet()
+			.stream()
+			.max(byClient.thenComparing(bySilence));
+		if (evicted.isPresent()) {
+			Socket connection = evicted.get().getKey();
+			this.connections.remove(connection);
+			close(connection);
+		}
 	}
 
 	/**
@@ -196,10 +201,10 @@ final class DnsServer implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			log.debug("a connection has ended, or was silent for too long", ex);
+			log.debug("A DNS connection was closed or timed out", ex);
 		}
 		catch (RuntimeException | Error ex) {
-			failed("a query by TCP", ex);
+			failed("A DNS query over TCP", ex);
 		}
 		finally {
 			this.connections.remove(connection);
@@ -222,7 +227,7 @@ final class DnsServer implements AutoCloseable {
 			}
 		}
 		catch (Exception ex) {
-			log.debug("a socket did not close", ex);
+			log.debug("Could not close a DNS socket", ex);
 		}
 	}
 

@@ -67,7 +67,10 @@ class EurekaApplications {
 	 * make clients drop all instances
 	 */
 	EurekaList list() {
-		return this.listedRevision.equals(revision()) ? this.list : update();
+		if (this.listedRevision.equals(revision())) {
+			return this.list;
+		}
+		return update();
 	}
 
 	/**
@@ -154,8 +157,13 @@ class EurekaApplications {
 		if (before != null && before.instances() == instances && !hasNewRecords) {
 			return before;
 		}
-		indexRegistrations(name, (before != null) ? before.instances() : List.of(), instances);
-		Map<String, EurekaInstance> old = new HashMap<>((before != null) ? before.shown() : Map.of());
+		List<Instance> oldInstances = List.of();
+		Map<String, EurekaInstance> old = new HashMap<>();
+		if (before != null) {
+			oldInstances = before.instances();
+			old.putAll(before.shown());
+		}
+		indexRegistrations(name, oldInstances, instances);
 		Map<String, EurekaInstance> shown = new HashMap<>();
 		for (Instance instance : instances) {
 			EurekaInstance each = shown.computeIfAbsent(instance.path(), (path) -> show(instance, old.get(path)));
@@ -201,17 +209,25 @@ class EurekaApplications {
 			return null;
 		}
 		ClientState state = registered ? this.states.state(instance) : null;
-		JsonNode fields = registered ? ((state != null) ? state.fields() : null)
-				: EurekaInstance.fieldsOf(instance, instance.address(), instance.port());
+		JsonNode fields = null;
+		String overrideText = null;
+		if (!registered) {
+			fields = EurekaInstance.fieldsOf(instance, instance.address(), instance.port());
+		}
+		else if (state != null) {
+			fields = state.fields();
+			overrideText = state.overrideText();
+		}
 		if (fields == null && known != null) {
 			// A suspect instance no longer has a record, so keep its last fields.
 			fields = known.fields();
 		}
-		// The instance is known a moment before its record.
-		return (fields instanceof ObjectNode object)
-				? EurekaInstance.of(instance, version, object, (state != null) ? state.overrideText() : null,
-						(known != null) ? EurekaInstance.MODIFIED : EurekaInstance.ADDED)
-				: null;
+		if (!(fields instanceof ObjectNode object)) {
+			// An instance becomes visible shortly before its record.
+			return null;
+		}
+		String action = (known != null) ? EurekaInstance.MODIFIED : EurekaInstance.ADDED;
+		return EurekaInstance.of(instance, version, object, overrideText, action);
 	}
 
 	/**

@@ -108,12 +108,15 @@ class EurekaController {
 	@GetMapping("/apps/{app}")
 	void application(@PathVariable String app, @CookieValue(name = AS_OF, required = false) @Nullable Long asOf,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		EurekaDocument document = app.equals(DELTA) ? this.applications.changes(asOf)
-				: this.applications.list().application(app);
-		if (app.equals(DELTA) && document != EurekaList.UNKNOWN_CHANGES) {
+		if (!app.equals(DELTA)) {
+			answer(this.applications.list().application(app), request, response);
+			return;
+		}
+		EurekaDocument changes = this.applications.changes(asOf);
+		if (changes != EurekaList.UNKNOWN_CHANGES) {
 			response.addCookie(asOf());
 		}
-		answer(document, request, response);
+		answer(changes, request, response);
 	}
 
 	@GetMapping({ "/apps/{app}/{id}", "/instances/{id}" })
@@ -147,12 +150,14 @@ class EurekaController {
 		}
 		boolean json = Objects.toString(request.getHeader(HttpHeaders.ACCEPT), "").contains("json");
 		boolean gzip = Objects.toString(request.getHeader(HttpHeaders.ACCEPT_ENCODING), "").contains("gzip");
-		byte[] body = document.bytes(json ? Format.JSON : Format.XML, gzip);
+		Format format = json ? Format.JSON : Format.XML;
+		String contentType = json ? MediaType.APPLICATION_JSON_VALUE : MediaType.APPLICATION_XML_VALUE;
+		byte[] body = document.bytes(format, gzip);
 		if (gzip) {
 			response.setHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
 		}
 		response.addHeader(HttpHeaders.VARY, "Accept, Accept-Encoding");
-		response.setContentType(json ? MediaType.APPLICATION_JSON_VALUE : MediaType.APPLICATION_XML_VALUE);
+		response.setContentType(contentType);
 		response.setContentLength(body.length);
 		response.getOutputStream().write(body);
 	}
@@ -213,7 +218,10 @@ class EurekaController {
 	CompletableFuture<ResponseEntity<@Nullable Void>> cancel(@PathVariable String app, @PathVariable String id,
 			HttpServletRequest request) {
 		return this.registrations.deregister(EurekaRegistration.key(app, id), RegistrationOwner.of(request))
-			.thenApply((there) -> (there ? ResponseEntity.ok() : ResponseEntity.notFound()).build());
+			.thenApply((existed) -> {
+				HttpStatus status = existed ? HttpStatus.OK : HttpStatus.NOT_FOUND;
+				return ResponseEntity.status(status).build();
+			});
 	}
 
 	@PutMapping("/apps/{app}/{id}/status")
@@ -221,7 +229,7 @@ class EurekaController {
 			HttpServletRequest request) {
 		if (!EurekaRegistration.STATUSES.contains(value)) {
 			throw new InvalidRequestException("value",
-					"value is UP, OUT_OF_SERVICE, DOWN, STARTING or UNKNOWN, and not '" + value + "'.");
+					"value must be UP, OUT_OF_SERVICE, DOWN, STARTING or UNKNOWN, but is '" + value + "'.");
 		}
 		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), EurekaRegistration.status(value),
 				EurekaRegistration.overrideText(value), null, RegistrationOwner.of(request));
@@ -241,7 +249,7 @@ class EurekaController {
 			@RequestParam Map<String, String> metadata, HttpServletRequest request) {
 		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
 			throw new InvalidRequestException(InstanceData.STATUS_KEY,
-					InstanceData.STATUS_KEY + " is no entry of metadata: PUT …/status changes the status.");
+					InstanceData.STATUS_KEY + " is not allowed in metadata: PUT …/status changes the status.");
 		}
 		return this.registrations.addMetadata(EurekaRegistration.key(app, id), metadata, RegistrationOwner.of(request));
 	}
@@ -253,16 +261,18 @@ class EurekaController {
 	@ExceptionHandler
 	ResponseEntity<@Nullable ProblemDetail> onProblem(ProblemException ex) {
 		boolean gone = MISSING.contains(HttpStatus.valueOf(ex.getStatusCode().value()));
-		return gone ? ResponseEntity.notFound().build()
-				: ResponseEntity.status(ex.getStatusCode())
-					.headers(ex.getHeaders())
-					.contentType(MediaType.APPLICATION_PROBLEM_JSON)
-					.body(ex.getBody());
+		if (gone) {
+			return ResponseEntity.notFound().build();
+		}
+		return ResponseEntity.status(ex.getStatusCode())
+			.headers(ex.getHeaders())
+			.contentType(MediaType.APPLICATION_PROBLEM_JSON)
+			.body(ex.getBody());
 	}
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> onTooLarge(InstanceTooLargeException ex) {
-		ProblemDetail problem = Problem.INVALID_REQUEST.because("This cannot be: " + ex.getMessage() + ".");
+		ProblemDetail problem = Problem.INVALID_REQUEST.because("Invalid value: " + ex.getMessage() + ".");
 		problem.setProperty("field", "metadata");
 		return ResponseEntity.badRequest().contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
 	}

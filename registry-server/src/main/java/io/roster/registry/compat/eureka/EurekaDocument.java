@@ -36,8 +36,10 @@ final class EurekaDocument {
 	}
 
 	byte[] bytes(Format format, boolean gzip) {
-		return gzip ? this.compressed.computeIfAbsent(format, this::compress)
-				: this.plain.computeIfAbsent(format, this::write);
+		if (gzip) {
+			return this.compressed.computeIfAbsent(format, this::compress);
+		}
+		return this.plain.computeIfAbsent(format, this::write);
 	}
 
 	private byte[] write(Format format) {
@@ -72,8 +74,10 @@ final class EurekaDocument {
 		 * whereas JSON ignores the name.
 		 */
 		String value(String name, JsonNode value) {
-			return (this == JSON) ? new String(JsonMapper.shared().writeValueAsBytes(value), StandardCharsets.UTF_8)
-					: EurekaXml.of(name, value);
+			if (this == JSON) {
+				return new String(JsonMapper.shared().writeValueAsBytes(value), StandardCharsets.UTF_8);
+			}
+			return EurekaXml.of(name, value);
 		}
 
 		/**

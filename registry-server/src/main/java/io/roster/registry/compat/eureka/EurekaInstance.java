@@ -87,10 +87,13 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		fields.put("instanceId", instance.id()).put("hostName", host).put("app", app);
 		fields.put("ipAddr", address).put("status", "UP");
 		boolean secure = instance.secure();
-		fields.set("port", EurekaRegistration.port(secure ? USUAL_PORT : port, !secure));
-		fields.set("securePort", EurekaRegistration.port(secure ? port : USUAL_SECURE_PORT, secure));
+		int plainPort = secure ? USUAL_PORT : port;
+		int securePort = secure ? port : USUAL_SECURE_PORT;
+		String scheme = secure ? "https" : "http";
+		fields.set("port", EurekaRegistration.port(plainPort, !secure));
+		fields.set("securePort", EurekaRegistration.port(securePort, secure));
 		fields.set("dataCenterInfo", EurekaRegistration.dataCenter(MissingNode.getInstance()));
-		fields.put("homePageUrl", (secure ? "https" : "http") + "://" + host + ":" + port + "/");
+		fields.put("homePageUrl", scheme + "://" + host + ":" + port + "/");
 		ActuatorUrls actuator = ActuatorUrls.of(instance, host, port);
 		fields.put("statusPageUrl", actuator.info()).put("healthCheckUrl", actuator.health());
 		if (actuator.secure()) {
@@ -110,10 +113,17 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		String own = fields.get("status").asString();
 		String status = status(instance.status(), own, overrideText);
 		long since = (instance.registeredAt() != null) ? instance.registeredAt().toEpochMilli() : 0;
-		shown.put("status", status).put("overriddenStatus", status.equals(own) ? "UNKNOWN" : status);
+		String overriddenStatus = status.equals(own) ? "UNKNOWN" : status;
+		shown.put("status", status).put("overriddenStatus", overriddenStatus);
 		shown.put("countryId", 1);
-		((shown.get("leaseInfo") instanceof ObjectNode lease) ? lease : shown.putObject("leaseInfo"))
-			.put("registrationTimestamp", since)
+		ObjectNode lease;
+		if (shown.get("leaseInfo") instanceof ObjectNode registeredLease) {
+			lease = registeredLease;
+		}
+		else {
+			lease = shown.putObject("leaseInfo");
+		}
+		lease.put("registrationTimestamp", since)
 			.put(RENEWED_AT, since)
 			.put("evictionTimestamp", 0)
 			.put("serviceUpTimestamp", since);

@@ -105,7 +105,8 @@ final class EurekaList {
 	synchronized void change(Collection<EurekaInstance> gone, Collection<EurekaInstance> added, long now) {
 		gone.forEach((each) -> withSameId(each).remove(each));
 		added.forEach((each) -> withSameId(each).add(each));
-		Stream.concat(gone.stream(), added.stream()).forEach((each) -> listNewest(each, now));
+		gone.forEach((each) -> listNewest(each, now));
+		added.forEach((each) -> listNewest(each, now));
 		if (now / STEP != this.madeAt / STEP) {
 			this.entries.values().removeIf((each) -> each.deleted && each.changedAt < now - KEPT);
 		}
@@ -132,14 +133,20 @@ final class EurekaList {
 		Entry before = this.entries.remove(position);
 		if (before != null) {
 			addresses(before.instance).forEach((address) -> this.byAddress.remove(address, position));
-			this.statuses.computeIfPresent(before.instance.status(), (status, count) -> (count > 1) ? count - 1 : null);
+			String oldStatus = before.instance.status();
+			this.statuses.computeIfPresent(oldStatus, (status, count) -> count - 1);
+			this.statuses.remove(oldStatus, 0);
 		}
-		newest(changed.app(), changed.id()).ifPresentOrElse((newest) -> {
+		EurekaInstance newest = newest(changed.app(), changed.id()).orElse(null);
+		if (newest != null) {
 			this.statuses.merge(newest.status(), 1, Integer::sum);
 			this.entries.remove(position(newest, true));
 			addresses(newest).forEach((address) -> this.byAddress.add(address, position));
 			this.entries.put(position, new Entry(newest, false, now));
-		}, () -> this.entries.put(position(changed, true), new Entry(changed, true, now)));
+		}
+		else {
+			this.entries.put(position(changed, true), new Entry(changed, true, now));
+		}
 		this.byId.remove(changed.id(), List.of());
 	}
 
@@ -161,7 +168,8 @@ final class EurekaList {
 	 * receives for it. Deleted instances come last so that the client removes them again.
 	 */
 	private static String position(EurekaInstance instance, boolean deleted) {
-		return instance.app() + (deleted ? "\1" : "\0") + instance.id();
+		String separator = deleted ? "\1" : "\0";
+		return instance.app() + separator + instance.id();
 	}
 
 	/**
@@ -200,8 +208,11 @@ final class EurekaList {
 	 * applications if the name is {@code null}.
 	 */
 	synchronized List<EurekaInstance> instances(@Nullable String name) {
-		String app = (name != null) ? name.toUpperCase(Locale.ROOT) : null;
-		Map<String, Entry> found = (app != null) ? this.entries.subMap(app + "\0", app + "\1") : this.entries;
+		Map<String, Entry> found = this.entries;
+		if (name != null) {
+			String app = name.toUpperCase(Locale.ROOT);
+			found = this.entries.subMap(app + "\0", app + "\1");
+		}
 		return found.values().stream().filter((each) -> !each.deleted).map((each) -> each.instance).toList();
 	}
 
@@ -234,11 +245,19 @@ final class EurekaList {
 	synchronized EurekaDocument withAddress(String field, String address) {
 		EurekaDocument known = this.answers.computeIfAbsent(List.of(field, address), (key) -> {
 			List<Entry> found = this.byAddress.get(List.of(field, address)).sorted().map(this.entries::get).toList();
+			if (found.isEmpty()) {
+				return null;
+			}
 			Map<String, Integer> counted = new TreeMap<>();
-			found.forEach((each) -> counted.merge(each.instance.status(), 1, Integer::sum));
-			return found.isEmpty() ? null : new EurekaPages().document(this.madeAt, hash(counted), found);
+			for (Entry entry : found) {
+				counted.merge(entry.instance.status(), 1, Integer::sum);
+			}
+			return new EurekaPages().document(this.madeAt, hash(counted), found);
 		});
-		return (known != null) ? known : new EurekaPages().document(this.madeAt, "", List.of());
+		if (known != null) {
+			return known;
+		}
+		return new EurekaPages().document(this.madeAt, "", List.of());
 	}
 
 	/**
@@ -259,7 +278,11 @@ final class EurekaList {
 		Map<Long, EurekaPages> old = this.steps.headMap(kept / STEP);
 		old.values().forEach(this.answers::remove);
 		old.clear();
-		long step = ((asOf != null) ? Math.max(kept, Math.min(asOf - LOST, now)) : kept) / STEP;
+		long deltaStart = kept;
+		if (asOf != null) {
+			deltaStart = Math.max(kept, Math.min(asOf - LOST, now));
+		}
+		long step = deltaStart / STEP;
 		// The entries of the initial list may be old, so they do not count as changes.
 		return document(this.steps.computeIfAbsent(step, (key) -> new EurekaPages()),
 				(each) -> each.changedAt >= step * STEP && each.changedAt > this.firstMadeAt);

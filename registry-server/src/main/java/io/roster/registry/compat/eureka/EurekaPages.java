@@ -27,23 +27,41 @@ final class EurekaPages {
 	 */
 	EurekaDocument document(long version, @Nullable String hash, List<Entry> entries) {
 		List<Part> parts = new ArrayList<>();
-		parts.add(new Part((format) -> format.either("{\"applications\":{", "<applications>")
-				+ format.field("versions__delta", String.valueOf(version))
-				+ ((hash != null) ? format.field("apps__hashcode", hash) : "")
-				+ format.either("\"application\":[", "")));
+		parts.add(new Part((format) -> header(format, version, hash)));
 		Map<Page, Part> before = this.pages;
 		this.pages = new HashMap<>();
-		for (int from = 0, to = 1; to <= entries.size(); to++) {
+		int from = 0;
+		for (int to = 1; to <= entries.size(); to++) {
 			if (to == entries.size() || entries.get(to - 1).endsPage) {
-				Page page = new Page((from > 0) ? entries.get(from - 1).app : null,
-						List.copyOf(entries.subList(from, to)));
+				String precedingApp = (from > 0) ? entries.get(from - 1).app : null;
+				Page page = new Page(precedingApp, List.copyOf(entries.subList(from, to)));
 				parts.add(this.pages.computeIfAbsent(page, (key) -> before.getOrDefault(key, new Part(key::text))));
 				from = to;
 			}
 		}
-		parts.add(new Part((format) -> (entries.isEmpty() ? "" : format.either("]}", "</application>"))
-				+ format.either("]}}", "</applications>")));
+		parts.add(new Part((format) -> footer(format, !entries.isEmpty())));
 		return new EurekaDocument(parts);
+	}
+
+	/** Returns the text that precedes the first application. */
+	private static String header(Format format, long version, @Nullable String hash) {
+		StringBuilder text = new StringBuilder();
+		text.append(format.either("{\"applications\":{", "<applications>"));
+		text.append(format.field("versions__delta", String.valueOf(version)));
+		if (hash != null) {
+			text.append(format.field("apps__hashcode", hash));
+		}
+		text.append(format.either("\"application\":[", ""));
+		return text.toString();
+	}
+
+	/** Returns the text that closes the last application, if any, and the document. */
+	private static String footer(Format format, boolean hasApplications) {
+		String documentEnd = format.either("]}}", "</applications>");
+		if (hasApplications) {
+			return format.either("]}", "</application>") + documentEnd;
+		}
+		return documentEnd;
 	}
 
 	/**
@@ -96,7 +114,9 @@ final class EurekaPages {
 					text.append(format.either(",", ""));
 				}
 				else {
-					text.append((app != null) ? format.either("]},", "</application>") : "");
+					if (app != null) {
+						text.append(format.either("]},", "</application>"));
+					}
 					String name = format.field("name", entry.app);
 					text.append(format.either("{" + name + "\"instance\":[", "<application>" + name));
 				}

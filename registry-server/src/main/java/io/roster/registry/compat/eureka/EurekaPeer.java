@@ -65,10 +65,17 @@ final class EurekaPeer {
 	 */
 	EurekaPeer(URI url) {
 		String user = url.getUserInfo();
-		this.credentials = (user == null) ? null
-				: "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
-		String text = url.toString().replaceFirst("//[^/@]*@", "//");
-		this.address = URI.create(text + (text.endsWith("/") ? "" : "/") + "peerreplication/batch/");
+		if (user != null) {
+			this.credentials = "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
+		}
+		else {
+			this.credentials = null;
+		}
+		String baseUrl = url.toString().replaceFirst("//[^/@]*@", "//");
+		if (!baseUrl.endsWith("/")) {
+			baseUrl += "/";
+		}
+		this.address = URI.create(baseUrl + "peerreplication/batch/");
 	}
 
 	/**
@@ -143,7 +150,7 @@ final class EurekaPeer {
 			}
 			HttpResponse<byte[]> response = BoundedCall.send(this.http, request.build(), BOUND);
 			if (response.statusCode() != HttpStatus.OK.value()) {
-				throw new IOException("it answers " + response.statusCode());
+				throw new IOException("the server responded with " + response.statusCode());
 			}
 			JsonNode answers = EurekaRegistration.parse(response.body()).path("responseList");
 			for (int i = 0; i < changes.size(); i++) {
@@ -151,7 +158,7 @@ final class EurekaPeer {
 			}
 			if (this.failing) {
 				this.failing = false;
-				log.info("The Eureka server at {} learns of the instances here again", this.address);
+				log.info("Replication to the Eureka server at {} has resumed", this.address);
 			}
 			return true;
 		}
@@ -161,7 +168,7 @@ final class EurekaPeer {
 		catch (IOException | RuntimeException ex) {
 			if (!this.failing) {
 				this.failing = true;
-				log.warn("The Eureka server at {} does not learn of the instances here: {}", this.address,
+				log.warn("Replication to the Eureka server at {} failed: {}", this.address,
 						String.valueOf(ex.getMessage()));
 			}
 		}

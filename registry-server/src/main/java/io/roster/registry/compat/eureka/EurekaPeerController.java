@@ -66,7 +66,12 @@ class EurekaPeerController {
 	 */
 	private CompletableFuture<Integer> answer(JsonNode change) {
 		try {
-			return apply(change).handle((done, failure) -> (failure != null) ? status(failure) : HttpStatus.OK.value());
+			return apply(change).handle((done, failure) -> {
+				if (failure != null) {
+					return status(failure);
+				}
+				return HttpStatus.OK.value();
+			});
 		}
 		catch (InvalidRequestException | InstanceTooLargeException ex) {
 			log.warn("A Eureka server has sent an instance that cannot be registered here: {}", ex.getMessage());
@@ -101,12 +106,15 @@ class EurekaPeerController {
 				yield this.registrations.overrideStatus(key, EurekaRegistration.status(status),
 						EurekaRegistration.overrideText(status), null, RegistrationOwner.SERVER);
 			}
-			// Eureka's servers register an instance with the status that stands above its
-			// own, and say here which status it has without that.
-			case "DeleteStatusOverride" -> this.registrations.overrideStatus(key,
-					change.path("status").asString("").equals("UP") ? InstanceStatus.UP : null,
-					RegistrationOwner.SERVER);
-			default -> throw new InvalidRequestException("action", "'" + change.path("action") + "' is no action.");
+			case "DeleteStatusOverride" -> {
+				// A Eureka server registers an instance with its overridden status. This
+				// action carries the status without the override.
+				boolean up = change.path("status").asString("").equals("UP");
+				InstanceStatus override = up ? InstanceStatus.UP : null;
+				yield this.registrations.overrideStatus(key, override, RegistrationOwner.SERVER);
+			}
+			default ->
+				throw new InvalidRequestException("action", "'" + change.path("action") + "' is not a known action.");
 		};
 	}
 
@@ -121,7 +129,7 @@ class EurekaPeerController {
 		}
 		boolean missing = failure instanceof ProblemException problem
 				&& !problem.getStatusCode().isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS);
-		return (missing ? HttpStatus.NOT_FOUND : HttpStatus.SERVICE_UNAVAILABLE).value();
+		return missing ? HttpStatus.NOT_FOUND.value() : HttpStatus.SERVICE_UNAVAILABLE.value();
 	}
 
 }

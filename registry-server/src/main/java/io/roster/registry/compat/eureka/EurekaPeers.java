@@ -62,7 +62,7 @@ class EurekaPeers implements AutoCloseable {
 			peers.forEach((peer) -> peer.tell(instances, replicated));
 		}
 		catch (ProblemException ex) {
-			log.debug("nothing is known yet", ex);
+			log.debug("Skipping replication to Eureka because the instances are not loaded yet", ex);
 		}
 	}
 

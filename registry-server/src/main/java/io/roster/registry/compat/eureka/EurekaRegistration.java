@@ -113,18 +113,19 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 			.put("renewalIntervalInSecs", number(lease.path("renewalIntervalInSecs"), DEFAULT_RENEWAL))
 			.put("durationInSecs", duration);
 		fields.put("vipAddress", text(instance, "vipAddress", service));
-		TEXTS.forEach((field) -> {
+		for (String field : TEXTS) {
 			String text = text(instance, field, "");
 			if (!text.isEmpty()) {
 				fields.put(field, text);
 			}
-		});
+		}
 		fields.put(CHANGED_AT, changedAt(instance));
 		if (fields.toString().length() > LONGEST) {
 			throw new InvalidRequestException("instance",
 					"The fields besides metadata have more than " + LONGEST + " characters.");
 		}
-		InstanceData data = data(host, (secure ? securePort : port).get("$").intValue()).withSecure(secure)
+		ObjectNode activePort = secure ? securePort : port;
+		InstanceData data = data(host, activePort.get("$").intValue()).withSecure(secure)
 			.withStatus(status(word))
 			.withMetadata(metadata(instance.path("metadata")));
 		return new EurekaRegistration(key(app, id),
@@ -144,7 +145,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * {@code STARTING} or {@code UNKNOWN}), or else {@code null}.
 	 */
 	static @Nullable String overrideText(String word) {
-		return (STATUSES.contains(word) && !word.equals("UP") && !word.equals("OUT_OF_SERVICE")) ? word : null;
+		if (word.equals("UP") || word.equals("OUT_OF_SERVICE")) {
+			return null;
+		}
+		return STATUSES.contains(word) ? word : null;
 	}
 
 	/**
@@ -188,7 +192,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	static JsonNode parse(byte[] body) {
 		try {
-			return isXml(body) ? EurekaXmlReader.read(body) : JsonMapper.shared().readTree(body);
+			if (isXml(body)) {
+				return EurekaXmlReader.read(body);
+			}
+			return JsonMapper.shared().readTree(body);
 		}
 		catch (JacksonException | XMLStreamException ex) {
 			throw new InvalidRequestException("body", "The body is neither JSON nor XML.");
@@ -213,8 +220,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Eureka's client.
 	 */
 	private static String uniqueId(JsonNode dataCenter, String host) {
-		return dataCenter.path("name").asString("").equals(AMAZON)
-				? text(dataCenter.path("metadata"), "instance-id", host) : host;
+		if (dataCenter.path("name").asString("").equals(AMAZON)) {
+			return text(dataCenter.path("metadata"), "instance-id", host);
+		}
+		return host;
 	}
 
 	/**
@@ -235,8 +244,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	private static String service(String vipAddress, String app) {
 		String first = vipAddress.split(",", 2)[0].strip();
-		return InvalidRequestException.checked("vipAddress",
-				() -> ServiceName.requireValid(first.isEmpty() ? app.toLowerCase(Locale.ROOT) : first));
+		String name = first.isEmpty() ? app.toLowerCase(Locale.ROOT) : first;
+		return InvalidRequestException.checked("vipAddress", () -> ServiceName.requireValid(name));
 	}
 
 	/**
@@ -244,7 +253,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * either this form or a plain number. A missing port is disabled.
 	 */
 	private static ObjectNode port(JsonNode node, boolean enabledByDefault) {
-		int number = number(node.isObject() ? node.path("$") : node, 0);
+		JsonNode value = node.isObject() ? node.path("$") : node;
+		int number = number(value, 0);
 		boolean enabled = number > 0 && node.path("@enabled").asBoolean(enabledByDefault);
 		return port(number, enabled);
 	}
@@ -282,7 +292,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * around an IPv6 address.
 	 */
 	private static InstanceData data(String host, int port) {
-		String address = (host.startsWith("[") && host.endsWith("]")) ? host.substring(1, host.length() - 1) : host;
+		boolean bracketed = host.startsWith("[") && host.endsWith("]");
+		String address = bracketed ? host.substring(1, host.length() - 1) : host;
 		if (port < 1 || port > HIGHEST_PORT) {
 			throw new InvalidRequestException("port", "No port from 1 to 65535 is enabled.");
 		}
@@ -295,12 +306,14 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	private static Map<String, String> metadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
-		node.properties().forEach((entry) -> {
-			// An empty map says of which class it is.
-			if (!entry.getKey().startsWith("@") && entry.getValue().isValueNode() && !entry.getValue().isNull()) {
-				metadata.put(entry.getKey(), entry.getValue().asString());
+		for (Map.Entry<String, JsonNode> entry : node.properties()) {
+			// Clients serialize an empty map with an attribute that names its class.
+			boolean isAttribute = entry.getKey().startsWith("@");
+			JsonNode value = entry.getValue();
+			if (!isAttribute && value.isValueNode() && !value.isNull()) {
+				metadata.put(entry.getKey(), value.asString());
 			}
-		});
+		}
 		return metadata;
 	}
 

@@ -43,7 +43,7 @@ final class EurekaXml {
 			writer.close();
 		}
 		catch (XMLStreamException ex) {
-			throw new IllegalStateException("Text in memory can always be written", ex);
+			throw new IllegalStateException("Failed to write XML to a string", ex);
 		}
 		return text.toString();
 	}
@@ -104,10 +104,14 @@ final class EurekaXml {
 		for (int i = 0; i < name.length(); i++) {
 			char each = name.charAt(i);
 			boolean isPlain = (each < 0x80 && Character.isLetter(each)) || (i > 0 && "0123456789-.".indexOf(each) >= 0);
+			if (isPlain) {
+				result.append(each);
+				continue;
+			}
 			switch (each) {
 				case '_' -> result.append("__");
 				case '$' -> result.append("_-");
-				default -> result.append(isPlain ? String.valueOf(each) : "_.%04x".formatted((int) each));
+				default -> result.append("_.%04x".formatted((int) each));
 			}
 		}
 		return result.toString();

@@ -91,8 +91,10 @@ final class EurekaXmlReader {
 		if (parent) {
 			return fields;
 		}
-		return fields.isEmpty() ? JsonNodeFactory.instance.stringNode(text.toString())
-				: fields.put("$", text.toString());
+		if (fields.isEmpty()) {
+			return JsonNodeFactory.instance.stringNode(text.toString());
+		}
+		return fields.put("$", text.toString());
 	}
 
 	/**
@@ -100,11 +102,14 @@ final class EurekaXmlReader {
 	 * kept, because clients that do not use XStream send unescaped names.
 	 */
 	static String name(String written) {
-		return ESCAPE.matcher(written).replaceAll((escape) -> Matcher.quoteReplacement(switch (escape.group()) {
-			case "__" -> "_";
-			case "_-" -> "$";
-			default -> Character.toString(Integer.parseInt(escape.group(1), 16));
-		}));
+		return ESCAPE.matcher(written).replaceAll((escape) -> {
+			String decoded = switch (escape.group()) {
+				case "__" -> "_";
+				case "_-" -> "$";
+				default -> Character.toString(Integer.parseInt(escape.group(1), 16));
+			};
+			return Matcher.quoteReplacement(decoded);
+		});
 	}
 
 }

@@ -67,15 +67,21 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 	 * Raises a polynomial to a power, modulo the polynomial of CRC-32.
 	 */
 	private static int power(int base, int exponent) {
-		return (exponent == 0) ? ONE
-				: product((exponent % 2 == 0) ? ONE : base, power(product(base, base), exponent / 2));
+		if (exponent == 0) {
+			return ONE;
+		}
+		int evenPower = power(product(base, base), exponent / 2);
+		int remainingFactor = (exponent % 2 == 0) ? ONE : base;
+		return product(remainingFactor, evenPower);
 	}
 
 	/** Multiplies two polynomials, modulo the polynomial of CRC-32. */
 	private static int product(int left, int right) {
 		int sum = 0;
 		for (int bit = 0; bit < Integer.SIZE; bit++) {
-			sum = (sum >>> 1) ^ ((sum & 1) * POLYNOMIAL) ^ (((left >>> bit) & 1) * right);
+			int sumTimesX = (sum >>> 1) ^ ((sum & 1) * POLYNOMIAL);
+			int coefficient = (left >>> bit) & 1;
+			sum = sumTimesX ^ (coefficient * right);
 		}
 		return sum;
 	}

@@ -69,7 +69,10 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 	 */
 	private static String scheme(Instance instance) {
 		String scheme = instance.metadata().getOrDefault(MANAGEMENT_SCHEME, "").toLowerCase(Locale.ROOT);
-		return SCHEMES.contains(scheme) ? scheme : instance.secure() ? "https" : "http";
+		if (SCHEMES.contains(scheme)) {
+			return scheme;
+		}
+		return instance.secure() ? "https" : "http";
 	}
 
 	/**
@@ -80,7 +83,13 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		String port = instance.metadata().getOrDefault(MANAGEMENT_PORT, "");
 		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= HIGHEST_PORT;
 		String host = String.valueOf(instance.address());
-		return (host.contains(":") ? "[" + host + "]" : host) + ":" + (valid ? port : instance.port());
+		if (host.contains(":")) {
+			host = "[" + host + "]";
+		}
+		if (valid) {
+			return host + ":" + port;
+		}
+		return host + ":" + instance.port();
 	}
 
 	private static String labelName(String key) {

@@ -104,8 +104,9 @@ final class LockActivity {
 			return;
 		}
 		boolean waited = entry.path("state").asString("").equals("WAITING");
-		this.events.add(new ActivityEvent("locks", List.of(entry.path("lock").asString()), waited ? REMOVED : change,
-				null, entry.path("owner").asString(null), Instant.parse(entry.path("at").asString()),
+		String type = waited ? REMOVED : change;
+		this.events.add(new ActivityEvent("locks", List.of(entry.path("lock").asString()), type, null,
+				entry.path("owner").asString(null), Instant.parse(entry.path("at").asString()),
 				entry.path("by").asString(null), entry.path("reason").asString(null), null, null));
 		if (this.events.size() > MOST) {
 			this.events.remove();

@@ -61,9 +61,11 @@ class LockServiceClient {
 		HttpRequest.Builder request = request(path, authorization);
 		if (body != null) {
 			request.header(HttpHeaders.CONTENT_TYPE, "application/json");
+			request.method(method, HttpRequest.BodyPublishers.ofByteArray(body));
 		}
-		request.method(method,
-				(body != null) ? HttpRequest.BodyPublishers.ofByteArray(body) : HttpRequest.BodyPublishers.noBody());
+		else {
+			request.method(method, HttpRequest.BodyPublishers.noBody());
+		}
 		long most = this.properties.lockServiceMaxAnswer().toBytes();
 		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(most)));
 	}
@@ -83,7 +85,7 @@ class LockServiceClient {
 			return this.json.readTree(response.body());
 		}
 		catch (JacksonException ex) {
-			throw new LockServiceException(LocksView.Trouble.FAILED, "What answers is no lock service.");
+			throw new LockServiceException(LocksView.Trouble.FAILED, "The response does not come from a lock service.");
 		}
 	}
 
@@ -133,15 +135,18 @@ class LockServiceClient {
 		}
 		catch (TimeoutException ex) {
 			answer.cancel(true);
-			throw unreachable("Nothing came within %d s.".formatted(this.properties.lockServiceTimeout().toSeconds()));
+			throw unreachable(
+					"The request timed out after %d s.".formatted(this.properties.lockServiceTimeout().toSeconds()));
 		}
 		catch (ExecutionException ex) {
 			if (NestedExceptionUtils.getRootCause(ex) instanceof BoundedBody.TooLongException tooLong) {
 				throw new LockServiceException(LocksView.Trouble.FAILED,
 						tooLong.getMessage() + ". Raise roster.console.lock-service-max-answer, or ask for less.");
 			}
-			throw unreachable((ex.getCause() instanceof IOException cause && cause.getMessage() != null)
-					? cause.getMessage() + "." : "It cannot be reached.");
+			if (ex.getCause() instanceof IOException cause && cause.getMessage() != null) {
+				throw unreachable(cause.getMessage() + ".");
+			}
+			throw unreachable("It cannot be reached.");
 		}
 	}
 

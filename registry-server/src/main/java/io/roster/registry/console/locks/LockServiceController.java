@@ -96,8 +96,8 @@ class LockServiceController {
 
 	@ExceptionHandler
 	ResponseEntity<Object> onNoAnswer(LockServiceException ex) {
-		Problem kind = (ex.trouble() == LocksView.Trouble.NONE) ? Problem.NO_LOCK_SERVICE
-				: Problem.LOCK_SERVICE_UNREACHABLE;
+		boolean notConfigured = ex.trouble() == LocksView.Trouble.NONE;
+		Problem kind = notConfigured ? Problem.NO_LOCK_SERVICE : Problem.LOCK_SERVICE_UNREACHABLE;
 		return kind.exception(String.valueOf(ex.getMessage())).toResponse();
 	}
 
@@ -113,9 +113,11 @@ class LockServiceController {
 		MediaType type = answer.headers()
 			.firstValue(HttpHeaders.CONTENT_TYPE)
 			.map(MediaType::parseMediaType)
-			.filter((told) -> PASSED.stream().anyMatch((passed) -> passed.equalsTypeAndSubtype(told)))
-			.orElseThrow(() -> new LockServiceException(LocksView.Trouble.FAILED,
-					"What answers is no lock service (status %d).".formatted(answer.statusCode())));
+			.orElse(null);
+		if (type == null || PASSED.stream().noneMatch(type::equalsTypeAndSubtype)) {
+			throw new LockServiceException(LocksView.Trouble.FAILED,
+					"The response does not come from a lock service (status %d).".formatted(answer.statusCode()));
+		}
 		ResponseEntity.BodyBuilder passed = ResponseEntity.status(answer.statusCode()).contentType(type);
 		for (String name : List.of(HttpHeaders.RETRY_AFTER, "Roster-Stale")) {
 			answer.headers().firstValue(name).ifPresent((value) -> passed.header(name, value));
@@ -129,7 +131,7 @@ class LockServiceController {
 	 */
 	private static String segment(String field, String value) {
 		if (value.equals(".") || value.equals("..")) {
-			throw new InvalidRequestException(field, "%s is a name, and not '%s'.".formatted(field, value));
+			throw new InvalidRequestException(field, "%s must be a name, but is '%s'.".formatted(field, value));
 		}
 		return UriUtils.encode(value, StandardCharsets.UTF_8);
 	}

@@ -68,8 +68,11 @@ final class LockStreamReader {
 	 */
 	synchronized void await(long most, long least) throws InterruptedException {
 		long start = System.nanoTime();
-		for (long left = most; left > 0 && !this.closed; left = left(start, this.changed.isEmpty() ? most : least)) {
-			wait(left);
+		long remaining = most;
+		while (remaining > 0 && !this.closed) {
+			wait(remaining);
+			long timeout = this.changed.isEmpty() ? most : least;
+			remaining = left(start, timeout);
 		}
 	}
 
@@ -112,7 +115,10 @@ final class LockStreamReader {
 	 * the stream.
 	 */
 	private void read(String line) {
-		String data = line.startsWith("data:") ? line.substring("data:".length()).strip() : "";
+		if (!line.startsWith("data:")) {
+			return;
+		}
+		String data = line.substring("data:".length()).strip();
 		if (!data.startsWith("{\"lock\"")) {
 			return;
 		}

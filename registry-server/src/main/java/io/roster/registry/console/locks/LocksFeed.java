@@ -40,14 +40,15 @@ class LocksFeed implements ConsoleFeed {
 	@Override
 	public synchronized Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		String key = (authorization != null) ? authorization : "";
-		LocksWatch known = this.watches.get(key);
-		LocksWatch watch = (known != null && !known.closed()) ? known
-				: new LocksWatch(this.lockServiceClient, authorization, Clock.systemUTC());
-		watch.add(events);
-		if (watch != known) {
-			this.watches.put(key, watch);
-			this.threads.execute(watch::run);
+		LocksWatch existing = this.watches.get(key);
+		if (existing != null && !existing.closed()) {
+			existing.add(events);
+			return () -> leave(key, existing, events);
 		}
+		LocksWatch watch = new LocksWatch(this.lockServiceClient, authorization, Clock.systemUTC());
+		watch.add(events);
+		this.watches.put(key, watch);
+		this.threads.execute(watch::run);
 		return () -> leave(key, watch, events);
 	}
 

@@ -116,7 +116,10 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 		 * tolerance.
 		 */
 		private static boolean isSame(@Nullable Long one, @Nullable Long other) {
-			return (one != null && other != null) ? Math.abs(one - other) < TOLERANCE : one == null && other == null;
+			if (one == null || other == null) {
+				return one == null && other == null;
+			}
+			return Math.abs(one - other) < TOLERANCE;
 		}
 
 	}

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Watches the lock service for all subscribers with the same credentials. When the
  * service's stream reports a change, the queues are fetched again, at most once every
- * {@value #PAUSE} ms.
+ * {@value #MIN_INTERVAL_MILLIS} ms.
  */
 final class LocksWatch {
 
@@ -28,7 +28,7 @@ final class LocksWatch {
 	 */
 	static final String LOCKS = "/locks?limit=500";
 
-	private static final long PAUSE = 250;
+	private static final long MIN_INTERVAL_MILLIS = 250;
 
 	/**
 	 * The interval in milliseconds for polling deadlocks and for retrying after a
@@ -78,7 +78,8 @@ final class LocksWatch {
 	 */
 	synchronized void add(Consumer<StreamEvent> events) {
 		if (this.state != null) {
-			events.accept(event("locks", this.state.available() ? all() : this.state));
+			LocksView view = this.state.available() ? all() : this.state;
+			events.accept(event("locks", view));
 		}
 		if (!this.activity.all().empty()) {
 			events.accept(this.activity.all().event());
@@ -105,7 +106,7 @@ final class LocksWatch {
 		try {
 			while (!this.changes.closed()) {
 				look();
-				this.changes.await(ROUND, PAUSE);
+				this.changes.await(ROUND, MIN_INTERVAL_MILLIS);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -131,7 +132,8 @@ final class LocksWatch {
 	 */
 	private void look() {
 		try {
-			boolean all = this.changes.follow() || this.state == null || !this.state.available();
+			boolean reconnected = this.changes.follow();
+			boolean all = reconnected || this.state == null || !this.state.available();
 			Set<String> changed = this.changes.take();
 			boolean news = all || !changed.isEmpty();
 			if (news) {
@@ -185,13 +187,14 @@ final class LocksWatch {
 	 */
 	private synchronized void tell(JsonNode list, boolean all, Set<String> changed) {
 		Map<String, LocksView.Queue> now = new HashMap<>();
-		list.path("locks").forEach((lock) -> {
+		for (JsonNode lock : list.path("locks")) {
 			LocksView.Queue queue = queue(lock);
 			if (queue.holders() + queue.waiters() > 0) {
-				LocksView.Queue known = this.told.getOrDefault(queue.name(), queue);
-				now.put(queue.name(), known.isSame(queue) ? known : queue);
+				LocksView.Queue previous = this.told.getOrDefault(queue.name(), queue);
+				LocksView.Queue retained = previous.isSame(queue) ? previous : queue;
+				now.put(queue.name(), retained);
 			}
-		});
+		}
 		// Only publish locks that are or were in the list. Thousands of others may
 		// change.
 		Set<String> news = new HashSet<>(this.told.keySet());
@@ -206,8 +209,10 @@ final class LocksWatch {
 			say("locks", all());
 			return;
 		}
-		news.forEach((name) -> say("lock",
-				now.getOrDefault(name, new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null, null))));
+		for (String name : news) {
+			LocksView.Queue emptyQueue = new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null, null);
+			say("lock", now.getOrDefault(name, emptyQueue));
+		}
 		if (!this.counts.equals(before)) {
 			say("lock-counts", this.counts);
 		}
@@ -243,9 +248,9 @@ final class LocksWatch {
 	}
 
 	private LocksView.Queue queue(JsonNode lock) {
+		String holder = lock.has("holder") ? lock.path("holder").asString() : null;
 		return new LocksView.Queue(lock.path("name").asString(), lock.path("kind").asString(),
-				lock.path("holders").asInt(), lock.path("waiters").asInt(),
-				lock.has("holder") ? lock.path("holder").asString() : null, since(lock.path("heldMs")),
+				lock.path("holders").asInt(), lock.path("waiters").asInt(), holder, since(lock.path("heldMs")),
 				since(lock.path("waitingMs")), lock.get("task"));
 	}
 
