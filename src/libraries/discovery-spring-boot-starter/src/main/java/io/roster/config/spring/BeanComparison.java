@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Compares a bean with its copy by their fields, as few beans have an {@code equals}. */
+/**
+ * Compares a bean with its copy field by field, because few beans override
+ * {@code equals}.
+ */
 final class BeanComparison {
 
 	private static final int MAX_DEPTH = 20;
@@ -30,7 +33,10 @@ final class BeanComparison {
 	private BeanComparison() {
 	}
 
-	/** Returns whether both have the same content, and {@code false} if in doubt. */
+	/**
+	 * Returns whether the bean and its copy have the same content. Returns {@code false}
+	 * if they cannot be compared.
+	 */
 	static boolean haveSameContent(Object bean, Object copy) {
 		try {
 			return new BeanComparison().same(bean, copy, 0);
@@ -41,6 +47,11 @@ final class BeanComparison {
 		}
 	}
 
+	/**
+	 * Compares two objects recursively. A pair that has already been visited counts as
+	 * equal, so that cycles end. Objects nested deeper than {@link #MAX_DEPTH} are equal
+	 * only if they are identical.
+	 */
 	@SuppressWarnings("ReferenceEquality")
 	private boolean same(@Nullable Object live, @Nullable Object fresh, int depth) {
 		if (live == fresh) {
@@ -72,7 +83,8 @@ final class BeanComparison {
 			return false;
 		}
 		if (live.getClass().getModule().isNamed()) {
-			// The JDK's fields are closed. Pattern and others show their content as text.
+			// The fields of JDK classes are inaccessible. Some of these classes, such as
+			// Pattern, expose their content only as text.
 			return isLockOrCounter(live) || Objects.deepEquals(live, fresh) || live.toString().equals(fresh.toString());
 		}
 		return fields(live.getClass()).stream()
@@ -85,7 +97,10 @@ final class BeanComparison {
 				|| value instanceof AtomicInteger || value instanceof AtomicLong;
 	}
 
-	/** Leaves out the fields that Spring adds to a {@code @Configuration} class. */
+	/**
+	 * Returns the instance fields of a class and its superclasses, and makes them
+	 * accessible. Omits the fields that Spring adds to a {@code @Configuration} class.
+	 */
 	private static List<Field> fields(Class<?> type) {
 		List<Field> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(ClassUtils.getUserClass(type), fields::add,

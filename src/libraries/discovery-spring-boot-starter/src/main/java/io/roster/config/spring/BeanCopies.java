@@ -14,9 +14,12 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 
 /**
- * Makes a bean once more from its definition, to see whether it works with other values.
- * A copy is bound, validated and initialized. It gets no proxy, schedule or listener, no
- * real bean finds it, and it is destroyed at once.
+ * Creates a temporary copy of a bean from its definition, to test whether the bean works
+ * with other property values.
+ * <p>
+ * A copy is bound, validated and initialized, and then destroyed immediately. It is not
+ * proxied, scheduled or registered as a listener, and it is invisible to the
+ * application's beans.
  */
 final class BeanCopies {
 
@@ -24,9 +27,11 @@ final class BeanCopies {
 	}
 
 	/**
-	 * Makes a copy.
-	 * @param others the beans of which it gets copies, if it needs them
-	 * @throws RuntimeException whatever the bean fails with
+	 * Creates a copy of the named bean in a temporary child bean factory.
+	 * @param others the names of further beans that are also copied if the copy depends
+	 * on them
+	 * @return the copy, whose destruction callbacks have already run
+	 * @throws RuntimeException if the copy cannot be created
 	 */
 	static Object make(DefaultListableBeanFactory beans, String name, Collection<String> others) {
 		DefaultListableBeanFactory copies = new DefaultListableBeanFactory(beans);
@@ -41,7 +46,9 @@ final class BeanCopies {
 				return copy;
 			}
 
-			/** With {@code null}, Spring skips all later post-processors. */
+			/**
+			 * Returns {@code null}, so that Spring skips all later post-processors.
+			 */
 			@Override
 			public @Nullable Object postProcessAfterInitialization(Object copy, String beanName) {
 				return null;
@@ -71,7 +78,10 @@ final class BeanCopies {
 		}
 	}
 
-	/** A singleton without its proxies; {@code null} if it is not made yet. */
+	/**
+	 * Returns the named singleton without its proxies, or {@code null} if it has not been
+	 * created yet.
+	 */
 	static @Nullable Object target(DefaultListableBeanFactory beans, String name) {
 		Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
 		while (bean != null && AopProxyUtils.getSingletonTarget(bean) != null) {

@@ -31,7 +31,11 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Learns how each bean takes properties, before it takes them for the first time. */
+/**
+ * Bean post-processor that records how each bean reads properties, before the bean first
+ * reads them. The resulting {@link PropertyReader readers} are used to check changed
+ * values, to rebind beans, and to report whether a value is in effect.
+ */
 final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final DefaultListableBeanFactory beans;
@@ -40,23 +44,43 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final Rebinder rebinder;
 
+	/**
+	 * Callback that receives the readers of a newly inspected bean. It may change the
+	 * values in use.
+	 */
 	private final Consumer<List<PropertyReader>> onFirst;
 
+	/**
+	 * The inspected beans, by bean name.
+	 */
 	private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-	/** The singletons that a change is bound into, with their prefixes. */
+	/**
+	 * The property prefixes of the singletons that can be rebound, by bean name.
+	 */
 	private final Map<String, ConfigurationPropertyName> rebound = new ConcurrentHashMap<>();
 
-	/** By bean, the values that it has failed to take. */
+	/**
+	 * The values whose rebinding has failed, by bean name.
+	 */
 	private final Map<String, Set<ValueAddress>> missed = new ConcurrentHashMap<>();
 
-	/** The beans that may differ from a new bean, with the values changed since then. */
+	/**
+	 * The beans that may differ from a newly created bean, each with the values that have
+	 * changed since the two last matched.
+	 */
 	private final Map<String, Set<ValueAddress>> uncertain = new ConcurrentHashMap<>();
 
 	final PropertyLookups lookups = new PropertyLookups();
 
+	/**
+	 * The properties that were looked up while the bean definitions were loaded.
+	 */
 	private volatile Set<ConfigurationPropertyName> conditionNames = Set.of();
 
+	/**
+	 * The values that were in use when the bean definitions were loaded.
+	 */
 	private volatile Map<ValueAddress, String> conditionValues = Map.of();
 
 	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Rebinder rebinder,
@@ -73,38 +97,58 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return null;
 	}
 
-	/** A {@code @Bean} method may return more than it declares. */
+	/**
+	 * Inspects the bean's actual class, because a {@code @Bean} method may return a
+	 * subtype of its declared type.
+	 */
 	@Override
 	public boolean postProcessAfterInstantiation(Object bean, String name) {
 		learn(name, bean.getClass());
 		return true;
 	}
 
-	/** What was looked up before the first bean has decided which beans there are. */
+	/**
+	 * Records the properties that have been looked up so far, and the values in use.
+	 * Called before the first bean is created, so these properties have determined which
+	 * beans exist.
+	 */
 	void learnConditions() {
 		this.conditionNames = this.lookups.names();
 		this.conditionValues = this.config.values.used();
 	}
 
-	/** Learns of beans that may not have been made yet. */
+	/**
+	 * Inspects all beans whose definition matches the filter, including beans that have
+	 * not been created yet.
+	 */
 	void learnAll(Predicate<BeanDefinition> which) {
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			BeanDefinition definition = this.beans.getMergedBeanDefinition(name);
 			if (which.test(definition) && !definition.isAbstract()) {
-				// Spring binds a factory, and not its product, such as a scoped proxy.
+				// Spring binds properties to a FactoryBean itself, and not to its
+				// product, such as a scoped proxy.
 				String bound = this.beans.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name;
 				Optional.ofNullable(this.beans.getType(bound, false)).ifPresent((type) -> learn(name, type));
 			}
 		}
 	}
 
-	/** Checks the beans of the start before they are made. Each is learned again then. */
+	/**
+	 * Checks the values against all non-lazy beans before these are created. Then
+	 * discards the entries of the beans that do not exist yet, so that each is inspected
+	 * again on creation.
+	 */
 	void checkAhead() {
 		learnAll((bean) -> bean.isSingleton() && !bean.isLazyInit() && bean.getFactoryMethodName() == null);
 		learnAll((bean) -> !bean.isLazyInit());
 		this.known.keySet().removeIf((name) -> !this.beans.containsSingleton(name));
 	}
 
+	/**
+	 * Finds and records the readers of a bean, and passes them to {@link #onFirst}. A
+	 * bean is inspected again only if the given class is more specific than the recorded
+	 * class.
+	 */
 	private void learn(String name, Class<?> made) {
 		Class<?> type = ClassUtils.getUserClass(made);
 		Known before = this.known.get(name);
@@ -124,6 +168,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		}
 	}
 
+	/**
+	 * Creates the readers of a bean: one for each annotation value with placeholders, and
+	 * one for the whole bean if it is refresh-scoped or has
+	 * {@code @ConfigurationProperties}. Also records whether the bean can be rebound.
+	 */
 	private List<PropertyReader> uses(String name, Class<?> type, RootBeanDefinition definition,
 			Injections injections) {
 		String user = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
@@ -143,7 +192,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 				kind = isOfApplication(type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
 			}
 			else {
-				// The class that a method returns may differ from the declared one.
+				// An earlier inspection may have found the declared type rebindable,
+				// although the actual class is not.
 				this.rebound.remove(name);
 				kind = isDefinedByApplication(type, definition) ? kind : PropertyReader.Kind.LIBRARY;
 				Stream.of(BeanUtils.getPropertyDescriptors(type))
@@ -156,6 +206,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return uses;
 	}
 
+	/**
+	 * Returns the {@code @ConfigurationProperties} prefix of a bean's factory method or
+	 * else of its class, or {@code null} if neither is annotated.
+	 */
 	private static @Nullable ConfigurationPropertyName prefix(Class<?> type, RootBeanDefinition definition) {
 		return Stream.of(definition.getResolvedFactoryMethod(), type)
 			.filter(Objects::nonNull)
@@ -166,6 +220,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.orElse(null);
 	}
 
+	/**
+	 * Returns whether a bean's factory method, or its class if it has no factory method,
+	 * belongs to the application.
+	 */
 	private boolean isDefinedByApplication(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
 		return isOfApplication((factory != null) ? factory.getDeclaringClass() : type);
@@ -175,6 +233,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return GatewayRoutes.areBuiltFrom(property, this.beans);
 	}
 
+	/**
+	 * Returns whether a class is within the application's auto-configuration packages.
+	 */
 	private boolean isOfApplication(Class<?> type) {
 		return AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
 			.stream()
@@ -186,9 +247,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Returns the beans that are copied when a copy needs them. The result does not
-	 * depend on the tried values, so that a trial and its control differ only in these
-	 * values.
+	 * Returns the names of the beans that must also be copied if a copy depends on them:
+	 * non-lazy refresh-scoped beans, and rebindable beans that have pushed values. The
+	 * result does not depend on the values being tried, so that a trial and its control
+	 * run differ only in these values.
 	 */
 	private List<String> changeableBeans() {
 		List<String> names = new ArrayList<>();
@@ -202,6 +264,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return names;
 	}
 
+	/**
+	 * Returns the keys of the changes that affect a property under the prefix.
+	 */
 	private static List<ValueAddress> below(ConfigurationPropertyName prefix, List<Change> changes) {
 		return changes.stream()
 			.filter((change) -> change.names().stream().anyMatch(prefix::isAncestorOf))
@@ -209,7 +274,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.toList();
 	}
 
-	/** Lets the mutable beans take changes that have passed their check. */
+	/**
+	 * Binds accepted changes to the rebindable beans that they affect. Records which
+	 * beans have failed, and which may now differ from a newly created bean.
+	 */
 	void rebind(List<Change> changes) {
 		this.rebound.forEach((name, prefix) -> {
 			List<ValueAddress> keys = below(prefix, changes);
@@ -231,11 +299,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		});
 	}
 
-	/** Returns whether a bean has failed to take a change. */
+	/**
+	 * Returns whether the rebinding of the changed value has failed for any bean.
+	 */
 	boolean hasMissed(Change change) {
 		return this.missed.values().stream().anyMatch((keys) -> keys.contains(change.key()));
 	}
 
+	/**
+	 * Returns the readers of all inspected beans, sorted by kind.
+	 */
 	Stream<PropertyReader> all() {
 		return this.known.values()
 			.stream()
@@ -243,7 +316,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.sorted(Comparator.comparing(PropertyReader::kind));
 	}
 
-	/** The values that beans were made with or may have kept, also deleted ones. */
+	/**
+	 * Returns the keys of the values that beans were created with or may have retained,
+	 * including values that have since been deleted.
+	 */
 	Stream<ValueAddress> heldValues() {
 		Stream<ValueAddress> first = this.known.values()
 			.stream()
@@ -253,7 +329,13 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return Stream.concat(first, this.uncertain.values().stream().flatMap(Set::stream));
 	}
 
-	/** The worst that a bean does with a value; empty if no bean reads these names. */
+	/**
+	 * Returns the least favorable verdict on a value among the beans and conditions that
+	 * read it.
+	 * @param names the properties through which the value can be read
+	 * @return the verdict, or empty if no bean reads these properties and no condition
+	 * has read a different value
+	 */
 	Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
 		List<Verdict> verdicts = new ArrayList<>();
 		this.known.forEach((name, bean) -> bean.uses()
@@ -267,6 +349,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return verdicts.stream().min(Comparator.comparing(Verdict::kind));
 	}
 
+	/**
+	 * Determines whether a value is in effect for one reader of a bean, needs a restart,
+	 * or has an unknown effect.
+	 */
 	private Verdict verdict(ValueAddress key, String name, Known bean, PropertyReader use) {
 		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
 		if (this.missed.getOrDefault(name, Set.of()).contains(key)) {
@@ -293,8 +379,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * A singleton that got a bean, and has no field for it, has only copied its values. A
-	 * singleton that got a prototype keeps the old one.
+	 * Returns whether a bean has no dependents, or at least one dependent that can see
+	 * its new values. A singleton that has no field for the injected bean has only copied
+	 * its values. A singleton into which a prototype was injected keeps the old instance.
 	 */
 	private boolean isReadAgain(String name, Class<?> type) {
 		String[] dependents = this.beans.getDependentBeans(name);
@@ -309,12 +396,23 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		});
 	}
 
-	/** The beans with {@code @Scheduled} that a refresh destroys, and nobody calls. */
+	/**
+	 * Returns the names of the refresh-scoped beans that have {@code @Scheduled} methods.
+	 * A refresh destroys these beans, and there may be no caller to trigger their
+	 * re-creation.
+	 */
 	Stream<String> scheduled() {
 		return this.known.entrySet().stream().filter((bean) -> bean.getValue().isScheduled()).map(Map.Entry::getKey);
 	}
 
-	/** A bean, and the values that were in use when it was made first. */
+	/**
+	 * The result of inspecting a bean.
+	 *
+	 * @param type the most specific known class of the bean
+	 * @param uses the ways in which the bean reads properties
+	 * @param isScheduled whether the bean is refresh-scoped and has scheduled methods
+	 * @param values the values that were in use when the bean was first created
+	 */
 	private record Known(Class<?> type, List<PropertyReader> uses, boolean isScheduled,
 			Map<ValueAddress, String> values) {
 	}

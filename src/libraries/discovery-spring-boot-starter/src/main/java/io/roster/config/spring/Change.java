@@ -7,14 +7,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * A value that the application has yet to take.
+ * A change of one value that the application has not applied yet.
  *
- * @param key where it is stored
- * @param before what stands there if it is refused; {@code null} for nothing
- * @param after what stands there if it is taken; {@code null} for a deletion
- * @param step the transaction. Its changes are taken or refused together
- * @param names the key's property, and all properties whose placeholders lead to it
- * @param literal whether the value is the stored text, which every viewer may read
+ * @param key the address of the value
+ * @param before the value that remains if the change is refused, or {@code null} if there
+ * is none
+ * @param after the value if the change is accepted, or {@code null} for a deletion
+ * @param step the id of the ZooKeeper transaction. The changes of one transaction are
+ * accepted or refused together
+ * @param names the key's property, and all properties that refer to it through
+ * placeholders
+ * @param literal whether the value is identical to the stored text, which every viewer
+ * may read
  */
 record Change(ValueAddress key, @Nullable String before, @Nullable String after, long step,
 		Set<ConfigurationPropertyName> names, boolean literal) {

@@ -17,16 +17,23 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Decides which changes an application refuses. The changes of one step are taken whole,
- * or not at all. If a use fails, it refuses the step whose value Spring names. Otherwise
- * it refuses one step without which it works, or else all steps that it reads.
+ * Decides which changes an application refuses, by trying them with each
+ * {@link PropertyReader}. The changes of one ZooKeeper transaction are accepted or
+ * refused together.
  * <p>
- * Each refusal has a control: the use must work without the refused steps. If it does
- * not, it refuses nothing.
+ * If a reader fails, the check refuses the transaction whose property is named in
+ * Spring's exception. Otherwise it refuses a single transaction without which the reader
+ * succeeds, or else all transactions that affect the reader.
+ * <p>
+ * Each refusal is confirmed by a control run: the reader must succeed without the refused
+ * transactions. If it still fails, nothing is refused on its account.
  */
 final class ChangeCheck {
 
-	/** How many steps are left out singly. Each try runs the code of a bean. */
+	/**
+	 * The maximum number of transactions that are left out one at a time. Each trial runs
+	 * the code of a bean.
+	 */
 	private static final int MOST_TRIES = 20;
 
 	private final ImportedValues values;
@@ -38,9 +45,9 @@ final class ChangeCheck {
 	private final Map<ValueAddress, Refusal> refused = new LinkedHashMap<>();
 
 	/**
-	 * Prepares a check.
-	 * @param base the result of the last check
-	 * @param changes the newest first
+	 * Creates a check of the given changes.
+	 * @param base the result of the previous check
+	 * @param changes the changes to check, newest first
 	 */
 	ChangeCheck(ImportedValues values, Choice base, List<Change> changes) {
 		this.values = values;
@@ -49,13 +56,16 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Tries the changes with each use that may read them.
-	 * @param outcomes gets each tried use, and its failure if no change explains it
+	 * Tries the changes with each reader that may read them.
+	 * @param outcomes callback that receives each tried reader, with the failure that no
+	 * change explains, or with {@code null} if there is no such failure
+	 * @return the values to use, and the refused changes
 	 */
 	Choice run(List<PropertyReader> uses, BiConsumer<PropertyReader, @Nullable Reason> outcomes) {
 		int before;
 		do {
-			// What one use refuses, an earlier one may have needed.
+			// Repeat after a refusal, because an earlier reader may have needed the
+			// refused value.
 			before = this.refused.size();
 			for (PropertyReader use : uses) {
 				if (!suspects(use).isEmpty()) {
@@ -67,7 +77,10 @@ final class ChangeCheck {
 		return new Choice(ImportedValues.with(this.base.values(), without(Set.of())), this.refused);
 	}
 
-	/** Refuses changes until the use works. Returns its failure if that does not help. */
+	/**
+	 * Refuses changes until the reader succeeds, and returns {@code null}. If no refusal
+	 * helps, withdraws the refusals of this call and returns the reason for the failure.
+	 */
 	private @Nullable Reason check(PropertyReader use) {
 		Set<ValueAddress> refusedByOthers = Set.copyOf(this.refused.keySet());
 		while (true) {
@@ -91,13 +104,20 @@ final class ChangeCheck {
 		}
 	}
 
-	/** Returns the changes that are not refused yet, and that the use may read. */
+	/**
+	 * Returns the changes that are not refused yet and that the reader may read. A
+	 * refresh-scoped bean that is not known to read any of them may read all of them.
+	 */
 	private List<Change> suspects(PropertyReader use) {
 		List<Change> taken = without(Set.of());
 		List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
 		return (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) ? taken : read;
 	}
 
+	/**
+	 * Returns whether a change affects one of the given properties, or a property under
+	 * it. A list element is treated as its whole list.
+	 */
 	private static boolean isNamed(Change change, Set<ConfigurationPropertyName> named) {
 		return change.names()
 			.stream()
@@ -106,7 +126,10 @@ final class ChangeCheck {
 				.anyMatch((bad) -> bad.equals(name) || bad.isAncestorOf(name)));
 	}
 
-	/** The name of the list that an element belongs to; any other name as it is. */
+	/**
+	 * Returns the name of the outermost list that contains a property, or the given name
+	 * if it has no list index.
+	 */
 	static ConfigurationPropertyName listOf(ConfigurationPropertyName name) {
 		return name.chop(IntStream.range(0, name.getNumberOfElements())
 			.filter(name::isNumericIndex)
@@ -115,8 +138,10 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Refuses the steps without which a use works. Tries the earlier refusals first.
-	 * @return whether there are such steps
+	 * Searches for transactions without which the reader succeeds, and refuses them.
+	 * Leaves out the previously refused changes first, then single transactions, and then
+	 * all suspects.
+	 * @return whether such transactions were found
 	 */
 	private boolean blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
 		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.base::refuses).toList()));
@@ -128,7 +153,7 @@ final class ChangeCheck {
 			.forEach(guesses::add);
 		guesses.add(suspects);
 		if (use.kind() == PropertyReader.Kind.REFRESHED) {
-			// The bean's code may read more than its annotations name.
+			// The bean's code may read properties that its annotations do not mention.
 			guesses.add(without(Set.of()).stream().filter(this.base::refuses).toList());
 			guesses.add(without(Set.of()));
 		}
@@ -141,6 +166,9 @@ final class ChangeCheck {
 		return false;
 	}
 
+	/**
+	 * Refuses the given changes, and all other changes of their transactions.
+	 */
 	private void refuse(List<Change> culprits, Reason reason) {
 		Set<Long> steps = steps(culprits);
 		String others = "it goes with " + culprits.get(0).key().property() + ", which is refused";
@@ -155,12 +183,19 @@ final class ChangeCheck {
 		return changes.stream().map(Change::step).collect(Collectors.toSet());
 	}
 
+	/**
+	 * Returns the changes that are neither refused nor part of the given transactions.
+	 */
 	private List<Change> without(Set<Long> steps) {
 		return this.changes.stream()
 			.filter((change) -> !this.refused.containsKey(change.key()) && !steps.contains(change.step()))
 			.toList();
 	}
 
+	/**
+	 * Tries the changes with a reader, and returns its exception, or {@code null} if it
+	 * succeeds.
+	 */
 	private @Nullable RuntimeException attempt(PropertyReader use, List<Change> taken) {
 		return this.values.attempt(this.base.values(), taken, use);
 	}

@@ -8,7 +8,8 @@ import org.springframework.boot.context.config.ConfigDataResource;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /**
- * One znode whose children are properties, as {@code spring.config.import} names it.
+ * {@link ConfigDataResource} for a znode that is imported with
+ * {@code spring.config.import}. The children of the znode are the properties.
  */
 final class ConfigImport extends ConfigDataResource {
 
@@ -21,11 +22,12 @@ final class ConfigImport extends ConfigDataResource {
 	final boolean optional;
 
 	/**
-	 * A znode to read.
-	 * @param path its path
-	 * @param profile the profile that it is for, {@code null} if it is for all
-	 * @param address {@code host:port} where the import names one
-	 * @param optional whether the application starts without it
+	 * Creates a resource for a znode.
+	 * @param path the path of the znode
+	 * @param profile the profile to which the znode applies, or {@code null} for all
+	 * profiles
+	 * @param address the {@code host:port} in the import, or {@code null} if it has none
+	 * @param optional whether the application may start without the znode
 	 */
 	ConfigImport(String path, @Nullable String profile, @Nullable String address, boolean optional) {
 		super(optional);
@@ -35,7 +37,10 @@ final class ConfigImport extends ConfigDataResource {
 		this.optional = optional;
 	}
 
-	/** Returns whether the switches of Spring Cloud ZooKeeper allow imports. */
+	/**
+	 * Returns whether both Spring Cloud ZooKeeper and its configuration support are
+	 * enabled, which is the default.
+	 */
 	static boolean isEnabled(Binder binder) {
 		return binder.bind("spring.cloud.zookeeper.enabled", Boolean.class).orElseGet(() -> true)
 				&& binder.bind("spring.cloud.zookeeper.config.enabled", Boolean.class).orElseGet(() -> true);

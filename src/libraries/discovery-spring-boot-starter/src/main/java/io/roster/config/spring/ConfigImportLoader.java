@@ -11,8 +11,9 @@ import org.springframework.boot.context.config.ConfigDataLoaderContext;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Keeps the place of an import among the other sources of properties, until
- * {@link ConfigImportReader} reads it.
+ * {@link ConfigDataLoader} that adds an empty property source for an import. The source
+ * reserves the import's position in the environment until {@link ConfigImportReader}
+ * replaces it.
  */
 final class ConfigImportLoader implements ConfigDataLoader<ConfigImport> {
 
@@ -25,7 +26,9 @@ final class ConfigImportLoader implements ConfigDataLoader<ConfigImport> {
 		return new ConfigData(List.of(new Unread(resource)), options.toArray(Option[]::new));
 	}
 
-	/** Has no properties yet. */
+	/**
+	 * An empty property source for an import that has not been read yet.
+	 */
 	static final class Unread extends MapPropertySource {
 
 		final ConfigImport resource;

@@ -57,11 +57,13 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	private static final String CONNECT_STRING = "spring.cloud.zookeeper.connect-string";
 
 	/**
-	 * The names that Spring Cloud ZooKeeper gives to the client and to the paths that it
-	 * watches.
+	 * The bean name that Spring Cloud ZooKeeper uses for the client.
 	 */
 	private static final String CLIENT_BEAN = "configDataCuratorFramework";
 
+	/**
+	 * The property from which Spring Cloud ZooKeeper reads the paths to watch.
+	 */
 	private static final String WATCHED = "spring.cloud.zookeeper.config.property-source-contexts";
 
 	private final ConfigurableBootstrapContext bootstrap;
@@ -100,14 +102,19 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
+	/**
+	 * Returns whether a test slice skips the imports: all of them are optional, and the
+	 * test sets neither an address nor an import of its own.
+	 */
 	private static boolean isSkippedBySlice(TestEnvironment test, List<Unread> imports) {
 		return test.isSlice() && imports.stream().allMatch((unread) -> unread.resource.optional)
 				&& !test.overrides(CONNECT_STRING) && !test.overrides("spring.config.import");
 	}
 
 	/**
-	 * The build that processes an application ahead of time has no ensemble. It needs the
-	 * bean of the client, because other beans depend on it.
+	 * Removes the imports during ahead-of-time processing, because the build has no
+	 * ensemble. Registers an unconnected client as a bean, because other beans depend on
+	 * it.
 	 */
 	private void leaveForTheStart(List<Unread> imports, MutablePropertySources sources) {
 		keep(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
@@ -118,6 +125,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		imports.forEach((unread) -> sources.remove(unread.getName()));
 	}
 
+	/**
+	 * Connects to ZooKeeper, reads the imported values into the environment, and checks
+	 * the values that are needed before any bean exists. Arranges for
+	 * {@link ConfigUpdates} to be created once the application context is prepared.
+	 */
 	private void start(ConfigurableEnvironment environment, List<Unread> imports) {
 		ZookeeperProperties properties = Binder.get(environment)
 			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
@@ -147,15 +159,27 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 				InstanceSupplier.of(new ConfigUpdates(event.getApplicationContext(), config, mirrors, check))));
 	}
 
+	/**
+	 * Replaces the empty source of each import with the source of its values.
+	 */
 	private static void fill(List<Unread> imports, MutablePropertySources sources, ImportedConfig config) {
 		imports.forEach((unread) -> sources.replace(unread.getName(), config.values.source(unread.getName())));
 	}
 
-	/** Spring Cloud's own decryption would hide each later value behind the first one. */
+	/**
+	 * Decrypts a value with the application's {@link TextEncryptor}. Spring Cloud's own
+	 * decryption is not used, because its first result would override all later versions
+	 * of the value.
+	 */
 	private String decrypt(String text) {
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
 	}
 
+	/**
+	 * Waits for the connection and reads the stored values. If that fails and all imports
+	 * are optional, logs the failure and returns no values. If an import is required,
+	 * closes the client and throws.
+	 */
 	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, ZookeeperProperties properties,
 			boolean inTest) {
 		CuratorFramework client = mirrors.coordination().client();
@@ -215,6 +239,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
+	/**
+	 * Registers a callback that, once the application context is prepared, exposes the
+	 * client as a bean and the imported paths as the {@link #WATCHED} property.
+	 */
 	private void keep(CuratorFramework client, List<Unread> imports) {
 		List<String> paths = imports.stream().map(Unread::getName).toList();
 		this.bootstrap.addCloseListener((event) -> {
@@ -227,21 +255,25 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	}
 
 	/**
-	 * Makes a client that is there before the beans the {@link CuratorFramework} bean. It
-	 * is closed after all other beans.
-	 * @param context the application's context, not refreshed yet
-	 * @param client the client
+	 * Registers a client that was created during bootstrap as the
+	 * {@link CuratorFramework} bean. The client is closed after all other beans.
+	 * @param context the application context, which has not been refreshed yet
+	 * @param client the client to register
 	 */
 	public static void promote(ConfigurableApplicationContext context, CuratorFramework client) {
 		if (context.getBeanFactory() instanceof DefaultSingletonBeanRegistry beans) {
 			if (!beans.containsSingleton(CLIENT_BEAN)) {
 				beans.registerSingleton(CLIENT_BEAN, client);
 			}
-			// the first to be registered is the last to be destroyed
+			// The bean that is registered first is destroyed last.
 			beans.registerDisposableBean(CLIENT_BEAN, client::close);
 		}
 	}
 
+	/**
+	 * Blocks until the client is connected. Returns {@code false} if the connection
+	 * timeout expires or the thread is interrupted.
+	 */
 	private static boolean isConnected(CuratorFramework client, ZookeeperProperties properties) {
 		try {
 			return client.blockUntilConnected((int) properties.getConnectionTimeout().toMillis(),

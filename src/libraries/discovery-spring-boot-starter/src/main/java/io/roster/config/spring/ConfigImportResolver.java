@@ -20,9 +20,10 @@ import org.springframework.util.StringUtils;
 import org.springframework.web.util.UriComponents;
 
 /**
- * Finds out which znodes {@code spring.config.import=zookeeper:} means, by the rules of
- * Spring Cloud ZooKeeper, whose own resolver it precedes. The files of profiles are not
- * loaded yet, so {@link ConfigImportReader} decides whether the import is switched on.
+ * Resolves {@code spring.config.import=zookeeper:} to znodes. Follows the rules of Spring
+ * Cloud ZooKeeper's resolver, and takes precedence over it. Profile-specific files are
+ * not loaded at this point, so {@link ConfigImportReader} decides later whether the
+ * import is enabled.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImport> {
@@ -42,6 +43,9 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 		return AVAILABLE && location.hasPrefix("zookeeper:");
 	}
 
+	/**
+	 * Returns an empty list, because all znodes are resolved once the profiles are known.
+	 */
 	@Override
 	public List<ConfigImport> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		return List.of();
@@ -62,7 +66,10 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 		}
 	}
 
-	/** Apart, for applications without spring-cloud-zookeeper-config. */
+	/**
+	 * Provides access to the rules of Spring Cloud's resolver. A separate class, so that
+	 * the outer class loads without spring-cloud-zookeeper-config.
+	 */
 	private static final class Rules extends ZookeeperConfigDataLocationResolver {
 
 		private final DeferredLogFactory logs;
@@ -72,6 +79,10 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 			this.logs = logs;
 		}
 
+		/**
+		 * Returns an import for each path in the location. If the location has no path,
+		 * returns the default znodes for the application and its profiles.
+		 */
 		List<ConfigImport> imports(ConfigDataLocationResolverContext context, ConfigDataLocation location,
 				Profiles profiles) {
 			UriComponents uri = parseLocation(location);
@@ -87,6 +98,10 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 				.toList();
 		}
 
+		/**
+		 * Returns the {@code host:port} of a location, or {@code null} if it has no host.
+		 * @throws IllegalArgumentException if the location has a host but no port
+		 */
 		private static @Nullable String address(@Nullable UriComponents uri) {
 			if (uri == null || !StringUtils.hasText(uri.getHost())) {
 				return null;

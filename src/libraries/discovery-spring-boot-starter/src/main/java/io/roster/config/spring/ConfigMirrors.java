@@ -32,13 +32,20 @@ import org.apache.zookeeper.data.Stat;
 import org.springframework.util.StringUtils;
 
 /**
- * Keeps a {@link Mirror} of each imported znode, so a change costs a few reads. A znode
- * is a value unless it has children and no data. {@code pay/limit} means
- * {@code pay.limit}, and yields to a znode of that name.
+ * Maintains a {@link Mirror} of each imported znode (a context), so that a change costs
+ * only a few reads.
+ * <p>
+ * Each znode under a context is a value, unless it has children and no data. The path
+ * {@code pay/limit} defines the property {@code pay.limit}, but a znode named
+ * {@code pay.limit} takes precedence.
  */
 public final class ConfigMirrors {
 
-	/** Somebody may write without a pause. Each of these writes leads to another look. */
+	/**
+	 * The number of attempts after which a read accepts snapshots that are still
+	 * changing. Each concurrent write causes another attempt, and the writes may never
+	 * pause.
+	 */
 	private static final int MOST_LOOKS = 10;
 
 	private static final int LONGEST_READ_MILLIS = 60_000;
@@ -47,9 +54,14 @@ public final class ConfigMirrors {
 
 	private final Coordination coordination;
 
-	/** By context. */
+	/**
+	 * The mirrors, by context path.
+	 */
 	private final Map<String, Mirror> mirrors = new LinkedHashMap<>();
 
+	/**
+	 * The id of the deleting transaction, for each deleted value.
+	 */
 	private final Map<ValueAddress, Long> deletions = new ConcurrentHashMap<>();
 
 	ConfigMirrors(Coordination coordination, Collection<String> contexts) {
@@ -59,14 +71,17 @@ public final class ConfigMirrors {
 	}
 
 	/**
-	 * The connection of the import, which is there before all beans.
-	 * @return the connection. It is closed with the application
+	 * Returns the connection of the import, which is created before any bean.
+	 * @return the connection, which is closed with the application
 	 */
 	public Coordination coordination() {
 		return this.coordination;
 	}
 
-	/** The listener runs on ZooKeeper's event thread. */
+	/**
+	 * Subscribes a listener to all mirrors, and starts recording deletions. The listener
+	 * runs on ZooKeeper's event thread.
+	 */
 	void onChange(Runnable listener) {
 		this.mirrors.forEach((context, mirror) -> mirror.subscribe((event) -> {
 			for (NodeChange change : event.changes()) {
@@ -77,20 +92,28 @@ public final class ConfigMirrors {
 		}));
 	}
 
-	/** The transaction that has deleted a value. Those of an outage count as one. */
+	/**
+	 * Returns the id of the transaction that deleted a value, or {@link Node#UNKNOWN}.
+	 * All deletions during an outage count as one transaction.
+	 */
 	long deletion(ValueAddress key) {
 		return this.deletions.getOrDefault(key, Node.UNKNOWN);
 	}
 
 	/**
-	 * Looks until no change is under way, so that no transaction is seen in part. Blocks.
-	 * @param onDenied gets a context that may not be read, and why. Its values stay
+	 * Reads the values from the mirrors. Blocks, and retries while changes are arriving,
+	 * so that the result contains no partial transaction.
+	 * @param before the result of the previous read
+	 * @param onDenied callback that receives each context that cannot be read, and the
+	 * reason. The values of that context are retained
+	 * @throws IllegalStateException if the connection is lost or the read times out
 	 */
 	StoredValues read(StoredValues before, BiConsumer<String, String> onDenied) {
 		try {
 			for (int looks = 1; awaitMirrors(); looks++) {
 				Map<String, Snapshot> seen = snapshots();
-				// The answers follow all events of the transactions in the snapshots.
+				// ZooKeeper delivers the responses to these requests after all events of
+				// the transactions in the snapshots.
 				Set<String> tree = identify();
 				for (Mirror mirror : this.mirrors.values()) {
 					mirror.caughtUp().get(LONGEST_READ_MILLIS, TimeUnit.MILLISECONDS);
@@ -109,7 +132,11 @@ public final class ConfigMirrors {
 		}
 	}
 
-	/** A mirror has no event for a refusal. */
+	/**
+	 * Waits until each mirror is loaded or has been denied access. Polls, because a
+	 * mirror publishes no event for a denial.
+	 * @return {@code false} if the wait timed out or the client is not connected
+	 */
 	private boolean awaitMirrors() throws InterruptedException {
 		for (int waited = 0; waited < LONGEST_READ_MILLIS
 				&& this.coordination.currentHandle() != null; waited += PAUSE_MILLIS) {
@@ -121,6 +148,10 @@ public final class ConfigMirrors {
 		return false;
 	}
 
+	/**
+	 * Returns whether each mirror is loaded through the current ZooKeeper handle, or has
+	 * been denied access.
+	 */
 	private boolean areRead() {
 		ZooKeeper handle = this.coordination.currentHandle();
 		return this.mirrors.values()
@@ -134,6 +165,11 @@ public final class ConfigMirrors {
 		return snapshots;
 	}
 
+	/**
+	 * Returns markers that identify ZooKeeper's data tree: the current session, and the
+	 * creation zxid and time of each context and its top-level znode. No marker survives
+	 * a loss of all data.
+	 */
 	private Set<String> identify() throws Exception {
 		CuratorFramework client = this.coordination.client();
 		Set<String> marks = new HashSet<>();
@@ -142,19 +178,23 @@ public final class ConfigMirrors {
 		for (String path : paths) {
 			try {
 				Stat stat = client.checkExists().forPath(path);
-				// Each ensemble has the same root.
+				// Skip the root znode, which is identical in every ensemble.
 				if (stat != null && stat.getCzxid() != 0) {
 					marks.add(stat.getCzxid() + " at " + stat.getCtime());
 				}
 			}
 			catch (KeeperException.NoAuthException ex) {
-				// The other marks decide.
+				// The remaining markers identify the tree.
 			}
 		}
 		marks.add("session " + client.getZookeeperClient().getInstanceIndex());
 		return marks;
 	}
 
+	/**
+	 * Extracts the values from the snapshots, and reports unreadable contexts and znodes
+	 * to {@code onDenied}.
+	 */
 	private Map<ValueAddress, Stored> values(Map<String, Snapshot> snapshots, BiConsumer<String, String> onDenied) {
 		Map<ValueAddress, Stored> found = new HashMap<>();
 		this.mirrors.forEach((context, mirror) -> {

@@ -32,7 +32,10 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Brings the changes in ZooKeeper into a running application, one read at a time. */
+/**
+ * Applies configuration changes in ZooKeeper to a running application, one update at a
+ * time.
+ */
 final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<ApplicationEvent> {
 
 	private static final Logger log = LoggerFactory.getLogger(ConfigUpdates.class);
@@ -49,22 +52,37 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final ReportNode node;
 
-	/** One task runs, one waits, and all others are dropped. */
+	/**
+	 * The executor for updates. One task runs, one is queued, and further tasks are
+	 * discarded.
+	 */
 	private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
 			new ArrayBlockingQueue<>(1), new DaemonThreads("roster-config-refresh"),
 			new ThreadPoolExecutor.DiscardPolicy());
 
-	/** The newest event of the watcher that the application has not got yet. */
+	/**
+	 * The latest event of the {@link ConfigWatcher} that has not been published to the
+	 * application yet.
+	 */
 	private final AtomicReference<@Nullable Object> pushed = new AtomicReference<>();
 
+	/**
+	 * Whether changes are applied automatically, which requires a {@link ConfigWatcher}
+	 * and a {@link ContextRefresher}.
+	 */
 	private volatile boolean watches;
 
 	private volatile boolean ready;
 
-	/** The session of the last read. */
+	/**
+	 * The session in which the values were last read.
+	 */
 	private long readIn;
 
-	/** Begins to follow the beans of a context that is not refreshed yet. */
+	/**
+	 * Creates an instance, and registers its post-processors, listeners and singletons
+	 * with a context that has not been refreshed yet.
+	 */
 	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, ConfigMirrors mirrors,
 			StartCheck check) {
 		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
@@ -75,7 +93,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		this.check = check;
 		Rebinder rebinder = new Rebinder(beans, config);
 		this.uses = new BeanUses(beans, config, rebinder, this::checkFirst);
-		// An older registry-server has no buckets, and reads only this parent.
+		// An older registry-server does not support buckets, and reads reports only from
+		// this parent znode.
 		this.node = new ReportNode(mirrors.coordination().client(), "/roster/refusals");
 		config.beginToLog();
 		this.thread.allowCoreThreadTimeOut(true);
@@ -92,14 +111,22 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		mirrors.onChange(this::schedule);
 	}
 
-	/** One bean must not be made with a step that a later one refuses. */
+	/**
+	 * Checks all non-lazy beans in advance if a transaction may have changed several
+	 * values. Otherwise a bean could be created with values of a transaction that a later
+	 * bean refuses.
+	 */
 	private void checkSteps() {
 		if (this.check.hasSteps()) {
 			this.uses.checkAhead();
 		}
 	}
 
-	/** A bean that an update needs belongs to the trial of that update. */
+	/**
+	 * Runs the {@link StartCheck} for the readers of a newly inspected bean. If the check
+	 * reverts values, applies them and schedules an update. Does nothing for a bean that
+	 * is created during an update, because that bean is part of the update's trial.
+	 */
 	private void checkFirst(List<PropertyReader> first) {
 		for (PropertyReader reader : first) {
 			List<Change> back = Thread.holdsLock(this) ? List.of() : this.check.check(reader);
@@ -111,8 +138,11 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Spring Cloud would refresh the whole application, for each znode. The application's
-	 * own listeners still get the watcher's event, after the update.
+	 * Redirects the events of Spring Cloud's {@link ConfigWatcher} to this class, and
+	 * replaces Spring Cloud's refresh and logging listeners with ones that ignore pushed
+	 * changes. Spring Cloud would otherwise refresh the whole application for each znode.
+	 * The application's own listeners still receive the watcher's event, after the
+	 * update.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -138,10 +168,15 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		return bean;
 	}
 
+	/**
+	 * Starts the updates when the application is ready. After a refresh, re-creates the
+	 * refresh-scoped beans that have scheduled methods.
+	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
-			// With lazy initialization, nobody else asks for the watcher.
+			// This lookup also creates the watcher if the application uses lazy
+			// initialization.
 			this.watches = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()
 					&& this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
 			attempt(() -> this.uses.learnAll((bean) -> !bean.isSingleton()));
@@ -153,12 +188,19 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		}
 	}
 
+	/**
+	 * Queues a refresh, or only a usage report if changes are not applied automatically.
+	 * Does nothing until the application is ready.
+	 */
 	private void schedule() {
 		if (this.ready) {
 			this.thread.execute(() -> attempt(this.watches ? this::refresh : this::report));
 		}
 	}
 
+	/**
+	 * Runs a task and logs its exception, unless the application context is closed.
+	 */
 	private void attempt(Runnable step) {
 		try {
 			if (!this.context.isClosed()) {
@@ -172,6 +214,11 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		}
 	}
 
+	/**
+	 * Updates the values. If any have changed, publishes an
+	 * {@link EnvironmentChangeEvent} and refreshes the refresh scope. Then publishes the
+	 * watcher's pending event and the usage report.
+	 */
 	private void refresh() {
 		Object event = this.pushed.getAndSet(null);
 		List<Change> changes = update();
@@ -179,7 +226,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			.map((change) -> change.key().property())
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (!keys.isEmpty()) {
-			// With the context as the source, Spring Cloud would bind all beans anew.
+			// If the context were the event's source, Spring Cloud would rebind all
+			// beans.
 			attempt(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
 			attempt(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
 			if (changes.stream().anyMatch(this.uses::hasMissed)) {
@@ -195,12 +243,20 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		report();
 	}
 
-	/** Spring Cloud refreshes the application, as for {@code /actuator/refresh}. */
+	/**
+	 * Updates the values immediately, and schedules a follow-up task. Called when Spring
+	 * Cloud refreshes the application, for example for {@code /actuator/refresh}.
+	 */
 	void onForeignRefresh() {
 		attempt(this::update);
 		schedule();
 	}
 
+	/**
+	 * Reads the stored values, checks the changes with all readers, and applies the
+	 * accepted changes. Does nothing without a session.
+	 * @return the applied changes
+	 */
 	private synchronized List<Change> update() {
 		if (this.mirrors.coordination().sessionId().isEmpty()) {
 			return List.of();
@@ -223,11 +279,17 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		return taken;
 	}
 
+	/**
+	 * Applies accepted changes to the rebindable beans and to the log levels.
+	 */
 	private void apply(List<Change> taken) {
 		this.uses.rebind(taken);
 		attempt(() -> LogLevels.apply(taken, this.context));
 	}
 
+	/**
+	 * Publishes the current {@link UsageReport} to ZooKeeper.
+	 */
 	private synchronized void report() {
 		String json = new UsageReport(this.config, this.uses).toJson();
 		this.node.publish(json, () -> json, this.watches ? this.readIn : this.node.session());

@@ -50,13 +50,17 @@ public final class ConnectString {
 	}
 
 	/**
-	 * Returns whether each server refuses a connection, or has an unknown host. A silent
-	 * server may only be slow, and does not count. Blocks while it connects.
+	 * Returns whether every server refuses connections or has an unknown host. A server
+	 * that does not respond may only be slow, and does not count as refusing. Blocks
+	 * while connecting.
 	 */
 	static boolean isRefused(String text) {
 		return new ConnectStringParser(text).getServerAddresses().stream().allMatch(ConnectString::refuses);
 	}
 
+	/**
+	 * Returns whether the host is unknown, or all of its addresses refuse connections.
+	 */
 	private static boolean refuses(InetSocketAddress server) {
 		try {
 			return Stream.of(InetAddress.getAllByName(server.getHostString()))
@@ -67,6 +71,9 @@ public final class ConnectString {
 		}
 	}
 
+	/**
+	 * Opens a test connection, and returns whether it fails other than by a timeout.
+	 */
 	private static boolean refuses(InetAddress address, int port) {
 		try (Socket socket = new Socket()) {
 			socket.connect(new InetSocketAddress(address, port), PROBE_TIMEOUT_MILLIS);

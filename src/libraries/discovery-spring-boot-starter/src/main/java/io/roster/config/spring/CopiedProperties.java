@@ -28,16 +28,23 @@ import org.springframework.core.CollectionFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Brings properties from the copy of a bean to the bean in use. */
+/**
+ * Transfers property values from a newly created copy of a bean to the bean in use.
+ */
 final class CopiedProperties {
 
 	private CopiedProperties() {
 	}
 
 	/**
-	 * Takes from the copy what a binding does badly. It leaves a deleted value as it is,
-	 * and fills a collection anew while others read it.
-	 * @return what is left to bind
+	 * Transfers a property from the copy to the bean if binding would handle it badly:
+	 * binding leaves a deleted value unchanged, and refills a collection while other
+	 * threads read it. Descends into nested beans.
+	 * @param index the index of the element of {@code name} that is a property of this
+	 * bean
+	 * @param deleted whether the property no longer has a value
+	 * @return the name that the caller must still bind, or {@code null} if the property
+	 * was transferred
 	 */
 	static @Nullable ConfigurationPropertyName take(Object bean, Object copy, ConfigurationPropertyName name, int index,
 			boolean deleted) {
@@ -71,7 +78,11 @@ final class CopiedProperties {
 		return null;
 	}
 
-	/** The old entries, but the copy's for the one that a name begins with. */
+	/**
+	 * Returns a new map with the old entries, except that the entry whose key starts the
+	 * given name is taken from the copy, or removed if the copy lacks it. If no key
+	 * matches the name, all entries are taken from the copy.
+	 */
 	private static Map<?, ?> withEntry(Map<?, ?> old, Map<?, ?> copy, ConfigurationPropertyName name) {
 		Set<String> spellings = IntStream.rangeClosed(1, name.getNumberOfElements())
 			.mapToObj((size) -> uniform(name.chop(size)))
@@ -80,14 +91,17 @@ final class CopiedProperties {
 			.filter((key) -> spellings.contains(uniform(key)))
 			.toList();
 		Map<Object, Object> merged = emptyLike(old);
-		// In the copy's order, which is that of the next start.
+		// Keep the order of the copy, which is the order after the next start.
 		Stream.concat(copy.keySet().stream(), old.keySet().stream())
 			.forEach((key) -> merged.compute(key,
 					(same, before) -> ((named.isEmpty() || named.contains(key)) ? copy : old).get(key)));
 		return merged;
 	}
 
-	/** A clone keeps a comparator or a locale, too. */
+	/**
+	 * Creates an empty map of the same or a similar type. Prefers cloning, which also
+	 * preserves a comparator or a locale.
+	 */
 	@SuppressWarnings("unchecked")
 	private static Map<Object, Object> emptyLike(Map<?, ?> map) {
 		Method clone = ClassUtils.getMethodIfAvailable(map.getClass(), "clone");
@@ -99,12 +113,18 @@ final class CopiedProperties {
 				: CollectionFactory.createApproximateMap(map, map.size());
 	}
 
-	/** Returns the letters and digits of a name, which all its spellings share. */
+	/**
+	 * Returns the letters and digits of a name in lower case. All spellings of a name
+	 * share this form.
+	 */
 	static String uniform(Object name) {
 		return name.toString().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
 	}
 
-	/** The fields with a text, a number or the like that have a setter, by name. */
+	/**
+	 * Returns the field values of a bean's properties that have a setter and a simple
+	 * type, such as a string or a number, by property name.
+	 */
 	static Map<String, @Nullable Object> simpleOnes(Object bean) {
 		Map<String, @Nullable Object> values = new HashMap<>();
 		PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(bean);
@@ -119,8 +139,10 @@ final class CopiedProperties {
 	}
 
 	/**
-	 * What has changed gets the copy's value, as after a start. A setter that converts,
-	 * or a {@code @PostConstruct} that appends, has done its work twice.
+	 * Sets each simple field that the rebinding has changed to the copy's value, which is
+	 * the value after a restart. The two can differ because a converting setter, or a
+	 * {@code @PostConstruct} method that appends, has run twice on the bean.
+	 * @param before the bean's simple values before the rebinding
 	 */
 	static void correct(Object bean, Object copy, Map<String, @Nullable Object> before) {
 		Map<String, @Nullable Object> fresh = simpleOnes(copy);
@@ -131,12 +153,19 @@ final class CopiedProperties {
 		});
 	}
 
+	/**
+	 * Returns whether a value is a nested bean that does not use constructor binding.
+	 */
 	private static boolean isMutableBean(Object value) {
 		return !(value instanceof Map || value instanceof Collection || value.getClass().isArray()
 				|| BeanUtils.isSimpleValueType(value.getClass()))
 				&& BindConstructorProvider.DEFAULT.getBindConstructor(value.getClass(), true) == null;
 	}
 
+	/**
+	 * Returns the name of the matching bean property or instance field, ignoring case and
+	 * underscores, or {@code null} if there is none.
+	 */
 	private static @Nullable String property(Class<?> type, String uniform) {
 		List<String> names = new ArrayList<>(
 				Stream.of(BeanUtils.getPropertyDescriptors(type)).map(PropertyDescriptor::getName).toList());
@@ -148,12 +177,21 @@ final class CopiedProperties {
 			.orElse(null);
 	}
 
+	/**
+	 * Reads a property through its getter, or from its field if it has no getter.
+	 */
 	private static @Nullable Object read(Object bean, String property) {
 		PropertyAccessor methods = PropertyAccessorFactory.forBeanPropertyAccess(bean);
 		return (methods.isReadableProperty(property) ? methods : PropertyAccessorFactory.forDirectFieldAccess(bean))
 			.getPropertyValue(property);
 	}
 
+	/**
+	 * Replaces the content of the first map or collection in place with the content of
+	 * the second.
+	 * @return {@code false}, without any change, unless both are maps or both are
+	 * collections
+	 */
 	@SuppressWarnings("unchecked")
 	private static boolean replaceContent(@Nullable Object old, @Nullable Object now) {
 		if (old instanceof Map<?, ?> map && now instanceof Map<?, ?> entries) {

@@ -13,13 +13,20 @@ import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Names the newest values when a start fails. One of them may be the cause. */
+/**
+ * Logs the commands that revert the most recently changed values when the application
+ * fails to start, because one of these values may be the cause.
+ */
 final class FailedStart implements SpringApplicationRunListener {
 
 	private static final int NEWEST = 5;
 
 	private Supplier<StoredValues> stored = () -> StoredValues.NONE;
 
+	/**
+	 * Keeps access to the bootstrap context, to look up the stored values after a
+	 * failure.
+	 */
 	@Override
 	public void starting(ConfigurableBootstrapContext bootstrap) {
 		this.stored = () -> Optional.ofNullable(bootstrap.getOrElse(ImportedConfig.class, null))
@@ -45,7 +52,9 @@ final class FailedStart implements SpringApplicationRunListener {
 		}
 	}
 
-	/** As one argument for a shell. */
+	/**
+	 * Quotes the text if necessary, so that a shell treats it as one argument.
+	 */
 	private static String word(String text) {
 		return text.matches("[\\w.,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
 	}

@@ -15,10 +15,16 @@ import org.springframework.cloud.gateway.support.ConfigurationService;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.validation.Validator;
 
-/** Spring Cloud Gateway builds its routes anew after each change. */
+/**
+ * Recognizes and checks the route properties of Spring Cloud Gateway, which rebuilds its
+ * routes after each change.
+ */
 final class GatewayRoutes {
 
-	/** On WebMVC, this bean of the refresh scope binds and builds the routes. */
+	/**
+	 * The name of the refresh-scoped bean that binds and builds the routes of the WebMVC
+	 * gateway.
+	 */
 	static final String WEBMVC_BEAN = "scopedTarget.gatewayRouterFunctionHolder";
 
 	private static final Pattern NAMES = Pattern
@@ -27,22 +33,34 @@ final class GatewayRoutes {
 	private GatewayRoutes() {
 	}
 
+	/**
+	 * Returns whether the application is a gateway, and the property defines its routes
+	 * or default filters.
+	 */
 	static boolean areBuiltFrom(ConfigurationPropertyName name, ListableBeanFactory beans) {
 		return NAMES.matcher(name.toString()).matches()
 				&& (beans.containsBean(WEBMVC_BEAN) || beans.containsBean("routeRefreshListener"));
 	}
 
-	/** Fails if the copy of a bean has a route that cannot be built. */
+	/**
+	 * Builds the routes of a copy of the WebFlux gateway's properties, and throws if a
+	 * route is invalid. Does nothing for copies of other beans.
+	 */
 	static void check(Object copy, ListableBeanFactory beans) {
 		if (copy.getClass().getName().equals("org.springframework.cloud.gateway.config.GatewayProperties")) {
 			WebFlux.build(copy, beans);
 		}
 	}
 
-	/** Is loaded only if the gateway is there. */
+	/**
+	 * Inner class that avoids a hard dependency on the WebFlux gateway.
+	 */
 	private static final class WebFlux {
 
-		/** Publishes no arguments: they would change the weights and limits in use. */
+		/**
+		 * Builds all routes and discards them. Publishes no events for their arguments,
+		 * because these would change the weights and rate limits in use.
+		 */
 		@SuppressWarnings("rawtypes")
 		static void build(Object copy, ListableBeanFactory beans) {
 			GatewayProperties properties = (GatewayProperties) copy;

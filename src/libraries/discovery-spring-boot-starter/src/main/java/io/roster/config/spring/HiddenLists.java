@@ -23,9 +23,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.util.StringUtils;
 
 /**
- * Finds the lists of an application that stored lists hide. Spring binds a list from the
- * first source that has it, so one stored route removes all routes in the application's
- * files.
+ * Finds the lists in an application's own configuration that are hidden by lists in
+ * ZooKeeper. Spring binds a list only from the first source that defines it, so a single
+ * stored route removes all routes in the application's files.
  */
 final class HiddenLists {
 
@@ -43,7 +43,8 @@ final class HiddenLists {
 		Set<ValueAddress> storedLists = new LinkedHashSet<>();
 		for (ValueAddress key : this.values.used().keySet()) {
 			String list = HiddenList.listOf(key.property());
-			// A map with numbers as keys is merged, and usually has no key 0.
+			// Require index 0 to exclude maps with numeric keys, which Spring merges and
+			// which rarely have the key 0.
 			if (list != null && key.property().startsWith("[0]", list.length())) {
 				storedLists.add(new ValueAddress(key.context(), list));
 			}
@@ -60,9 +61,9 @@ final class HiddenLists {
 	}
 
 	/**
-	 * Returns whether a value seems to belong to a list that Spring takes from a higher
-	 * source, or from one comma-separated value. Only the reader knows whether it is a
-	 * list.
+	 * Returns whether a value appears to belong to a list that Spring binds from a source
+	 * with higher precedence, or from a single comma-separated value. The result is a
+	 * guess, because only the target type determines whether the property is a list.
 	 */
 	boolean mayBeHidden(ValueAddress key) {
 		ConfigurationPropertyName name = key.name();
@@ -86,6 +87,10 @@ final class HiddenLists {
 		return false;
 	}
 
+	/**
+	 * Returns the enumerable property sources in order of precedence, each with its names
+	 * grouped by list.
+	 */
 	private List<SourceLists> readSources() {
 		List<SourceLists> sources = new ArrayList<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
@@ -98,6 +103,10 @@ final class HiddenLists {
 		return sources;
 	}
 
+	/**
+	 * Counts the elements of the application's own list that the stored list lacks.
+	 * Returns 0 if Spring does not bind the stored list.
+	 */
 	private int countHiddenElements(ValueAddress list, List<SourceLists> sources) {
 		ConfigurationPropertyName name = list.name();
 		List<SourceLists> withList = sources.stream().filter((each) -> each.namesByList().containsKey(name)).toList();
@@ -118,7 +127,10 @@ final class HiddenLists {
 	private record SourceLists(String context, ConfigurationPropertySource source,
 			Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> namesByList) {
 
-		/** Returns each element of a list as its values, by the name after the index. */
+		/**
+		 * Returns the elements of a list. Each element is a map of its values, keyed by
+		 * the part of the name after the index.
+		 */
 		Set<Map<ConfigurationPropertyName, String>> elements(ConfigurationPropertyName list) {
 			Set<Map<ConfigurationPropertyName, String>> elements = new HashSet<>();
 			Map<ConfigurationPropertyName, Map<ConfigurationPropertyName, String>> byIndex = new HashMap<>();

@@ -26,7 +26,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * What is stored for an application, what it uses of that, and why it refuses the rest.
+ * The state of an application's imported configuration: the values stored in ZooKeeper,
+ * the values in use, and the reasons why the others are refused.
  */
 public final class ImportedConfig {
 
@@ -36,10 +37,14 @@ public final class ImportedConfig {
 
 	final ImportedValues values;
 
-	/** Spring Boot may replace the environment before it creates the context. */
+	/**
+	 * The current environment. Spring Boot may replace it before creating the context.
+	 */
 	volatile ConfigurableEnvironment environment;
 
-	/** The properties that a binding or an annotation has asked for. */
+	/**
+	 * The properties that a binding or an annotation has requested.
+	 */
 	final Set<ConfigurationPropertyName> asked = ConcurrentHashMap.newKeySet();
 
 	final InconclusiveTrials inconclusive = new InconclusiveTrials();
@@ -53,7 +58,10 @@ public final class ImportedConfig {
 
 	private volatile StoredValues stored = StoredValues.NONE;
 
-	/** To find the placeholders takes long, and each bean needs them. */
+	/**
+	 * The cached result of {@link #inUse()}, which is needed for each bean and requires a
+	 * slow search for placeholders.
+	 */
 	private volatile @Nullable InUse inUse;
 
 	private volatile boolean logs;
@@ -68,12 +76,17 @@ public final class ImportedConfig {
 		return this.stored;
 	}
 
-	/** Uses all values, until the {@link StartCheck} finds a bad one. */
+	/**
+	 * Puts all initial values into use without checking them. {@link StartCheck} reverts
+	 * invalid values later.
+	 */
 	void start(StoredValues read) {
 		update(read, (key) -> 0, List.of(), () -> false);
 	}
 
-	/** Decrypted, and without the deletions. */
+	/**
+	 * Returns the decrypted text of each version, omitting deletions.
+	 */
 	Map<ValueAddress, String> texts(Map<ValueAddress, Version> versions) {
 		Map<ValueAddress, String> texts = new HashMap<>();
 		versions.forEach((key, version) -> Optional.ofNullable(version.text())
@@ -81,6 +94,10 @@ public final class ImportedConfig {
 		return texts;
 	}
 
+	/**
+	 * Decrypts a text that starts with {@link #CIPHER}. Returns the text unchanged if it
+	 * is not encrypted or cannot be decrypted.
+	 */
 	String decrypted(String text) {
 		try {
 			return text.startsWith(CIPHER) ? this.decryptor.apply(text.substring(CIPHER.length())) : text;
@@ -91,7 +108,10 @@ public final class ImportedConfig {
 		}
 	}
 
-	/** What Spring Boot and Spring Cloud read before there is a bean. */
+	/**
+	 * Returns the readers for decryption and for log levels, which Spring Cloud and
+	 * Spring Boot process before any bean exists.
+	 */
 	List<PropertyReader> withoutBeans() {
 		PropertyReader decryption = new PropertyReader("the decryption", (name) -> true, PropertyReader.Kind.LIVE,
 				(changes) -> changes.forEach((change) -> {
@@ -103,7 +123,10 @@ public final class ImportedConfig {
 		return List.of(decryption, LogLevels.use(this.environment));
 	}
 
-	/** The values in use, each as a change from nothing. */
+	/**
+	 * Returns the values in use, each as a change without a previous value. The result is
+	 * cached until the values or the number of property sources change.
+	 */
 	List<Change> inUse() {
 		Map<ValueAddress, String> used = this.values.used();
 		int sources = this.environment.getPropertySources().size();
@@ -116,10 +139,12 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Tries all that differs from the values in use, and uses what is not refused. A step
-	 * is what one transaction has written.
-	 * @param deletion the transaction that has deleted a value
-	 * @return the changes that were taken
+	 * Records newly read values, checks their differences from the values in use with the
+	 * given readers, and applies the changes that are not refused.
+	 * @param deletion returns the id of the transaction that deleted a value
+	 * @param stops returns whether the application is stopping, in which case nothing is
+	 * applied
+	 * @return the applied changes
 	 */
 	List<Change> update(StoredValues read, ToLongFunction<ValueAddress> deletion, List<PropertyReader> readers,
 			BooleanSupplier stops) {
@@ -137,7 +162,7 @@ public final class ImportedConfig {
 			.collect(Collectors.toSet());
 		Map<PropertyReader, @Nullable Reason> outcomes = new HashMap<>();
 		Choice choice = check(new Choice(this.values.used(), refusals()), versions).run(readers, outcomes::put);
-		// While the application stops, any bean may fail, whatever the values are.
+		// During shutdown, any bean may fail regardless of the values.
 		if (stops.getAsBoolean()) {
 			return List.of();
 		}
@@ -145,19 +170,24 @@ public final class ImportedConfig {
 		return use(choice, Level.WARN);
 	}
 
-	/** Returns whether a pushed value concerns a property below this prefix. */
+	/**
+	 * Returns whether a pushed value affects a property under the prefix.
+	 */
 	boolean hasValuesBelow(ConfigurationPropertyName prefix) {
 		return this.pushedNames.stream().anyMatch(prefix::isAncestorOf);
 	}
 
-	/** Prepares the check of all versions that differ from an earlier choice. */
+	/**
+	 * Creates a check of the versions that differ from the result of an earlier check.
+	 */
 	ChangeCheck check(Choice before, Map<ValueAddress, Version> versions) {
 		return new ChangeCheck(this.values, before, changes(before.values(), texts(versions), versions));
 	}
 
 	/**
-	 * Uses the chosen values, and logs the new refusals at the given level.
-	 * @return how the values in use have changed
+	 * Puts the values of a check result into use, and logs the new refusals at the given
+	 * level.
+	 * @return the resulting changes to the values in use
 	 */
 	List<Change> use(Choice choice, Level level) {
 		List<Change> taken = changes(this.values.used(), choice.values(), Map.of());
@@ -171,7 +201,11 @@ public final class ImportedConfig {
 		return taken;
 	}
 
-	/** The differences, the newest first. */
+	/**
+	 * Returns the differences between two sets of values, newest first.
+	 * @param versions provides the transaction ids. A change without a version gets the
+	 * id 0
+	 */
 	List<Change> changes(Map<ValueAddress, String> before, Map<ValueAddress, String> after,
 			Map<ValueAddress, Version> versions) {
 		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), after);
@@ -187,39 +221,53 @@ public final class ImportedConfig {
 			.toList();
 	}
 
-	/** {@code ENC(…)} is the mark of jasypt. */
+	/**
+	 * Returns whether a value is absent, or equals the stored text and is not encrypted
+	 * with jasypt's {@code ENC(…)}.
+	 */
 	private boolean isLiteral(ValueAddress key, @Nullable String value) {
 		StoredValues.Stored stored = this.stored.values().get(key);
 		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 
-	/** Spring Boot drops what is logged before its logging is set up. */
+	/**
+	 * Enables the logging of refusals, and logs the existing ones. This is deferred
+	 * because Spring Boot discards messages until its logging system is initialized.
+	 */
 	void beginToLog() {
 		this.logs = true;
 		refusals().values().forEach((refusal) -> refusal.log(Level.ERROR));
 	}
 
-	/** What is stored and not in use. */
+	/**
+	 * Returns the stored changes that are currently refused, by key.
+	 */
 	Map<ValueAddress, Refusal> refusals() {
 		return this.last.refusals();
 	}
 
 	/**
-	 * Why a value is refused, in the words of the log. They may contain a password.
-	 * @param context the imported znode
-	 * @param property the value's path below it
-	 * @return the reason; empty if the value is not refused
+	 * Returns the reason why a value is refused, as it appears in the log. The text may
+	 * contain a password.
+	 * @param context the path of the imported znode
+	 * @param property the path of the value, relative to the context
+	 * @return the reason, or empty if the value is not refused
 	 */
 	public Optional<String> loggedReason(String context, String property) {
 		return Optional.ofNullable(refusals().get(ValueAddress.of(context, property)))
 			.map((refusal) -> refusal.reason().logged());
 	}
 
-	/** The values to use, and the stored ones that are refused. */
+	/**
+	 * The result of a check: the values to use, and the stored changes that are refused.
+	 */
 	record Choice(Map<ValueAddress, String> values, Map<ValueAddress, Refusal> refusals) {
 
 		static final Choice NONE = new Choice(Map.of(), Map.of());
 
+		/**
+		 * Returns whether this result refuses the same new value for the same key.
+		 */
 		boolean refuses(Change change) {
 			Refusal refusal = this.refusals.get(change.key());
 			return refusal != null && Objects.equals(refusal.change().after(), change.after());
@@ -227,6 +275,9 @@ public final class ImportedConfig {
 
 	}
 
+	/**
+	 * A refused change, and the reason for refusing it.
+	 */
 	record Refusal(Change change, Reason reason) {
 
 		void log(Level level) {
@@ -239,6 +290,10 @@ public final class ImportedConfig {
 
 	}
 
+	/**
+	 * Cached changes, with the values and the number of property sources for which they
+	 * were computed.
+	 */
 	private record InUse(Map<ValueAddress, String> used, int sources, List<Change> changes) {
 	}
 

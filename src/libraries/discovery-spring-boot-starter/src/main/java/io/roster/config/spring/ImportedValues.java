@@ -14,17 +14,22 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * The values that the application uses, as sources of properties. The sources stay the
- * same objects for ever, so that the wrappers of other libraries stay, too.
+ * Exposes the imported values in use as property sources. The source objects are never
+ * replaced, so that wrappers installed by other libraries stay in place.
  */
 final class ImportedValues {
 
 	private static final Pattern INDEX = Pattern.compile("(?<=\\[)\\d{1,10}(?=])");
 
-	/** By context. */
+	/**
+	 * The property sources, by context path.
+	 */
 	private final Map<String, Source> sources = new LinkedHashMap<>();
 
-	/** What one thread sees in place of the values in use. */
+	/**
+	 * The values that the current thread sees during a trial, instead of the values in
+	 * use.
+	 */
 	private final ThreadLocal<@Nullable Map<ValueAddress, String>> tried = ThreadLocal.withInitial(() -> null);
 
 	private volatile Map<ValueAddress, String> used = Map.of();
@@ -33,7 +38,10 @@ final class ImportedValues {
 		paths.forEach((path) -> this.sources.put(context(path), new Source(path)));
 	}
 
-	/** Spring Cloud reads a path without its first slash in the same way. */
+	/**
+	 * Normalizes an import path to an absolute znode path. As in Spring Cloud, the
+	 * leading slash is optional.
+	 */
 	static String context(String path) {
 		return ZKPaths.makePath(path, "");
 	}
@@ -42,26 +50,34 @@ final class ImportedValues {
 		return this.sources.keySet();
 	}
 
-	/** An import that was added after the start stays empty. */
+	/**
+	 * Returns the property source of an import. An import that was added after startup
+	 * gets a source that stays empty.
+	 */
 	PropertySource<?> source(String path) {
 		return Objects.requireNonNullElseGet(this.sources.get(context(path)), () -> new Source(path));
 	}
 
-	/** Never changes. */
+	/**
+	 * Returns the values in use, as a snapshot that is never modified.
+	 */
 	Map<ValueAddress, String> used() {
 		return this.used;
 	}
 
-	/** Changes the values for all threads. */
+	/**
+	 * Applies the changes to the values in use, for all threads.
+	 */
 	synchronized void use(List<Change> changes) {
 		this.used = with(this.used, changes);
 		list(this.used.keySet());
 	}
 
 	/**
-	 * Checks a reader with other values. No other thread sees them, except for their
-	 * names: Spring Boot keeps one list of the names for all threads.
-	 * @return what the reader fails with
+	 * Runs a reader's check while the current thread sees the given values with the
+	 * changes applied. Other threads see only the names of these values, because Spring
+	 * Boot caches one list of names for all threads.
+	 * @return the reader's exception, or {@code null} if the check succeeds
 	 */
 	@Nullable RuntimeException attempt(Map<ValueAddress, String> before, List<Change> changes, PropertyReader reader) {
 		Map<ValueAddress, String> outer = this.tried.get();
@@ -79,6 +95,11 @@ final class ImportedValues {
 		}
 	}
 
+	/**
+	 * Sets the values that the current thread sees, and updates the property names of the
+	 * sources to match.
+	 * @param values the trial values, or {@code null} for the values in use
+	 */
 	private synchronized void see(@Nullable Map<ValueAddress, String> values) {
 		if (!Objects.equals(values, this.tried.get())) {
 			this.tried.set(values);
@@ -86,6 +107,9 @@ final class ImportedValues {
 		}
 	}
 
+	/**
+	 * Returns a copy of the values with the changes applied.
+	 */
 	static Map<ValueAddress, String> with(Map<ValueAddress, String> values, List<Change> changes) {
 		Map<ValueAddress, String> all = new LinkedHashMap<>(values);
 		changes.forEach((change) -> all.compute(change.key(), (same, before) -> change.after()));
@@ -93,7 +117,8 @@ final class ImportedValues {
 	}
 
 	/**
-	 * By name, so that the order of a map does not depend on when an instance started.
+	 * Sets the property names of each source from the given keys. The names are sorted,
+	 * so that the order of a bound map does not depend on when an instance started.
 	 */
 	private void list(Set<ValueAddress> keys) {
 		this.sources.forEach((context,
@@ -106,11 +131,18 @@ final class ImportedValues {
 					.toArray(String[]::new));
 	}
 
-	/** Makes {@code [2]} sort before {@code [10]}. */
+	/**
+	 * Pads the list indexes in a name with zeros, so that {@code [2]} sorts before
+	 * {@code [10]}.
+	 */
 	private static String withPaddedIndexes(String name) {
 		return INDEX.matcher(name).replaceAll((index) -> "0".repeat(10 - index.group().length()) + index.group());
 	}
 
+	/**
+	 * The property source of one context. Returns the current thread's trial values
+	 * during a trial, and otherwise the values in use.
+	 */
 	private final class Source extends EnumerablePropertySource<String> {
 
 		private volatile String[] names = {};

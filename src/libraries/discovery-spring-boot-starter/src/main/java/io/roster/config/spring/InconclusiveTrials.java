@@ -21,8 +21,9 @@ final class InconclusiveTrials {
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Records the outcome of a trial. Logs the first failure of each bean.
-	 * @param failure the failure that no value explains; {@code null} if there is none
+	 * Adds the reader if its trial was inconclusive, and otherwise removes it. Logs the
+	 * first failure of each bean.
+	 * @param failure the failure that no value explains, or {@code null} if there is none
 	 */
 	void record(PropertyReader reader, @Nullable Reason failure) {
 		if (failure == null) {

@@ -31,13 +31,17 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * The placeholders in the annotations {@code @Value} and {@code @Scheduled} of a bean.
+ * Collects the values of a bean's {@code @Value} and {@code @Scheduled} annotations, so
+ * that their placeholders can be checked without creating the bean.
  */
 final class Injections {
 
 	private final DefaultListableBeanFactory beans;
 
-	/** Each text, and what Spring does with it when it is resolved. */
+	/**
+	 * The annotation values, each with a check that converts or parses the resolved text
+	 * as Spring would.
+	 */
 	private final List<Map.Entry<String, Consumer<@Nullable String>>> texts = new ArrayList<>();
 
 	private boolean schedules;
@@ -63,12 +67,20 @@ final class Injections {
 		}
 	}
 
+	/**
+	 * Collects the {@code @Value} annotations on the parameters of a method or
+	 * constructor.
+	 */
 	private void addParameters(Executable executable) {
 		Stream.of(executable.getParameters())
 			.forEach((parameter) -> add(AnnotatedElementUtils.getMergedAnnotation(parameter, Value.class),
 					() -> new TypeDescriptor(MethodParameter.forParameter(parameter))));
 	}
 
+	/**
+	 * Collects the annotation's value, if present, with a check that converts it to the
+	 * target type.
+	 */
 	private void add(@Nullable Value annotation, Supplier<TypeDescriptor> target) {
 		if (annotation != null) {
 			TypeDescriptor type = target.get();
@@ -77,6 +89,10 @@ final class Injections {
 		}
 	}
 
+	/**
+	 * Marks the bean as scheduled, and collects the cron expression, time zone, delays
+	 * and rate, each with a check that parses it.
+	 */
 	private void add(Scheduled schedule) {
 		this.schedules = true;
 		addText(schedule.cron(), (cron) -> {
@@ -90,6 +106,9 @@ final class Injections {
 		addText(schedule.fixedRateString(), Injections::requirePositive);
 	}
 
+	/**
+	 * Collects a text, with a check that is skipped if the text evaluates to nothing.
+	 */
 	private void addText(String text, Consumer<String> check) {
 		this.texts.add(Map.entry(text,
 				(resolved) -> Optional.ofNullable(evaluate(resolved))
@@ -108,6 +127,9 @@ final class Injections {
 		}
 	}
 
+	/**
+	 * Evaluates the SpEL expressions in a text, if the bean factory supports them.
+	 */
 	private @Nullable Object evaluate(@Nullable String text) {
 		BeanExpressionResolver expressions = this.beans.getBeanExpressionResolver();
 		return (expressions != null) ? expressions.evaluate(text, new BeanExpressionContext(this.beans, null)) : text;
@@ -117,11 +139,17 @@ final class Injections {
 		return this.schedules;
 	}
 
+	/**
+	 * Returns the properties that the placeholders in the annotations refer to.
+	 */
 	Stream<ConfigurationPropertyName> names() {
 		return this.texts.stream().flatMap((text) -> Placeholders.in(text.getKey()).stream());
 	}
 
-	/** One use for each text that has placeholders. */
+	/**
+	 * Returns a reader for each annotation value that contains placeholders. The reader
+	 * resolves the placeholders and checks the result.
+	 */
 	Stream<PropertyReader> uses(String user, PropertyReader.Kind kind) {
 		return this.texts.stream()
 			.filter((text) -> text.getKey().contains("${"))

@@ -21,7 +21,10 @@ import org.springframework.cloud.logging.LoggingRebinder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** The properties {@code logging.level.*}, which no bean has. */
+/**
+ * Checks and applies the {@code logging.level.*} properties, which are not bound to any
+ * bean.
+ */
 final class LogLevels {
 
 	static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("logging.level");
@@ -31,6 +34,9 @@ final class LogLevels {
 	private LogLevels() {
 	}
 
+	/**
+	 * Creates a reader that fails if a configured log level is invalid.
+	 */
 	static PropertyReader use(Environment environment) {
 		return new PropertyReader("the logging", PREFIX::isAncestorOf, PropertyReader.Kind.LIVE,
 				(changes) -> levels(environment));
@@ -41,8 +47,9 @@ final class LogLevels {
 	}
 
 	/**
-	 * Creates a replacement for Spring Cloud's listener, which sets all configured levels
-	 * after any change. The event of a push has the environment as its source.
+	 * Creates a {@link LoggingRebinder} that ignores pushed changes, whose events have
+	 * the environment as their source. Spring Cloud's own listener sets all configured
+	 * levels after any change.
 	 */
 	static LoggingRebinder rebinderThatIgnoresPushes(Environment environment) {
 		LoggingRebinder rebinder = new LoggingRebinder() {
@@ -58,8 +65,8 @@ final class LogLevels {
 	}
 
 	/**
-	 * Sets the levels of the loggers that the changes concern. All other loggers keep
-	 * their levels, which an operator may have set.
+	 * Sets the levels of the loggers that the changes affect, and resets deleted levels.
+	 * All other loggers keep their levels, which an operator may have set.
 	 */
 	static void apply(List<Change> changes, ApplicationContext context) {
 		Set<String> changed = changes.stream()
@@ -89,12 +96,15 @@ final class LogLevels {
 				put(name, level, groups, byLogger::put);
 			}
 		});
-		// A logger may also have a level from a group. The last one wins, as at a start.
+		// A logger may also get a level from a group. As at startup, the last level wins.
 		levels.forEach((name, level) -> put(name, level, groups, byLogger::replace));
 		byLogger.forEach(context.getBean(LoggingSystem.class)::setLogLevel);
 	}
 
-	/** Passes on a level for a logger, or for each member of a group. */
+	/**
+	 * Passes a level to the target, for the named logger or for each member of the named
+	 * group. For the root logger, {@code null} is replaced with {@code INFO}.
+	 */
 	private static void put(String name, @Nullable LogLevel level, LoggerGroups groups,
 			BiConsumer<String, @Nullable LogLevel> target) {
 		LoggerGroup group = groups.get(name);

@@ -19,19 +19,26 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
-/** Which properties refer to which others, as in <code>${ride.price}</code>. */
+/**
+ * An index of the references between properties through placeholders, such as
+ * <code>${ride.price}</code>.
+ */
 final class Placeholders {
 
 	/** The name in a placeholder, without its default. */
 	private static final Pattern NAME = Pattern.compile("(?<!\\\\)\\$\\{([^{}:]+)");
 
+	/**
+	 * Map from a property to the properties whose values refer to it.
+	 */
 	private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
 
 	/** Finds the placeholders of the imported values, and of all other sources. */
 	Placeholders(ConfigurableEnvironment environment, Collection<String> contexts, Map<ValueAddress, String> imported) {
 		imported.forEach((key, value) -> add(key.property(), value));
 		for (PropertySource<?> source : environment.getPropertySources()) {
-			// Past the wrappers of other libraries, which would decrypt each value.
+			// Read the underlying map to bypass the wrappers of other libraries, which
+			// would decrypt each value.
 			if (source.getSource() instanceof Map<?, ?> values) {
 				values.forEach((name, value) -> add(String.valueOf(name), value));
 			}
@@ -42,11 +49,17 @@ final class Placeholders {
 		}
 	}
 
+	/**
+	 * Records the named property as a referrer of each placeholder in its value.
+	 */
 	private void add(String name, @Nullable Object value) {
 		in(String.valueOf(value)).forEach((target) -> this.referrers.computeIfAbsent(target, (key) -> new HashSet<>())
 			.add(ConfigurationPropertyName.adapt(name, '.')));
 	}
 
+	/**
+	 * Returns the properties that the placeholders in a text refer to.
+	 */
 	static Set<ConfigurationPropertyName> in(String text) {
 		return NAME.matcher(text)
 			.results()
@@ -54,7 +67,10 @@ final class Placeholders {
 			.collect(Collectors.toSet());
 	}
 
-	/** The property of a key, and all properties whose placeholders lead to it. */
+	/**
+	 * Returns the key's property, and all properties that refer to it directly or
+	 * indirectly.
+	 */
 	Set<ConfigurationPropertyName> leadingTo(ValueAddress key) {
 		Set<ConfigurationPropertyName> found = new HashSet<>();
 		Deque<ConfigurationPropertyName> open = new ArrayDeque<>(List.of(key.name()));

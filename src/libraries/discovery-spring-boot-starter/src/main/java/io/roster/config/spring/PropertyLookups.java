@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.MapPropertySource;
 
-/** A source without values, which notes the names that code looks up. */
+/**
+ * An empty property source that records the names that the application looks up.
+ */
 final class PropertyLookups extends MapPropertySource {
 
-	/** Code may make a name of each request. */
+	/**
+	 * The maximum number of recorded names. An application may look up a new name for
+	 * each request.
+	 */
 	private static final int MOST = 20_000;
 
 	private final Map<String, ConfigurationPropertyName> names = new ConcurrentHashMap<>();
@@ -31,7 +36,10 @@ final class PropertyLookups extends MapPropertySource {
 		return null;
 	}
 
-	/** Returns the names such as {@code maxSize}, which Spring looks up literally. */
+	/**
+	 * Returns the recorded names that are not in canonical form, such as {@code maxSize},
+	 * grouped by property. Spring looks up such names literally.
+	 */
 	Map<ConfigurationPropertyName, List<String>> literalSpellings() {
 		return this.names.keySet()
 			.stream()

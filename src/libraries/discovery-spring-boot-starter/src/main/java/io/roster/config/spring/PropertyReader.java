@@ -8,34 +8,48 @@ import java.util.function.Predicate;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * One way in which an application takes properties.
+ * A part of the application that reads properties, such as a bean or an annotation.
  *
- * @param user who takes them, for a person
- * @param reads whether a property is among them
- * @param kind when a change reaches the user
- * @param check throws an exception if the user cannot take the values that the thread
- * sees, which are those of the given changes
+ * @param user a description of the reader, for logs and reports
+ * @param reads tests whether the reader reads a property
+ * @param kind when a change takes effect for the reader
+ * @param check throws an exception if the reader cannot use the values that the current
+ * thread sees, which include the given changes
  */
 record PropertyReader(String user, Predicate<ConfigurationPropertyName> reads, Kind kind,
 		Consumer<List<Change>> check) {
 
+	/**
+	 * Returns whether this reader reads any of the given properties.
+	 */
 	boolean reads(Collection<ConfigurationPropertyName> names) {
 		return names.stream().anyMatch(this.reads);
 	}
 
-	/** Each change is tried with them in this order. */
+	/**
+	 * The ways in which a change takes effect. Readers are checked in this order.
+	 */
 	enum Kind {
 
-		/** A change reaches it while the application runs. */
+		/**
+		 * A reader that receives changes while the application is running.
+		 */
 		LIVE,
 
-		/** A bean of a library, which may read a property once or each time. */
+		/**
+		 * A library's bean, which may read a property only once or on each use.
+		 */
 		LIBRARY,
 
-		/** A change reaches it at the next start. */
+		/**
+		 * A reader that receives changes only at the next start.
+		 */
 		RESTART,
 
-		/** Each change makes it anew, and its code may read any property. */
+		/**
+		 * A bean that is re-created after each change, and whose code may read any
+		 * property.
+		 */
 		REFRESHED
 
 	}

@@ -29,9 +29,11 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
 /**
- * Says in words why a value cannot be bound. Every viewer reads a report, so it shows no
- * value but a stored one, and no message of the application's code. Both may have a
- * password.
+ * Describes why a value cannot be bound, both for the usage report and for the log.
+ * <p>
+ * Every viewer can read the report. Its text therefore quotes only values that are stored
+ * in ZooKeeper, and no messages from the application's code. Other values and such
+ * messages may contain a password.
  */
 final class Reasons {
 
@@ -46,7 +48,10 @@ final class Reasons {
 
 	static final String SEE_LOG = " (see the application's log)";
 
-	/** Their messages are made of the annotation and the checked value. */
+	/**
+	 * The standard constraints, whose messages are built only from the annotation and the
+	 * validated value.
+	 */
 	private static final Pattern CONSTRAINTS = Pattern
 		.compile("(Decimal)?(Min|Max)|(Positive|Negative)(OrZero)?|Not(Null|Empty|Blank)|Size|Digits|Pattern|Email");
 
@@ -59,11 +64,21 @@ final class Reasons {
 		this.forLog = forLog;
 	}
 
+	/**
+	 * Describes a failure for the report and for the log.
+	 * @param prefix the text with which both descriptions start
+	 * @param suspects the changes that may have caused the failure
+	 */
 	static Reason of(String prefix, List<Change> suspects, Throwable failure) {
 		return new Reason(prefix + shortened(new Reasons(suspects, false).of(failure), 2 * LONGEST),
 				prefix + new Reasons(suspects, true).of(failure));
 	}
 
+	/**
+	 * Describes the first placeholder, binding, validation or conversion error in the
+	 * chain of causes. Falls back to the root cause: to its message if that is safe to
+	 * show, and otherwise to its class name.
+	 */
 	private String of(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof PlaceholderResolutionException unresolved) {
@@ -99,13 +114,17 @@ final class Reasons {
 			}
 		}
 		Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
-		// A pushed value must not bring a secret into the log either.
+		// A pushed value must not leak a secret into the log either.
 		boolean secret = this.suspects.stream()
 			.anyMatch((change) -> !change.literal() || String.valueOf(change.after()).contains("${"));
 		return (this.forLog && !secret) ? String.valueOf(root.getMessage())
 				: root.getClass().getSimpleName() + (secret ? ", whose message may have a secret" : SEE_LOG);
 	}
 
+	/**
+	 * Describes a validation error. The report includes the error's message only if a
+	 * stored value violates a standard constraint.
+	 */
 	private String of(ObjectError error) {
 		FieldError field = (error instanceof FieldError known) ? known : null;
 		boolean plain = field != null && isStored(field.getRejectedValue())
@@ -115,8 +134,9 @@ final class Reasons {
 	}
 
 	/**
-	 * Returns the path of a field. The key of a map can be a token or a URL from the
-	 * application's environment, so a report has the key only if a stored name has it.
+	 * Returns the path of the invalid field. A map key can be a token or a URL from the
+	 * application's environment, so the report masks the key unless it appears in a
+	 * stored property name.
 	 */
 	private String fieldName(FieldError error) {
 		String path = error.getField();
@@ -130,7 +150,10 @@ final class Reasons {
 		return stored ? path : path.substring(0, start + 1) + "…" + path.substring(end);
 	}
 
-	/** The properties that a failed binding names. */
+	/**
+	 * Returns the properties that are named by the innermost binding error in the chain
+	 * of causes, or an empty set if there is none.
+	 */
 	static Set<ConfigurationPropertyName> namedBy(Throwable failure) {
 		Stream<ConfigurationPropertyName> named = Stream.empty();
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -155,6 +178,10 @@ final class Reasons {
 		return named.collect(Collectors.toSet());
 	}
 
+	/**
+	 * Describes a value that cannot be converted to the type, or that has an unresolved
+	 * placeholder.
+	 */
 	private String isNot(@Nullable Object value, Class<?> type) {
 		if (value instanceof String text && text.contains("${")) {
 			return "a placeholder in " + quoted(text) + " has no value";
@@ -162,15 +189,26 @@ final class Reasons {
 		return quoted(value) + " is not " + expected(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 
+	/**
+	 * Returns a stored value truncated and in quotes, and the words "its value" for any
+	 * other value.
+	 */
 	private String quoted(@Nullable Object value) {
 		return isStored(value) ? "'" + shortened(Objects.toString(value, ""), LONGEST) + "'" : "its value";
 	}
 
+	/**
+	 * Returns whether a value is {@code null} or the stored text of a suspected change,
+	 * and is therefore safe to show.
+	 */
 	private boolean isStored(@Nullable Object value) {
 		return value == null || this.suspects.stream()
 			.anyMatch((change) -> change.literal() && value.toString().equals(change.after()));
 	}
 
+	/**
+	 * Describes the values that a type accepts, for example "true or false".
+	 */
 	private static String expected(Class<?> type) {
 		if (type.isEnum()) {
 			return Arrays.stream(type.getEnumConstants())
@@ -188,7 +226,10 @@ final class Reasons {
 		return (text.length() <= longest) ? text : text.substring(0, longest) + "…";
 	}
 
-	/** One reason, for the report and for the application's log. */
+	/**
+	 * The description of a failure, as worded for the report and for the application's
+	 * log.
+	 */
 	record Reason(String reported, String logged) {
 	}
 

@@ -35,15 +35,17 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Changes the properties of a living {@code @ConfigurationProperties} bean that a change
- * names, and no other. Spring Cloud would empty all beans first, under the eyes of their
- * readers.
+ * Rebinds only the changed properties of a {@code @ConfigurationProperties} bean that is
+ * in use. Spring Cloud's rebinder would first reset all beans, while other threads are
+ * reading them.
  */
 final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private static final Logger log = LoggerFactory.getLogger(Rebinder.class);
 
-	/** All that the next binding of a thread may set. */
+	/**
+	 * The properties to which the current thread's next binding is restricted.
+	 */
 	private static final ThreadLocal<Set<ConfigurationPropertyName>> ONLY = new ThreadLocal<>();
 
 	private final DefaultListableBeanFactory beans;
@@ -65,8 +67,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Spring Boot remembers that it has found no property for a class that it cannot
-	 * make.
+	 * Returns whether Spring Boot would bind the type again: it has a no-argument
+	 * constructor, or a property exists under the prefix. Spring Boot caches the fact
+	 * that it has found no property for a class that it cannot instantiate.
 	 */
 	private boolean isBoundAgain(Class<?> type, ConfigurationPropertyName prefix) {
 		return Stream.of(type.getDeclaredConstructors()).anyMatch((constructor) -> constructor.getParameterCount() == 0)
@@ -74,7 +77,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 					.anyMatch((source) -> source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT);
 	}
 
-	/** Spring Cloud's setting. */
+	/**
+	 * Returns whether neither the bean's name nor its class is listed in
+	 * {@code spring.cloud.refresh.never-refreshable}.
+	 */
 	private boolean isRefreshable(String name, Class<?> type) {
 		Set<String> never = StringUtils
 			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
@@ -82,8 +88,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Whether a bean may hold threads or connections. Such a bean is left alone: its
-	 * setters need not reach them, and a second start would replace them.
+	 * Returns whether a bean may hold threads or connections, judging by its type, field
+	 * types and destroy methods. Such a bean is not rebound: its setters might not affect
+	 * these resources, and a second initialization would replace them.
 	 */
 	private static boolean holdsResources(Class<?> type, RootBeanDefinition definition) {
 		List<Class<?>> parts = new ArrayList<>(List.of(type));
@@ -97,7 +104,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Binds changes, and runs the bean's {@code @PostConstruct} again.
+	 * Binds the changes to the named singleton, if it exists, and runs its
+	 * {@code @PostConstruct} and {@code afterPropertiesSet} methods again. On failure,
+	 * logs the exception and restores the bean's simple values.
+	 * @return how the bean now compares with a newly created copy
 	 */
 	Outcome rebind(String name, ConfigurationPropertyName prefix, List<Change> changes) {
 		Object bean = BeanCopies.target(this.beans, name);
@@ -119,7 +129,8 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 					.ifPresent(toBind::add);
 			}));
 			ONLY.set(toBind);
-			// The later half of initializeBean would schedule the bean's tasks twice.
+			// Run only the first half of initializeBean. The second half would schedule
+			// the bean's tasks again.
 			this.beans.getBeanPostProcessors().forEach((each) -> each.postProcessBeforeInitialization(bean, name));
 			if (bean instanceof InitializingBean initializing) {
 				initializing.afterPropertiesSet();
@@ -150,6 +161,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		}
 	}
 
+	/**
+	 * Returns a handler that records each requested property name. During a rebinding,
+	 * the handler also skips all properties that are unrelated to the changes.
+	 */
 	@Override
 	public BindHandler apply(BindHandler handler) {
 		Set<ConfigurationPropertyName> names = ONLY.get();
@@ -165,7 +180,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 				return binds ? super.onStart(name, target, context) : null;
 			}
 
-			/** The copy was validated. Here, the skipped names would count as unknown. */
+			/**
+			 * Skips the final validation during a rebinding, where the skipped properties
+			 * would count as unknown. The copy has already been validated.
+			 */
 			@Override
 			public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 					@Nullable Object result) throws Exception {

@@ -23,13 +23,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * Gives an instance that starts the values of those that run. If a new reader fails, the
- * check goes back to the last moment at which all stored values were good. From there it
- * takes or refuses each step, as a running instance did.
+ * Ensures that a starting instance uses the same values as the running instances.
+ * <p>
+ * If a new reader fails, the check goes back in the history to the last transaction after
+ * which all stored values were valid. From there it accepts or refuses each transaction,
+ * as a running instance did.
  */
 final class StartCheck {
 
-	/** Each step runs the code of beans. Older steps are checked together. */
+	/**
+	 * The maximum number of transactions that are replayed individually, because each
+	 * runs the code of beans. Older transactions are checked together.
+	 */
 	private static final int MOST_STEPS = 500;
 
 	private final ImportedConfig config;
@@ -44,6 +49,10 @@ final class StartCheck {
 		listHistory();
 	}
 
+	/**
+	 * Finds the values that have a history, for each context directly under the
+	 * configuration root.
+	 */
 	private void listHistory() {
 		String root = ImportedValues
 			.context(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
@@ -53,7 +62,10 @@ final class StartCheck {
 			.forEach(this.history::list);
 	}
 
-	/** Whether the refusal of one value may take another one back. */
+	/**
+	 * Returns whether refusing one value may also revert another, because several values
+	 * share a transaction or a value has been deleted.
+	 */
 	boolean hasSteps() {
 		Map<ValueAddress, StoredValues.Stored> stored = this.config.stored().values();
 		return stored.values().stream().map(StoredValues.Stored::zxid).distinct().count() < stored.size()
@@ -61,8 +73,10 @@ final class StartCheck {
 	}
 
 	/**
-	 * Checks the values before a reader takes them for the first time.
-	 * @return how the values in use have changed
+	 * Checks the values in use before a reader first reads them. If the reader fails,
+	 * reverts to the last valid values, or records an inconclusive trial if there are
+	 * none.
+	 * @return the resulting changes to the values in use
 	 */
 	List<Change> check(PropertyReader reader) {
 		Map<ValueAddress, String> used = this.config.values.used();
@@ -87,7 +101,11 @@ final class StartCheck {
 		return this.config.use(choice, Level.ERROR);
 	}
 
-	/** Also adds the transactions that have a history to the moments. */
+	/**
+	 * Reads the versions of all values, by transaction id. A value in use that is missing
+	 * from the history is inserted just before the latest version.
+	 * @param moments receives the transaction ids of all values that have a history
+	 */
 	private Map<ValueAddress, NavigableMap<Long, Version>> readVersions(Set<Long> moments) {
 		listHistory();
 		Map<ValueAddress, NavigableMap<Long, Version>> versions = new HashMap<>();
@@ -100,7 +118,8 @@ final class StartCheck {
 			if (used != null && known.values()
 				.stream()
 				.noneMatch((each) -> each.text() != null && used.equals(this.config.decrypted(each.text())))) {
-				// A lazy bean must not take away a last good value that has no record.
+				// The check of a lazy bean must not discard a last good value that has no
+				// history record.
 				known.put(known.lastKey() - 1, new Version(used, known.lastKey() - 1));
 			}
 			if (known.size() > 1 || this.history.keys().contains(key)) {
@@ -110,6 +129,12 @@ final class StartCheck {
 		return versions;
 	}
 
+	/**
+	 * Searches the history backwards for values that all readers accept, and then checks
+	 * each later transaction in order.
+	 * @param readers the new reader, followed by the readers that have already passed
+	 * @return the values to use, or {@code null} if no values satisfy all readers
+	 */
 	private @Nullable Choice replay(List<PropertyReader> readers) {
 		NavigableSet<Long> moments = new TreeSet<>(Set.of(Long.MAX_VALUE));
 		Map<ValueAddress, NavigableMap<Long, Version>> versions = readVersions(moments);
@@ -120,7 +145,8 @@ final class StartCheck {
 			later.push(back.next());
 			good = ifGood(new Choice(this.config.texts(at(later.element(), versions)), Map.of()), readers);
 		}
-		// A refusal names what the earliest reader says, such as the decryption.
+		// Check the new reader last, so that a refusal gives the reason of the earliest
+		// reader, such as the decryption.
 		List<PropertyReader> inOrder = new ArrayList<>(readers);
 		Collections.rotate(inOrder, -1);
 		for (long moment : later) {
@@ -132,6 +158,9 @@ final class StartCheck {
 		return good;
 	}
 
+	/**
+	 * Returns the version that each value had after the given transaction.
+	 */
 	private static Map<ValueAddress, Version> at(long moment, Map<ValueAddress, NavigableMap<Long, Version>> versions) {
 		Map<ValueAddress, Version> values = new HashMap<>();
 		versions.forEach((key, known) -> Optional.ofNullable(known.floorEntry(moment))
@@ -139,15 +168,25 @@ final class StartCheck {
 		return values;
 	}
 
+	/**
+	 * Returns the given result if all readers accept its values, and otherwise
+	 * {@code null}.
+	 */
 	private @Nullable Choice ifGood(Choice choice, List<PropertyReader> readers) {
 		List<Change> values = this.config.changes(Map.of(), choice.values(), Map.of());
 		return readers.stream().allMatch((reader) -> passes(reader, values)) ? choice : null;
 	}
 
+	/**
+	 * Returns whether a reader accepts the values in use.
+	 */
 	private boolean passes(PropertyReader reader) {
 		return passes(reader, this.config.inUse());
 	}
 
+	/**
+	 * Returns whether a reader accepts the given values as the only imported values.
+	 */
 	private boolean passes(PropertyReader reader, List<Change> values) {
 		return this.config.values.attempt(Map.of(), values, reader) == null;
 	}

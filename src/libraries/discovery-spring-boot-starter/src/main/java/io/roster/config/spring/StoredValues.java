@@ -11,27 +11,36 @@ import java.util.Set;
 import io.roster.config.spring.ValueHistory.Version;
 
 /**
- * The values in ZooKeeper at one moment.
+ * A snapshot of the values in ZooKeeper.
  * <p>
- * A value is deleted only if it is missing in a tree that had it. So it stays while an
- * empty ensemble waits for its restore, and until the restore reaches it.
+ * A value counts as deleted only if it is missing from the same data tree that contained
+ * it. If the ensemble loses its data, the value is therefore retained until a restore has
+ * written it again.
  *
- * @param values by key
- * @param lost the keys whose values are from an earlier tree
- * @param tree identifies the tree: the session, and the creations of the contexts and
- * their top znodes. None of them outlives a loss of all data
- * @param revision the last transaction that has changed one of them
+ * @param values the values, by key
+ * @param lost the keys of the values that are retained from an earlier data tree
+ * @param tree markers that identify the data tree: the session, and the creation of the
+ * contexts and of their top-level znodes. No marker survives a loss of all data
+ * @param revision the id of the last transaction that changed a value
  */
 record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Set<String> tree, long revision) {
 
 	static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0);
 
-	/** What was found in a tree, and what stays of these values. */
+	/**
+	 * Creates the next snapshot from newly read values, retaining the values that
+	 * ZooKeeper has lost.
+	 * @param found the values that were read. The map is modified, and becomes part of
+	 * the result
+	 * @param now the markers of the data tree that was read
+	 * @param newest the revision of the new snapshot
+	 */
 	StoredValues next(Map<ValueAddress, Stored> found, Set<String> now, long newest) {
 		Set<ValueAddress> missing = new HashSet<>(
 				Collections.disjoint(this.tree, now) ? this.values.keySet() : this.lost);
 		missing.removeAll(found.keySet());
-		// A restore creates a folder before its children.
+		// A restore creates a parent znode before its children, so the parent briefly
+		// looks like an empty value.
 		found.entrySet()
 			.removeIf((each) -> each.getValue().text().isEmpty() && !this.values.containsKey(each.getKey())
 					&& missing.stream().anyMatch((key) -> each.getKey().name().isAncestorOf(key.name())));
@@ -39,13 +48,18 @@ record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Se
 		return new StoredValues(found, missing, now, newest);
 	}
 
+	/**
+	 * Returns a new, mutable map with the current version of each value.
+	 */
 	Map<ValueAddress, Version> versions() {
 		Map<ValueAddress, Version> versions = new HashMap<>();
 		this.values.forEach((key, value) -> versions.put(key, new Version(value.text(), value.zxid())));
 		return versions;
 	}
 
-	/** A value, the transaction that wrote it, and when. */
+	/**
+	 * A value, with the id and time of the transaction that wrote it.
+	 */
 	record Stored(String text, long zxid, Instant time) {
 	}
 

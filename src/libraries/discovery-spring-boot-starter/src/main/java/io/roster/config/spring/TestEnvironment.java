@@ -19,7 +19,10 @@ final class TestEnvironment {
 	/** See {@code TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME}. */
 	private static final String TEST_PROPERTIES = "Inlined Test Properties";
 
-	/** Each test has a property that is named after the class of its bootstrapper. */
+	/**
+	 * Matches the bootstrapper classes of test slices. Each test has a property that is
+	 * named after its bootstrapper class.
+	 */
 	private static final Pattern SLICE_BOOTSTRAPPER = Pattern
 		.compile("org\\.springframework\\.boot\\..*test\\.autoconfigure\\..*TestContextBootstrapper");
 
@@ -33,7 +36,10 @@ final class TestEnvironment {
 		return this.environment.getPropertySources().contains(TEST_PROPERTIES);
 	}
 
-	/** Returns whether the test is a slice of Spring Boot, such as a WebMvcTest. */
+	/**
+	 * Returns whether the test is a Spring Boot test slice, such as a
+	 * {@code @WebMvcTest}.
+	 */
 	boolean isSlice() {
 		return this.environment.getPropertySources().get(TEST_PROPERTIES) instanceof EnumerablePropertySource<?> source
 				&& Stream.of(source.getPropertyNames()).anyMatch(SLICE_BOOTSTRAPPER.asMatchPredicate());
@@ -53,6 +59,10 @@ final class TestEnvironment {
 		return false;
 	}
 
+	/**
+	 * Returns whether a source is a configuration file whose name contains no active
+	 * profile.
+	 */
 	private boolean isFileForAllProfiles(ConfigurationPropertySource source) {
 		return source.getUnderlyingSource() instanceof OriginTrackedMapPropertySource file
 				&& Stream.of(this.environment.getActiveProfiles())

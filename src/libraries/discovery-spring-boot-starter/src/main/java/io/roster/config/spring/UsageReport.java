@@ -28,15 +28,24 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
-/** Finds out what the instance does with its values, for a {@link ReportOnConfig}. */
+/**
+ * Builds the {@link ReportOnConfig}, which states for each imported value whether this
+ * instance uses it, and why not.
+ */
 record UsageReport(ImportedConfig config, BeanUses uses) {
 
-	/** One wrong type may concern a long list. */
+	/**
+	 * The maximum number of refusals, and of notes. A single type error may affect a long
+	 * list.
+	 */
 	private static final int MOST = ReportOnConfig.MOST_ENTRIES;
 
 	private static final int MOST_HINTS = 20;
 
-	/** Spring reads these before there is a bean, or lists them. */
+	/**
+	 * The properties whose use cannot be observed, because Spring enumerates them or
+	 * reads them before any bean exists.
+	 */
 	private static final Pattern UNSEEN = Pattern
 		.compile("(logging|info|spring\\.(main|profiles|config|output|cloud\\.zookeeper))\\..*");
 
@@ -49,7 +58,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.sorted(Comparator.comparing((each) -> each.getValue().kind()))
 			.toList();
 		boolean truncated = refused.size() > MOST || unused.size() > MOST;
-		// What a truncated report leaves out is unknown, so it lists the newest values.
+		// The state of a value that a truncated report omits is unknown. Such a report
+		// therefore lists the newest values, even if they are used.
 		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(truncated ? MOST / 2 : 0), unused.stream())
 			.distinct()
 			.limit(MOST)
@@ -74,7 +84,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return new Note(key.context(), key.property(), verdict.kind(), verdict.reason());
 	}
 
-	/** For the values, the newest first, and then for the deleted ones. */
+	/**
+	 * Returns a verdict for each value in use, newest first, followed by the deleted
+	 * values that beans may still hold.
+	 */
 	private Map<ValueAddress, Verdict> verdicts() {
 		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();
 		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>();
@@ -96,7 +109,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return verdicts;
 	}
 
-	/** Empty if no other value takes priority, for any reader. */
+	/**
+	 * Returns the verdict on a value that is, or may be, overridden by another value.
+	 * Returns empty if the value takes precedence for every reader.
+	 */
 	private Optional<Verdict> ofPriority(ValueAddress key, List<String> literalSpellings) {
 		Optional<String> overriding = overriding(key);
 		boolean winsBinding = overriding.isEmpty();
@@ -121,7 +137,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return false;
 	}
 
-	/** Empty if nothing reads a value under any of its names. */
+	/**
+	 * Returns the verdict that follows from how beans, the logging system or other code
+	 * read a value. Returns empty if nothing reads the value under any of its names.
+	 */
 	private Optional<Verdict> ofReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
 			Set<ConfigurationPropertyName> lookedUp) {
 		Set<ConfigurationPropertyName> bound = names.stream()
@@ -138,11 +157,18 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		});
 	}
 
+	/**
+	 * Returns the name under which the application is registered, including its lane.
+	 */
 	private static String application(Environment environment) {
 		return Lanes.registeredName(environment.getProperty("spring.application.name", "application"),
 				Lanes.parse(environment.getProperty("roster.lane", "")));
 	}
 
+	/**
+	 * Returns the host and port of this instance, or its host and process id if it has no
+	 * web server.
+	 */
 	private static String instance(Environment environment) {
 		String host = environment.getProperty("spring.cloud.zookeeper.discovery.instance-host",
 				environment.getProperty("spring.cloud.client.ip-address", "localhost"));
@@ -150,7 +176,11 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return host + ((port != null) ? ":" + port : ", process " + ProcessHandle.current().pid());
 	}
 
-	/** The first source with this property, in any spelling, unless it is the key. */
+	/**
+	 * Describes what overrides a value during binding: the name of a source with higher
+	 * precedence, or another spelling in the same source. Returns empty if the value is
+	 * not overridden.
+	 */
 	private Optional<String> overriding(ValueAddress key) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
 			ConfigurationProperty found = (source.getUnderlyingSource() instanceof PropertyLookups) ? null
@@ -166,6 +196,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return Optional.empty();
 	}
 
+	/**
+	 * Returns a sentence that suggests a similar known name for a possibly misspelled
+	 * key, or an empty string if there is none.
+	 */
 	private static String nearest(ValueAddress key, Set<ConfigurationPropertyName> known) {
 		String name = key.name().toString();
 		String nearest = NearestName.of(name,
@@ -177,7 +211,9 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return (nearest != null) ? ". Is it " + nearest + "?" : "";
 	}
 
-	/** What the instance does with a value that it has not refused. */
+	/**
+	 * The effect of an accepted value on this instance, with an explanation.
+	 */
 	record Verdict(Kind kind, String reason) {
 
 		static final Verdict USED = new Verdict(Kind.USED, "");

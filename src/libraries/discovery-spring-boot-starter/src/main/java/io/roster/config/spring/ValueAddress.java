@@ -5,10 +5,10 @@ import io.roster.config.ConfigZnodes;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Where a value is stored.
+ * The location of a configuration value in ZooKeeper.
  *
  * @param context the imported znode, such as {@code /config/bikesvc}
- * @param property the name of the value below it, with dots
+ * @param property the dot-separated name of the value within the context
  */
 record ValueAddress(String context, String property) {
 

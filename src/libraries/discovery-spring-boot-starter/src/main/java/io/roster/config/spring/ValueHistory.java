@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The earlier versions of the values, which registry-server records. A value of another
- * program has none, and an older server lets no application of a closed ensemble read
- * them.
+ * Reads the earlier versions of values, which registry-server records in ZooKeeper. A
+ * value written by another program has no history. In a closed ensemble, an older
+ * registry-server does not allow applications to read the history.
  */
 final class ValueHistory {
 
@@ -37,28 +37,40 @@ final class ValueHistory {
 
 	private final CuratorFramework client;
 
-	/** The znodes with the records. */
+	/**
+	 * The path of the parent znode of each value's history records.
+	 */
 	private final Map<ValueAddress, String> folders = new ConcurrentHashMap<>();
 
-	/** By path. A record never changes. */
+	/**
+	 * Cache of history records, by path. A record never changes.
+	 */
 	private final Map<String, Version> records = new ConcurrentHashMap<>();
 
 	ValueHistory(CuratorFramework client) {
 		this.client = client;
 	}
 
-	/** Finds the values of a context that have records, with one read. */
+	/**
+	 * Finds the values of a context that have a history, with a single read, and adds
+	 * them to {@link #keys()}.
+	 */
 	void list(String context) {
 		String folder = ZKPaths.makePath(ConfigZnodes.HISTORY, ZKPaths.getNodeFromPath(context));
 		children(folder).forEach((name) -> this.folders.put(ValueAddress.of(context, name), folder + "/" + name));
 	}
 
-	/** Also the deleted ones. */
+	/**
+	 * Returns the keys of the values known to have a history, including deleted values.
+	 */
 	Set<ValueAddress> keys() {
 		return this.folders.keySet();
 	}
 
-	/** Reads the versions of a value up to the stored one, by transaction. Blocks. */
+	/**
+	 * Reads the versions of a value up to and including its state in the given snapshot,
+	 * keyed by transaction id. Blocks while reading.
+	 */
 	NavigableMap<Long, Version> read(ValueAddress key, StoredValues stored) {
 		NavigableMap<Long, Version> versions = new TreeMap<>();
 		String folder = this.folders.get(key);
@@ -72,16 +84,23 @@ final class ValueHistory {
 		Version now = (value != null) ? new Version(value.text(), value.zxid()) : new Version(null, deleted);
 		versions.put(now.zxid(), now);
 		for (Version version : recorded.subList(recorded.indexOf(now) + 1, recorded.size())) {
-			// After a restore, only the order of the records is as it was.
+			// A restore preserves the order of the records, but not the transaction ids.
+			// So place each version before its successor.
 			versions.put(Math.min(version.zxid(), versions.firstKey() - 1), version);
 		}
 		return versions;
 	}
 
+	/**
+	 * Returns the names of a znode's children, or an empty list if they cannot be read.
+	 */
 	private List<String> children(String path) {
 		return Objects.requireNonNullElse(ask(() -> this.client.getChildren().forPath(path)), List.of());
 	}
 
+	/**
+	 * Reads and parses a history record. Returns {@code null} if it cannot be read.
+	 */
 	private @Nullable Version record(String path) {
 		return ask(() -> {
 			Stat stat = new Stat();
@@ -90,6 +109,10 @@ final class ValueHistory {
 		});
 	}
 
+	/**
+	 * Runs a ZooKeeper request. Returns {@code null} if the client is disconnected or the
+	 * request fails, and logs a failure.
+	 */
 	private <T> @Nullable T ask(Callable<T> request) {
 		try {
 			return this.client.getZookeeperClient().isConnected() ? request.call() : null;
@@ -102,7 +125,10 @@ final class ValueHistory {
 		}
 	}
 
-	/** A value or, without a text, a deletion; and the transaction that wrote it. */
+	/**
+	 * A version of a value, with the id of the transaction that wrote it. The text is
+	 * {@code null} for a deletion.
+	 */
 	record Version(@Nullable String text, long zxid) {
 	}
 

@@ -28,6 +28,11 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBooleanProperty(name = "spring.cloud.loadbalancer.enabled", matchIfMissing = true)
 public final class AheadOfTimeLoadBalancerAutoConfiguration {
 
+	/**
+	 * Creates a factory whose load balancers are processed at build time: one for each
+	 * service that has its own properties or configuration, and one for all other
+	 * services.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	LoadBalancerClientFactory rosterLoadBalancerClientFactory(LoadBalancerClientsProperties properties,
@@ -36,11 +41,15 @@ public final class AheadOfTimeLoadBalancerAutoConfiguration {
 		Stream<LoadBalancerClientSpecification> processed = Stream
 			.concat(Stream.of(AnyServiceClientFactory.ANY), servicesWithProperties(environment))
 			.map((service) -> new LoadBalancerClientSpecification(service, new Class<?>[0]));
-		// The last one counts: a service may have a configuration of its own.
+		// The last specification of a service wins, so the application's own
+		// configurations come last.
 		factory.setConfigurations(Stream.concat(processed, configurations.stream()).toList());
 		return factory;
 	}
 
+	/**
+	 * Returns the names of the services under {@code spring.cloud.loadbalancer.clients}.
+	 */
 	private static Stream<String> servicesWithProperties(Environment environment) {
 		return Binder.get(environment)
 			.bind("spring.cloud.loadbalancer.clients", Bindable.mapOf(String.class, Object.class))

@@ -11,12 +11,15 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.support.GenericApplicationContext;
 
 /**
- * Makes the load balancers of an application that was processed ahead of time. Spring
- * Cloud's own factory then fails for each service that was not named at build time.
+ * Creates the load balancers of an application that was processed ahead of time. Unlike
+ * Spring Cloud's factory, it also supports services that were not known at build time.
  */
 final class AnyServiceClientFactory extends CachingClientFactory {
 
-	/** Is processed as a service, and stands for each one that was not named. */
+	/**
+	 * The name of a pseudo service, whose generated initializer is used for all services
+	 * that were not known at build time.
+	 */
 	static final String ANY = "any-service";
 
 	private final LoadBalancerClientsProperties properties;
@@ -29,12 +32,19 @@ final class AnyServiceClientFactory extends CachingClientFactory {
 		this.initializers = initializers;
 	}
 
-	/** The generated code calls this with an initializer for each processed service. */
+	/**
+	 * Returns a new factory with the given initializers. The generated code calls this
+	 * method with an initializer for each processed service.
+	 */
 	@Override
 	public LoadBalancerClientFactory withApplicationContextInitializers(Map<String, Object> initializers) {
 		return new AnyServiceClientFactory(this.properties, initializers);
 	}
 
+	/**
+	 * Creates and refreshes the child context of a service, using the service's
+	 * initializer or else the initializer of {@link #ANY}.
+	 */
 	@Override
 	@SuppressWarnings("unchecked") // the generated code has objects
 	public GenericApplicationContext createContext(String name) {

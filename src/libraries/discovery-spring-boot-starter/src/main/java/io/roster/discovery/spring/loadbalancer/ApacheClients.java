@@ -28,8 +28,9 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * What Apache's clients do otherwise for a load-balanced request. The customizers run
- * before those of the application, so its own connect timeout and retry strategy win.
+ * Customizations of Apache HttpClient that apply only to load-balanced requests. The
+ * customizers run before the application's, so the application's own connect timeout and
+ * retry strategy take precedence.
  */
 final class ApacheClients {
 
@@ -37,8 +38,10 @@ final class ApacheClients {
 	}
 
 	/**
-	 * The blocking client has a place for others between its redirects. So its builder
-	 * stays one that Spring Boot's {@code TestRestTemplate} can set options of.
+	 * Adds an interceptor that reports the instance's response to the current
+	 * {@link Attempt}. The blocking client runs this interceptor between redirects. Its
+	 * builder therefore need not be replaced, and Spring Boot's {@code TestRestTemplate}
+	 * can still set options on it.
 	 */
 	static void observe(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.REDIRECT.name(), Attempt.class.getName(),
@@ -55,8 +58,12 @@ final class ApacheClients {
 	}
 
 	/**
-	 * For a builder of the application, whose retry strategy cannot be read, and must
-	 * stay for its other calls. No strategy repeats a request whose body is a stream.
+	 * Prevents the client from retrying a load-balanced, non-idempotent request after an
+	 * error status. Replaces the body of the sent request with a stream, because the
+	 * client never retries such a request.
+	 * <p>
+	 * Used for a builder that the application defines. Its retry strategy cannot be read,
+	 * and must remain in effect for other calls.
 	 */
 	static void sendPostsOnce(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.RETRY.name(), Failover.class.getName(), (request, scope, chain) -> {
@@ -69,6 +76,10 @@ final class ApacheClients {
 		});
 	}
 
+	/**
+	 * Returns the current thread's attempt if the route leads to its instance, and
+	 * otherwise {@code null}.
+	 */
 	private static @Nullable Attempt sending(@Nullable RouteInfo route) {
 		if (route == null) {
 			return null;
@@ -77,13 +88,17 @@ final class ApacheClients {
 		return Attempt.sending(target.getSchemeName(), target.getHostName(), target.getPort());
 	}
 
+	/**
+	 * Sets the connect timeout and the retry strategy of the blocking client.
+	 */
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	static final class Blocking implements HttpClientReplacement.Neutral,
 			ClientHttpRequestFactoryBuilderCustomizer<HttpComponentsClientHttpRequestFactoryBuilder> {
 
 		/**
-		 * A connection manager does not show its configuration. Spring Boot builds the
-		 * configuration just before the manager, on the same thread.
+		 * Passes the connection configuration to the customizer of the connection
+		 * manager, which does not expose it. Spring Boot builds the configuration just
+		 * before the manager, on the same thread.
 		 */
 		private static final ThreadLocal<ConnectionConfig.@Nullable Builder> CONFIG = new ThreadLocal<>();
 
@@ -95,6 +110,10 @@ final class ApacheClients {
 				.withHttpClientCustomizer((client) -> client.setRetryStrategy(new AnswersAreFinal()));
 		}
 
+		/**
+		 * Applies {@link Failover#CONNECT_TIMEOUT} to load-balanced connections, unless
+		 * the application has set a connect timeout.
+		 */
 		private static void setConnectTimeout(PoolingHttpClientConnectionManagerBuilder connections) {
 			ConnectionConfig.Builder config = CONFIG.get();
 			CONFIG.remove();
@@ -109,6 +128,9 @@ final class ApacheClients {
 
 	}
 
+	/**
+	 * Sets the retry strategy of the reactive client.
+	 */
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	static final class Reactive implements HttpClientReplacement.Neutral,
 			ClientHttpConnectorBuilderCustomizer<HttpComponentsClientHttpConnectorBuilder> {
@@ -120,6 +142,9 @@ final class ApacheClients {
 
 	}
 
+	/**
+	 * Sets the retry strategy of the client that OpenFeign uses.
+	 */
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	static final class Feign implements HttpClientBuilderCustomizer {
 
@@ -131,9 +156,12 @@ final class ApacheClients {
 	}
 
 	/**
-	 * Apache's default repeats every request, also a {@code POST}, after 503 and 429. Its
-	 * repetition of an idempotent request without an answer stays: this replaces a kept
-	 * connection that a healthy instance has closed.
+	 * Retry strategy that never retries a load-balanced request that has received a
+	 * response. Apache's default retries every request, even a {@code POST}, after status
+	 * 503 or 429.
+	 * <p>
+	 * An idempotent request without a response is still retried, because this replaces a
+	 * pooled connection that a healthy instance has closed.
 	 */
 	private static final class AnswersAreFinal extends DefaultHttpRequestRetryStrategy {
 
@@ -142,7 +170,11 @@ final class ApacheClients {
 			return super.retryRequest(response, count, context) && !isBalanced(context);
 		}
 
-		/** Spring copies the attributes of a reactive request into the context. */
+		/**
+		 * Returns whether a request is load-balanced. The attempt of a blocking request
+		 * is bound to the thread. The attempt of a reactive request is an attribute,
+		 * which Spring copies into the context.
+		 */
 		private static boolean isBalanced(HttpContext context) {
 			return context.getAttribute(Attempt.ATTRIBUTE) != null
 					|| sending(HttpClientContext.cast(context).getHttpRoute()) != null;

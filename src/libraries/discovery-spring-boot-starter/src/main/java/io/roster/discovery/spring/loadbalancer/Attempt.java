@@ -22,40 +22,56 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 
 /**
- * One request to one instance: counted as in flight and observed, until the first of its
- * methods ends it.
+ * A single attempt to send a request to one instance. The attempt is observed and counted
+ * as in flight until it is first reported as answered, failed or closed.
  * <p>
- * Around the exchange with the instance, a client does more: interceptors call other
- * servers, and redirects lead to them. So the innermost part of the client that can tell
- * them apart reports how the exchange ended. It finds the attempt as an attribute of the
- * request or, if the client blocks, on its own thread.
+ * An HTTP client may also contact other servers during a call, through interceptors and
+ * redirects. The result is therefore reported by the innermost component that can
+ * distinguish those requests from the exchange with the instance. This component finds
+ * the attempt in a request attribute or, in a blocking client, bound to the current
+ * thread.
  */
 public final class Attempt implements AutoCloseable {
 
 	static final String ATTRIBUTE = Attempt.class.getName();
 
-	/** The metric and the span of one attempt, until the head of the answer. */
+	/**
+	 * The name of the metric and span that cover an attempt until the response headers
+	 * arrive.
+	 */
 	public static final String OBSERVATION = "roster.discovery.attempts";
 
 	private static final int LONGEST_CONNECT_MILLIS = 1_000;
 
-	/** A smaller body fits into the buffers, so its client can read an early answer. */
+	/**
+	 * The size above which a body counts as an upload. A smaller body fits into the
+	 * buffers, so the client can still read an early response.
+	 */
 	private static final int UPLOAD_BYTES = 64 * 1024;
 
 	private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
 	private final @Nullable Observation parent;
 
-	/** {@code null} if the client has no adapter, which would report its exchange. */
+	/**
+	 * The retry state of the request, or {@code null} if the client has no failover
+	 * adapter to report its exchange.
+	 */
 	private final @Nullable Attempts attempts;
 
-	/** Whether the request has had an attempt before this one. */
+	/**
+	 * Whether this attempt is a retry.
+	 */
 	final boolean repeated;
 
-	/** The exception of the attempt before this one, if it had one. */
+	/**
+	 * The exception of the previous attempt, if any.
+	 */
 	final @Nullable Throwable earlier;
 
-	/** Is shared by all attempts of the request. */
+	/**
+	 * The final result, which all attempts of the request share.
+	 */
 	final RequestResult result;
 
 	private long begunAt;
@@ -70,23 +86,40 @@ public final class Attempt implements AutoCloseable {
 
 	private @Nullable Outcome outcome;
 
-	/** The client follows no redirect within the exchange: nobody else can fail in it. */
+	/**
+	 * Whether the client follows no redirects within the exchange, so that a failure
+	 * cannot come from another server.
+	 */
 	volatile boolean alone;
 
-	/** A gateway waits for its own client. A timeout is then no fault of the instance. */
+	/**
+	 * Whether a gateway is waiting for the request body from its own caller. A timeout in
+	 * this state does not count against the instance.
+	 */
 	volatile boolean awaitsBody;
 
-	/** A part of a stream has been passed on, so the request cannot be sent again. */
+	/**
+	 * Whether part of a stream has been forwarded, so that the request cannot be retried.
+	 */
 	volatile boolean consumed;
 
-	/** Whether the client of the WebFlux gateway that makes this attempt has left. */
+	/**
+	 * Tests whether the caller of the WebFlux gateway that makes this attempt has
+	 * disconnected.
+	 */
 	volatile BooleanSupplier clientDisconnected = () -> false;
 
 	private volatile boolean upload;
 
+	/**
+	 * The status of the response that ended this attempt, or 0.
+	 */
 	private volatile int status;
 
-	/** Differs from the first status after a redirect, or an interceptor's own retry. */
+	/**
+	 * The status of the latest response. Differs from {@link #status} after a redirect or
+	 * an interceptor's own retry.
+	 */
 	private int lastStatus;
 
 	Attempt(@Nullable Attempts attempts, @Nullable Observation parent) {
@@ -97,6 +130,9 @@ public final class Attempt implements AutoCloseable {
 		this.result = new RequestResult();
 	}
 
+	/**
+	 * Creates a retry of the previous attempt, and resets their shared result.
+	 */
 	private Attempt(Attempt previous, @Nullable Throwable failure) {
 		this.attempts = previous.attempts;
 		this.parent = previous.parent;
@@ -106,7 +142,11 @@ public final class Attempt implements AutoCloseable {
 		this.result.ended(Outcome.UNKNOWN, 0);
 	}
 
-	/** The attempt that an adapter has left in its request or thread, or a new one. */
+	/**
+	 * Returns the attempt that an adapter has stored in the request or bound to the
+	 * thread, provided that it has no instance yet. Otherwise creates an attempt without
+	 * an adapter.
+	 */
 	static Attempt of(@Nullable RequestData request) {
 		Attempt left = (request != null && request.getAttributes().get(ATTRIBUTE) instanceof Attempt own) ? own
 				: CURRENT.get();
@@ -117,19 +157,28 @@ public final class Attempt implements AutoCloseable {
 		return new Attempt((Attempts) null, null);
 	}
 
+	/**
+	 * Returns the retry state of the request. Without an adapter, returns a new state
+	 * that allows a single attempt.
+	 */
 	Attempts attempts() {
 		return (this.attempts != null) ? this.attempts : new Attempts(1, false);
 	}
 
-	/** Returns whether {@link Failover} sends this attempt, and reports its result. */
+	/**
+	 * Returns whether {@link Failover} is responsible for sending this attempt and
+	 * reporting its result.
+	 */
 	boolean hasAdapter() {
 		return this.attempts != null;
 	}
 
 	/**
-	 * Returns the next attempt, or {@code null} if the request ends with this one.
-	 * @param failure the client's exception, or {@code null} if it returned an answer
-	 * @param retry the settings of the called service
+	 * Decides whether to retry the request after a connection failure or a retryable
+	 * status, and counts this attempt towards the limit.
+	 * @param failure the client's exception, or {@code null} if it returned a response
+	 * @param retry the retry settings of the called service
+	 * @return the next attempt, or {@code null} if this attempt is the last
 	 */
 	synchronized @Nullable Attempt next(@Nullable Throwable failure, LoadBalancerProperties.Retry retry) {
 		if (this.outcome == null || this.consumed) {
@@ -146,8 +195,8 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Moves the request to a new attempt, for an exchange that outlasts the client's
-	 * call. The end of this attempt then says nothing.
+	 * Moves the in-flight request to a new attempt and returns it, for an exchange that
+	 * outlasts the client's call. Ending this attempt then has no effect.
 	 */
 	synchronized Attempt takeOver() {
 		Attempt taken = new Attempt(this.attempts, this.parent);
@@ -162,9 +211,10 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * The attempt whose request this thread is sending.
-	 * @param uri where the thread sends something
-	 * @return {@code null} if this goes elsewhere, as the calls of an interceptor do
+	 * Returns the current thread's attempt if the URI addresses its instance.
+	 * @param uri the target of the request that the thread is sending
+	 * @return the attempt, or {@code null} if there is none or the request goes to
+	 * another server, as an interceptor's own calls do
 	 */
 	static @Nullable Attempt sending(URI uri) {
 		return sending(uri.getScheme(), uri.getHost(), uri.getPort());
@@ -176,8 +226,8 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Sends the request with a client that blocks. Its parts find the attempt by
-	 * {@link #sending}.
+	 * Runs a blocking call with this attempt bound to the current thread, where the
+	 * client's components can find it through {@link #sending}.
 	 */
 	<T> T onThisThread(Sending<T> request) throws IOException {
 		Attempt outer = CURRENT.get();
@@ -191,11 +241,11 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Observes a request of a client that chooses its instance by itself.
-	 * @param chosen the instance
-	 * @param begun its count of the request
-	 * @param registry gets the observation
-	 * @return the attempt
+	 * Creates and starts an attempt for a client that chooses its instance by itself.
+	 * @param chosen the instance that receives the request
+	 * @param begun the call that counts the request as in flight
+	 * @param registry the registry for the observation
+	 * @return the started attempt
 	 */
 	public static Attempt begun(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
 		Attempt attempt = withoutAdapter();
@@ -203,7 +253,10 @@ public final class Attempt implements AutoCloseable {
 		return attempt;
 	}
 
-	/** The request may have been cancelled while its instance was chosen. */
+	/**
+	 * Records the chosen instance and starts the observation. If the request was
+	 * cancelled while the instance was being chosen, only ends the call.
+	 */
 	synchronized void begin(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
 		if (this.ended) {
 			begun.end(Outcome.UNKNOWN);
@@ -228,6 +281,9 @@ public final class Attempt implements AutoCloseable {
 		return this.instance;
 	}
 
+	/**
+	 * Returns whether a URI has the host and port of the chosen instance.
+	 */
 	boolean isTo(URI uri) {
 		return isTo(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
@@ -238,12 +294,17 @@ public final class Attempt implements AutoCloseable {
 				&& port(chosen.getPort(), scheme) == port(port, scheme);
 	}
 
-	/** Without the brackets that an IPv6 address has in a URI. */
+	/**
+	 * Removes the brackets that enclose an IPv6 address in a URI.
+	 */
 	private static String bare(String host) {
 		return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
 	}
 
-	/** An instance may have no port either: that of its scheme is meant. */
+	/**
+	 * Returns the given port or, if it is negative, the default port of the URI's scheme.
+	 * Both URIs and instances may lack a port.
+	 */
 	static int port(int port, URI uri) {
 		return port(port, uri.getScheme());
 	}
@@ -255,12 +316,18 @@ public final class Attempt implements AutoCloseable {
 		return ("https".equalsIgnoreCase(scheme) || "wss".equalsIgnoreCase(scheme)) ? 443 : 80;
 	}
 
-	/** Tells the length of the body, which is negative for a stream. */
+	/**
+	 * Records whether the request is an upload, which is a large or streamed body.
+	 * @param bytes the length of the body, or a negative number for a stream
+	 */
 	void sends(long bytes) {
 		this.upload = bytes < 0 || bytes > UPLOAD_BYTES;
 	}
 
-	/** Runs the exchange with the instance, and reports how it ended. */
+	/**
+	 * Runs the exchange with the instance, and records its status or failure. Rethrows a
+	 * failure, wrapping an unchecked connection failure in an {@link IOException}.
+	 */
 	<T> T exchange(Sending<T> exchange, Failover.Blocking<T, Integer> status) throws IOException {
 		try {
 			T answer = exchange.send();
@@ -272,7 +339,8 @@ public final class Attempt implements AutoCloseable {
 			throw ex;
 		}
 		catch (RuntimeException ex) {
-			// Jetty's client has one for a request that the instance has not processed
+			// Jetty's client throws an unchecked exception for a request that the
+			// instance has not processed.
 			if (ConnectionFailure.of(ex) != Outcome.UNKNOWN && failedHereOrElsewhere(ex).isOfConnection()) {
 				throw new IOException(ex.getMessage(), ex);
 			}
@@ -281,9 +349,14 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * A client that follows redirects by itself does not tell who refused a connection:
-	 * the instance is asked, which blocks. Whoever has refused a request, the instance
-	 * may have carried it out.
+	 * Ends the attempt with a failure that may come from the instance or from the target
+	 * of a redirect. A client that follows redirects by itself does not reveal which
+	 * server failed.
+	 * <p>
+	 * After a refused connection, this method therefore blocks to test whether the
+	 * instance accepts connections. A request that was refused as unprocessed counts as
+	 * dropped, because the instance may have processed it before redirecting.
+	 * @return the outcome that determines whether the request is retried
 	 */
 	Outcome failedHereOrElsewhere(Throwable cause) {
 		Outcome how = ConnectionFailure.of(cause);
@@ -293,6 +366,9 @@ public final class Attempt implements AutoCloseable {
 		return (!this.alone && how == Outcome.NOT_PROCESSED) ? exchanged(Outcome.DROPPED, cause) : failed(cause);
 	}
 
+	/**
+	 * Opens a test connection to the chosen instance, and returns whether that succeeds.
+	 */
 	private boolean acceptsConnections() {
 		ServiceInstance chosen = instance();
 		if (chosen == null) {
@@ -309,8 +385,8 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * The head of the instance's own answer is there.
-	 * @param status as in HTTP
+	 * Ends the attempt because the response headers of the instance have arrived.
+	 * @param status the HTTP status code
 	 */
 	public void answered(int status) {
 		synchronized (this) {
@@ -325,7 +401,12 @@ public final class Attempt implements AutoCloseable {
 		end("answered", null, Outcome.of(status));
 	}
 
-	/** The exchange failed. After an answer, something else did, such as a redirect. */
+	/**
+	 * Classifies a failure of the exchange, and ends the attempt. A failure after a
+	 * response has another origin, such as a redirect, and does not replace the
+	 * response's outcome.
+	 * @return the outcome that determines whether the request is retried
+	 */
 	Outcome failed(Throwable cause) {
 		Outcome how = ConnectionFailure.of(cause);
 		if (how == Outcome.UNKNOWN && this.attempts != null && ConnectionFailure.isNoHttp(cause)) {
@@ -334,12 +415,20 @@ public final class Attempt implements AutoCloseable {
 		return exchanged((how == Outcome.DROPPED && this.upload) ? Outcome.UPLOAD_DROPPED : how, cause);
 	}
 
-	/** The source of the body, or the caller of a gateway, ended the exchange. */
+	/**
+	 * Ends the attempt with a failure that does not count against the instance, because
+	 * it comes from the source of the body or from the caller of a gateway.
+	 */
 	void endedElsewhere(Throwable cause) {
 		exchanged(Outcome.UNKNOWN, cause);
 	}
 
-	/** An interceptor may send the request more than once. The furthest one counts. */
+	/**
+	 * Records a failed exchange and ends the attempt. An interceptor may send the request
+	 * more than once, so the attempt keeps the outcome in which the instance has most
+	 * likely processed the request.
+	 * @return the outcome that is kept
+	 */
 	private Outcome exchanged(Outcome how, Throwable cause) {
 		Outcome furthest;
 		synchronized (this) {
@@ -352,8 +441,10 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * The client's call has ended. An adapter has reported the exchange before, so this
-	 * end is that of an interceptor. So is a bare timeout: HTTP libraries wrap theirs.
+	 * Ends the attempt when the client's call completes. The result counts for the
+	 * instance only if there is no adapter: an adapter has already reported the exchange,
+	 * so this result comes from an interceptor. An unwrapped {@link TimeoutException}
+	 * also comes from an interceptor, because HTTP libraries wrap their timeouts.
 	 */
 	void completed(int status, @Nullable Throwable cause) {
 		if (this.attempts != null || cause instanceof TimeoutException) {
@@ -368,19 +459,28 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Ends an attempt that has no answer.
-	 * @param outcome what happened
+	 * Ends an attempt that has received no response. Does nothing if it has already
+	 * ended.
+	 * @param outcome the outcome to record for the instance
 	 */
 	public void end(Outcome outcome) {
 		end("unknown", null, outcome);
 	}
 
-	/** The request was cancelled, or nobody knows how it ended. */
+	/**
+	 * Ends the attempt as cancelled, unless it has already ended. The outcome is unknown
+	 * instead if a gateway is still waiting for the request body.
+	 */
 	@Override
 	public void close() {
 		end(this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED);
 	}
 
+	/**
+	 * Records the result, ends the in-flight call and stops the observation. Only the
+	 * first invocation has an effect.
+	 * @param tag the value of the observation's {@code outcome} tag
+	 */
 	private void end(String tag, @Nullable Throwable cause, Outcome end) {
 		Call running;
 		synchronized (this) {
@@ -401,9 +501,9 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * What a client does that blocks.
+	 * A blocking I/O operation of an HTTP client.
 	 *
-	 * @param <T> the answer
+	 * @param <T> the result type
 	 */
 	interface Sending<T> {
 

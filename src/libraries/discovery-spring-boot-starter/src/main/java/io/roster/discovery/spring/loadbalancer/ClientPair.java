@@ -20,10 +20,10 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The HTTP client that Spring Boot has configured, and a second one for load-balanced
- * requests, which is built at the first of them.
+ * Base class that holds the HTTP client that Spring Boot has configured, and a second,
+ * lazily created client for load-balanced requests.
  *
- * @param <C> the kind of client
+ * @param <C> the client type
  */
 abstract class ClientPair<C> implements DisposableBean {
 
@@ -32,14 +32,16 @@ abstract class ClientPair<C> implements DisposableBean {
 	final C usual;
 
 	/**
-	 * Whether the application has customized the client, which then follows redirects.
+	 * Whether the application has customized the client. A customized client follows
+	 * redirects by itself.
 	 */
 	final boolean customized;
 
 	private final Function<HttpClientSettings, C> builder;
 
 	/**
-	 * The last arguments of each setter and lifecycle method, in the order of the calls.
+	 * The calls to replay on the second client: the latest arguments of each setter and
+	 * lifecycle method, in call order.
 	 */
 	private final Map<Method, @Nullable Object[]> changes = new LinkedHashMap<>();
 
@@ -52,9 +54,16 @@ abstract class ClientPair<C> implements DisposableBean {
 		this.customized = customized;
 	}
 
-	/** Whether the read timeout also runs while the client connects. */
+	/**
+	 * Returns whether the client's read timeout includes the time to connect.
+	 */
 	abstract boolean timesWholeExchange();
 
+	/**
+	 * Returns the client for load-balanced requests, creating it on first use. This
+	 * client has a default connect timeout and, unless customized, follows no redirects.
+	 * The original client is reused if it already has these settings.
+	 */
 	synchronized C balanced() {
 		if (this.balanced == null) {
 			HttpClientSettings own = this.settings
@@ -65,6 +74,9 @@ abstract class ClientPair<C> implements DisposableBean {
 		return this.balanced;
 	}
 
+	/**
+	 * Builds a client, and replays the recorded setter and lifecycle calls on it.
+	 */
 	private C build(HttpClientSettings settings) {
 		C client = this.builder.apply(settings);
 		this.changes.forEach((method, arguments) -> ReflectionUtils.invokeMethod(method, client, arguments));
@@ -72,13 +84,17 @@ abstract class ClientPair<C> implements DisposableBean {
 	}
 
 	/**
-	 * Returns this pair as an instance of the class that Spring Boot has built. Its
-	 * setters and lifecycle methods apply to both clients.
+	 * Returns a proxy for this pair that is an instance of the original client's class.
+	 * The proxy's setters and lifecycle methods apply to both clients.
 	 */
 	C withOriginalClass(Class<C> contract) {
 		return SubclassProxies.decorate(contract, this.usual, contract.cast(this), this::applyToBoth);
 	}
 
+	/**
+	 * Invokes a method on the original client. Also applies it to the load-balanced
+	 * client if it returns {@code void}.
+	 */
 	private synchronized @Nullable Object applyToBoth(MethodInvocation call) throws Throwable {
 		Method method = call.getMethod();
 		if (this.usual instanceof SmartLifecycle && method.getName().equals("stop")
@@ -94,6 +110,10 @@ abstract class ClientPair<C> implements DisposableBean {
 		return result;
 	}
 
+	/**
+	 * Invokes a method on the load-balanced client, or records the call if that client
+	 * does not exist yet. Does nothing if both clients are the same object.
+	 */
 	private void applyToBalanced(Method method, @Nullable Object... arguments) throws Throwable {
 		ReflectionUtils.makeAccessible(method);
 		if (this.balanced == null) {
@@ -105,7 +125,11 @@ abstract class ClientPair<C> implements DisposableBean {
 		}
 	}
 
-	/** It must expire first, or a silent host looks like a slow answer. */
+	/**
+	 * Returns {@link Failover#CONNECT_TIMEOUT}, limited to three quarters of a read
+	 * timeout that includes connecting. The connect timeout must expire first, or an
+	 * unreachable host would look like a slow response.
+	 */
 	private Duration connectTimeout() {
 		Duration read = this.settings.readTimeout();
 		Duration most = (read != null && timesWholeExchange()) ? read.multipliedBy(3).dividedBy(4) : Duration.ZERO;

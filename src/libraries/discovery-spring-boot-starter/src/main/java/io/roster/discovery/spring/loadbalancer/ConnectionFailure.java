@@ -29,44 +29,66 @@ public final class ConnectionFailure {
 			HttpConnectTimeoutException.class, NoRouteToHostException.class, UnknownHostException.class,
 			UnresolvedAddressException.class);
 
-	/** The one timeout of Apache's client that ends before anything is sent. */
+	/**
+	 * The only timeout of Apache's client that expires before anything is sent.
+	 */
 	private static final String APACHE_CONNECT_TIMEOUT = "org.apache.hc.client5.http.ConnectTimeoutException";
 
 	private static final Set<String> CONNECT_TIMEOUTS = Set.of("connect timed out", "connect timeout");
 
 	/**
-	 * How the clients name a stream of HTTP/2 that the server has not processed: the
-	 * JDK's, Apache's and Jetty's.
+	 * The messages with which the JDK, Apache and Jetty clients report an HTTP/2 stream
+	 * that the server has not processed.
 	 */
 	private static final Set<String> UNPROCESSED_STREAMS = Set.of("Received RST_STREAM: Stream not processed",
 			"request not processed by peer", "Stream reset (7)", "refused_stream_error");
 
-	/** What Jetty throws for a stream after the last one of a connection. */
+	/**
+	 * Jetty's exception for a stream beyond the last stream of a connection.
+	 */
 	private static final String JETTY_RETRYABLE = "org.eclipse.jetty.http2.RetryableStreamException";
 
-	/** The JDK's client refuses by itself what the connection has no room for. */
+	/**
+	 * The message with which the JDK's client itself rejects a request that exceeds the
+	 * connection's stream limit.
+	 */
 	private static final String NO_ROOM = "too many concurrent streams";
 
 	/**
-	 * Of Reactor Netty, Jetty, and the gateway on WebFlux. A subclass of
-	 * {@link TimeoutException} comes from a full pool of connections.
+	 * The read timeouts of Reactor Netty, Jetty and the WebFlux gateway. The class must
+	 * match exactly, because a subclass of {@link TimeoutException} indicates an
+	 * exhausted connection pool.
 	 */
 	private static final Set<String> READ_TIMEOUTS = Set.of("io.netty.handler.timeout.ReadTimeoutException",
 			TimeoutException.class.getName(), "org.springframework.cloud.gateway.support.TimeoutException");
 
-	/** Reactor Netty's patience, which comes in an IOException from its blocking side. */
+	/**
+	 * Reactor Netty's write timeout, which the blocking client wraps in an
+	 * {@link IOException}.
+	 */
 	private static final String NETTY_WRITE_TIMEOUT = "io.netty.handler.timeout.WriteTimeoutException";
 
-	/** What Reactor Netty throws for a pooled connection that the server has closed. */
+	/**
+	 * Reactor Netty's exception for a pooled connection that the server has closed.
+	 */
 	private static final String REACTOR_NETTY_ABORTED = "reactor.netty.channel.AbortedException";
 
-	/** A full pool of connections, and an answer that is none. */
+	/**
+	 * The exceptions that indicate an exhausted connection pool or a malformed response,
+	 * rather than a broken connection.
+	 */
 	private static final Set<Class<? extends Throwable>> NOT_THE_CONNECTION = Set.of(InterruptedIOException.class,
 			TimeoutException.class, ProtocolException.class);
 
 	private ConnectionFailure() {
 	}
 
+	/**
+	 * Classifies an exception by its chain of causes.
+	 * @param failure the exception of an HTTP client, or {@code null}
+	 * @return the outcome, which is {@link Outcome#UNKNOWN} if the exception is not
+	 * recognized
+	 */
 	public static Outcome of(@Nullable Throwable failure) {
 		if (isCausedBy(failure, ConnectionFailure::isBeforeSending)) {
 			return Outcome.REFUSED;
@@ -89,15 +111,18 @@ public final class ConnectionFailure {
 				|| READ_TIMEOUTS.contains(cause.getClass().getName());
 	}
 
-	/** The text is that of a socket in a virtual thread. */
+	/**
+	 * Returns whether an exception results from an interrupt. A socket on a virtual
+	 * thread indicates this only in the message.
+	 */
 	private static boolean isInterrupt(Throwable cause) {
 		return cause instanceof InterruptedException || cause instanceof ClosedByInterruptException
 				|| "Closed by interrupt".equals(cause.getMessage());
 	}
 
 	/**
-	 * Whether the answer is no HTTP. Netty's decoder says so by an
-	 * {@link IllegalArgumentException}.
+	 * Returns whether a failure was caused by a response that is not valid HTTP. Netty's
+	 * decoder reports this with an {@link IllegalArgumentException}.
 	 */
 	static boolean isNoHttp(@Nullable Throwable failure) {
 		return isCausedBy(failure,
@@ -105,8 +130,9 @@ public final class ConnectionFailure {
 	}
 
 	/**
-	 * An {@code IOException} that a client has made of something else says nothing about
-	 * the connection: of a full pool, for example. A wrong certificate does.
+	 * Returns whether a cause shows that the failure is not a broken connection. Clients
+	 * also wrap other problems in an {@code IOException}, such as an exhausted pool. An
+	 * invalid certificate does count as a connection failure.
 	 */
 	private static boolean isOfTheCaller(Throwable cause) {
 		return isInstance(cause, NOT_THE_CONNECTION) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
@@ -114,6 +140,9 @@ public final class ConnectionFailure {
 						&& !(cause instanceof GeneralSecurityException));
 	}
 
+	/**
+	 * Returns whether no connection could be opened, so that nothing was sent.
+	 */
 	private static boolean isBeforeSending(Throwable cause) {
 		return isInstance(cause, BEFORE_SENDING) || cause.getClass().getName().equals(APACHE_CONNECT_TIMEOUT)
 				|| isConnectTimeoutOfASocket(cause);
@@ -125,18 +154,26 @@ public final class ConnectionFailure {
 	}
 
 	/**
-	 * Only its text tells it from a slow answer: that of
-	 * {@code sun.nio.ch.NioSocketImpl}, and that of Jetty's {@code ClientConnector}.
+	 * Returns whether a socket timeout occurred while connecting. Only the message
+	 * distinguishes it from a read timeout. The known messages come from
+	 * {@code sun.nio.ch.NioSocketImpl} and Jetty's {@code ClientConnector}.
 	 */
 	private static boolean isConnectTimeoutOfASocket(Throwable cause) {
 		return cause instanceof SocketTimeoutException && cause.getMessage() != null
 				&& CONNECT_TIMEOUTS.contains(cause.getMessage().toLowerCase(Locale.ROOT));
 	}
 
+	/**
+	 * Returns whether an exception is an {@link IOException}, or Reactor Netty's
+	 * exception for a closed connection.
+	 */
 	private static boolean isOfTheConnection(Throwable cause) {
 		return cause instanceof IOException || cause.getClass().getName().equals(REACTOR_NETTY_ABORTED);
 	}
 
+	/**
+	 * Returns whether the failure itself or any of its causes matches the predicate.
+	 */
 	private static boolean isCausedBy(@Nullable Throwable failure, Predicate<Throwable> kind) {
 		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(kind);
 	}

@@ -17,10 +17,10 @@ import org.springframework.http.HttpRequest;
 import org.springframework.http.client.support.HttpRequestWrapper;
 
 /**
- * Adds the headers and the versioned content type of
- * {@code spring.cloud.zookeeper.dependencies} to the requests of {@code RestTemplate} and
- * {@code RestClient}. Spring Cloud ZooKeeper does so for one {@code RestTemplate}, and
- * only together with its own load balancing.
+ * Adds the headers and the versioned content type from
+ * {@code spring.cloud.zookeeper.dependencies} to {@code RestTemplate} and
+ * {@code RestClient} requests. Spring Cloud ZooKeeper adds them only for a single
+ * {@code RestTemplate}, and only if its own load balancing is enabled.
  */
 record DependencyHeaders(ZookeeperDependencies dependencies) implements LoadBalancerRequestTransformer {
 

@@ -17,9 +17,10 @@ import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 
 /**
- * The view that the load balancer of one service has of Spring Cloud's cache. A cached
- * list is valid only until the service changes in the directory. So Roster's instances
- * are always current, and other registries are not asked for each request.
+ * Decorates Spring Cloud's cache manager for the load balancer of one service. A cached
+ * instance list is valid only until the service changes in the directory. As a result,
+ * Roster's instances are always current, while other registries are not queried for each
+ * request.
  */
 @SuppressWarnings("ReferenceEquality") // the directory replaces the objects that change
 final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
@@ -28,7 +29,10 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 
 	private final ServiceLookup lookup;
 
-	/** By service, the directory's list at the time when the cache was written. */
+	/**
+	 * The directory's instance list at the time when the cache entry was written, by
+	 * service.
+	 */
 	private final Map<Object, List<ServiceInstance>> versions = new ConcurrentHashMap<>();
 
 	DirectoryAwareCacheManager(LoadBalancerCacheManager shared, ServiceLookup lookup) {
@@ -50,11 +54,19 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 		return this.shared.getCacheNames();
 	}
 
+	/**
+	 * Returns whether a service is unchanged in the directory since its cache entry was
+	 * written.
+	 */
 	private boolean isCurrent(Object service) {
 		List<ServiceInstance> version = this.versions.get(service);
 		return version != null && version == this.lookup.routable(service.toString());
 	}
 
+	/**
+	 * Caches an instance list and records the directory's current list, unless the given
+	 * list is already outdated.
+	 */
 	private void store(Cache cache, Object service, @Nullable Object value) {
 		List<ServiceInstance> version = this.lookup.routable(service.toString());
 		if (value instanceof List<?> instances && mayBeOutdated(instances, version)) {
@@ -67,7 +79,10 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 		}
 	}
 
-	/** The service may have changed since the supplier read the directory. */
+	/**
+	 * Returns whether a list contains Roster's instances and differs from the directory's
+	 * current list. The service may have changed since the supplier read the directory.
+	 */
 	private static boolean mayBeOutdated(List<?> instances, List<ServiceInstance> current) {
 		if (instances.stream().noneMatch(RosterServiceInstance.class::isInstance)) {
 			return false;
@@ -76,6 +91,9 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 				|| IntStream.range(0, current.size()).anyMatch((index) -> instances.get(index) != current.get(index));
 	}
 
+	/**
+	 * Cache decorator that treats the entry of a changed service as a cache miss.
+	 */
 	private final class InstanceCache implements Cache {
 
 		private final Cache cache;
@@ -104,7 +122,10 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 			return isCurrent(service) ? this.cache.get(service, type) : null;
 		}
 
-		/** Spring Cloud's suppliers do not use this method. */
+		/**
+		 * Delegates without checking the directory, because Spring Cloud's suppliers do
+		 * not use this method.
+		 */
 		@Override
 		public <T> @Nullable T get(Object key, Callable<T> loader) {
 			return this.cache.get(key, loader);

@@ -10,8 +10,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 
 /**
- * Gives the load balancer the directory's list as it is at each request, with no cache
- * and no change of threads. {@link OtherRegistries} add their instances.
+ * Supplies the load balancer with the directory's current instances for each request,
+ * without caching or switching threads. Adds the instances from {@link OtherRegistries}.
  */
 record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 		OtherRegistries others) implements ServiceInstanceListSupplier {
@@ -30,7 +30,10 @@ record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 		}));
 	}
 
-	/** Returns what {@link #get()} would emit, or {@code null} if it may have to wait. */
+	/**
+	 * Returns the list that {@link #get()} would emit, or {@code null} if the service is
+	 * not loaded yet or other registries must be consulted.
+	 */
 	@Nullable List<ServiceInstance> getNow() {
 		return this.others.isEmpty() ? this.lookup.routableIfLoaded(this.service) : null;
 	}

@@ -12,8 +12,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Logs when an instance is ejected and when it takes part again, once each, and tells
- * every {@link EjectionListener} of the application.
+ * Logs once when an instance is ejected and once when it is readmitted. Forwards every
+ * event to the application's {@link EjectionListener} beans.
  */
 record EjectionLog(
 		ObjectProvider<EjectionListener<ServiceInstance>> listeners) implements EjectionListener<ServiceInstance> {
@@ -23,7 +23,8 @@ record EjectionLog(
 	@Override
 	public void ejected(ServiceInstance instance, Ejection ejection) {
 		if (ejection.pauses() == 1) {
-			// A dead instance costs no request, and soon leaves the list.
+			// A dead instance needs no warning: it causes no failed request, and soon
+			// leaves the list.
 			log.atLevel((ejection.cause() == Ejection.Cause.FAILURES) ? Level.WARN : Level.INFO)
 				.log("{} of {} is ejected, and gets no requests until it answers again: {}", name(instance),
 						instance.getServiceId(), ejection.reason());
@@ -37,7 +38,10 @@ record EjectionLog(
 		each((listener) -> listener.readmitted(instance, reason));
 	}
 
-	/** One that throws must not fail the request that ended here. */
+	/**
+	 * Invokes each listener in order. Logs a listener's exception, so that it does not
+	 * fail the request that triggered the event.
+	 */
 	private void each(Consumer<EjectionListener<ServiceInstance>> call) {
 		this.listeners.orderedStream().forEach((listener) -> {
 			try {
@@ -49,6 +53,9 @@ record EjectionLog(
 		});
 	}
 
+	/**
+	 * Returns the id of an instance, or its {@code host:port} if it has no id.
+	 */
 	private static String name(ServiceInstance instance) {
 		String id = instance.getInstanceId();
 		return (id != null) ? id : instance.getHost() + ':' + instance.getPort();

@@ -21,35 +21,41 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.Retr
 import org.springframework.http.HttpMethod;
 
 /**
- * The loop of attempts, in a blocking and an asynchronous form. The adapter of a client
- * sends one {@link Attempt}, and reports what happened. {@link Attempts} decides about
- * the next one.
+ * The retry loop for load-balanced requests, in a blocking and a reactive variant. The
+ * adapter of an HTTP client sends one {@link Attempt} and reports its outcome.
+ * {@link Attempts} then decides whether to try another instance.
  *
- * @param maxAttempts how many instances one request is sent to at most
+ * @param maxAttempts the maximum number of instances to which a request is sent
  * @param properties returns Spring Cloud's settings for a service
  */
 record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperties> properties) {
 
 	/**
-	 * For an application that sets none. TCP sends a lost SYN again after 1 s, and once
-	 * more after 3 s (RFC 6298). So one lost packet does not fail the request.
+	 * The connect timeout that applies if the application sets none. TCP retransmits a
+	 * lost SYN after 1 s, and again after 3 s (RFC 6298), so a single lost packet does
+	 * not fail the request.
 	 */
 	static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-	/** RFC 9110, section 9.2.2. */
+	/**
+	 * The idempotent HTTP methods (RFC 9110, section 9.2.2).
+	 */
 	private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
 
 	/**
-	 * Begins a request.
-	 * @param parent the client's own observation; {@code null} for that of the thread
+	 * Creates the first attempt of a request.
+	 * @param parent the client's own observation, or {@code null} to use the current
+	 * thread's observation
 	 */
 	Attempt first(HttpMethod method, @Nullable Observation parent) {
 		return new Attempt(new Attempts(this.maxAttempts, IDEMPOTENT.contains(method.name())), parent);
 	}
 
 	/**
-	 * Sends a request until an attempt is final, and reports the result.
-	 * @param discard releases the connection of an answer that the caller does not get
+	 * Sends a request with a blocking client, retries it on other instances where
+	 * allowed, and reports the final result.
+	 * @param discard releases the connection of a response that is not returned to the
+	 * caller
 	 */
 	<T> T send(@Nullable String service, Attempt first, Blocking<Attempt, T> adapter, Consumer<T> discard)
 			throws IOException {
@@ -61,6 +67,10 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		}
 	}
 
+	/**
+	 * Runs an attempt and any retries on the current thread. Returns the response, or
+	 * throws the exception, of the last attempt.
+	 */
 	private static <T> T repeat(Attempt attempt, Retry retry, Blocking<Attempt, T> adapter, Consumer<T> discard)
 			throws IOException {
 		T answer;
@@ -82,17 +92,28 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		return repeat(next, retry, adapter, discard);
 	}
 
-	/** A reactive client carries its observation in the subscriber's context. */
+	/**
+	 * Sends a request with a reactive client. Creates the first attempt on subscription,
+	 * with the client's observation from the subscriber's context as its parent.
+	 */
 	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, Async<T> adapter) {
 		return Mono.deferContextual((context) -> sendAsync(service,
 				first(method, context.getOrDefault(ObservationThreadLocalAccessor.KEY, null)), adapter, context));
 	}
 
+	/**
+	 * Runs the given attempt and any retries, and reports the final result on termination
+	 * or cancellation.
+	 */
 	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, Async<T> adapter, ContextView context) {
 		return Mono.using(() -> first.result, (result) -> repeatAsync(first, retry(service), adapter, context),
 				RequestResult::report);
 	}
 
+	/**
+	 * Runs an attempt and any retries, discarding the responses that are retried. Emits
+	 * the response or the error of the last attempt.
+	 */
 	private static <T> Mono<T> repeatAsync(Attempt attempt, Retry retry, Async<T> adapter, ContextView context) {
 		return sendOnce(attempt, adapter, context).materialize().flatMap((signal) -> {
 			Throwable failure = signal.getThrowable();
@@ -107,9 +128,13 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	}
 
 	/**
-	 * The attempt replaces the entry of {@link ClientDisconnectHandler} in the context,
-	 * and passes it on to nested calls. Reactor Netty changes the context many times,
-	 * which is much more expensive with over three entries.
+	 * Sends a single attempt, exposes it in the Reactor context, and closes it
+	 * afterwards. A cancellation does not count against the instance if the gateway's
+	 * caller has disconnected.
+	 * <p>
+	 * The attempt replaces the context entry of {@link ClientDisconnectHandler}, and
+	 * passes its value on to nested calls. This keeps the context small: Reactor Netty
+	 * modifies it many times, which is much more expensive with more than three entries.
 	 */
 	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter, ContextView context) {
 		Attempt enclosing = context.getOrDefault(Attempt.class, null);
@@ -122,21 +147,28 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		}).contextWrite((outer) -> outer.delete(ClientDisconnectHandler.class).put(Attempt.class, attempt));
 	}
 
+	/**
+	 * Returns Spring Cloud's retry settings for a service, or the defaults if there are
+	 * none.
+	 */
 	private Retry retry(@Nullable String service) {
 		LoadBalancerProperties settings = (service != null) ? this.properties.apply(service) : null;
 		return (settings != null) ? settings.getRetry() : new Retry();
 	}
 
 	/**
-	 * The adapter of a reactive client.
+	 * Adapter that sends a single attempt with a reactive client.
 	 *
-	 * @param <T> the answer
+	 * @param <T> the response type
 	 */
 	interface Async<T> {
 
 		Mono<T> send(Attempt attempt);
 
-		/** Releases the connection of an answer that the caller does not get. */
+		/**
+		 * Releases the connection of a response that is not returned to the caller. Does
+		 * nothing by default.
+		 */
 		default Mono<Void> discard(T answer) {
 			return Mono.empty();
 		}
@@ -144,10 +176,10 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	}
 
 	/**
-	 * A step of a client that blocks.
+	 * A function that performs blocking I/O.
 	 *
-	 * @param <A> its argument
-	 * @param <T> its result
+	 * @param <A> the argument type
+	 * @param <T> the result type
 	 */
 	interface Blocking<A, T> {
 

@@ -40,13 +40,18 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /**
- * Makes every client that the application has send a failed request to another instance.
+ * Configures each of the application's HTTP clients to retry a failed request on another
+ * instance.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(HttpMethod.class)
 @ConditionalOnProperty(name = "roster.discovery.failover.enabled", matchIfMissing = true)
 class FailoverConfiguration {
 
+	/**
+	 * Creates the retry loop, and warns about Spring Cloud's retry properties that it
+	 * ignores.
+	 */
 	@Bean
 	Failover rosterFailover(RosterDiscoveryProperties properties, Environment environment,
 			ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers) {
@@ -76,7 +81,11 @@ class FailoverConfiguration {
 			return new FailoverInterceptor.Deferring(interceptors);
 		}
 
-		/** Spring Cloud's own adds the interceptor of Spring Retry, if that is there. */
+		/**
+		 * Adds the failover interceptor to load-balanced templates. Spring Cloud's
+		 * customizer would add the Spring Retry interceptor instead, if that library is
+		 * present.
+		 */
 		@Bean
 		@ConditionalOnMissingBean
 		RestTemplateCustomizer rosterRestTemplateCustomizer(BlockingLoadBalancerInterceptor interceptor) {
@@ -89,7 +98,10 @@ class FailoverConfiguration {
 
 	}
 
-	/** What Spring Boot configures; a client of another kind reports less exactly. */
+	/**
+	 * Instruments the HTTP clients that Spring Boot configures. Other clients report
+	 * their outcomes less precisely.
+	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ClientHttpRequestFactoryBuilder.class)
 	static class HttpClientConfiguration {

@@ -29,8 +29,8 @@ import org.springframework.web.reactive.function.client.ExchangeStrategies;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
 
 /**
- * The adapter of {@link Failover} for the {@code WebClient}. A body that is a stream goes
- * to another instance only as long as nobody has begun to read it.
+ * The {@link Failover} adapter for {@code WebClient}. A request with a streamed body is
+ * retried only if reading of the body has not started.
  */
 final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunction {
 
@@ -64,8 +64,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * A call may name its lane, unless a tracer has written its headers. That one takes
-	 * the baggage of the thread, which after a shared {@code Mono} is another request's.
+	 * Returns the request with its lane in the baggage header. A lane that the request
+	 * already names takes precedence over the lane of the reactive chain, unless a tracer
+	 * has written the headers. A tracer uses the thread's baggage, which may belong to
+	 * another request after a shared {@code Mono}.
 	 */
 	private static ClientRequest inLane(ClientRequest request, @Nullable String ofChain) {
 		List<String> baggage = request.headers().getOrEmpty(Baggage.HEADER);
@@ -80,6 +82,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		}).build();
 	}
 
+	/**
+	 * Sends one attempt through Spring Cloud's load-balancing filter, and reports the
+	 * response or failure to the attempt.
+	 */
 	private Mono<ClientResponse> exchange(ClientRequest request, ExchangeFunction next, Attempt attempt) {
 		Map<String, Object> attributes = new LinkedHashMap<>(request.attributes());
 		attributes.put(Attempt.ATTRIBUTE, attempt);
@@ -91,7 +97,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 					.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure))));
 	}
 
-	/** An answer that a filter has made has no request to the instance. */
+	/**
+	 * Reports a response's status to the attempt if the response comes from the instance.
+	 * A response that a filter has created has no request to the instance.
+	 */
 	private static void report(ClientResponse answer, Attempt attempt) {
 		if (attempt.isTo(answer.request().getURI())) {
 			attempt.answered(answer.statusCode().value());
@@ -99,8 +108,9 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * The filters behind this one may call others, and fail because of them. They may
-	 * also make an exception of their own from that of the exchange.
+	 * Reports a failure to the attempt if one of its causes is a failed request to the
+	 * instance. Later filters may fail because of calls to other servers, or may wrap the
+	 * exception of the exchange. Switches to a worker thread if the reporting may block.
 	 */
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -33,11 +33,14 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 
 /**
- * The adapter of {@link Failover} for OpenFeign.
+ * The {@link Failover} adapter for OpenFeign.
  */
 final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 
-	/** The one client that follows a redirect with the headers of the first request. */
+	/**
+	 * The only Feign client that follows a redirect with the headers of the original
+	 * request.
+	 */
 	private static final String WITH_SAME_HEADERS = "feign.http2client.Http2Client";
 
 	private static final Set<String> DEFAULT_CLIENTS = Set.of("feign.Client$Default", "feign.DefaultClient");
@@ -62,7 +65,10 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		this.properties = beans.getBeanProvider(FeignClientProperties.class).getIfUnique();
 	}
 
-	/** Returns the original client, which Spring Cloud gives to clients with a URL. */
+	/**
+	 * Returns the original client, which Spring Cloud uses for Feign clients that have a
+	 * fixed URL.
+	 */
 	@Override
 	public Client getDelegate() {
 		return this.client;
@@ -78,6 +84,10 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				(attempt) -> super.execute(inLane(request), balanced), Response::close);
 	}
 
+	/**
+	 * Returns the request with the current lane, if any, in its baggage header. A lane
+	 * that the header already names is kept.
+	 */
 	private Request inLane(Request request) {
 		String current = this.lane.get();
 		if (current == null) {
@@ -92,8 +102,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * The options do not say who has set them. Feign's default counts as the
-	 * application's own if a property has the same value.
+	 * Returns whether the application has set the connect timeout. The options do not
+	 * reveal their origin, so Feign's default value also counts as set if any client's
+	 * properties specify that value.
 	 */
 	private boolean hasOwnConnectTimeout(Request.Options options) {
 		return options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS
@@ -103,7 +114,12 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 					.anyMatch((client) -> Objects.equals(client.getConnectTimeout(), FEIGN_CONNECT_MILLIS)));
 	}
 
-	/** Follows a {@link Redirect} after the exchange with the instance. */
+	/**
+	 * Sends a request to the instance with redirects disabled, reports the outcome to the
+	 * current attempt, and then follows a {@link Redirect} as a separate request. A
+	 * request to another server is sent unchanged.
+	 * @param ownTls whether the client may have the application's own TLS settings
+	 */
 	private static Response exchange(Client client, boolean ownTls, Request request, Request.Options options)
 			throws IOException {
 		URI uri = URI.create(request.url());
@@ -140,14 +156,15 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * Feign's default client is the JDK's old one. It sends a {@code POST} again by
-	 * itself if the connection ends without an answer, unless the request has a body of a
-	 * fixed length.
+	 * Returns a copy of the request with an explicit body of length 0. Feign's default
+	 * client uses {@link HttpURLConnection}, which resends a {@code POST} if the
+	 * connection closes without a response, unless the body has a fixed length.
 	 */
 	private static Request withEmptyBody(Request request, boolean ofJdk) {
 		Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		if (ofJdk) {
-			// Without a type, that client declares a form, which Spring answers with 415.
+			// Without a content type, HttpURLConnection declares a form, which Spring
+			// rejects with 415.
 			headers.put(HttpHeaders.CONTENT_TYPE, List.of(""));
 		}
 		headers.putAll(request.headers());
@@ -161,7 +178,10 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				options.readTimeoutUnit(), false);
 	}
 
-	/** Newer versions of Feign treat an empty body as none, and fix no length. */
+	/**
+	 * A client that always sends a body with the fixed length 0. Newer versions of Feign
+	 * treat an empty body as absent, and set no fixed length.
+	 */
 	private static final class EmptyPostClient extends Client.Default {
 
 		EmptyPostClient() {
@@ -179,8 +199,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * Puts it in the place of Spring Cloud's clients, also of the one that repeats what
-	 * has timed out.
+	 * Replaces Spring Cloud's load-balancing Feign clients with a
+	 * {@link FailoverFeignClient}. This includes the retrying client, which would also
+	 * retry requests that have timed out.
 	 */
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
@@ -189,11 +210,15 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			if (bean instanceof RetryableFeignBlockingLoadBalancerClient client) {
 				return failingOver(client.getDelegate(), name);
 			}
-			// a subclass is the application's own
+			// A subclass belongs to the application, and is not replaced.
 			return (bean.getClass() == FeignBlockingLoadBalancerClient.class)
 					? failingOver(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name) : bean;
 		}
 
+		/**
+		 * Wraps a client for failover. Assumes custom TLS settings unless Spring Cloud
+		 * has defined the named bean.
+		 */
 		private FailoverFeignClient failingOver(Client client, String name) {
 			String source = this.beans.containsBeanDefinition(name)
 					? this.beans.getBeanDefinition(name).getFactoryBeanName() : null;

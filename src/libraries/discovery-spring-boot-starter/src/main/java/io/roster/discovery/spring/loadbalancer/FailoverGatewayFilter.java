@@ -21,9 +21,9 @@ import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
- * The adapter of {@link Failover} for Spring Cloud Gateway on WebFlux: everything from
- * the choice of an instance on is done again. A body goes to another instance only as
- * long as nothing of it has been read.
+ * The {@link Failover} adapter for Spring Cloud Gateway on WebFlux. A retry runs the load
+ * balancer filter and all later filters again. A request is retried only if no part of
+ * its body has been read.
  */
 record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered {
 
@@ -41,13 +41,17 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		Mono<Void> sent = this.failover.sendAsync(url.getHost(), exchange.getRequest().getMethod(),
 				(attempt) -> send(exchange, url, chain, attempt));
 		if (!mayOpenWebSocket(exchange.getRequest())) {
-			// Each entry makes all later changes of Reactor's context more expensive.
+			// Add the entry only for WebSockets, because each entry makes later changes
+			// to the Reactor context more expensive.
 			return sent;
 		}
 		return sent.contextWrite((context) -> context.put(BalancedExchange.class, new BalancedExchange(exchange, url)));
 	}
 
-	/** HTTP/1.1 opens a WebSocket by an upgrade, and HTTP/2 by CONNECT (RFC 8441). */
+	/**
+	 * Returns whether a request may be a WebSocket handshake: an upgrade in HTTP/1.1, or
+	 * a {@code CONNECT} in HTTP/2 (RFC 8441).
+	 */
 	private static boolean mayOpenWebSocket(ServerHttpRequest request) {
 		return request.getHeaders().containsHeader(HttpHeaders.UPGRADE) || request.getMethod().matches("CONNECT");
 	}
@@ -57,6 +61,10 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 				|| "lb".equals(exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR));
 	}
 
+	/**
+	 * Runs the remaining filters for one attempt, after resetting the exchange if the
+	 * attempt is a retry. Prevents further retries once the response is committed.
+	 */
 	private static Mono<Void> send(ServerWebExchange exchange, URI url, GatewayFilterChain chain, Attempt attempt) {
 		if (attempt.repeated) {
 			reset(exchange, url, attempt.earlier);
@@ -73,6 +81,10 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 			});
 	}
 
+	/**
+	 * Decorates a request so that the progress and any failure of reading its body are
+	 * recorded in the attempt.
+	 */
 	private static ServerHttpRequest observed(ServerHttpRequest request, Attempt attempt) {
 		return new ServerHttpRequestDecorator(request) {
 
@@ -87,9 +99,13 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		};
 	}
 
-	/** Also closes the connection of a discarded answer, and removes its headers. */
+	/**
+	 * Prepares the exchange for a retry by restoring the service URL. Also closes the
+	 * connection of a discarded response and removes its headers.
+	 */
 	private static void reset(ServerWebExchange exchange, URI url, @Nullable Throwable failure) {
-		// the gateway ends it with the exchange, and would forget the first for the next
+		// The gateway stops its observation only at the end of the exchange. By then, the
+		// next attempt's observation would have replaced this one.
 		Observation observation = exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_OBSERVATION_ATTR);
 		if (observation != null && failure != null) {
 			observation.error(failure).stop();
@@ -99,8 +115,9 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	}
 
 	/**
-	 * The last filter before the request is sent: what fails in it is the exchange with
-	 * the instance.
+	 * Reports the outcome of the exchange with the instance to the attempt. Runs as the
+	 * last filter before the request is sent, so that failures of earlier filters do not
+	 * count against the instance.
 	 */
 	static final class Exchange implements GlobalFilter, Ordered {
 
@@ -115,14 +132,16 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 			if (attempt == null) {
 				return chain.filter(exchange);
 			}
-			// the gateway's Retry filter leaves the answer of the instance before
+			// The gateway's Retry filter leaves the previous instance's response in this
+			// attribute.
 			exchange.getAttributes().remove(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
 			return chain.filter(exchange).doOnEach((end) -> report(exchange, end.getThrowable(), attempt));
 		}
 
 		/**
-		 * There may be filters behind it, too, which run before the request or after the
-		 * answer.
+		 * Reports the instance's status if there is a response, and otherwise the failure
+		 * if the request has been routed. Other failures come from filters that are
+		 * ordered even later, and that run before the request or after the response.
 		 */
 		private static void report(ServerWebExchange exchange, @Nullable Throwable failure, Attempt attempt) {
 			if (exchange

@@ -20,10 +20,15 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.support.HttpRequestWrapper;
 
-/** The adapter of {@link Failover} for {@code RestClient} and {@code RestTemplate}. */
+/**
+ * The {@link Failover} adapter for {@code RestClient} and {@code RestTemplate}.
+ */
 final class FailoverInterceptor extends LoadBalancerInterceptor {
 
-	/** The interceptors behind the load balancer may go on with another thread. */
+	/**
+	 * The request attribute that carries the attempt to the end of the chain, because
+	 * later interceptors may continue on another thread.
+	 */
 	private static final String ATTEMPT = FailoverInterceptor.class.getName();
 
 	private final Failover failover;
@@ -46,6 +51,11 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 				ClientHttpResponse::close);
 	}
 
+	/**
+	 * Runs the rest of the chain for one attempt, and reports the outcome. A
+	 * {@link WatchedExecution} reports the outcome by itself, and only needs the attempt
+	 * as a request attribute.
+	 */
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,
 			byte[] body) throws IOException {
 		if (execution instanceof WatchedExecution) {
@@ -66,7 +76,9 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * The interceptors behind this one add headers, and do so again at the next instance.
+	 * Returns the request with a copy of its headers, including the current lane. Each
+	 * attempt needs a copy, because later interceptors add their headers again on a
+	 * retry.
 	 */
 	private HttpRequest withOwnHeaders(HttpRequest request) {
 		HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
@@ -82,9 +94,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * The load balancer as the first interceptor of a client. Spring lets the first one
-	 * build the chain. So it sees the end of the chain, where nothing but the exchange
-	 * with the instance is left, and no other interceptor can be taken for the instance.
+	 * An interceptor chain that starts with the load balancer. Spring lets the first
+	 * interceptor compose the chain, so this class can wrap its end. Only the exchange
+	 * with the instance remains there, so another interceptor's result cannot be
+	 * attributed to the instance.
 	 */
 	private record FirstInterceptor(ClientHttpRequestInterceptor loadBalancer,
 			@Nullable ClientHttpRequestInterceptor behind) implements ClientHttpRequestInterceptor {
@@ -94,6 +107,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			return new FirstInterceptor(this.loadBalancer, (this.behind != null) ? this.behind.andThen(next) : next);
 		}
 
+		/**
+		 * Builds the complete chain: the load balancer, the later interceptors, and the
+		 * given execution, whose outcome is reported to the attempt.
+		 */
 		@Override
 		public ClientHttpRequestExecution apply(ClientHttpRequestExecution end) {
 			WatchedExecution rest = rest((request, body) -> exchange(end, request, body))::execute;
@@ -106,10 +123,18 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			return this.loadBalancer.intercept(request, body, rest(execution));
 		}
 
+		/**
+		 * Returns an execution that runs the later interceptors, if any, and then the
+		 * given execution.
+		 */
 		private ClientHttpRequestExecution rest(ClientHttpRequestExecution end) {
 			return (this.behind != null) ? this.behind.apply(end) : end;
 		}
 
+		/**
+		 * Sends the request. If it addresses the instance of its attempt, binds the
+		 * attempt to the thread and reports the outcome.
+		 */
 		private static ClientHttpResponse exchange(ClientHttpRequestExecution end, HttpRequest request, byte[] body)
 				throws IOException {
 			HttpRequest resolved = new ResolvedRequest(request);
@@ -122,7 +147,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 	}
 
-	/** A request that keeps its URI. Spring Cloud's request builds it at each access. */
+	/**
+	 * A request that caches its URI, which Spring Cloud's request rebuilds on each
+	 * access.
+	 */
 	private static final class ResolvedRequest extends HttpRequestWrapper {
 
 		private final URI uri;
@@ -140,15 +168,16 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * The interceptors behind the load balancer, with an end that reports to the
-	 * {@link Attempt}.
+	 * Marker for a chain of the interceptors after the load balancer whose end reports to
+	 * the {@link Attempt}.
 	 */
 	private interface WatchedExecution extends ClientHttpRequestExecution {
 
 	}
 
 	/**
-	 * What Spring Cloud adds to the builder of a client.
+	 * The interceptor that Spring Cloud adds to client builders, extended to compose the
+	 * chain with a {@link FirstInterceptor}.
 	 */
 	static final class Deferring extends DeferringLoadBalancerInterceptor {
 

@@ -36,9 +36,9 @@ import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The adapter of {@link Failover} for Spring Cloud Gateway on WebMVC. Its load balancer
- * filter has chosen the first instance; each further one is chosen here. A body goes to
- * another instance only as long as nothing of it has been read.
+ * The {@link Failover} adapter for Spring Cloud Gateway on WebMVC. The gateway's load
+ * balancer filter chooses the first instance, and this class chooses the instances for
+ * retries. A request is retried only if no part of its body has been read.
  */
 record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		ObjectProvider<LoadBalancerClient> loadBalancer) implements ProxyExchange {
@@ -48,11 +48,16 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		return this.gateway.request(request);
 	}
 
+	/**
+	 * Sends the request with failover if it addresses the instance that the load balancer
+	 * has chosen, and otherwise only delegates.
+	 */
 	@Override
 	public ServerResponse exchange(Request request) {
 		Attempt attempt = (Attempt) request.getServerRequest().attributes().get(Attempt.ATTRIBUTE);
 		ServiceInstance instance = (attempt != null) ? attempt.instance() : null;
-		// the fallback of a route may be another one, which has the same attributes
+		// Check the URI, because a route's fallback may be another route that shares the
+		// request attributes.
 		if (attempt == null || instance == null || !attempt.isTo(uri(request))) {
 			return this.gateway.exchange(request);
 		}
@@ -67,6 +72,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		}
 	}
 
+	/**
+	 * Sends the first attempt to the instance that is already chosen, and a retry to a
+	 * newly chosen instance.
+	 */
 	private ServerResponse chooseAndSend(String service, Request request, Attempt attempt) throws IOException {
 		if (!attempt.repeated) {
 			return send(request, uri(request), attempt);
@@ -75,6 +84,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			.execute(service, new NextRequest(request, (next) -> send(request, uri(request, next), attempt)));
 	}
 
+	/**
+	 * Closes the instance's response, which the gateway has stored in a request
+	 * attribute.
+	 */
 	private static void closeAnswer(Request request) {
 		Object answer = MvcUtils.getAttribute(request.getServerRequest(), MvcUtils.CLIENT_RESPONSE_ATTR);
 		if (answer instanceof ClientHttpResponse response) {
@@ -82,6 +95,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		}
 	}
 
+	/**
+	 * Sends a copy of the request to the URI, and reports the status or failure to the
+	 * attempt.
+	 */
 	private ServerResponse send(Request request, URI uri, Attempt attempt) {
 		RequestBuilder copy = request(observed(request.getServerRequest(), attempt)).method(request.getMethod())
 			.headers(request.getHeaders())
@@ -99,8 +116,9 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	/**
-	 * Replaces only the source of the body. A copy of the request would have its own
-	 * attributes, where the filters of the route would not find the answer.
+	 * Returns a proxy of the request whose body is an {@link ObservedServletInput}. A
+	 * copy of the request would have its own attributes, so the route's filters would not
+	 * find the response.
 	 */
 	private static ServerRequest observed(ServerRequest request, Attempt attempt) {
 		HttpServletRequest served = new HttpServletRequestWrapper(request.servletRequest()) {
@@ -121,7 +139,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		return Objects.requireNonNull(request.getUri(), "the request has no URI");
 	}
 
-	/** The gateway has encoded the whole URI, and decides about the scheme as here. */
+	/**
+	 * Returns the request's URI with the scheme, host and port of the instance. The
+	 * gateway has already encoded the URI, and selects the scheme in the same way.
+	 */
 	private static URI uri(Request request, ServiceInstance instance) {
 		return UriComponentsBuilder.fromUri(uri(request))
 			.scheme(instance.isSecure() ? "https" : "http")
@@ -131,7 +152,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			.toUri();
 	}
 
-	/** Tells the load balancer the method and the path, as the first attempt does. */
+	/**
+	 * The load balancer request for a retry. Exposes the method, URI and headers to the
+	 * load balancer, as the first attempt does.
+	 */
 	private record NextRequest(Request request, Function<ServiceInstance, ServerResponse> send)
 			implements
 				HttpRequestLoadBalancerRequest<ServerResponse>,
@@ -170,7 +194,8 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	/**
-	 * Puts it before the gateway's own, which serves all kinds of routes.
+	 * Decorates the gateway's {@link ProxyExchange}, which serves all kinds of routes,
+	 * with a {@link FailoverProxyExchange}.
 	 */
 	record Replacement(BeanFactory beans) implements BeanPostProcessor {
 

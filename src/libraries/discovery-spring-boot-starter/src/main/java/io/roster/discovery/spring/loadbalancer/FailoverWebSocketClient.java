@@ -21,10 +21,10 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * The adapter of {@link Failover} for the WebSocket routes of Spring Cloud Gateway on
- * WebFlux. The gateway accepts the browser's WebSocket first. It connects to the instance
- * afterwards, when its filters have ended, so {@link FailoverGatewayFilter} sees no
- * failure. An attempt lasts until the instance has answered the handshake.
+ * The {@link Failover} adapter for the WebSocket routes of Spring Cloud Gateway on
+ * WebFlux. The gateway first accepts the browser's WebSocket, and connects to the
+ * instance only after its filters have completed. {@link FailoverGatewayFilter} therefore
+ * sees no failure. An attempt lasts until the instance has responded to the handshake.
  */
 final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 
@@ -43,6 +43,10 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		return this.client.getWebsocketClientSpec();
 	}
 
+	/**
+	 * Opens the WebSocket. On a load-balanced route, takes over the gateway's attempt,
+	 * and retries a failed connection on another instance.
+	 */
 	@Override
 	public Mono<Void> execute(URI url, HttpHeaders headers, WebSocketHandler handler) {
 		return Mono.deferContextual((context) -> {
@@ -62,14 +66,21 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		});
 	}
 
-	/** Of all filters, only that of the load balancer runs again. */
+	/**
+	 * Chooses another instance by running only the gateway's load balancer filter again,
+	 * and then continues with the given chain.
+	 */
 	private Mono<Void> choose(BalancedExchange balanced, Attempt attempt, GatewayFilterChain then) {
 		balanced.exchange().getAttributes().put(Attempt.ATTRIBUTE, attempt);
 		balanced.exchange().getAttributes().put(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR, balanced.url());
 		return this.beans.getBean(ReactiveLoadBalancerClientFilter.class).filter(balanced.exchange(), then);
 	}
 
-	/** The filters behind the load balancer may have changed the path. */
+	/**
+	 * Returns the first attempt's URL with the WebSocket scheme, host and port of the
+	 * newly chosen instance. Keeps the path, which filters after the load balancer may
+	 * have changed.
+	 */
 	private static URI url(URI first, ServerWebExchange chosen) {
 		URI instance = chosen.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
 		return UriComponentsBuilder.fromUri(first)
@@ -81,14 +92,18 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	}
 
 	/**
-	 * What the choice of another instance needs.
+	 * The state that is needed to choose another instance.
 	 *
-	 * @param exchange the browser's request
-	 * @param url the URL with the name of the service
+	 * @param exchange the exchange of the browser's request
+	 * @param url the URL that has the service name as its host
 	 */
 	record BalancedExchange(ServerWebExchange exchange, URI url) {
 	}
 
+	/**
+	 * Handler decorator that reports the attempt and the request as successful as soon as
+	 * the WebSocket is open.
+	 */
 	private record Opened(WebSocketHandler handler, Attempt attempt) implements WebSocketHandler {
 
 		@Override
@@ -106,7 +121,8 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	}
 
 	/**
-	 * Puts it in the place of the gateway's client. A subclass is the application's own.
+	 * Replaces the gateway's WebSocket client with a {@link FailoverWebSocketClient}. A
+	 * subclass belongs to the application, and is not replaced.
 	 */
 	record Replacement(BeanFactory beans) implements BeanPostProcessor {
 

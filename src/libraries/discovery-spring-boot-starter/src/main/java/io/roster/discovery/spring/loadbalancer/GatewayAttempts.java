@@ -9,9 +9,10 @@ import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 
 /**
- * Leaves the first attempt of Spring Cloud Gateway on WebMVC in the served request, where
- * {@link FailoverProxyExchange} finds it: the gateway's load balancer filter gives the
- * attributes of the served request as those of its own.
+ * Creates the first attempt when Spring Cloud Gateway on WebMVC starts to load-balance a
+ * request, and stores it in a request attribute for {@link FailoverProxyExchange}. This
+ * works because the gateway's load balancer filter passes on the attributes of the
+ * incoming request. The other callbacks do nothing.
  */
 record GatewayAttempts(Failover failover) implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 

@@ -16,14 +16,17 @@ import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.reactive.ClientHttpConnector;
 
 /**
- * Lets the HTTP clients that Spring Boot builds send load-balanced requests by an
- * {@link InstanceRequestFactory} or an {@link InstanceConnector}. A builder that the
- * application defines stays what it is. A builder that it customizes may follow other
- * redirects than Spring Boot's settings say, so Roster follows none for it. Reactor Netty
- * and Apache's blocking client are only observed: they say themselves when they follow a
- * redirect.
+ * Post-processes Spring Boot's HTTP client builders, so that their clients send
+ * load-balanced requests through an {@link InstanceRequestFactory} or an
+ * {@link InstanceConnector}.
  * <p>
- * Spring looks at all methods of a bean, which therefore name no class of a library.
+ * A builder that the application defines is not replaced. A builder that the application
+ * customizes may handle redirects differently from Spring Boot's settings, so Roster
+ * leaves the redirects to its client. Reactor Netty and Apache's blocking client are only
+ * observed, because they signal when they follow a redirect.
+ * <p>
+ * Spring introspects all methods of a bean, so no method signature may refer to a class
+ * of an optional library.
  */
 record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
@@ -49,8 +52,10 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	}
 
 	/**
-	 * Spring Boot always passes settings. Without them, the application builds a client
-	 * itself, and may expect the class that it has customized.
+	 * Returns a builder that creates an {@link InstanceRequestFactory}. A customized
+	 * builder that is called without settings still creates the plain client. Spring Boot
+	 * always passes settings, so such a call comes from the application, which may expect
+	 * the class that it has customized.
 	 */
 	private static ClientHttpRequestFactoryBuilder<ClientHttpRequestFactory> replaced(
 			ClientHttpRequestFactoryBuilder<?> builder, boolean customized) {
@@ -59,11 +64,18 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 					.withOriginalClass(ClientHttpRequestFactory.class);
 	}
 
+	/**
+	 * Returns whether a customizer bean of the given type comes from neither Spring Boot
+	 * nor Roster.
+	 */
 	private boolean isCustomized(Class<?> customizer) {
 		return !Arrays.stream(this.beans.getBeanNamesForType(customizer, true, false))
 			.allMatch((name) -> isOfSpringBoot(name) || this.beans.isTypeMatch(name, Neutral.class));
 	}
 
+	/**
+	 * Returns whether the named bean is created by a {@code @Bean} method of Spring Boot.
+	 */
 	private boolean isOfSpringBoot(String name) {
 		Method method = (this.beans.containsBeanDefinition(name)
 				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)
@@ -71,7 +83,9 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 		return method != null && method.getDeclaringClass().getName().startsWith("org.springframework.boot.");
 	}
 
-	/** A customizer of Roster, which changes nothing about redirects. */
+	/**
+	 * Marker for Roster's own customizers, which do not affect redirects.
+	 */
 	interface Neutral {
 
 	}

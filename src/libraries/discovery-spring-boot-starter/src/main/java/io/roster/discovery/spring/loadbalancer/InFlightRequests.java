@@ -25,13 +25,14 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Counts and observes the requests in flight, between the load balancer's callbacks.
+ * Counts and observes in-flight requests through the load balancer's lifecycle callbacks.
+ * A request is in flight until its response headers arrive, whether or not the body is
+ * read.
  * <p>
- * A request is in flight until the head of its answer is there, whether the rest is read
- * or not. The end is not always told: Spring Cloud's own filter of the {@code WebClient}
- * does not when a request is cancelled, and its blocking client does not when an
- * {@link Error} is thrown. Roster's clients end their {@link Attempt} then. For others a
- * request is held weakly, and one that nobody holds any more has ended.
+ * Spring Cloud does not always report completion: its {@code WebClient} filter omits the
+ * callback on cancellation, and its blocking client omits it when an {@link Error} is
+ * thrown. Roster's clients then end their {@link Attempt} themselves. For other clients,
+ * requests are referenced weakly, and count as ended once they are garbage collected.
  */
 final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
@@ -51,17 +52,25 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 		this.observations = observations;
 	}
 
+	/**
+	 * Ends the attempts of earlier requests that were garbage collected without
+	 * completing.
+	 */
 	@Override
 	public void onStart(Request<Object> request) {
 		for (Reference<?> key = this.abandoned.poll(); key != null; key = this.abandoned.poll()) {
 			Attempt attempt = this.attempts.remove(key);
 			if (attempt != null) {
-				// Neither the time nor the cause of its end is known.
+				// The time and the cause of the request's end are unknown.
 				attempt.end(Outcome.UNKNOWN);
 			}
 		}
 	}
 
+	/**
+	 * Starts the request's attempt on the chosen instance, if there is one. Closes any
+	 * earlier attempt of the same request object.
+	 */
 	@Override
 	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
 		if (response.getServer() != null) {
@@ -81,7 +90,9 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	}
 
 	/**
-	 * Recognizes a sticky session by the value of its cookie, whose name is configurable.
+	 * Determines whether a request goes to the instance as a retry, for a sticky session,
+	 * or by load balancing. The name of the sticky session's cookie is configurable, so
+	 * any cookie whose value is the instance id counts.
 	 */
 	private static Routing routing(Attempt attempt, @Nullable RequestData request, ServiceInstance instance) {
 		if (attempt.repeated) {
@@ -98,6 +109,10 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 		return Routing.BALANCED;
 	}
 
+	/**
+	 * Ends the request's attempt. Also reports the final result if the client has no
+	 * failover adapter to do so.
+	 */
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
 		Attempt attempt = this.attempts.remove(new Key(completion.getLoadBalancerRequest(), null));
@@ -112,8 +127,8 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	}
 
 	/**
-	 * Without Roster's failover, this is all that is known of an answer.
-	 * @return 0 if the client does not tell it
+	 * Returns the HTTP status of a response, or 0 if the client does not provide it.
+	 * Without Roster's failover, this is the only information about a response.
 	 */
 	private static int status(@Nullable Object answer) {
 		if (answer instanceof ResponseData data && data.getHttpStatus() != null) {
@@ -129,7 +144,8 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	}
 
 	/**
-	 * A request as itself: requests with equal content are {@code equals}.
+	 * A weak map key that compares requests by identity, because different requests with
+	 * the same content are equal.
 	 */
 	private static final class Key extends WeakReference<Object> {
 

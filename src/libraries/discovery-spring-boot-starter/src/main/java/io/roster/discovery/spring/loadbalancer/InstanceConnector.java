@@ -24,8 +24,10 @@ import org.springframework.http.client.reactive.JdkClientHttpConnector;
 import org.springframework.http.client.reactive.JettyClientHttpConnector;
 
 /**
- * The same as {@link InstanceRequestFactory}, for the {@code WebClient}. It finds the
- * {@link Attempt} in the subscriber's context.
+ * The {@code WebClient} counterpart of {@link InstanceRequestFactory}. Sends a
+ * load-balanced request with a separate client, and follows redirects only after
+ * reporting the instance's response to the {@link Attempt} in the subscriber's context.
+ * All other requests use the original client.
  */
 final class InstanceConnector extends ClientPair<ClientHttpConnector> implements ClientHttpConnector {
 
@@ -49,6 +51,10 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 		});
 	}
 
+	/**
+	 * Sends a request to the instance and reports the outcome to the attempt. Then
+	 * follows redirects, unless the client is customized and follows them by itself.
+	 */
 	private Mono<ClientHttpResponse> exchange(Attempt attempt, HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
 		if (this.customized) {
@@ -65,7 +71,10 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			});
 	}
 
-	/** Follows the redirects by the same client, which may have got a cookie. */
+	/**
+	 * Follows redirects up to the given limit, and emits the final response. Uses the
+	 * same client as the first request, because that client may have received a cookie.
+	 */
 	private Mono<ClientHttpResponse> followed(ClientHttpResponse answer, HttpMethod method, URI uri,
 			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int most) {
 		Redirect redirect = Redirect.of(method, uri, answer.getStatusCode().value(),
@@ -91,14 +100,21 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 		return this.usual instanceof HttpComponentsClientHttpConnector;
 	}
 
-	/** As the same client would by itself. */
+	/**
+	 * Returns whether the original client would follow the redirect. Apache's client does
+	 * not take credentials to another server, and the JDK's client does not go from HTTPS
+	 * to HTTP.
+	 */
 	private boolean follows(Redirect redirect, URI from, HttpHeaders headers) {
 		return !(isApache() && redirect.takesCredentials(headers))
 				&& this.settings.redirects() != HttpRedirects.DONT_FOLLOW
 				&& !(redirect.leavesTls(from) && this.usual instanceof JdkClientHttpConnector);
 	}
 
-	/** A request whose headers somebody changes or reads at the last moment. */
+	/**
+	 * Request decorator that passes the headers to a callback just before they are sent,
+	 * and optionally omits the body.
+	 */
 	private static final class AdaptedRequest extends ClientHttpRequestDecorator {
 
 		private final boolean withBody;
@@ -126,6 +142,9 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			return adapted().setComplete();
 		}
 
+		/**
+		 * Invokes the callback with the headers, and returns the underlying request.
+		 */
 		private ClientHttpRequest adapted() {
 			this.headers.accept(getHeaders());
 			return getDelegate();

@@ -22,10 +22,10 @@ import org.springframework.http.client.JettyClientHttpRequestFactory;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
 /**
- * The HTTP client that Spring Boot has configured. It sends a load-balanced request as an
- * exchange with the instance alone, with the {@link Failover#CONNECT_TIMEOUT}, and
- * follows a {@link Redirect} after it. All other requests go their usual way. A client
- * that the application has customized follows its redirects itself.
+ * Decorates the blocking HTTP client that Spring Boot has configured. A load-balanced
+ * request is sent only to the instance, with {@link Failover#CONNECT_TIMEOUT}, and a
+ * {@link Redirect} is then followed as a separate request. A client that the application
+ * has customized follows redirects by itself. All other requests use the original client.
  */
 final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> implements ClientHttpRequestFactory {
 
@@ -49,7 +49,9 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 	}
 
 	/**
-	 * As the same client would by itself: Jetty's does not send a body twice.
+	 * Returns whether the original client would follow the redirect. Jetty's client does
+	 * not send a body twice, the simple client redirects only {@code GET} requests, and
+	 * neither the simple nor the JDK client goes from HTTPS to HTTP.
 	 */
 	private boolean follows(Redirect redirect, URI from, HttpMethod method, boolean hasBody) {
 		if (this.usual instanceof JettyClientHttpRequestFactory && redirect.sameBody() && hasBody) {
@@ -60,6 +62,10 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 				&& !(redirect.leavesTls(from) && (simple || this.usual instanceof JdkClientHttpRequestFactory));
 	}
 
+	/**
+	 * A request that reports its exchange with the instance to the attempt, and then
+	 * follows redirects.
+	 */
 	private final class InstanceRequest extends AbstractClientHttpRequest implements StreamingHttpOutputMessage {
 
 		private final Attempt attempt;
@@ -107,7 +113,11 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			return answer.getStatusCode().is3xxRedirection() ? follow(answer, HttpHeaders.copyOf(headers)) : answer;
 		}
 
-		/** By the same client, which may have got a cookie. */
+		/**
+		 * Follows up to {@link Redirect#MOST} redirects, and returns the final response.
+		 * Stops if the body would have to be resent but is not repeatable. Uses the same
+		 * client as the first request, because that client may have received a cookie.
+		 */
 		private ClientHttpResponse follow(ClientHttpResponse first, HttpHeaders headers) throws IOException {
 			ClientHttpResponse answer = first;
 			Redirect last = new Redirect(this.method, this.uri, true, true, false);
@@ -128,6 +138,9 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			return answer;
 		}
 
+		/**
+		 * Sends a single request with the client for load-balanced requests.
+		 */
 		private ClientHttpResponse send(HttpMethod method, URI uri, HttpHeaders headers, @Nullable Body body)
 				throws IOException {
 			ClientHttpRequest request = balanced().createRequest(uri, method);
@@ -144,6 +157,9 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 
 	}
 
+	/**
+	 * A body that is buffered in memory, and can therefore be sent repeatedly.
+	 */
 	private record CollectedBody(ByteArrayOutputStream content) implements StreamingHttpOutputMessage.Body {
 
 		@Override

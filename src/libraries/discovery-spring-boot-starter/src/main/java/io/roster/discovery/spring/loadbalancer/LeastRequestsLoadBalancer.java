@@ -38,9 +38,10 @@ import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstance
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Chooses one instance of one service by {@link LeastRequests}: in the lane of the
- * request, else at home, else in the reserve. The instances at home come from a
- * {@link DirectoryInstanceListSupplier}, unless the application has another supplier.
+ * Chooses an instance of one service using {@link LeastRequests}. Prefers the instances
+ * in the request's lane, then the service's regular (home) instances, and then its
+ * reserve. The home instances come from a {@link DirectoryInstanceListSupplier}, unless
+ * the application defines another supplier.
  */
 final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
@@ -58,6 +59,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private final boolean lanesEnabled;
 
+	/**
+	 * Whether the current lack of instances has already been logged.
+	 */
 	private final AtomicBoolean missing = new AtomicBoolean();
 
 	private volatile Home home = new Home(List.of(), List.of(), true);
@@ -82,11 +86,17 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		if (lane == null) {
 			return choose(request, attempts, List.of());
 		}
-		// Nothing is read or kept for a lane without instances: anybody can invent one.
+		// Nothing is read or cached for a lane without instances, because any caller can
+		// send an arbitrary lane name.
 		String name = Lanes.registeredName(this.lookup.name(this.service), lane);
 		return this.lookup.ready(name).then(Mono.defer(() -> choose(request, attempts, this.lookup.routable(name))));
 	}
 
+	/**
+	 * Obtains the home instances, directly from the directory if they are available
+	 * without waiting, and chooses an instance.
+	 * @param lane the instances in the request's lane, possibly none
+	 */
 	private Mono<Response<ServiceInstance>> choose(Request<?> request, Attempts attempts, List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
 		if (supplier instanceof DirectoryInstanceListSupplier directory) {
@@ -99,6 +109,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return chooseWhenSupplied(request, attempts, lane);
 	}
 
+	/**
+	 * Chooses an instance once the supplier has emitted its list. If the supplier applies
+	 * preferences, also obtains the unfiltered list as a fallback.
+	 */
 	private Mono<Response<ServiceInstance>> chooseWhenSupplied(Request<?> request, Attempts attempts,
 			List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
@@ -111,12 +125,20 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		});
 	}
 
+	/**
+	 * Determines the order in which to search the lane, the home instances and the
+	 * reserve, and chooses an instance.
+	 */
 	private Mono<Response<ServiceInstance>> choose(Search search) {
 		boolean inLane = !search.lane().isEmpty() && !this.reserves.areSuspects(search.lane());
 		return choose(search, search.attempts().places(inLane, !search.home().suspects()).iterator());
 	}
 
-	/** Looks in one place after the other. The reserve is read when it is needed. */
+	/**
+	 * Chooses an instance from the first remaining place that has a usable one, and
+	 * otherwise falls back to {@link #lastResort}. The reserve is read only when the
+	 * search reaches it.
+	 */
 	private Mono<Response<ServiceInstance>> choose(Search search, Iterator<Place> places) {
 		if (!places.hasNext()) {
 			return Mono.just(lastResort(search));
@@ -130,11 +152,21 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		};
 	}
 
+	/**
+	 * Chooses one of the given instances, or continues with the remaining places if none
+	 * is usable.
+	 */
 	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> there, Place place,
 			Iterator<Place> remaining) {
 		return chooseAmong(search, there, place).map(Mono::just).orElseGet(() -> choose(search, remaining));
 	}
 
+	/**
+	 * Chooses one of the given instances, or returns empty if none is usable. The
+	 * supplier's preferences and callback apply only to the home instances and to the
+	 * last resort.
+	 * @param place the place of the instances, or {@code null} for the last resort
+	 */
 	private Optional<Response<ServiceInstance>> chooseAmong(Search search, List<ServiceInstance> there,
 			@Nullable Place place) {
 		if (there.isEmpty()) {
@@ -147,9 +179,11 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * Some of Spring Cloud's suppliers leave only the instances that a request prefers.
-	 * If those are ejected, the request goes to another one. What any other supplier
-	 * leaves out, for example for its API version, never gets the request.
+	 * Unwraps Spring Cloud's suppliers that narrow the list to preferred instances, so
+	 * that a request can go to another instance if those are ejected. Other filtering
+	 * suppliers are kept: an instance that they exclude, for example for its API version,
+	 * never receives the request.
+	 * @return the underlying supplier, or the given supplier if it applies no preferences
 	 */
 	private static ServiceInstanceListSupplier withoutPreferences(ServiceInstanceListSupplier supplier) {
 		if (supplier instanceof RequestBasedStickySessionServiceInstanceListSupplier
@@ -167,6 +201,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return supplier;
 	}
 
+	/**
+	 * Returns the home instances within a supplied list. The result is cached until the
+	 * list is replaced.
+	 */
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private Home home(List<ServiceInstance> all) {
 		Home known = this.home;
@@ -179,7 +217,12 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return known;
 	}
 
-	/** A request that may fail is better than one that fails for certain. */
+	/**
+	 * Chooses an instance even though none is considered usable, because a request that
+	 * may fail is better than one that certainly fails. Tries the home instances, the
+	 * reserve, and then all supplied instances. If there is none, counts the miss, logs a
+	 * warning once, and returns an empty response.
+	 */
 	private Response<ServiceInstance> lastResort(Search search) {
 		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null)
 			.or(() -> chooseAmong(search, this.reserves.instances(this.service), null))
@@ -193,6 +236,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return chosen.orElseGet(EmptyResponse::new);
 	}
 
+	/**
+	 * Returns the response for a chosen instance. Notifies the supplier of the choice,
+	 * and re-enables the warning about missing instances.
+	 */
 	private Response<ServiceInstance> selected(ServiceInstance chosen) {
 		this.missing.set(false);
 		if (this.instances.obtain() instanceof SelectedInstanceCallback callback) {
@@ -201,11 +248,20 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return new DefaultResponse(chosen);
 	}
 
-	/** What one attempt chooses from. */
+	/**
+	 * The retry state of a request, and the instances from which one attempt can choose.
+	 */
 	private record Search(Attempts attempts, List<ServiceInstance> lane, Home home, List<ServiceInstance> preferred) {
 	}
 
-	/** A list of the supplier, and those of its instances that are at home. */
+	/**
+	 * The home instances within a supplied list.
+	 *
+	 * @param all the supplied list
+	 * @param atHome the instances that do not come from the reserve
+	 * @param suspects whether all home instances are suspects, which are still listed
+	 * although their registration is gone
+	 */
 	private record Home(List<ServiceInstance> all, List<ServiceInstance> atHome, boolean suspects) {
 
 	}

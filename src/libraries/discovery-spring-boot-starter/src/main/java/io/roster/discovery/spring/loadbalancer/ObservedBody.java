@@ -12,19 +12,25 @@ import org.springframework.web.reactive.function.BodyInserter;
 import org.springframework.web.reactive.function.BodyInserters;
 
 /**
- * A request's body that knows whether it can be sent once more: a single value can, a
- * stream cannot when its reading has begun. If the application cannot make the body, no
- * instance is to blame.
+ * Decorates a request body to record in the attempt whether the body can be sent again. A
+ * single value can be resent, but a stream cannot once it has been subscribed to. A
+ * failure to produce the body does not count against the instance.
  */
 record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 		Attempt attempt) implements BodyInserter<Object, ClientHttpRequest> {
 
-	/** Observes a body, unless it is empty. */
+	/**
+	 * Decorates a body, or returns it unchanged if it is empty.
+	 */
 	static BodyInserter<?, ? super ClientHttpRequest> of(BodyInserter<?, ? super ClientHttpRequest> body,
 			Attempt attempt) {
 		return BodyInserters.empty().equals(body) ? body : new ObservedBody(body, attempt);
 	}
 
+	/**
+	 * Inserts the body. A failure before writing has started is attributed to the
+	 * application.
+	 */
 	@Override
 	public Mono<Void> insert(ClientHttpRequest request, Context context) {
 		ObservedRequest observed = new ObservedRequest(request);
@@ -35,6 +41,10 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 		});
 	}
 
+	/**
+	 * Records the body's length in the attempt, and returns a publisher whose errors are
+	 * attributed to the application. Subscribing to a stream prevents further retries.
+	 */
 	private <T> Publisher<T> observed(Publisher<T> content, HttpHeaders headers) {
 		this.attempt.sends(headers.getContentLength());
 		return (content instanceof Mono<T> value) ? value.doOnError(this.attempt::endedElsewhere)
@@ -43,6 +53,10 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 					.doOnError(this.attempt::endedElsewhere);
 	}
 
+	/**
+	 * Request decorator that observes the content, and records whether writing has
+	 * started.
+	 */
 	private final class ObservedRequest extends ClientHttpRequestDecorator {
 
 		private volatile boolean written;

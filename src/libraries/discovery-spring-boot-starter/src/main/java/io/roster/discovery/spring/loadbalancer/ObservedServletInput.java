@@ -6,8 +6,9 @@ import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 
 /**
- * The body of a served request. After the first read, its attempt cannot be repeated. A
- * failed read is no fault of the instance.
+ * Decorates the body of an incoming request that a gateway forwards. After the first
+ * read, the request can no longer be retried. A failed read does not count against the
+ * instance.
  */
 final class ObservedServletInput extends ServletInputStream {
 
@@ -30,6 +31,10 @@ final class ObservedServletInput extends ServletInputStream {
 		return observed(() -> this.input.read(bytes, offset, length));
 	}
 
+	/**
+	 * Performs a read. Records in the attempt that the body is consumed, whether more of
+	 * it is expected, and any failure.
+	 */
 	private int observed(Attempt.Sending<Integer> reading) throws IOException {
 		this.attempt.consumed = true;
 		this.attempt.awaitsBody = true;

@@ -21,10 +21,12 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 
 /**
- * The instances of one service that the application's other discovery clients know, for
- * example those that are still registered at Eureka. So a service can move from one
- * registry to another. Such a client may send a request for each answer. So it is asked
- * once a second at most, on a thread of its own. When it fails, its last answer stays.
+ * Provides the instances of one service from the application's other discovery clients,
+ * for example instances that are still registered with Eureka. This allows a service to
+ * migrate between registries.
+ * <p>
+ * Such a client may send a request for each lookup, so it is queried at most once a
+ * second, on a separate thread. If a query fails, the last result remains in use.
  */
 final class OtherRegistries {
 
@@ -37,9 +39,9 @@ final class OtherRegistries {
 	private static final long OLD_NANOS = Duration.ofSeconds(30).toNanos();
 
 	/**
-	 * Eureka's clients read their lists every 30 s, so they still list an instance that
-	 * has stopped. For this time after an instance has left the directory, the directory
-	 * is right.
+	 * The time for which other registries' entries for an instance are ignored after it
+	 * has left the directory. Eureka clients refresh their lists every 30 s, so they
+	 * continue to list an instance that has stopped.
 	 */
 	private static final long OUTDATED_NANOS = Duration.ofSeconds(90).toNanos();
 
@@ -55,7 +57,10 @@ final class OtherRegistries {
 
 	private volatile boolean failing;
 
-	/** By endpoint, when the directory last had it. */
+	/**
+	 * The {@link System#nanoTime()} at which each endpoint was last seen in the
+	 * directory.
+	 */
 	private final Map<String, Long> lastRegistered = new ConcurrentHashMap<>();
 
 	private volatile @Nullable Merged merged;
@@ -84,8 +89,9 @@ final class OtherRegistries {
 	}
 
 	/**
-	 * Whether nobody but the directory can have instances. Spring Cloud always adds a
-	 * {@link SimpleDiscoveryClient}, which reads the properties at each call.
+	 * Returns whether the directory is the only possible source of instances. Spring
+	 * Cloud always adds a {@link SimpleDiscoveryClient}, which counts only if its
+	 * properties currently list an instance.
 	 */
 	boolean isEmpty() {
 		for (DiscoveryClient client : this.clients) {
@@ -97,18 +103,25 @@ final class OtherRegistries {
 	}
 
 	/**
-	 * Adds the instances that only another registry knows. What the directory says about
-	 * an instance counts, also that it is draining.
-	 * @param routable the instances of the directory that requests may be sent to. If
-	 * there are none, this waits for an answer of the other registries
-	 * @param all all instances of the directory
-	 * @return for a second the same list, if nothing changes
+	 * Adds the instances that only other registries list. For an instance in the
+	 * directory, the directory's state takes precedence, even if the instance is
+	 * draining.
+	 * @param routable the directory's instances that may receive requests. If there are
+	 * none, the result waits for a response from the other registries
+	 * @param all all instances in the directory
+	 * @return the combined list, which is the same object for one second if nothing
+	 * changes
 	 */
 	Mono<List<ServiceInstance>> addTo(List<ServiceInstance> routable, List<Instance> all) {
 		return routable.isEmpty() ? this.instances.map((others) -> merge(routable, all, others))
 				: Mono.just(merge(routable, all, last()));
 	}
 
+	/**
+	 * Combines the routable instances with the other instances that are not in the
+	 * directory, and caches the result. Instances that have recently left the directory
+	 * are included only if the list would otherwise be empty.
+	 */
 	private List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all,
 			List<ServiceInstance> others) {
 		if (others.isEmpty()) {
@@ -142,8 +155,9 @@ final class OtherRegistries {
 	}
 
 	/**
-	 * The last answer, without a wait for a newer one. It is empty if nobody has asked
-	 * for long, because other programs may have these addresses by now.
+	 * Returns the last result without waiting, and triggers a refresh in the background.
+	 * Returns an empty list if the result is old because there were no recent queries,
+	 * since other programs may use these addresses by now.
 	 */
 	private List<ServiceInstance> last() {
 		boolean old = !this.failing && System.nanoTime() - this.lastAt > OLD_NANOS;
@@ -151,10 +165,15 @@ final class OtherRegistries {
 		return old ? List.of() : this.last;
 	}
 
-	/** A list, and the three lists that it was made of. */
+	/**
+	 * A cached result of a merge, with its three input lists and its creation time.
+	 */
 	private record Merged(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others, long at,
 			List<ServiceInstance> instances) {
 
+		/**
+		 * Returns whether this result was merged from the very same list objects.
+		 */
 		boolean isOf(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
 			return this.routable == routable && this.all == all && this.others == others;
 		}

@@ -9,14 +9,17 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The zone that this application runs in. It is said once: either as
- * {@code spring.cloud.loadbalancer.zone}, which then stands in the metadata of the
- * application's own instance too, or as
- * {@code spring.cloud.zookeeper.discovery.metadata.zone}, which its load balancer then
- * prefers.
+ * Determines the zone in which this application runs, so that it needs to be configured
+ * only once. {@code spring.cloud.loadbalancer.zone} is also added to the metadata of the
+ * application's own instance. Conversely,
+ * {@code spring.cloud.zookeeper.discovery.metadata.zone} also becomes the zone that the
+ * load balancer prefers.
  */
 record OwnZone(Environment environment) implements BeanPostProcessor {
 
+	/**
+	 * Adds the zone to the discovery metadata, unless the metadata already has one.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof ZookeeperDiscoveryProperties properties) {
@@ -25,6 +28,10 @@ record OwnZone(Environment environment) implements BeanPostProcessor {
 		return bean;
 	}
 
+	/**
+	 * Returns the load balancer's zone property, or else the zone in the metadata, or
+	 * {@code null} if neither is set.
+	 */
 	@Nullable String zone() {
 		String zone = this.environment.getProperty("spring.cloud.loadbalancer.zone");
 		if (!StringUtils.hasText(zone)) {

@@ -24,22 +24,26 @@ import reactor.util.context.ContextView;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Lets a client of Reactor Netty report to the {@link Attempt} in the subscriber's
- * context, and gives the connections of attempts the {@link Failover#CONNECT_TIMEOUT}.
+ * Instruments a Reactor Netty client to report to the {@link Attempt} in the subscriber's
+ * context, and to apply {@link Failover#CONNECT_TIMEOUT} to load-balanced connections.
  */
 final class ReactorNettyClients {
 
 	private static final int NETTY_TIMEOUT_MILLIS = 30_000;
 
 	/**
-	 * Netty's default, and one millisecond. A channel that still has this value has no
-	 * timeout of the application or of a gateway's route.
+	 * A marker value, one millisecond above Netty's default. If a channel still has this
+	 * value, neither the application nor a gateway route has set a timeout.
 	 */
 	private static final int NO_OWN_TIMEOUT_MILLIS = NETTY_TIMEOUT_MILLIS + 1;
 
 	private ReactorNettyClients() {
 	}
 
+	/**
+	 * Returns a client that reports responses, redirects and request errors to the
+	 * attempt, and applies the default connect timeout.
+	 */
 	static HttpClient observed(HttpClient client) {
 		return withConnectTimeout(client)
 			.doOnRequestError((request, failure) -> attempt(request, request::uri).ifPresent((attempt) -> {
@@ -50,6 +54,10 @@ final class ReactorNettyClients {
 			.doOnResponse((answer, connection) -> answered(answer));
 	}
 
+	/**
+	 * Returns a client that selects the connect timeout for each connection, or the given
+	 * client if it already has a connect timeout.
+	 */
 	private static HttpClient withConnectTimeout(HttpClient client) {
 		if (client.configuration().options().containsKey(ChannelOption.CONNECT_TIMEOUT_MILLIS)) {
 			return client;
@@ -58,7 +66,10 @@ final class ReactorNettyClients {
 			.doOnChannelInit((observer, channel, address) -> channel.pipeline().addLast(new BeforeConnect()));
 	}
 
-	/** The handshake of a WebSocket also fails if its answer has another status. */
+	/**
+	 * Reports a failure to the attempt. A WebSocket handshake that has failed with an
+	 * HTTP response is reported as a response with that status.
+	 */
 	static void report(Throwable failure, Attempt attempt) {
 		if (!(failure instanceof WebSocketClientHandshakeException handshake)) {
 			attempt.failed(failure);
@@ -67,23 +78,33 @@ final class ReactorNettyClients {
 			attempt.answered(handshake.response().status().code());
 		}
 		else {
-			// the connection has ended without an answer
+			// The connection was closed without a response.
 			attempt.failed(new IOException(handshake.getMessage()));
 		}
 	}
 
+	/**
+	 * Reports a response's status to the attempt, if the response comes from its
+	 * instance.
+	 */
 	private static void answered(HttpClientResponse answer) {
 		attempt(answer, answer::resourceUrl).ifPresent((attempt) -> attempt.answered(answer.status().code()));
 	}
 
-	/** The filters behind the load balancer call other servers in the same context. */
+	/**
+	 * Returns the attempt in the subscriber's context if the URL addresses its instance.
+	 * Filters after the load balancer may call other servers in the same context.
+	 */
 	private static Optional<Attempt> attempt(HttpClientInfos exchange, Supplier<@Nullable String> url) {
 		return exchange.currentContextView()
 			.<Attempt>getOrEmpty(Attempt.class)
 			.filter((attempt) -> isTo(attempt, url.get()));
 	}
 
-	/** Parses the URL only if it does not spell the address as the instance does. */
+	/**
+	 * Returns whether a URL addresses the attempt's instance. Parses the URL only if a
+	 * comparison of its prefix fails.
+	 */
 	private static boolean isTo(Attempt attempt, @Nullable String url) {
 		ServiceInstance chosen = attempt.instance();
 		if (url == null || chosen == null) {
@@ -93,7 +114,12 @@ final class ReactorNettyClients {
 		return url.startsWith(origin) || attempt.isTo(URI.create(url));
 	}
 
-	/** A new channel gets the subscriber's context only after its initialization. */
+	/**
+	 * Replaces the marker timeout just before connecting: with
+	 * {@link Failover#CONNECT_TIMEOUT} for an attempt's instance, and otherwise with
+	 * Netty's default. This cannot be done earlier, because a new channel receives the
+	 * subscriber's context only after its initialization.
+	 */
 	private static final class BeforeConnect extends ChannelOutboundHandlerAdapter {
 
 		@Override
@@ -108,6 +134,10 @@ final class ReactorNettyClients {
 			super.connect(handler, remote, local, promise);
 		}
 
+		/**
+		 * Returns whether an address belongs to the instance of the attempt in the
+		 * context.
+		 */
 		private static boolean isInstance(SocketAddress remote, @Nullable ContextView context) {
 			Attempt attempt = (context != null) ? context.getOrDefault(Attempt.class, null) : null;
 			ServiceInstance chosen = (attempt != null) ? attempt.instance() : null;

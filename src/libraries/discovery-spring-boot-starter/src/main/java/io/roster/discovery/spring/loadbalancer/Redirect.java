@@ -9,20 +9,24 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 
 /**
- * The request that follows a redirect (RFC 9110, section 15.4). An HTTP client that
- * follows redirects by itself hides which server failed: the instance, or the one behind
- * the redirect. So the answer of the instance ends the exchange with it, and the rest is
- * a request of its own, for which no instance is responsible.
+ * Describes the request that follows a redirect (RFC 9110, section 15.4).
+ * <p>
+ * An HTTP client that follows redirects by itself hides whether the instance or the
+ * redirect's target has failed. The instance's response therefore ends the attempt, and
+ * the redirect is followed as a separate request that counts against no instance.
  *
- * @param method its method
- * @param uri where it goes to
- * @param sameBody whether it has the body of the first request
- * @param sameServer whether it goes to the same server
- * @param anew whether it has no header of the first request
+ * @param method the method of the new request
+ * @param uri the target of the new request
+ * @param sameBody whether the original body is sent again
+ * @param sameServer whether the target is on the same server
+ * @param anew whether all original headers are dropped
  */
 record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer, boolean anew) {
 
-	/** So many are followed, one after the other: the JDK's old client does so, too. */
+	/**
+	 * The maximum number of consecutive redirects, as in the JDK's
+	 * {@code HttpURLConnection}.
+	 */
 	static final int MOST = 20;
 
 	private static final List<Integer> STATUSES = List.of(301, 302, 303, 307, 308);
@@ -30,18 +34,21 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	private static final List<String> OF_THE_BODY = List.of(HttpHeaders.CONTENT_LENGTH, HttpHeaders.CONTENT_TYPE,
 			HttpHeaders.CONTENT_ENCODING, HttpHeaders.TRANSFER_ENCODING);
 
-	/** The credentials for one server are not for another. */
+	/**
+	 * The headers, such as credentials, that must not be sent to another server.
+	 */
 	private static final List<String> FOR_ONE_SERVER = List.of(HttpHeaders.AUTHORIZATION, HttpHeaders.COOKIE,
 			HttpHeaders.ORIGIN, HttpHeaders.REFERER, HttpHeaders.HOST);
 
 	/**
-	 * Reads an answer.
-	 * @param method the method of the request
-	 * @param uri where the request went to
-	 * @param status the status of the answer
-	 * @param location where the answer leads to, if it says so
-	 * @param anew whether the client makes a new request if the method changes
-	 * @return {@code null} if the answer is no redirect
+	 * Determines the request that follows a response.
+	 * @param method the method of the original request
+	 * @param uri the URI of the original request
+	 * @param status the status of the response
+	 * @param location the {@code Location} header of the response, if any
+	 * @param anew whether the client drops all headers if the method changes
+	 * @return the redirect, or {@code null} if the response is not a redirect with a
+	 * valid location
 	 */
 	static @Nullable Redirect of(HttpMethod method, URI uri, int status, @Nullable String location, boolean anew) {
 		URI target = (location != null && STATUSES.contains(status)) ? resolve(uri, location) : null;
@@ -54,7 +61,10 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 				anew && get && !method.equals(HttpMethod.GET));
 	}
 
-	/** Many servers leave out the port if it is that of the scheme. */
+	/**
+	 * Returns whether two URIs have the same scheme, host and port. A missing port means
+	 * the scheme's default port, which many servers omit.
+	 */
 	private static boolean isSameServer(URI uri, URI target) {
 		return uri.getScheme().equalsIgnoreCase(target.getScheme()) && uri.getHost() != null
 				&& uri.getHost().equalsIgnoreCase(target.getHost())
@@ -62,8 +72,9 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	}
 
 	/**
-	 * Servers forget to encode blanks. What is no URI at all is left to the caller.
-	 * {@link URI#resolve} drops the end of the path if there is only a query.
+	 * Resolves a location against the request's URI, encoding any spaces that the server
+	 * has left unencoded. Returns {@code null} for an invalid location, so that the
+	 * caller receives the response as it is.
 	 */
 	private static @Nullable URI resolve(URI uri, String location) {
 		String target = location.replace(" ", "%20");
@@ -78,15 +89,18 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	}
 
 	/**
-	 * Apache's client does not leave a server with credentials.
-	 * @param headers those of the first request
+	 * Returns whether this redirect would take an {@code Authorization} or {@code Cookie}
+	 * header to another server. Apache's client does not follow such a redirect.
+	 * @param headers the headers of the original request
 	 */
 	boolean takesCredentials(HttpHeaders headers) {
 		return !this.sameServer && !this.anew
 				&& (headers.containsHeader(HttpHeaders.AUTHORIZATION) || headers.containsHeader(HttpHeaders.COOKIE));
 	}
 
-	/** Leaves what belongs to the next request, too. */
+	/**
+	 * Removes the headers that do not apply to the new request.
+	 */
 	void adapt(HttpHeaders headers) {
 		if (this.anew) {
 			headers.clear();
@@ -99,6 +113,9 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 		}
 	}
 
+	/**
+	 * Returns whether this redirect leads from HTTPS to another scheme.
+	 */
 	boolean leavesTls(URI from) {
 		return "https".equalsIgnoreCase(from.getScheme()) && !"https".equalsIgnoreCase(this.uri.getScheme());
 	}

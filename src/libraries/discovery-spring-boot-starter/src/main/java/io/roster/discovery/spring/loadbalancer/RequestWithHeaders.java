@@ -4,7 +4,9 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.support.HttpRequestWrapper;
 
-/** The same request with other headers. */
+/**
+ * {@link HttpRequestWrapper} that replaces the headers of a request.
+ */
 final class RequestWithHeaders extends HttpRequestWrapper {
 
 	private final HttpHeaders headers;

@@ -26,13 +26,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.http.HttpRequest;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for Spring Cloud LoadBalancer. It sends
- * each request to an instance that is well and not busy. A service with a load balancer
- * configuration of its own keeps this configuration.
+ * {@link AutoConfiguration Auto-configuration} that makes Spring Cloud LoadBalancer send
+ * each request to a healthy instance that is not busy. A service that has its own load
+ * balancer configuration keeps it.
  * <p>
- * Roster's failover replaces the retries of Spring Cloud, even with
- * {@code spring.cloud.loadbalancer.retry.enabled=true}. Spring Cloud would also repeat
- * requests that timed out, and {@code POST} requests. To use its retries, set
+ * Roster's failover replaces Spring Cloud's retries, even with
+ * {@code spring.cloud.loadbalancer.retry.enabled=true}. Spring Cloud would also retry
+ * {@code POST} requests and requests that timed out. To use its retries, set
  * {@code roster.discovery.failover.enabled=false}.
  */
 @AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class,

@@ -28,16 +28,17 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * The beans for the load balancer of one service. Spring Cloud creates a child context
- * with these beans at the first call of the service.
+ * Defines the load balancer beans of one service. Spring Cloud creates a child context
+ * with these beans when the service is first called.
  * <p>
- * This class has no {@code @Configuration}, because its beans must not be in the context
- * of the application. {@link RosterLoadBalancerAutoConfiguration} names it to Spring
- * Cloud. Its simple name must differ from the name of Spring Cloud's own class, which
- * would otherwise replace it.
+ * This class is not annotated with {@code @Configuration}, because its beans must not be
+ * in the application's context. {@link RosterLoadBalancerAutoConfiguration} registers it
+ * with Spring Cloud. Its simple name must differ from the name of Spring Cloud's own
+ * class, which would otherwise replace it.
  * <p>
  * Spring Cloud registers default configurations in no defined order. The beans are
- * fallbacks, so that the application's beans also win if they are registered later.
+ * fallbacks, so that the application's beans take precedence even if they are registered
+ * later.
  */
 public class RosterLoadBalancerClientConfiguration {
 
@@ -51,8 +52,10 @@ public class RosterLoadBalancerClientConfiguration {
 	}
 
 	/**
-	 * Spring Cloud's other suppliers ({@code spring.cloud.loadbalancer.configurations})
-	 * stand on the {@code DiscoveryClient}, which reads the directory too.
+	 * Creates the default supplier, which combines the directory with the application's
+	 * other discovery clients. Spring Cloud's alternative suppliers
+	 * ({@code spring.cloud.loadbalancer.configurations}) use the {@code DiscoveryClient},
+	 * which also reads the directory.
 	 */
 	@Bean
 	@Fallback
@@ -69,8 +72,10 @@ public class RosterLoadBalancerClientConfiguration {
 	}
 
 	/**
-	 * Returns {@code null} if the application has no cache for load balancers. Spring
-	 * Cloud's cache manager is no autowire candidate, so a condition would not find it.
+	 * Decorates the application's load balancer cache with a
+	 * {@link DirectoryAwareCacheManager}, or returns {@code null} if there is no such
+	 * cache. A condition would not find Spring Cloud's cache manager, because it is not
+	 * an autowire candidate.
 	 */
 	@Bean(autowireCandidate = false)
 	@Fallback
@@ -80,6 +85,10 @@ public class RosterLoadBalancerClientConfiguration {
 		return (shared != null) ? new DirectoryAwareCacheManager(shared, lookup) : null;
 	}
 
+	/**
+	 * Matches if the load balancer's {@code configurations} property is missing or
+	 * {@code default}.
+	 */
 	static class OnDefaultSupplier implements Condition {
 
 		@Override

@@ -29,7 +29,9 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
  */
 public final class ServiceBalancers {
 
-	/** Follows the name of a service in that of its load balancer for gRPC. */
+	/**
+	 * The suffix that is appended to a service name to identify its gRPC load balancer.
+	 */
 	public static final String GRPC = "/grpc";
 
 	private final CalledServices called;
@@ -42,16 +44,20 @@ public final class ServiceBalancers {
 
 	private final boolean detectsOutliers;
 
-	/** Eureka's client writes the names of services in capitals. */
+	/**
+	 * The load balancers, by service name. The keys ignore case, because Eureka's client
+	 * uses upper-case names.
+	 */
 	private final Map<String, LeastRequests<ServiceInstance>> balancers = new ConcurrentSkipListMap<>(
 			String.CASE_INSENSITIVE_ORDER);
 
 	/**
-	 * Makes the balancers of one application.
-	 * @param called notes the requests
-	 * @param unwrapping finds the instance that counts for one that a client has wrapped
-	 * @param zone the application's own zone, if it has one
-	 * @param listener is told who is ejected
+	 * Creates the registry of an application's load balancers.
+	 * @param called records the requests to each service
+	 * @param unwrapping returns the underlying instance of an instance that a client has
+	 * wrapped
+	 * @param zone the application's own zone, if any
+	 * @param listener the listener to notify of ejections
 	 * @param detectsOutliers whether failed requests count against an instance
 	 */
 	ServiceBalancers(CalledServices called, UnaryOperator<ServiceInstance> unwrapping, @Nullable String zone,
@@ -64,9 +70,9 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Returns the load balancer of a service, and creates it at the first call.
-	 * @param service the name of the service, as in its instances. Aliases are not
-	 * accepted. Upper and lower case do not matter
+	 * Returns the load balancer of a service, creating it on first use.
+	 * @param service the service name that the instances report, ignoring case. Aliases
+	 * are not resolved
 	 * @return the load balancer
 	 */
 	public LeastRequests<ServiceInstance> of(String service) {
@@ -74,11 +80,11 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Counts a request as in flight, and its service as called.
-	 * @param instance gets the request
-	 * @param routing why the request goes to this instance
-	 * @param grpc {@code false} for HTTP
-	 * @return ends the count
+	 * Counts a request as in flight, and records the call to its service.
+	 * @param instance the instance that receives the request
+	 * @param routing the reason why this instance was chosen
+	 * @param grpc {@code true} for gRPC, {@code false} for HTTP
+	 * @return the call, which must be ended when the request completes
 	 */
 	public Call begin(ServiceInstance instance, Routing routing, boolean grpc) {
 		LeastRequests<ServiceInstance> balancer = of(grpc ? instance.getServiceId() + GRPC : instance.getServiceId());
@@ -87,7 +93,7 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Notes a request that has found no instance.
+	 * Records a request for which no instance was found.
 	 * @param service the name under which instances would register
 	 */
 	public void missed(String service) {
@@ -95,10 +101,10 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Counts the final result of a request for its service.
+	 * Records the final result of a request for its service.
 	 * @param instance the instance of the last attempt
-	 * @param failed whether the request got a server error, or no answer
-	 * @param status as in HTTP; 0 without an answer
+	 * @param failed whether the request received a server error or no response
+	 * @param status the HTTP status code, or 0 if there was no response
 	 */
 	public void finished(ServiceInstance instance, boolean failed, int status) {
 		this.called.finished(instance, failed, status);
@@ -113,7 +119,10 @@ public final class ServiceBalancers {
 		return balancer;
 	}
 
-	/** Another {@code DiscoveryClient} of the application may have found the instance. */
+	/**
+	 * Returns the load balancer's view of an instance. For an instance from another
+	 * {@code DiscoveryClient}, derives it from the id and the metadata.
+	 */
 	private static Candidate candidate(ServiceInstance instance) {
 		if (instance instanceof RosterServiceInstance own) {
 			return own.candidate();
@@ -129,9 +138,10 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Returns the instances that are ejected for HTTP, or else for gRPC.
+	 * Returns the current ejections of a service's routable instances. An ejection for
+	 * HTTP takes precedence over one for gRPC.
 	 * @param list the instances of a service
-	 * @return why and for how long, by the path of the instance's znode
+	 * @return the ejections, keyed by the path of the instance's znode
 	 */
 	public Map<String, Ejection> ejections(ServiceList list) {
 		Map<String, Ejection> ejections = new HashMap<>();
@@ -145,7 +155,10 @@ public final class ServiceBalancers {
 		return ejections;
 	}
 
-	/** What the client says about its request; not every client does. */
+	/**
+	 * Returns the HTTP details of a load balancer request, or {@code null} if the client
+	 * does not provide them.
+	 */
 	static @Nullable RequestData data(Request<?> request) {
 		return (request.getContext() instanceof RequestDataContext context) ? context.getClientRequest() : null;
 	}

@@ -1,15 +1,18 @@
 /**
- * Chooses an instance for each request, and repeats a request at another instance if the
- * connection fails. Begin with {@code Failover}.
+ * Chooses an instance for each request, and retries the request on another instance if
+ * the connection fails. Start reading at {@code Failover}.
  * <ol>
- * <li>The adapter of a client, such as {@code FailoverInterceptor}, gives its request to
- * the loop in {@code Failover}.</li>
- * <li>{@code LeastRequestsLoadBalancer} looks for an instance in the places that
- * {@code Attempts} names. {@code InFlightRequests} begins the {@code Attempt} there.</li>
+ * <li>The adapter of an HTTP client, such as {@code FailoverInterceptor}, passes its
+ * request to the retry loop in {@code Failover}.</li>
+ * <li>{@code LeastRequestsLoadBalancer} searches the lane, the home instances and the
+ * reserve, in the order that {@code Attempts} specifies. {@code InFlightRequests} starts
+ * the {@code Attempt} on the chosen instance.</li>
  * <li>The adapter sends the request, and reports the status or the exception.
- * {@code ConnectionFailure} finds the {@code Outcome} of an exception, and this table
- * decides the rest.</li>
- * <li>After the last attempt, {@code RequestResult} counts what the caller got.</li>
+ * {@code ConnectionFailure} maps an exception to an
+ * {@link io.roster.discovery.balance.Outcome}, which determines whether the request is
+ * retried and whether the failure counts against the instance.</li>
+ * <li>After the last attempt, {@code RequestResult} records the result that the caller
+ * received.</li>
  * </ol>
  */
 @NullMarked
