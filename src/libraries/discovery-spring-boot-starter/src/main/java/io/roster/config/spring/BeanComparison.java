@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,14 +59,12 @@ final class BeanComparison {
 		if (live == null || fresh == null || depth > MAX_DEPTH) {
 			return false;
 		}
-		if (this.visited.put(live, fresh) == fresh) {
+		Object lastComparedWith = this.visited.put(live, fresh);
+		if (lastComparedWith == fresh) {
 			return true;
 		}
 		if (live instanceof Map<?, ?> left && fresh instanceof Map<?, ?> right) {
-			return left.size() == right.size() && left.entrySet()
-				.stream()
-				.allMatch((entry) -> right.containsKey(entry.getKey())
-						&& same(entry.getValue(), right.get(entry.getKey()), depth + 1));
+			return haveSameEntries(left, right, depth);
 		}
 		if (live instanceof Set && live.equals(fresh)) {
 			return true;
@@ -76,8 +73,7 @@ final class BeanComparison {
 			return same(left.toArray(), right.toArray(), depth);
 		}
 		if (live instanceof Object[] left && fresh instanceof Object[] right) {
-			return left.length == right.length
-					&& IntStream.range(0, left.length).allMatch((i) -> same(left[i], right[i], depth + 1));
+			return haveSameElements(left, right, depth);
 		}
 		if (live.getClass() != fresh.getClass()) {
 			return false;
@@ -87,9 +83,37 @@ final class BeanComparison {
 			// Pattern, expose their content only as text.
 			return isLockOrCounter(live) || Objects.deepEquals(live, fresh) || live.toString().equals(fresh.toString());
 		}
-		return fields(live.getClass()).stream()
-			.allMatch((field) -> same(ReflectionUtils.getField(field, live), ReflectionUtils.getField(field, fresh),
-					depth + 1));
+		for (Field field : fields(live.getClass())) {
+			if (!same(ReflectionUtils.getField(field, live), ReflectionUtils.getField(field, fresh), depth + 1)) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private boolean haveSameEntries(Map<?, ?> live, Map<?, ?> fresh, int depth) {
+		if (live.size() != fresh.size()) {
+			return false;
+		}
+		for (Map.Entry<?, ?> entry : live.entrySet()) {
+			Object key = entry.getKey();
+			if (!fresh.containsKey(key) || !same(entry.getValue(), fresh.get(key), depth + 1)) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private boolean haveSameElements(Object[] live, Object[] fresh, int depth) {
+		if (live.length != fresh.length) {
+			return false;
+		}
+		for (int i = 0; i < live.length; i++) {
+			if (!same(live[i], fresh[i], depth + 1)) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	private static boolean isLockOrCounter(Object value) {

@@ -1,7 +1,8 @@
 package io.roster.config.spring;
 
 import java.util.Collection;
-import java.util.stream.Stream;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,24 +58,34 @@ final class BeanCopies {
 		});
 		copies.copyConfigurationFrom(beans);
 		copies.addEmbeddedValueResolver(beans::resolveEmbeddedValue);
-		Stream.concat(Stream.of(name), others.stream()).distinct().forEach((each) -> {
-			RootBeanDefinition definition = ((RootBeanDefinition) beans.getMergedBeanDefinition(each))
-				.cloneBeanDefinition();
-			definition.setScope(BeanDefinition.SCOPE_SINGLETON);
-			copies.registerBeanDefinition(each, definition);
-			if (ScopedProxyUtils.isScopedTarget(each)) {
-				// The copy takes the place of the proxy.
-				String proxy = ScopedProxyUtils.getOriginalBeanName(each);
-				definition.setAutowireCandidate(beans.getBeanDefinition(proxy).isAutowireCandidate());
-				definition.setPrimary(beans.getBeanDefinition(proxy).isPrimary());
-				copies.registerAlias(each, proxy);
-			}
-		});
+		Set<String> namesToCopy = new LinkedHashSet<>();
+		namesToCopy.add(name);
+		namesToCopy.addAll(others);
+		for (String beanName : namesToCopy) {
+			copyDefinition(beanName, beans, copies);
+		}
 		try {
-			return copies.getBean(copies.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name);
+			String lookupName = copies.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name;
+			return copies.getBean(lookupName);
 		}
 		finally {
 			copies.destroySingletons();
+		}
+	}
+
+	/** Registers a singleton-scoped clone of a bean's definition in {@code copies}. */
+	private static void copyDefinition(String name, DefaultListableBeanFactory beans,
+			DefaultListableBeanFactory copies) {
+		RootBeanDefinition definition = ((RootBeanDefinition) beans.getMergedBeanDefinition(name))
+			.cloneBeanDefinition();
+		definition.setScope(BeanDefinition.SCOPE_SINGLETON);
+		copies.registerBeanDefinition(name, definition);
+		if (ScopedProxyUtils.isScopedTarget(name)) {
+			// The copy replaces the scoped proxy.
+			String proxy = ScopedProxyUtils.getOriginalBeanName(name);
+			definition.setAutowireCandidate(beans.getBeanDefinition(proxy).isAutowireCandidate());
+			definition.setPrimary(beans.getBeanDefinition(proxy).isPrimary());
+			copies.registerAlias(name, proxy);
 		}
 	}
 
@@ -83,7 +94,10 @@ final class BeanCopies {
 	 * created yet.
 	 */
 	static @Nullable Object target(DefaultListableBeanFactory beans, String name) {
-		Object bean = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
+		if (!beans.containsSingleton(name)) {
+			return null;
+		}
+		Object bean = beans.getSingleton(name);
 		while (bean != null && AopProxyUtils.getSingletonTarget(bean) != null) {
 			bean = AopProxyUtils.getSingletonTarget(bean);
 		}

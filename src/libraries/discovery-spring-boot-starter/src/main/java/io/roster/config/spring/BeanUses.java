@@ -1,5 +1,6 @@
 package io.roster.config.spring;
 
+import java.beans.PropertyDescriptor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -128,7 +129,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 				// Spring binds properties to a FactoryBean itself, and not to its
 				// product, such as a scoped proxy.
 				String bound = this.beans.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name;
-				Optional.ofNullable(this.beans.getType(bound, false)).ifPresent((type) -> learn(name, type));
+				Class<?> type = this.beans.getType(bound, false);
+				if (type != null) {
+					learn(name, type);
+				}
 			}
 		}
 	}
@@ -152,8 +156,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private void learn(String name, Class<?> made) {
 		Class<?> type = ClassUtils.getUserClass(made);
 		Known before = this.known.get(name);
-		if ((before != null && (type.isAssignableFrom(before.type()) || !before.type().isAssignableFrom(type)))
-				|| !this.beans.containsBeanDefinition(name)
+		if (before != null && !isStrictSubtype(type, before.type())) {
+			return;
+		}
+		if (!this.beans.containsBeanDefinition(name)
 				|| !(this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)) {
 			return;
 		}
@@ -164,8 +170,14 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
 		if (!uses.isEmpty()) {
 			this.onFirst.accept(uses);
+
+			// The callback may have changed the values in use.
 			this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
 		}
+	}
+
+	private static boolean isStrictSubtype(Class<?> type, Class<?> supertype) {
+		return !type.isAssignableFrom(supertype) && supertype.isAssignableFrom(type);
 	}
 
 	/**
@@ -179,11 +191,14 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
 		List<PropertyReader> uses = new ArrayList<>(injections.uses(user, kind).toList());
 		ConfigurationPropertyName prefix = prefix(type, definition);
-		Predicate<ConfigurationPropertyName> below = name.equals(GatewayRoutes.WEBMVC_BEAN) ? this::isRoute
-				: (property) -> prefix != null && prefix.isAncestorOf(property);
+		Predicate<ConfigurationPropertyName> isBound = boundPropertyFilter(name, prefix);
 		if (isRefreshed(definition)) {
-			uses.add(new PropertyReader(user, uses.stream().map(PropertyReader::reads).reduce(below, Predicate::or),
-					definition.isLazyInit() ? PropertyReader.Kind.LIVE : PropertyReader.Kind.REFRESHED,
+			Predicate<ConfigurationPropertyName> isRead = isBound;
+			for (PropertyReader reader : uses) {
+				isRead = isRead.or(reader.reads());
+			}
+			kind = definition.isLazyInit() ? PropertyReader.Kind.LIVE : PropertyReader.Kind.REFRESHED;
+			uses.add(new PropertyReader(user, isRead, kind,
 					(changes) -> BeanCopies.make(this.beans, name, changeableBeans())));
 		}
 		else if (prefix != null) {
@@ -195,15 +210,26 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 				// An earlier inspection may have found the declared type rebindable,
 				// although the actual class is not.
 				this.rebound.remove(name);
-				kind = isDefinedByApplication(type, definition) ? kind : PropertyReader.Kind.LIBRARY;
-				Stream.of(BeanUtils.getPropertyDescriptors(type))
-					.forEach((property) -> this.config.asked
-						.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.')));
+				if (!isDefinedByApplication(type, definition)) {
+					kind = PropertyReader.Kind.LIBRARY;
+				}
+				for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
+					this.config.asked.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.'));
+				}
 			}
-			uses.add(new PropertyReader(user, below, kind,
+			uses.add(new PropertyReader(user, isBound, kind,
 					(changes) -> GatewayRoutes.check(BeanCopies.make(this.beans, name, List.of()), this.beans)));
 		}
 		return uses;
+	}
+
+	/** Returns a predicate that matches the properties that are bound to a bean. */
+	private Predicate<ConfigurationPropertyName> boundPropertyFilter(String name,
+			@Nullable ConfigurationPropertyName prefix) {
+		if (name.equals(GatewayRoutes.WEBMVC_BEAN)) {
+			return this::isRoute;
+		}
+		return (property) -> prefix != null && prefix.isAncestorOf(property);
 	}
 
 	/**
@@ -211,13 +237,18 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * else of its class, or {@code null} if neither is annotated.
 	 */
 	private static @Nullable ConfigurationPropertyName prefix(Class<?> type, RootBeanDefinition definition) {
-		return Stream.of(definition.getResolvedFactoryMethod(), type)
-			.filter(Objects::nonNull)
-			.map((place) -> AnnotatedElementUtils.findMergedAnnotation(place, ConfigurationProperties.class))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.map((annotation) -> ConfigurationPropertyName.adapt(annotation.prefix(), '.'))
-			.orElse(null);
+		Method factory = definition.getResolvedFactoryMethod();
+		ConfigurationProperties annotation = null;
+		if (factory != null) {
+			annotation = AnnotatedElementUtils.findMergedAnnotation(factory, ConfigurationProperties.class);
+		}
+		if (annotation == null) {
+			annotation = AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
+		}
+		if (annotation == null) {
+			return null;
+		}
+		return ConfigurationPropertyName.adapt(annotation.prefix(), '.');
 	}
 
 	/**
@@ -226,7 +257,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private boolean isDefinedByApplication(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
-		return isOfApplication((factory != null) ? factory.getDeclaringClass() : type);
+		Class<?> definingClass = (factory != null) ? factory.getDeclaringClass() : type;
+		return isOfApplication(definingClass);
 	}
 
 	private boolean isRoute(ConfigurationPropertyName property) {
@@ -256,8 +288,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		List<String> names = new ArrayList<>();
 		this.known.forEach((name, bean) -> {
 			ConfigurationPropertyName prefix = this.rebound.get(name);
-			if (bean.uses().stream().anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED)
-					|| (prefix != null && this.config.hasValuesBelow(prefix))) {
+			boolean recreatedOnChange = bean.uses()
+				.stream()
+				.anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED);
+			if (recreatedOnChange || (prefix != null && this.config.hasValuesBelow(prefix))) {
 				names.add(name);
 			}
 		});
@@ -338,12 +372,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
 		List<Verdict> verdicts = new ArrayList<>();
-		this.known.forEach((name, bean) -> bean.uses()
-			.stream()
-			.filter((use) -> use.reads(names))
-			.forEach((use) -> verdicts.add(verdict(key, name, bean, use))));
-		if (names.stream().anyMatch((name) -> this.conditionNames.contains(name) && !isRoute(name))
-				&& !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
+		this.known.forEach((name, bean) -> {
+			for (PropertyReader reader : bean.uses()) {
+				if (reader.reads(names)) {
+					verdicts.add(verdict(key, name, bean, reader));
+				}
+			}
+		});
+		boolean readByCondition = names.stream()
+			.anyMatch((name) -> this.conditionNames.contains(name) && !isRoute(name));
+		if (readByCondition && !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
 			verdicts.add(new Verdict(Kind.UNKNOWN, "a condition has read another value at the start"));
 		}
 		return verdicts.stream().min(Comparator.comparing(Verdict::kind));
@@ -374,8 +412,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			return new Verdict(Kind.UNKNOWN,
 					"it may act at once or need a restart: " + use.user() + " belongs to a library");
 		}
-		return isReadAgain(name, bean.type()) ? Verdict.USED
-				: new Verdict(Kind.UNKNOWN, "other beans were built from " + use.user() + " at the start");
+		if (isReadAgain(name, bean.type())) {
+			return Verdict.USED;
+		}
+		return new Verdict(Kind.UNKNOWN, "other beans were built from " + use.user() + " at the start");
 	}
 
 	/**
@@ -385,15 +425,30 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private boolean isReadAgain(String name, Class<?> type) {
 		String[] dependents = this.beans.getDependentBeans(name);
-		return dependents.length == 0 || Stream.of(dependents).anyMatch((each) -> {
-			Object dependent = BeanCopies.target(this.beans, each);
-			List<Field> fields = new ArrayList<>();
-			if (dependent != null && this.beans.containsSingleton(name)) {
-				ReflectionUtils.doWithFields(dependent.getClass(), fields::add,
-						(field) -> field.getType() != Object.class && field.getType().isAssignableFrom(type));
+		if (dependents.length == 0) {
+			return true;
+		}
+		for (String dependentName : dependents) {
+			Object dependent = BeanCopies.target(this.beans, dependentName);
+			if (dependent == null) {
+				return true;
 			}
-			return dependent == null || !fields.isEmpty();
-		});
+			if (this.beans.containsSingleton(name) && hasFieldFor(dependent, type)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Returns whether a bean has a field that can hold the type, ignoring fields of type
+	 * {@code Object}.
+	 */
+	private static boolean hasFieldFor(Object bean, Class<?> type) {
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(bean.getClass(), fields::add,
+				(field) -> field.getType() != Object.class && field.getType().isAssignableFrom(type));
+		return !fields.isEmpty();
 	}
 
 	/**

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import io.roster.config.spring.ImportedConfig.Choice;
 import io.roster.config.spring.ImportedConfig.Refusal;
@@ -111,7 +110,10 @@ final class ChangeCheck {
 	private List<Change> suspects(PropertyReader use) {
 		List<Change> taken = without(Set.of());
 		List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
-		return (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) ? taken : read;
+		if (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) {
+			return taken;
+		}
+		return read;
 	}
 
 	/**
@@ -119,11 +121,15 @@ final class ChangeCheck {
 	 * it. A list element is treated as its whole list.
 	 */
 	private static boolean isNamed(Change change, Set<ConfigurationPropertyName> named) {
-		return change.names()
-			.stream()
-			.anyMatch((name) -> named.stream()
-				.map(ChangeCheck::listOf)
-				.anyMatch((bad) -> bad.equals(name) || bad.isAncestorOf(name)));
+		for (ConfigurationPropertyName changed : change.names()) {
+			for (ConfigurationPropertyName property : named) {
+				ConfigurationPropertyName failed = listOf(property);
+				if (failed.equals(changed) || failed.isAncestorOf(changed)) {
+					return true;
+				}
+			}
+		}
+		return false;
 	}
 
 	/**
@@ -131,10 +137,12 @@ final class ChangeCheck {
 	 * if it has no list index.
 	 */
 	static ConfigurationPropertyName listOf(ConfigurationPropertyName name) {
-		return name.chop(IntStream.range(0, name.getNumberOfElements())
-			.filter(name::isNumericIndex)
-			.findFirst()
-			.orElse(name.getNumberOfElements()));
+		for (int i = 0; i < name.getNumberOfElements(); i++) {
+			if (name.isNumericIndex(i)) {
+				return name.chop(i);
+			}
+		}
+		return name;
 	}
 
 	/**
@@ -144,13 +152,11 @@ final class ChangeCheck {
 	 * @return whether such transactions were found
 	 */
 	private boolean blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
-		List<List<Change>> guesses = new ArrayList<>(List.of(suspects.stream().filter(this.base::refuses).toList()));
-		suspects.stream()
-			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()))
-			.values()
-			.stream()
-			.limit(MOST_TRIES)
-			.forEach(guesses::add);
+		List<List<Change>> guesses = new ArrayList<>();
+		guesses.add(suspects.stream().filter(this.base::refuses).toList());
+		Map<Long, List<Change>> byTransaction = suspects.stream()
+			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()));
+		guesses.addAll(byTransaction.values().stream().limit(MOST_TRIES).toList());
 		guesses.add(suspects);
 		if (use.kind() == PropertyReader.Kind.REFRESHED) {
 			// The bean's code may read properties that its annotations do not mention.
@@ -159,7 +165,8 @@ final class ChangeCheck {
 		}
 		for (List<Change> guess : guesses.stream().distinct().toList()) {
 			if (!guess.isEmpty() && attempt(use, without(steps(guess))) == null) {
-				refuse(guess, Reasons.of((guess.size() == 1) ? "" : use.user() + " fails: ", guess, failure));
+				String prefix = (guess.size() == 1) ? "" : use.user() + " fails: ";
+				refuse(guess, Reasons.of(prefix, guess, failure));
 				return true;
 			}
 		}
@@ -173,10 +180,14 @@ final class ChangeCheck {
 		Set<Long> steps = steps(culprits);
 		String others = "it goes with " + culprits.get(0).key().property() + ", which is refused";
 		Reason shared = new Reason(others, others);
-		culprits.forEach((change) -> this.refused.put(change.key(), new Refusal(change, reason)));
-		this.changes.stream()
-			.filter((change) -> steps.contains(change.step()))
-			.forEach((change) -> this.refused.putIfAbsent(change.key(), new Refusal(change, shared)));
+		for (Change change : culprits) {
+			this.refused.put(change.key(), new Refusal(change, reason));
+		}
+		for (Change change : this.changes) {
+			if (steps.contains(change.step())) {
+				this.refused.putIfAbsent(change.key(), new Refusal(change, shared));
+			}
+		}
 	}
 
 	private static Set<Long> steps(List<Change> changes) {

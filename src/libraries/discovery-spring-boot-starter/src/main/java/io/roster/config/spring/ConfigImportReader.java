@@ -133,11 +133,13 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	private void start(ConfigurableEnvironment environment, List<Unread> imports) {
 		ZookeeperProperties properties = Binder.get(environment)
 			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
-		imports.stream()
-			.map((unread) -> unread.resource.address)
-			.filter(Objects::nonNull)
-			.findFirst()
-			.ifPresent(properties::setConnectString);
+		for (Unread unread : imports) {
+			String address = unread.resource.address;
+			if (address != null) {
+				properties.setConnectString(address);
+				break;
+			}
+		}
 		CuratorFramework client = this.bootstrap.getOrElse(CuratorFramework.class, null);
 		if (client == null) {
 			client = newClient(properties);
@@ -147,16 +149,19 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 				this::decrypt);
 		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));
 		fill(imports, environment.getPropertySources(), config);
-		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, CoordinationOptions.defaults()
-			.withAccess(
-					Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null), ZnodeAccess::open))
-			.withTls(this.bootstrap.getOrElse(ClientTls.class, null))), config.values.contexts());
+		ZnodeAccess access = Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null),
+				ZnodeAccess::open);
+		ClientTls tls = this.bootstrap.getOrElse(ClientTls.class, null);
+		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
+		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values.contexts());
 		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
 		StartCheck check = new StartCheck(config, new ValueHistory(client));
 		config.withoutBeans().forEach(check::check);
 		keep(client, imports);
-		this.bootstrap.addCloseListener((event) -> this.bootstrap.register(ConfigUpdates.class,
-				InstanceSupplier.of(new ConfigUpdates(event.getApplicationContext(), config, mirrors, check))));
+		this.bootstrap.addCloseListener((event) -> {
+			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check);
+			this.bootstrap.register(ConfigUpdates.class, InstanceSupplier.of(updates));
+		});
 	}
 
 	/**
@@ -235,7 +240,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 					() -> this.bootstrap.getOrElse(EnsembleProvider.class, null), () -> null);
 		}
 		catch (Exception ex) {
-			throw new IllegalStateException("No client of ZooKeeper could be made", ex);
+			throw new IllegalStateException("Failed to create the ZooKeeper client", ex);
 		}
 	}
 

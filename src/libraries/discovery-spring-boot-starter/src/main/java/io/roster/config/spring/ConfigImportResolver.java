@@ -87,11 +87,15 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 				Profiles profiles) {
 			UriComponents uri = parseLocation(location);
 			ZookeeperConfigProperties properties = loadConfigProperties(context);
-			List<ZookeeperPropertySources.Context> znodes = (uri == null
-					|| CollectionUtils.isEmpty(uri.getPathSegments()))
-							? new ZookeeperPropertySources(properties, this.logs.getLog(ConfigImportResolver.class))
-								.generateAutomaticContexts(profiles.getAccepted(), false)
-							: getCustomContexts(uri);
+			List<ZookeeperPropertySources.Context> znodes;
+			if (uri == null || CollectionUtils.isEmpty(uri.getPathSegments())) {
+				ZookeeperPropertySources sources = new ZookeeperPropertySources(properties,
+						this.logs.getLog(ConfigImportResolver.class));
+				znodes = sources.generateAutomaticContexts(profiles.getAccepted(), false);
+			}
+			else {
+				znodes = getCustomContexts(uri);
+			}
 			return znodes.stream()
 				.map((znode) -> new ConfigImport(znode.getPath(), znode.getProfile(), address(uri),
 						location.isOptional()))

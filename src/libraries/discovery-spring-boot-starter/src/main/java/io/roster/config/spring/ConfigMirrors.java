@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -66,8 +65,10 @@ public final class ConfigMirrors {
 
 	ConfigMirrors(Coordination coordination, Collection<String> contexts) {
 		this.coordination = coordination;
-		contexts.forEach((context) -> this.mirrors.put(context, coordination
-			.mirror(ZKPaths.makePath(coordination.client().getNamespace(), context), MirrorOptions.withData())));
+		for (String context : contexts) {
+			String path = ZKPaths.makePath(coordination.client().getNamespace(), context);
+			this.mirrors.put(context, coordination.mirror(path, MirrorOptions.withData()));
+		}
 	}
 
 	/**
@@ -85,8 +86,13 @@ public final class ConfigMirrors {
 	void onChange(Runnable listener) {
 		this.mirrors.forEach((context, mirror) -> mirror.subscribe((event) -> {
 			for (NodeChange change : event.changes()) {
-				this.deletions.compute(ValueAddress.of(context, below(mirror.root(), change.node())),
-						(key, before) -> (change instanceof NodeChange.Deleted deleted) ? deleted.zxid() : null);
+				ValueAddress key = ValueAddress.of(context, below(mirror.root(), change.node()));
+				if (change instanceof NodeChange.Deleted deleted) {
+					this.deletions.put(key, deleted.zxid());
+				}
+				else {
+					this.deletions.remove(key);
+				}
 			}
 			listener.run();
 		}));
@@ -119,8 +125,9 @@ public final class ConfigMirrors {
 					mirror.caughtUp().get(LONGEST_READ_MILLIS, TimeUnit.MILLISECONDS);
 				}
 				if (areRead() && (seen.equals(snapshots()) || looks >= MOST_LOOKS)) {
-					return before.next(values(seen, onDenied), tree,
-							seen.values().stream().mapToLong(Snapshot::revision).reduce(0, Math::max));
+					Map<ValueAddress, Stored> found = values(seen, onDenied);
+					long revision = seen.values().stream().mapToLong(Snapshot::revision).reduce(0, Math::max);
+					return before.next(found, tree, revision);
 				}
 			}
 			throw new KeeperException.ConnectionLossException();
@@ -174,7 +181,10 @@ public final class ConfigMirrors {
 		CuratorFramework client = this.coordination.client();
 		Set<String> marks = new HashSet<>();
 		Set<String> paths = new HashSet<>(this.mirrors.keySet());
-		this.mirrors.keySet().forEach((context) -> paths.add(context.replaceFirst("(?<=.)/.*", "")));
+		for (String context : this.mirrors.keySet()) {
+			String topLevelPath = context.replaceFirst("(?<=.)/.*", "");
+			paths.add(topLevelPath);
+		}
 		for (String path : paths) {
 			try {
 				Stat stat = client.checkExists().forPath(path);
@@ -199,10 +209,13 @@ public final class ConfigMirrors {
 		Map<ValueAddress, Stored> found = new HashMap<>();
 		this.mirrors.forEach((context, mirror) -> {
 			if (mirror.handle() == null) {
-				Optional.ofNullable(mirror.refusal()).ifPresent((refusal) -> onDenied.accept(context, refusal));
+				String refusal = mirror.refusal();
+				if (refusal != null) {
+					onDenied.accept(context, refusal);
+				}
 			}
 			Snapshot snapshot = Objects.requireNonNull(snapshots.get(context));
-			descendants(snapshot, mirror.root()).forEach((node) -> {
+			for (Node node : descendants(snapshot, mirror.root()).toList()) {
 				String name = below(mirror.root(), node);
 				Stat stat = node.stat();
 				byte[] data = Objects.requireNonNullElse(node.data(), new byte[0]);
@@ -210,12 +223,15 @@ public final class ConfigMirrors {
 					onDenied.accept(context, node.path() + " is refused (NoAuth), or larger than jute.maxbuffer");
 				}
 				else if (data.length > 0 || snapshot.children(node.path()).isEmpty()) {
-					found.merge(ValueAddress.of(context, name),
-							new Stored(new String(data, StandardCharsets.UTF_8), stat.getMzxid(),
-									Instant.ofEpochMilli(stat.getMtime())),
-							(first, second) -> name.contains("/") ? first : second);
+					ValueAddress key = ValueAddress.of(context, name);
+					Stored value = new Stored(new String(data, StandardCharsets.UTF_8), stat.getMzxid(),
+							Instant.ofEpochMilli(stat.getMtime()));
+					boolean isDirectChild = !name.contains("/");
+					if (isDirectChild || !found.containsKey(key)) {
+						found.put(key, value);
+					}
 				}
-			});
+			}
 		});
 		return found;
 	}

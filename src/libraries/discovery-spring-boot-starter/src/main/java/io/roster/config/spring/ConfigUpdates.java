@@ -128,8 +128,11 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * is created during an update, because that bean is part of the update's trial.
 	 */
 	private void checkFirst(List<PropertyReader> first) {
+		if (Thread.holdsLock(this)) {
+			return;
+		}
 		for (PropertyReader reader : first) {
-			List<Change> back = Thread.holdsLock(this) ? List.of() : this.check.check(reader);
+			List<Change> back = this.check.check(reader);
 			if (!back.isEmpty()) {
 				apply(back);
 				schedule();
@@ -194,7 +197,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 */
 	private void schedule() {
 		if (this.ready) {
-			this.thread.execute(() -> attempt(this.watches ? this::refresh : this::report));
+			this.thread.execute(() -> {
+				Runnable task = this.watches ? this::refresh : this::report;
+				attempt(task);
+			});
 		}
 	}
 
@@ -292,7 +298,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 */
 	private synchronized void report() {
 		String json = new UsageReport(this.config, this.uses).toJson();
-		this.node.publish(json, () -> json, this.watches ? this.readIn : this.node.session());
+		long session = this.watches ? this.readIn : this.node.session();
+		this.node.publish(json, () -> json, session);
 	}
 
 }

@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.util.stream.Stream;
 
 import org.apache.zookeeper.client.ConnectStringParser;
 
@@ -63,8 +62,12 @@ public final class ConnectString {
 	 */
 	private static boolean refuses(InetSocketAddress server) {
 		try {
-			return Stream.of(InetAddress.getAllByName(server.getHostString()))
-				.allMatch((address) -> refuses(address, server.getPort()));
+			for (InetAddress address : InetAddress.getAllByName(server.getHostString())) {
+				if (!refuses(address, server.getPort())) {
+					return false;
+				}
+			}
+			return true;
 		}
 		catch (UnknownHostException ex) {
 			return true;

@@ -92,9 +92,13 @@ final class CopiedProperties {
 			.toList();
 		Map<Object, Object> merged = emptyLike(old);
 		// Keep the order of the copy, which is the order after the next start.
-		Stream.concat(copy.keySet().stream(), old.keySet().stream())
-			.forEach((key) -> merged.compute(key,
-					(same, before) -> ((named.isEmpty() || named.contains(key)) ? copy : old).get(key)));
+		List<?> keys = Stream.concat(copy.keySet().stream(), old.keySet().stream()).toList();
+		for (Object key : keys) {
+			boolean takeFromCopy = named.isEmpty() || named.contains(key);
+			Map<?, ?> source = takeFromCopy ? copy : old;
+			// A key that has no value in the source is left out.
+			merged.compute(key, (sameKey, previous) -> source.get(key));
+		}
 		return merged;
 	}
 
@@ -109,8 +113,10 @@ final class CopiedProperties {
 			cloned.clear();
 			return (Map<Object, Object>) cloned;
 		}
-		return ClassUtils.hasConstructor(map.getClass()) ? CollectionFactory.createMap(map.getClass(), map.size())
-				: CollectionFactory.createApproximateMap(map, map.size());
+		if (ClassUtils.hasConstructor(map.getClass())) {
+			return CollectionFactory.createMap(map.getClass(), map.size());
+		}
+		return CollectionFactory.createApproximateMap(map, map.size());
 	}
 
 	/**
@@ -128,13 +134,16 @@ final class CopiedProperties {
 	static Map<String, @Nullable Object> simpleOnes(Object bean) {
 		Map<String, @Nullable Object> values = new HashMap<>();
 		PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(bean);
-		Stream.of(BeanUtils.getPropertyDescriptors(bean.getClass()))
-			.filter((property) -> property.getWriteMethod() != null
-					&& !property.getWriteMethod().getDeclaringClass().getModule().isNamed()
-					&& BeanUtils.isSimpleValueType(property.getPropertyType()))
-			.map(PropertyDescriptor::getName)
-			.filter(fields::isReadableProperty)
-			.forEach((name) -> values.put(name, fields.getPropertyValue(name)));
+		for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(bean.getClass())) {
+			Method setter = property.getWriteMethod();
+			if (setter == null || setter.getDeclaringClass().getModule().isNamed()) {
+				continue;
+			}
+			String name = property.getName();
+			if (BeanUtils.isSimpleValueType(property.getPropertyType()) && fields.isReadableProperty(name)) {
+				values.put(name, fields.getPropertyValue(name));
+			}
+		}
 		return values;
 	}
 
@@ -157,9 +166,12 @@ final class CopiedProperties {
 	 * Returns whether a value is a nested bean that does not use constructor binding.
 	 */
 	private static boolean isMutableBean(Object value) {
-		return !(value instanceof Map || value instanceof Collection || value.getClass().isArray()
-				|| BeanUtils.isSimpleValueType(value.getClass()))
-				&& BindConstructorProvider.DEFAULT.getBindConstructor(value.getClass(), true) == null;
+		Class<?> type = value.getClass();
+		boolean isContainer = value instanceof Map || value instanceof Collection || type.isArray();
+		if (isContainer || BeanUtils.isSimpleValueType(type)) {
+			return false;
+		}
+		return BindConstructorProvider.DEFAULT.getBindConstructor(type, true) == null;
 	}
 
 	/**
@@ -182,8 +194,10 @@ final class CopiedProperties {
 	 */
 	private static @Nullable Object read(Object bean, String property) {
 		PropertyAccessor methods = PropertyAccessorFactory.forBeanPropertyAccess(bean);
-		return (methods.isReadableProperty(property) ? methods : PropertyAccessorFactory.forDirectFieldAccess(bean))
-			.getPropertyValue(property);
+		if (methods.isReadableProperty(property)) {
+			return methods.getPropertyValue(property);
+		}
+		return PropertyAccessorFactory.forDirectFieldAccess(bean).getPropertyValue(property);
 	}
 
 	/**
@@ -199,7 +213,11 @@ final class CopiedProperties {
 			map.keySet().retainAll(entries.keySet());
 			List<?> order = new ArrayList<>(entries.keySet());
 			if (map instanceof LinkedHashMap && !order.equals(new ArrayList<>(map.keySet()))) {
-				order.forEach((key) -> ((Map<Object, Object>) map).put(key, map.remove(key)));
+				// Reinserting an entry moves it to the end.
+				for (Object key : order) {
+					Object value = map.remove(key);
+					((Map<Object, Object>) map).put(key, value);
+				}
 			}
 			return true;
 		}

@@ -1,7 +1,6 @@
 package io.roster.config.spring;
 
 import java.util.Comparator;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -29,9 +28,10 @@ final class FailedStart implements SpringApplicationRunListener {
 	 */
 	@Override
 	public void starting(ConfigurableBootstrapContext bootstrap) {
-		this.stored = () -> Optional.ofNullable(bootstrap.getOrElse(ImportedConfig.class, null))
-			.map(ImportedConfig::stored)
-			.orElse(StoredValues.NONE);
+		this.stored = () -> {
+			ImportedConfig config = bootstrap.getOrElse(ImportedConfig.class, null);
+			return (config != null) ? config.stored() : StoredValues.NONE;
+		};
 	}
 
 	@Override
@@ -42,21 +42,30 @@ final class FailedStart implements SpringApplicationRunListener {
 			.stream()
 			.sorted(Comparator.comparingLong((value) -> -value.getValue().zxid()))
 			.limit(NEWEST)
-			.map((value) -> "%n    %s  roster config revert %s %s".formatted(value.getValue().time(),
-					word(ZKPaths.getNodeFromPath(value.getKey().context())), word(value.getKey().property())))
+			.map((entry) -> formatRevertLine(entry.getKey(), entry.getValue()))
 			.collect(Collectors.joining());
 		if (!newest.isEmpty()) {
 			LoggerFactory.getLogger(FailedStart.class)
-				.warn("The start has failed. If a value in ZooKeeper is the cause, take it back. These are the newest; for a first version, write unset in place of revert:{}",
+				.warn("The start has failed. If a value in ZooKeeper is the cause, revert it. "
+						+ "These are the most recent changes (use unset instead of revert if a value has no earlier version):{}",
 						newest);
 		}
+	}
+
+	/** Returns a log line with the time of a change and the command that reverts it. */
+	private static String formatRevertLine(ValueAddress key, StoredValues.Stored value) {
+		String contextName = ZKPaths.getNodeFromPath(key.context());
+		return "%n    %s  roster config revert %s %s".formatted(value.time(), word(contextName), word(key.property()));
 	}
 
 	/**
 	 * Quotes the text if necessary, so that a shell treats it as one argument.
 	 */
 	private static String word(String text) {
-		return text.matches("[\\w.,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+		if (text.matches("[\\w.,-]+")) {
+			return text;
+		}
+		return "'" + text.replace("'", "'\\''") + "'";
 	}
 
 }

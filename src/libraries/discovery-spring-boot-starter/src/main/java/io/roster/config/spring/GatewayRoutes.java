@@ -67,16 +67,28 @@ final class GatewayRoutes {
 			properties.setFailOnRouteDefinitionError(true);
 			List<RoutePredicateFactory> predicates = beans.getBeanProvider(RoutePredicateFactory.class)
 				.orderedStream()
-				.<RoutePredicateFactory>map((each) -> (each.getClass() == WeightRoutePredicateFactory.class)
-						? new WeightRoutePredicateFactory() : each)
+				.<RoutePredicateFactory>map(WebFlux::withoutEventPublisher)
 				.toList();
 			ConfigurationService arguments = new ConfigurationService(beans,
 					() -> beans.getBean("webFluxConversionService", ConversionService.class),
 					() -> beans.getBean(Validator.class));
-			new RouteDefinitionRouteLocator(new PropertiesRouteDefinitionLocator(properties), predicates,
-					beans.getBeanProvider(GatewayFilterFactory.class).orderedStream().toList(), properties, arguments)
-				.getRoutes()
-				.blockLast();
+			List<GatewayFilterFactory> filters = beans.getBeanProvider(GatewayFilterFactory.class)
+				.orderedStream()
+				.toList();
+			RouteDefinitionRouteLocator locator = new RouteDefinitionRouteLocator(
+					new PropertiesRouteDefinitionLocator(properties), predicates, filters, properties, arguments);
+			locator.getRoutes().blockLast();
+		}
+
+		/**
+		 * Replaces the weight predicate's factory with a new one that publishes no
+		 * events. Returns other factories unchanged.
+		 */
+		private static RoutePredicateFactory<?> withoutEventPublisher(RoutePredicateFactory<?> factory) {
+			if (factory.getClass() == WeightRoutePredicateFactory.class) {
+				return new WeightRoutePredicateFactory();
+			}
+			return factory;
 		}
 
 	}

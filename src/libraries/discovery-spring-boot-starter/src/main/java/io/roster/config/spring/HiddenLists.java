@@ -49,8 +49,11 @@ final class HiddenLists {
 				storedLists.add(new ValueAddress(key.context(), list));
 			}
 		}
-		List<SourceLists> sources = storedLists.isEmpty() ? List.of() : readSources();
 		List<HiddenList> hidden = new ArrayList<>();
+		if (storedLists.isEmpty()) {
+			return hidden;
+		}
+		List<SourceLists> sources = readSources();
 		for (ValueAddress list : storedLists) {
 			int elements = countHiddenElements(list, sources);
 			if (elements > 0) {
@@ -79,8 +82,10 @@ final class HiddenLists {
 					.filter(name::isNumericIndex)
 					.anyMatch((index) -> source.getConfigurationProperty(name.chop(index)) != null);
 			}
-			if (source.getConfigurationProperty(list) != null || source.getConfigurationProperty(first) != null
-					|| source.containsDescendantOf(first) == ConfigurationPropertyState.PRESENT) {
+			boolean definesList = source.getConfigurationProperty(list) != null
+					|| source.getConfigurationProperty(first) != null
+					|| source.containsDescendantOf(first) == ConfigurationPropertyState.PRESENT;
+			if (definesList) {
 				return true;
 			}
 		}

@@ -1,7 +1,9 @@
 package io.roster.config.spring;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.roster.config.spring.Reasons.Reason;
 import io.roster.config.spring.ValueHistory.Version;
@@ -89,8 +90,12 @@ public final class ImportedConfig {
 	 */
 	Map<ValueAddress, String> texts(Map<ValueAddress, Version> versions) {
 		Map<ValueAddress, String> texts = new HashMap<>();
-		versions.forEach((key, version) -> Optional.ofNullable(version.text())
-			.ifPresent((text) -> texts.put(key, decrypted(text))));
+		versions.forEach((key, version) -> {
+			String text = version.text();
+			if (text != null) {
+				texts.put(key, decrypted(text));
+			}
+		});
 		return texts;
 	}
 
@@ -99,8 +104,11 @@ public final class ImportedConfig {
 	 * is not encrypted or cannot be decrypted.
 	 */
 	String decrypted(String text) {
+		if (!text.startsWith(CIPHER)) {
+			return text;
+		}
 		try {
-			return text.startsWith(CIPHER) ? this.decryptor.apply(text.substring(CIPHER.length())) : text;
+			return this.decryptor.apply(text.substring(CIPHER.length()));
 		}
 		catch (RuntimeException ex) {
 			log.debug("A value cannot be decrypted", ex);
@@ -114,13 +122,18 @@ public final class ImportedConfig {
 	 */
 	List<PropertyReader> withoutBeans() {
 		PropertyReader decryption = new PropertyReader("the decryption", (name) -> true, PropertyReader.Kind.LIVE,
-				(changes) -> changes.forEach((change) -> {
-					if (change.after() != null && change.after().startsWith(CIPHER)) {
-						throw new InvalidConfigurationPropertyValueException(change.key().property(), null,
-								Reasons.UNDECRYPTABLE);
-					}
-				}));
+				ImportedConfig::requireDecrypted);
 		return List.of(decryption, LogLevels.use(this.environment));
+	}
+
+	/** Throws an exception if a new value is still encrypted. */
+	private static void requireDecrypted(List<Change> changes) {
+		for (Change change : changes) {
+			if (change.after() != null && change.after().startsWith(CIPHER)) {
+				throw new InvalidConfigurationPropertyValueException(change.key().property(), null,
+						Reasons.UNDECRYPTABLE);
+			}
+		}
 	}
 
 	/**
@@ -152,8 +165,15 @@ public final class ImportedConfig {
 		Map<ValueAddress, Version> versions = read.versions();
 		for (ValueAddress key : this.values.used().keySet()) {
 			Refusal earlier = refusals().get(key);
-			versions.putIfAbsent(key, new Version(null, (earlier != null && earlier.change().after() == null)
-					? earlier.change().step() : deletion.applyAsLong(key)));
+			long deletedIn;
+			if (earlier != null && earlier.change().after() == null) {
+				// A refused deletion remains part of its original transaction.
+				deletedIn = earlier.change().step();
+			}
+			else {
+				deletedIn = deletion.applyAsLong(key);
+			}
+			versions.putIfAbsent(key, new Version(null, deletedIn));
 		}
 		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), texts(versions));
 		this.pushedNames = versions.keySet()
@@ -192,11 +212,11 @@ public final class ImportedConfig {
 	List<Change> use(Choice choice, Level level) {
 		List<Change> taken = changes(this.values.used(), choice.values(), Map.of());
 		this.values.use(taken);
-		choice.refusals()
-			.values()
-			.stream()
-			.filter((refusal) -> this.logs && !this.last.refuses(refusal.change()))
-			.forEach((refusal) -> refusal.log(level));
+		for (Refusal refusal : choice.refusals().values()) {
+			if (this.logs && !this.last.refuses(refusal.change())) {
+				refusal.log(level);
+			}
+		}
 		this.last = choice;
 		return taken;
 	}
@@ -209,16 +229,22 @@ public final class ImportedConfig {
 	List<Change> changes(Map<ValueAddress, String> before, Map<ValueAddress, String> after,
 			Map<ValueAddress, Version> versions) {
 		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), after);
-		return Stream.concat(before.keySet().stream(), after.keySet().stream())
-			.distinct()
-			.filter((key) -> !Objects.equals(before.get(key), after.get(key)))
-			.map((key) -> new Change(key, before.get(key), after.get(key),
-					versions.containsKey(key) ? versions.get(key).zxid() : 0, placeholders.leadingTo(key),
-					isLiteral(key, after.get(key))))
-			.sorted(Comparator.comparingLong(Change::step)
-				.reversed()
-				.thenComparing((change) -> change.key().property()))
-			.toList();
+		Set<ValueAddress> keys = new LinkedHashSet<>(before.keySet());
+		keys.addAll(after.keySet());
+		List<Change> changes = new ArrayList<>();
+		for (ValueAddress key : keys) {
+			String oldValue = before.get(key);
+			String newValue = after.get(key);
+			if (!Objects.equals(oldValue, newValue)) {
+				Version version = versions.get(key);
+				long zxid = (version != null) ? version.zxid() : 0;
+				changes.add(new Change(key, oldValue, newValue, zxid, placeholders.leadingTo(key),
+						isLiteral(key, newValue)));
+			}
+		}
+		changes
+			.sort(Comparator.comparingLong(Change::step).reversed().thenComparing((change) -> change.key().property()));
+		return List.copyOf(changes);
 	}
 
 	/**
@@ -281,11 +307,11 @@ public final class ImportedConfig {
 	record Refusal(Change change, Reason reason) {
 
 		void log(Level level) {
+			String deletionPrefix = (this.change.after() != null) ? "" : "the deletion of ";
+			String fallback = (this.change.before() != null) ? "the last good value" : "its other configuration";
 			log.atLevel(level)
-				.log("The application refuses {}{}: {}. It uses {}.",
-						(this.change.after() != null) ? "" : "the deletion of ", this.change.key(),
-						this.reason.logged(),
-						(this.change.before() != null) ? "the last good value" : "its other configuration");
+				.log("The application refuses {}{}: {}. It uses {}.", deletionPrefix, this.change.key(),
+						this.reason.logged(), fallback);
 		}
 
 	}

@@ -83,7 +83,8 @@ final class ImportedValues {
 		Map<ValueAddress, String> outer = this.tried.get();
 		Map<ValueAddress, String> inner = with(before, changes);
 		try {
-			see(inner.equals(this.used) ? null : inner);
+			Map<ValueAddress, String> override = inner.equals(this.used) ? null : inner;
+			see(override);
 			reader.check().accept(changes);
 			return null;
 		}
@@ -112,7 +113,14 @@ final class ImportedValues {
 	 */
 	static Map<ValueAddress, String> with(Map<ValueAddress, String> values, List<Change> changes) {
 		Map<ValueAddress, String> all = new LinkedHashMap<>(values);
-		changes.forEach((change) -> all.compute(change.key(), (same, before) -> change.after()));
+		for (Change change : changes) {
+			if (change.after() != null) {
+				all.put(change.key(), change.after());
+			}
+			else {
+				all.remove(change.key());
+			}
+		}
 		return all;
 	}
 
@@ -121,14 +129,21 @@ final class ImportedValues {
 	 * so that the order of a bound map does not depend on when an instance started.
 	 */
 	private void list(Set<ValueAddress> keys) {
-		this.sources.forEach((context,
-				source) -> source.names = keys.stream()
-					.filter((key) -> key.context().equals(context))
-					.map(ValueAddress::property)
-					.map((name) -> Map.entry(withPaddedIndexes(name), name))
-					.sorted(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry::getValue))
-					.map(Map.Entry::getValue)
-					.toArray(String[]::new));
+		this.sources.forEach((context, source) -> source.names = sortedNames(keys, context));
+	}
+
+	/**
+	 * Returns the sorted property names of one context, with list indexes in numeric
+	 * order.
+	 */
+	private static String[] sortedNames(Set<ValueAddress> keys, String context) {
+		return keys.stream()
+			.filter((key) -> key.context().equals(context))
+			.map(ValueAddress::property)
+			.map((name) -> Map.entry(withPaddedIndexes(name), name))
+			.sorted(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry::getValue))
+			.map(Map.Entry::getValue)
+			.toArray(String[]::new);
 	}
 
 	/**

@@ -2,11 +2,12 @@ package io.roster.config.spring;
 
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,8 +49,14 @@ final class Injections {
 
 	Injections(DefaultListableBeanFactory beans, Class<?> type, @Nullable Method factory) {
 		this.beans = beans;
-		((factory != null) ? Stream.of(factory) : Stream.of(type.getDeclaredConstructors()))
-			.forEach(this::addParameters);
+		if (factory != null) {
+			addParameters(factory);
+		}
+		else {
+			for (Executable constructor : type.getDeclaredConstructors()) {
+				addParameters(constructor);
+			}
+		}
 		if (AnnotationUtils.isCandidateClass(type, Value.class)) {
 			ReflectionUtils.doWithFields(type,
 					(field) -> add(AnnotatedElementUtils.getMergedAnnotation(field, Value.class),
@@ -72,9 +79,10 @@ final class Injections {
 	 * constructor.
 	 */
 	private void addParameters(Executable executable) {
-		Stream.of(executable.getParameters())
-			.forEach((parameter) -> add(AnnotatedElementUtils.getMergedAnnotation(parameter, Value.class),
-					() -> new TypeDescriptor(MethodParameter.forParameter(parameter))));
+		for (Parameter parameter : executable.getParameters()) {
+			Value annotation = AnnotatedElementUtils.getMergedAnnotation(parameter, Value.class);
+			add(annotation, () -> new TypeDescriptor(MethodParameter.forParameter(parameter)));
+		}
 	}
 
 	/**
@@ -110,11 +118,12 @@ final class Injections {
 	 * Collects a text, with a check that is skipped if the text evaluates to nothing.
 	 */
 	private void addText(String text, Consumer<String> check) {
-		this.texts.add(Map.entry(text,
-				(resolved) -> Optional.ofNullable(evaluate(resolved))
-					.map(Object::toString)
-					.filter(StringUtils::hasLength)
-					.ifPresent(check)));
+		this.texts.add(Map.entry(text, (resolved) -> {
+			String evaluated = Objects.toString(evaluate(resolved), "");
+			if (StringUtils.hasLength(evaluated)) {
+				check.accept(evaluated);
+			}
+		}));
 	}
 
 	private static Duration duration(String text) {
@@ -123,7 +132,7 @@ final class Injections {
 
 	private static void requirePositive(String text) {
 		if (duration(text).compareTo(Duration.ZERO) <= 0) {
-			throw new IllegalArgumentException("'" + text + "' is no time between two runs");
+			throw new IllegalArgumentException("'" + text + "' is not a positive interval");
 		}
 	}
 
@@ -132,7 +141,10 @@ final class Injections {
 	 */
 	private @Nullable Object evaluate(@Nullable String text) {
 		BeanExpressionResolver expressions = this.beans.getBeanExpressionResolver();
-		return (expressions != null) ? expressions.evaluate(text, new BeanExpressionContext(this.beans, null)) : text;
+		if (expressions == null) {
+			return text;
+		}
+		return expressions.evaluate(text, new BeanExpressionContext(this.beans, null));
 	}
 
 	boolean hasSchedules() {
@@ -151,10 +163,12 @@ final class Injections {
 	 * resolves the placeholders and checks the result.
 	 */
 	Stream<PropertyReader> uses(String user, PropertyReader.Kind kind) {
-		return this.texts.stream()
-			.filter((text) -> text.getKey().contains("${"))
-			.map((text) -> new PropertyReader(user, Placeholders.in(text.getKey())::contains, kind,
-					(changes) -> text.getValue().accept(this.beans.resolveEmbeddedValue(text.getKey()))));
+		return this.texts.stream().filter((text) -> text.getKey().contains("${")).map((entry) -> {
+			String text = entry.getKey();
+			Consumer<@Nullable String> check = entry.getValue();
+			return new PropertyReader(user, Placeholders.in(text)::contains, kind,
+					(changes) -> check.accept(this.beans.resolveEmbeddedValue(text)));
+		});
 	}
 
 }

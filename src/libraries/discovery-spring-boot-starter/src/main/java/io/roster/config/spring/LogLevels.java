@@ -82,13 +82,14 @@ final class LogLevels {
 		for (Change change : changes) {
 			if (change.after() == null && PREFIX.isAncestorOf(change.key().name())) {
 				String name = change.key().property().substring(PREFIX.toString().length());
-				put(name.replaceAll("^[.\\[]+|]$", ""), null, groups, byLogger::put);
+				String loggerName = name.replaceAll("^[.\\[]+|]$", "");
+				put(loggerName, null, groups, byLogger::put);
 			}
 		}
-		Binder.get(context.getEnvironment())
+		Map<String, String[]> configuredGroups = Binder.get(context.getEnvironment())
 			.bind(GROUPS, Bindable.mapOf(String.class, String[].class))
-			.orElseGet(Map::of)
-			.forEach((name, members) -> groups.putAll(Map.of(name, List.of(members))));
+			.orElseGet(Map::of);
+		configuredGroups.forEach((name, members) -> groups.putAll(Map.of(name, List.of(members))));
 		Map<String, LogLevel> levels = levels(context.getEnvironment());
 		levels.forEach((name, level) -> {
 			if (changed.contains(CopiedProperties.uniform(PREFIX + name))
@@ -112,7 +113,8 @@ final class LogLevels {
 			group.configureLogLevel(level, target);
 		}
 		else if (name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME)) {
-			target.accept(LoggingSystem.ROOT_LOGGER_NAME, (level != null) ? level : LogLevel.INFO);
+			LogLevel rootLevel = (level != null) ? level : LogLevel.INFO;
+			target.accept(LoggingSystem.ROOT_LOGGER_NAME, rootLevel);
 		}
 		else {
 			target.accept(name, level);

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,9 @@ final class Placeholders {
 			}
 			else if (source instanceof EnumerablePropertySource<?> values
 					&& !contexts.contains(ImportedValues.context(source.getName()))) {
-				Stream.of(values.getPropertyNames()).forEach((name) -> add(name, values.getProperty(name)));
+				for (String name : values.getPropertyNames()) {
+					add(name, values.getProperty(name));
+				}
 			}
 		}
 	}
@@ -53,8 +54,10 @@ final class Placeholders {
 	 * Records the named property as a referrer of each placeholder in its value.
 	 */
 	private void add(String name, @Nullable Object value) {
-		in(String.valueOf(value)).forEach((target) -> this.referrers.computeIfAbsent(target, (key) -> new HashSet<>())
-			.add(ConfigurationPropertyName.adapt(name, '.')));
+		for (ConfigurationPropertyName target : in(String.valueOf(value))) {
+			this.referrers.computeIfAbsent(target, (key) -> new HashSet<>())
+				.add(ConfigurationPropertyName.adapt(name, '.'));
+		}
 	}
 
 	/**

@@ -70,8 +70,9 @@ final class Reasons {
 	 * @param suspects the changes that may have caused the failure
 	 */
 	static Reason of(String prefix, List<Change> suspects, Throwable failure) {
-		return new Reason(prefix + shortened(new Reasons(suspects, false).of(failure), 2 * LONGEST),
-				prefix + new Reasons(suspects, true).of(failure));
+		String reported = shortened(new Reasons(suspects, false).of(failure), 2 * LONGEST);
+		String logged = new Reasons(suspects, true).of(failure);
+		return new Reason(prefix + reported, prefix + logged);
 	}
 
 	/**
@@ -86,17 +87,22 @@ final class Reasons {
 				boolean known = this.suspects.stream()
 					.anyMatch((change) -> change.key().property().equals(unresolved.getPlaceholder())
 							|| (change.literal() && String.valueOf(change.after()).contains(name)));
-				return (this.forLog || known) ? "the placeholder " + name + " has no value"
-						: "a placeholder has no value" + SEE_LOG;
+				if (this.forLog || known) {
+					return "the placeholder " + name + " has no value";
+				}
+				return "a placeholder has no value" + SEE_LOG;
 			}
 			if (cause instanceof InvalidConfigurationPropertyValueException invalid
 					&& (this.forLog || UNDECRYPTABLE.equals(invalid.getReason()))) {
 				return String.valueOf(invalid.getReason());
 			}
 			if (cause instanceof UnboundConfigurationPropertiesException) {
-				return namedBy(cause).stream().allMatch((name) -> ChangeCheck.listOf(name).equals(name))
-						? "the application has no such property"
-						: "a list must be written as a whole, from [0] on and without a gap";
+				boolean hasListElement = namedBy(cause).stream()
+					.anyMatch((name) -> !ChangeCheck.listOf(name).equals(name));
+				if (hasListElement) {
+					return "a list must be written as a whole, from [0] on and without a gap";
+				}
+				return "the application has no such property";
 			}
 			if (cause instanceof BindValidationException invalid) {
 				return invalid.getValidationErrors()
@@ -117,8 +123,13 @@ final class Reasons {
 		// A pushed value must not leak a secret into the log either.
 		boolean secret = this.suspects.stream()
 			.anyMatch((change) -> !change.literal() || String.valueOf(change.after()).contains("${"));
-		return (this.forLog && !secret) ? String.valueOf(root.getMessage())
-				: root.getClass().getSimpleName() + (secret ? ", whose message may have a secret" : SEE_LOG);
+		if (secret) {
+			return root.getClass().getSimpleName() + ", whose message may have a secret";
+		}
+		if (this.forLog) {
+			return String.valueOf(root.getMessage());
+		}
+		return root.getClass().getSimpleName() + SEE_LOG;
 	}
 
 	/**
@@ -126,11 +137,17 @@ final class Reasons {
 	 * stored value violates a standard constraint.
 	 */
 	private String of(ObjectError error) {
-		FieldError field = (error instanceof FieldError known) ? known : null;
-		boolean plain = field != null && isStored(field.getRejectedValue())
-				&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
-		return ((field != null) ? fieldName(field) + ": " + quoted(field.getRejectedValue()) + " " : "")
-				+ ((this.forLog || plain) ? error.getDefaultMessage() : "fails a validation" + SEE_LOG);
+		String subject = "";
+		boolean safeToReport = false;
+		if (error instanceof FieldError field) {
+			safeToReport = isStored(field.getRejectedValue())
+					&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
+			subject = fieldName(field) + ": " + quoted(field.getRejectedValue()) + " ";
+		}
+		if (this.forLog || safeToReport) {
+			return subject + error.getDefaultMessage();
+		}
+		return subject + "fails a validation" + SEE_LOG;
 	}
 
 	/**
@@ -147,7 +164,10 @@ final class Reasons {
 		}
 		String key = path.substring(start + 1, end);
 		boolean stored = this.suspects.stream().anyMatch((change) -> change.key().property().contains(key));
-		return stored ? path : path.substring(0, start + 1) + "…" + path.substring(end);
+		if (stored) {
+			return path;
+		}
+		return path.substring(0, start + 1) + "…" + path.substring(end);
 	}
 
 	/**
@@ -194,7 +214,10 @@ final class Reasons {
 	 * other value.
 	 */
 	private String quoted(@Nullable Object value) {
-		return isStored(value) ? "'" + shortened(Objects.toString(value, ""), LONGEST) + "'" : "its value";
+		if (!isStored(value)) {
+			return "its value";
+		}
+		return "'" + shortened(Objects.toString(value, ""), LONGEST) + "'";
 	}
 
 	/**
@@ -223,7 +246,10 @@ final class Reasons {
 	}
 
 	private static String shortened(String text, int longest) {
-		return (text.length() <= longest) ? text : text.substring(0, longest) + "…";
+		if (text.length() <= longest) {
+			return text;
+		}
+		return text.substring(0, longest) + "…";
 	}
 
 	/**

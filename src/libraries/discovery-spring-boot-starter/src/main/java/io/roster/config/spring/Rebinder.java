@@ -5,11 +5,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +25,7 @@ import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.context.Lifecycle;
@@ -72,9 +71,17 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 * that it has found no property for a class that it cannot instantiate.
 	 */
 	private boolean isBoundAgain(Class<?> type, ConfigurationPropertyName prefix) {
-		return Stream.of(type.getDeclaredConstructors()).anyMatch((constructor) -> constructor.getParameterCount() == 0)
-				|| StreamSupport.stream(ConfigurationPropertySources.get(this.config.environment).spliterator(), false)
-					.anyMatch((source) -> source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT);
+		boolean hasDefaultConstructor = Stream.of(type.getDeclaredConstructors())
+			.anyMatch((constructor) -> constructor.getParameterCount() == 0);
+		if (hasDefaultConstructor) {
+			return true;
+		}
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
+			if (source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**
@@ -95,12 +102,22 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	private static boolean holdsResources(Class<?> type, RootBeanDefinition definition) {
 		List<Class<?>> parts = new ArrayList<>(List.of(type));
 		ReflectionUtils.doWithFields(type, (field) -> parts.add(field.getType()));
+		if (parts.stream().anyMatch(Rebinder::isResourceType)) {
+			return true;
+		}
+		return Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+			.anyMatch((method) -> isDestroyMethod(method, definition));
+	}
+
+	/** Returns whether a type can be closed or stopped, or is a thread or an executor. */
+	private static boolean isResourceType(Class<?> type) {
 		return Stream.of(AutoCloseable.class, DisposableBean.class, Lifecycle.class, Executor.class, Thread.class)
-			.anyMatch((resource) -> parts.stream().anyMatch(resource::isAssignableFrom))
-				|| Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
-					.anyMatch((method) -> method.getName().matches("close|shutdown")
-							|| method.getName().equals(definition.getDestroyMethodName())
-							|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy"));
+			.anyMatch((resource) -> resource.isAssignableFrom(type));
+	}
+
+	private static boolean isDestroyMethod(Method method, RootBeanDefinition definition) {
+		return method.getName().matches("close|shutdown") || method.getName().equals(definition.getDestroyMethodName())
+				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy");
 	}
 
 	/**
@@ -118,16 +135,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		try {
 			before = CopiedProperties.simpleOnes(bean);
 			Object copy = copyIfPossible(name);
-			Set<ConfigurationPropertyName> toBind = new HashSet<>();
-			changes.forEach((change) -> change.names().stream().filter(prefix::isAncestorOf).forEach((property) -> {
-				if (copy == null) {
-					toBind.add(ChangeCheck.listOf(property));
-					return;
-				}
-				boolean gone = change.after() == null && !this.config.environment.containsProperty(property.toString());
-				Optional.ofNullable(CopiedProperties.take(bean, copy, property, prefix.getNumberOfElements(), gone))
-					.ifPresent(toBind::add);
-			}));
+			Set<ConfigurationPropertyName> toBind = transferFromCopy(bean, copy, prefix, changes);
 			ONLY.set(toBind);
 			// Run only the first half of initializeBean. The second half would schedule
 			// the bean's tasks again.
@@ -149,6 +157,35 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		finally {
 			ONLY.remove();
 		}
+	}
+
+	/**
+	 * Transfers the changed properties that binding handles badly from the copy, if there
+	 * is one, to the bean.
+	 * @return the changed properties that must still be bound
+	 */
+	private Set<ConfigurationPropertyName> transferFromCopy(Object bean, @Nullable Object copy,
+			ConfigurationPropertyName prefix, List<Change> changes) {
+		Set<ConfigurationPropertyName> toBind = new HashSet<>();
+		for (Change change : changes) {
+			for (ConfigurationPropertyName property : change.names()) {
+				if (!prefix.isAncestorOf(property)) {
+					continue;
+				}
+				if (copy == null) {
+					toBind.add(ChangeCheck.listOf(property));
+					continue;
+				}
+				boolean deleted = change.after() == null
+						&& !this.config.environment.containsProperty(property.toString());
+				ConfigurationPropertyName remaining = CopiedProperties.take(bean, copy, property,
+						prefix.getNumberOfElements(), deleted);
+				if (remaining != null) {
+					toBind.add(remaining);
+				}
+			}
+		}
+		return toBind;
 	}
 
 	private @Nullable Object copyIfPossible(String name) {
@@ -177,7 +214,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 				Rebinder.this.config.asked.add(name);
 				boolean binds = names == null || names.stream()
 					.anyMatch((each) -> each.equals(name) || each.isAncestorOf(name) || name.isAncestorOf(each));
-				return binds ? super.onStart(name, target, context) : null;
+				if (!binds) {
+					return null;
+				}
+				return super.onStart(name, target, context);
 			}
 
 			/**

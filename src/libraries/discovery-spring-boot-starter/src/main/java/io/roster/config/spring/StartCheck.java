@@ -2,19 +2,19 @@ package io.roster.config.spring;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 
 import io.roster.config.spring.ImportedConfig.Choice;
 import io.roster.config.spring.ValueHistory.Version;
@@ -56,10 +56,11 @@ final class StartCheck {
 	private void listHistory() {
 		String root = ImportedValues
 			.context(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
-		this.config.values.contexts()
-			.stream()
-			.filter((context) -> ZKPaths.getPathAndNode(context).getPath().equals(root))
-			.forEach(this.history::list);
+		for (String context : this.config.values.contexts()) {
+			if (ZKPaths.getPathAndNode(context).getPath().equals(root)) {
+				this.history.list(context);
+			}
+		}
 	}
 
 	/**
@@ -68,8 +69,8 @@ final class StartCheck {
 	 */
 	boolean hasSteps() {
 		Map<ValueAddress, StoredValues.Stored> stored = this.config.stored().values();
-		return stored.values().stream().map(StoredValues.Stored::zxid).distinct().count() < stored.size()
-				|| !stored.keySet().containsAll(this.history.keys());
+		long transactions = stored.values().stream().map(StoredValues.Stored::zxid).distinct().count();
+		return transactions < stored.size() || !stored.keySet().containsAll(this.history.keys());
 	}
 
 	/**
@@ -79,10 +80,7 @@ final class StartCheck {
 	 * @return the resulting changes to the values in use
 	 */
 	List<Change> check(PropertyReader reader) {
-		Map<ValueAddress, String> used = this.config.values.used();
-		if (this.config.inUse().stream().noneMatch((value) -> reader.reads(value.names())) && this.history.keys()
-			.stream()
-			.noneMatch((key) -> !used.containsKey(key) && reader.reads().test(key.name()))) {
+		if (!readsCurrentOrFormerValue(reader)) {
 			return List.of();
 		}
 		RuntimeException failure = this.config.values.attempt(Map.of(), this.config.inUse(), reader);
@@ -90,8 +88,13 @@ final class StartCheck {
 			this.passed.add(reader);
 			return List.of();
 		}
-		List<PropertyReader> readers = Stream.concat(Stream.of(reader), this.passed.stream().filter(this::passes))
-			.toList();
+		List<PropertyReader> readers = new ArrayList<>();
+		readers.add(reader);
+		for (PropertyReader earlierReader : this.passed) {
+			if (passes(earlierReader)) {
+				readers.add(earlierReader);
+			}
+		}
 		Choice choice = replay(readers);
 		if (choice == null) {
 			this.config.inconclusive.record(reader, Reasons.of("", this.config.inUse(), failure));
@@ -99,6 +102,17 @@ final class StartCheck {
 		}
 		this.passed.add(reader);
 		return this.config.use(choice, Level.ERROR);
+	}
+
+	/** Returns whether a reader reads a value that is in use or has a history. */
+	private boolean readsCurrentOrFormerValue(PropertyReader reader) {
+		Map<ValueAddress, String> used = this.config.values.used();
+		if (this.config.inUse().stream().anyMatch((value) -> reader.reads(value.names()))) {
+			return true;
+		}
+		return this.history.keys()
+			.stream()
+			.anyMatch((key) -> !used.containsKey(key) && reader.reads().test(key.name()));
 	}
 
 	/**
@@ -110,14 +124,15 @@ final class StartCheck {
 		listHistory();
 		Map<ValueAddress, NavigableMap<Long, Version>> versions = new HashMap<>();
 		StoredValues stored = this.config.stored();
-		Stream.of(stored.values().keySet(), this.history.keys(), this.config.values.used().keySet())
-			.flatMap(Set::stream)
-			.forEach((key) -> versions.computeIfAbsent(key, (same) -> this.history.read(key, stored)));
+		Set<ValueAddress> keys = new LinkedHashSet<>(stored.values().keySet());
+		keys.addAll(this.history.keys());
+		keys.addAll(this.config.values.used().keySet());
+		for (ValueAddress key : keys) {
+			versions.computeIfAbsent(key, (absent) -> this.history.read(key, stored));
+		}
 		versions.forEach((key, known) -> {
 			String used = this.config.values.used().get(key);
-			if (used != null && known.values()
-				.stream()
-				.noneMatch((each) -> each.text() != null && used.equals(this.config.decrypted(each.text())))) {
+			if (used != null && !containsText(known.values(), used)) {
 				// The check of a lazy bean must not discard a last good value that has no
 				// history record.
 				known.put(known.lastKey() - 1, new Version(used, known.lastKey() - 1));
@@ -127,6 +142,16 @@ final class StartCheck {
 			}
 		});
 		return versions;
+	}
+
+	/** Returns whether any of the versions has the given text after decryption. */
+	private boolean containsText(Collection<Version> versions, String text) {
+		for (Version version : versions) {
+			if (version.text() != null && text.equals(this.config.decrypted(version.text()))) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**
@@ -140,20 +165,28 @@ final class StartCheck {
 		Map<ValueAddress, NavigableMap<Long, Version>> versions = readVersions(moments);
 		Deque<Long> later = new ArrayDeque<>();
 		Choice good = null;
-		for (Iterator<Long> back = moments.descendingIterator(); good == null && back.hasNext()
-				&& later.size() < MOST_STEPS;) {
-			later.push(back.next());
-			good = ifGood(new Choice(this.config.texts(at(later.element(), versions)), Map.of()), readers);
+		Iterator<Long> newestFirst = moments.descendingIterator();
+		while (good == null && newestFirst.hasNext() && later.size() < MOST_STEPS) {
+			long moment = newestFirst.next();
+			later.push(moment);
+			Choice candidate = new Choice(this.config.texts(at(moment, versions)), Map.of());
+			good = ifGood(candidate, readers);
 		}
 		// Check the new reader last, so that a refusal gives the reason of the earliest
 		// reader, such as the decryption.
 		List<PropertyReader> inOrder = new ArrayList<>(readers);
 		Collections.rotate(inOrder, -1);
 		for (long moment : later) {
-			Choice next = this.config.check((good != null) ? good : Choice.NONE, at(moment, versions))
-				.run(inOrder, (reader, pastFailure) -> {
-				});
-			good = (good != null) ? next : ifGood(next, readers);
+			Choice base = (good != null) ? good : Choice.NONE;
+			ChangeCheck check = this.config.check(base, at(moment, versions));
+			Choice next = check.run(inOrder, (reader, pastFailure) -> {
+			});
+			if (good != null) {
+				good = next;
+			}
+			else {
+				good = ifGood(next, readers);
+			}
 		}
 		return good;
 	}
@@ -163,8 +196,12 @@ final class StartCheck {
 	 */
 	private static Map<ValueAddress, Version> at(long moment, Map<ValueAddress, NavigableMap<Long, Version>> versions) {
 		Map<ValueAddress, Version> values = new HashMap<>();
-		versions.forEach((key, known) -> Optional.ofNullable(known.floorEntry(moment))
-			.ifPresent((version) -> values.put(key, version.getValue())));
+		versions.forEach((key, known) -> {
+			Map.Entry<Long, Version> version = known.floorEntry(moment);
+			if (version != null) {
+				values.put(key, version.getValue());
+			}
+		});
 		return values;
 	}
 
@@ -174,7 +211,12 @@ final class StartCheck {
 	 */
 	private @Nullable Choice ifGood(Choice choice, List<PropertyReader> readers) {
 		List<Change> values = this.config.changes(Map.of(), choice.values(), Map.of());
-		return readers.stream().allMatch((reader) -> passes(reader, values)) ? choice : null;
+		for (PropertyReader reader : readers) {
+			if (!passes(reader, values)) {
+				return null;
+			}
+		}
+		return choice;
 	}
 
 	/**

@@ -36,16 +36,23 @@ record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Se
 	 * @param newest the revision of the new snapshot
 	 */
 	StoredValues next(Map<ValueAddress, Stored> found, Set<String> now, long newest) {
-		Set<ValueAddress> missing = new HashSet<>(
-				Collections.disjoint(this.tree, now) ? this.values.keySet() : this.lost);
+		boolean treeReplaced = Collections.disjoint(this.tree, now);
+		Set<ValueAddress> possiblyLost = treeReplaced ? this.values.keySet() : this.lost;
+		Set<ValueAddress> missing = new HashSet<>(possiblyLost);
 		missing.removeAll(found.keySet());
 		// A restore creates a parent znode before its children, so the parent briefly
 		// looks like an empty value.
-		found.entrySet()
-			.removeIf((each) -> each.getValue().text().isEmpty() && !this.values.containsKey(each.getKey())
-					&& missing.stream().anyMatch((key) -> each.getKey().name().isAncestorOf(key.name())));
+		found.entrySet().removeIf((entry) -> isNewEmptyParent(entry.getKey(), entry.getValue(), missing));
 		missing.forEach((key) -> found.put(key, Objects.requireNonNull(this.values.get(key))));
 		return new StoredValues(found, missing, now, newest);
+	}
+
+	/** Returns whether a value is new, empty, and an ancestor of a missing value. */
+	private boolean isNewEmptyParent(ValueAddress key, Stored value, Set<ValueAddress> missing) {
+		if (!value.text().isEmpty() || this.values.containsKey(key)) {
+			return false;
+		}
+		return missing.stream().anyMatch((missingKey) -> key.name().isAncestorOf(missingKey.name()));
 	}
 
 	/**

@@ -60,7 +60,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		boolean truncated = refused.size() > MOST || unused.size() > MOST;
 		// The state of a value that a truncated report omits is unknown. Such a report
 		// therefore lists the newest values, even if they are used.
-		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(truncated ? MOST / 2 : 0), unused.stream())
+		int newestCount = truncated ? MOST / 2 : 0;
+		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(newestCount), unused.stream())
 			.distinct()
 			.limit(MOST)
 			.map((each) -> note(each.getKey(), each.getValue()))
@@ -94,18 +95,28 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		Map<ConfigurationPropertyName, List<String>> spellings = this.uses.lookups.literalSpellings();
 		for (Change value : this.config.inUse()) {
 			ValueAddress key = value.key();
-			verdicts.put(key, ofPriority(key, spellings.getOrDefault(key.name(), List.of()))
-				.or(() -> ofReaders(key, value.names(), lookedUp))
-				.orElseGet(() -> new Verdict(Kind.UNREAD,
-						"nothing has asked for it" + ((verdicts.size() < MOST_HINTS) ? nearest(key, lookedUp) : ""))));
+			List<String> literalSpellings = spellings.getOrDefault(key.name(), List.of());
+			Verdict verdict = ofPriority(key, literalSpellings).orElse(null);
+			if (verdict == null) {
+				verdict = ofReaders(key, value.names(), lookedUp).orElse(null);
+			}
+			if (verdict == null) {
+				String reason = "nothing has asked for it";
+				if (verdicts.size() < MOST_HINTS) {
+					reason += nearest(key, lookedUp);
+				}
+				verdict = new Verdict(Kind.UNREAD, reason);
+			}
+			verdicts.put(key, verdict);
 		}
-		this.uses.heldValues()
-			.forEach((key) -> verdicts.computeIfAbsent(key,
-					(deleted) -> ofReaders(key, Set.of(key.name()), lookedUp).orElse(Verdict.USED)));
-		this.config.stored()
-			.lost()
-			.forEach((key) -> verdicts.put(key,
-					new Verdict(Kind.RESTART, "ZooKeeper has lost it, and the instance keeps it")));
+		for (ValueAddress key : this.uses.heldValues().distinct().toList()) {
+			if (!verdicts.containsKey(key)) {
+				verdicts.put(key, ofReaders(key, Set.of(key.name()), lookedUp).orElse(Verdict.USED));
+			}
+		}
+		for (ValueAddress key : this.config.stored().lost()) {
+			verdicts.put(key, new Verdict(Kind.RESTART, "ZooKeeper has lost it, and the instance keeps it"));
+		}
 		return verdicts;
 	}
 
@@ -116,7 +127,14 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	private Optional<Verdict> ofPriority(ValueAddress key, List<String> literalSpellings) {
 		Optional<String> overriding = overriding(key);
 		boolean winsBinding = overriding.isEmpty();
-		if (literalSpellings.stream().anyMatch((spelling) -> winsLookup(key, spelling) != winsBinding)) {
+		boolean lookupDiffersFromBinding;
+		if (winsBinding) {
+			lookupDiffersFromBinding = literalSpellings.stream().anyMatch((spelling) -> !winsLookup(key, spelling));
+		}
+		else {
+			lookupDiffersFromBinding = literalSpellings.stream().anyMatch((spelling) -> winsLookup(key, spelling));
+		}
+		if (lookupDiffersFromBinding) {
 			return Optional
 				.of(new Verdict(Kind.UNKNOWN, "its name has several spellings, and a reader sees only one of them"));
 		}
@@ -146,15 +164,19 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		Set<ConfigurationPropertyName> bound = names.stream()
 			.filter(this.config.asked::contains)
 			.collect(Collectors.toSet());
-		return this.uses.verdict(key, bound).or(() -> {
-			if (names.stream().anyMatch(LogLevels.PREFIX::isAncestorOf)) {
-				return Optional.of(Verdict.USED);
+		Optional<Verdict> beanVerdict = this.uses.verdict(key, bound);
+		if (beanVerdict.isPresent()) {
+			return beanVerdict;
+		}
+		if (names.stream().anyMatch(LogLevels.PREFIX::isAncestorOf)) {
+			return Optional.of(Verdict.USED);
+		}
+		for (ConfigurationPropertyName name : names) {
+			if (lookedUp.contains(name) || UNSEEN.matcher(name.toString()).matches()) {
+				return Optional.of(new Verdict(Kind.UNKNOWN, "no bean has it, and code may read it once or each time"));
 			}
-			return names.stream()
-				.filter((name) -> lookedUp.contains(name) || UNSEEN.matcher(name.toString()).matches())
-				.findAny()
-				.map((name) -> new Verdict(Kind.UNKNOWN, "no bean has it, and code may read it once or each time"));
-		});
+		}
+		return Optional.empty();
 	}
 
 	/**
@@ -173,7 +195,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		String host = environment.getProperty("spring.cloud.zookeeper.discovery.instance-host",
 				environment.getProperty("spring.cloud.client.ip-address", "localhost"));
 		String port = environment.getProperty("local.server.port");
-		return host + ((port != null) ? ":" + port : ", process " + ProcessHandle.current().pid());
+		if (port != null) {
+			return host + ":" + port;
+		}
+		return host + ", process " + ProcessHandle.current().pid();
 	}
 
 	/**
@@ -183,14 +208,18 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 */
 	private Optional<String> overriding(ValueAddress key) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
-			ConfigurationProperty found = (source.getUnderlyingSource() instanceof PropertyLookups) ? null
-					: source.getConfigurationProperty(key.name());
+			if (source.getUnderlyingSource() instanceof PropertyLookups) {
+				continue;
+			}
+			ConfigurationProperty found = source.getConfigurationProperty(key.name());
 			if (found != null && source.getUnderlyingSource() instanceof PropertySource<?> first) {
 				if (!ImportedValues.context(first.getName()).equals(key.context())) {
 					return Optional.of(first.getName());
 				}
-				return Optional.of("another spelling of its name")
-					.filter((other) -> !found.getValue().equals(first.getProperty(key.property())));
+				if (found.getValue().equals(first.getProperty(key.property()))) {
+					return Optional.empty();
+				}
+				return Optional.of("another spelling of its name");
 			}
 		}
 		return Optional.empty();
@@ -202,12 +231,12 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 */
 	private static String nearest(ValueAddress key, Set<ConfigurationPropertyName> known) {
 		String name = key.name().toString();
-		String nearest = NearestName.of(name,
-				known.stream()
-					.map(Object::toString)
-					.filter((other) -> Math.abs(other.length() - name.length()) <= 2)
-					.sorted()
-					.toList());
+		List<String> candidates = known.stream()
+			.map(Object::toString)
+			.filter((other) -> Math.abs(other.length() - name.length()) <= 2)
+			.sorted()
+			.toList();
+		String nearest = NearestName.of(name, candidates);
 		return (nearest != null) ? ". Is it " + nearest + "?" : "";
 	}
 

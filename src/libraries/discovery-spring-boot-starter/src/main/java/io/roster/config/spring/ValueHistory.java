@@ -1,5 +1,6 @@
 package io.roster.config.spring;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -73,20 +73,44 @@ final class ValueHistory {
 	 */
 	NavigableMap<Long, Version> read(ValueAddress key, StoredValues stored) {
 		NavigableMap<Long, Version> versions = new TreeMap<>();
-		String folder = this.folders.get(key);
-		List<Version> recorded = (folder == null) ? List.of() : children(folder).stream()
-			.sorted(Comparator.reverseOrder())
-			.flatMap((name) -> Stream.ofNullable(this.records.computeIfAbsent(folder + "/" + name, this::record)))
-			.toList();
+		List<Version> recorded = readRecordsNewestFirst(key);
 		StoredValues.Stored value = stored.values().get(key);
-		boolean endsWithDeletion = !recorded.isEmpty() && recorded.get(0).text() == null;
-		long deleted = endsWithDeletion ? recorded.get(0).zxid() : Long.MAX_VALUE;
-		Version now = (value != null) ? new Version(value.text(), value.zxid()) : new Version(null, deleted);
+		Version now;
+		if (value != null) {
+			now = new Version(value.text(), value.zxid());
+		}
+		else {
+			boolean endsWithDeletion = !recorded.isEmpty() && recorded.get(0).text() == null;
+			long deletedIn = endsWithDeletion ? recorded.get(0).zxid() : Long.MAX_VALUE;
+			now = new Version(null, deletedIn);
+		}
 		versions.put(now.zxid(), now);
-		for (Version version : recorded.subList(recorded.indexOf(now) + 1, recorded.size())) {
+		List<Version> olderVersions = recorded.subList(recorded.indexOf(now) + 1, recorded.size());
+		for (Version version : olderVersions) {
 			// A restore preserves the order of the records, but not the transaction ids.
 			// So place each version before its successor.
 			versions.put(Math.min(version.zxid(), versions.firstKey() - 1), version);
+		}
+		return versions;
+	}
+
+	/**
+	 * Reads the history records of a value through the cache, skipping unreadable
+	 * records.
+	 */
+	private List<Version> readRecordsNewestFirst(ValueAddress key) {
+		String folder = this.folders.get(key);
+		if (folder == null) {
+			return List.of();
+		}
+		List<String> names = new ArrayList<>(children(folder));
+		names.sort(Comparator.reverseOrder());
+		List<Version> versions = new ArrayList<>();
+		for (String name : names) {
+			Version version = this.records.computeIfAbsent(folder + "/" + name, this::record);
+			if (version != null) {
+				versions.add(version);
+			}
 		}
 		return versions;
 	}
@@ -115,12 +139,17 @@ final class ValueHistory {
 	 */
 	private <T> @Nullable T ask(Callable<T> request) {
 		try {
-			return this.client.getZookeeperClient().isConnected() ? request.call() : null;
+			if (!this.client.getZookeeperClient().isConnected()) {
+				return null;
+			}
+			return request.call();
 		}
 		catch (Exception ex) {
 			ThreadUtils.checkInterrupted(ex);
-			log.atLevel((ex instanceof KeeperException.NoNodeException) ? Level.DEBUG : Level.WARN)
-				.log("Earlier values cannot take the place of refused ones: {}", ex.toString());
+			Level level = (ex instanceof KeeperException.NoNodeException) ? Level.DEBUG : Level.WARN;
+			log.atLevel(level)
+				.log("Failed to read the history, so refused values cannot fall back to earlier versions: {}",
+						ex.toString());
 			return null;
 		}
 	}

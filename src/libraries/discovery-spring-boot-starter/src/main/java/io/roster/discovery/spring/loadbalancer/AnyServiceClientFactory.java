@@ -46,11 +46,11 @@ final class AnyServiceClientFactory extends CachingClientFactory {
 	 * initializer or else the initializer of {@link #ANY}.
 	 */
 	@Override
-	@SuppressWarnings("unchecked") // the generated code has objects
+	@SuppressWarnings("unchecked") // the initializers are declared as Object
 	public GenericApplicationContext createContext(String name) {
 		GenericApplicationContext context = buildContext(name);
-		Object initializer = Objects.requireNonNull(
-				this.initializers.containsKey(name) ? this.initializers.get(name) : this.initializers.get(ANY));
+		String initializerName = this.initializers.containsKey(name) ? name : ANY;
+		Object initializer = Objects.requireNonNull(this.initializers.get(initializerName));
 		((ApplicationContextInitializer<GenericApplicationContext>) initializer).initialize(context);
 		context.refresh();
 		return context;

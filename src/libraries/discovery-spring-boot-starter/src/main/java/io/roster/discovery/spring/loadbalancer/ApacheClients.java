@@ -68,8 +68,8 @@ final class ApacheClients {
 	static void sendPostsOnce(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.RETRY.name(), Failover.class.getName(), (request, scope, chain) -> {
 			ClassicHttpResponse answer = chain.proceed(request, scope);
-			if (answer.getCode() >= HttpStatus.SC_CLIENT_ERROR && !Method.isIdempotent(request.getMethod())
-					&& sending(scope.route) != null) {
+			boolean isErrorStatus = answer.getCode() >= HttpStatus.SC_CLIENT_ERROR;
+			if (isErrorStatus && !Method.isIdempotent(request.getMethod()) && sending(scope.route) != null) {
 				request.setEntity(new InputStreamEntity(InputStream.nullInputStream(), null));
 			}
 			return answer;
@@ -117,12 +117,18 @@ final class ApacheClients {
 		private static void setConnectTimeout(PoolingHttpClientConnectionManagerBuilder connections) {
 			ConnectionConfig.Builder config = CONFIG.get();
 			CONFIG.remove();
-			ConnectionConfig usual = (config != null) ? config.build() : null;
-			if (usual != null && usual.getConnectTimeout().equals(ConnectionConfig.DEFAULT.getConnectTimeout())) {
+			if (config == null) {
+				return;
+			}
+			ConnectionConfig usual = config.build();
+			if (usual.getConnectTimeout().equals(ConnectionConfig.DEFAULT.getConnectTimeout())) {
 				ConnectionConfig balanced = ConnectionConfig.copy(usual)
 					.setConnectTimeout(Timeout.of(Failover.CONNECT_TIMEOUT))
 					.build();
-				connections.setConnectionConfigResolver((route) -> (sending(route) != null) ? balanced : usual);
+				connections.setConnectionConfigResolver((route) -> {
+					boolean isLoadBalanced = sending(route) != null;
+					return isLoadBalanced ? balanced : usual;
+				});
 			}
 		}
 

@@ -148,9 +148,17 @@ public final class Attempt implements AutoCloseable {
 	 * an adapter.
 	 */
 	static Attempt of(@Nullable RequestData request) {
-		Attempt left = (request != null && request.getAttributes().get(ATTRIBUTE) instanceof Attempt own) ? own
-				: CURRENT.get();
-		return (left != null && left.instance() == null) ? left : withoutAdapter();
+		Attempt prepared;
+		if (request != null && request.getAttributes().get(ATTRIBUTE) instanceof Attempt fromRequest) {
+			prepared = fromRequest;
+		}
+		else {
+			prepared = CURRENT.get();
+		}
+		if (prepared != null && prepared.instance() == null) {
+			return prepared;
+		}
+		return withoutAdapter();
 	}
 
 	private static Attempt withoutAdapter() {
@@ -162,7 +170,10 @@ public final class Attempt implements AutoCloseable {
 	 * that allows a single attempt.
 	 */
 	Attempts attempts() {
-		return (this.attempts != null) ? this.attempts : new Attempts(1, false);
+		if (this.attempts == null) {
+			return new Attempts(1, false);
+		}
+		return this.attempts;
 	}
 
 	/**
@@ -191,7 +202,10 @@ public final class Attempt implements AutoCloseable {
 		else {
 			repeats = failure != null && attempts().repeatAfter(this.outcome, System.nanoTime() - this.begunAt);
 		}
-		return repeats ? new Attempt(this, failure) : null;
+		if (!repeats) {
+			return null;
+		}
+		return new Attempt(this, failure);
 	}
 
 	/**
@@ -290,15 +304,21 @@ public final class Attempt implements AutoCloseable {
 
 	private boolean isTo(@Nullable String scheme, @Nullable String host, int port) {
 		ServiceInstance chosen = instance();
-		return chosen != null && host != null && bare(chosen.getHost()).equalsIgnoreCase(bare(host))
-				&& port(chosen.getPort(), scheme) == port(port, scheme);
+		if (chosen == null || host == null) {
+			return false;
+		}
+		boolean sameHost = bare(chosen.getHost()).equalsIgnoreCase(bare(host));
+		return sameHost && port(chosen.getPort(), scheme) == port(port, scheme);
 	}
 
 	/**
 	 * Removes the brackets that enclose an IPv6 address in a URI.
 	 */
 	private static String bare(String host) {
-		return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+		if (host.startsWith("[")) {
+			return host.substring(1, host.length() - 1);
+		}
+		return host;
 	}
 
 	/**
@@ -313,7 +333,8 @@ public final class Attempt implements AutoCloseable {
 		if (port >= 0) {
 			return port;
 		}
-		return ("https".equalsIgnoreCase(scheme) || "wss".equalsIgnoreCase(scheme)) ? 443 : 80;
+		boolean secure = "https".equalsIgnoreCase(scheme) || "wss".equalsIgnoreCase(scheme);
+		return secure ? 443 : 80;
 	}
 
 	/**
@@ -341,8 +362,11 @@ public final class Attempt implements AutoCloseable {
 		catch (RuntimeException ex) {
 			// Jetty's client throws an unchecked exception for a request that the
 			// instance has not processed.
-			if (ConnectionFailure.of(ex) != Outcome.UNKNOWN && failedHereOrElsewhere(ex).isOfConnection()) {
-				throw new IOException(ex.getMessage(), ex);
+			if (ConnectionFailure.of(ex) != Outcome.UNKNOWN) {
+				Outcome recorded = failedHereOrElsewhere(ex);
+				if (recorded.isOfConnection()) {
+					throw new IOException(ex.getMessage(), ex);
+				}
 			}
 			throw ex;
 		}
@@ -363,7 +387,10 @@ public final class Attempt implements AutoCloseable {
 		if (!this.alone && how == Outcome.REFUSED && acceptsConnections()) {
 			return exchanged(Outcome.UNKNOWN, cause);
 		}
-		return (!this.alone && how == Outcome.NOT_PROCESSED) ? exchanged(Outcome.DROPPED, cause) : failed(cause);
+		if (!this.alone && how == Outcome.NOT_PROCESSED) {
+			return exchanged(Outcome.DROPPED, cause);
+		}
+		return failed(cause);
 	}
 
 	/**
@@ -375,7 +402,10 @@ public final class Attempt implements AutoCloseable {
 			return false;
 		}
 		try (Socket socket = new Socket()) {
-			int port = (chosen.getPort() >= 0) ? chosen.getPort() : port(-1, chosen.getUri());
+			int port = chosen.getPort();
+			if (port < 0) {
+				port = port(port, chosen.getUri());
+			}
 			socket.connect(new InetSocketAddress(bare(chosen.getHost()), port), LONGEST_CONNECT_MILLIS);
 			return true;
 		}
@@ -412,7 +442,10 @@ public final class Attempt implements AutoCloseable {
 		if (how == Outcome.UNKNOWN && this.attempts != null && ConnectionFailure.isNoHttp(cause)) {
 			how = Outcome.FAILED;
 		}
-		return exchanged((how == Outcome.DROPPED && this.upload) ? Outcome.UPLOAD_DROPPED : how, cause);
+		if (how == Outcome.DROPPED && this.upload) {
+			how = Outcome.UPLOAD_DROPPED;
+		}
+		return exchanged(how, cause);
 	}
 
 	/**
@@ -432,11 +465,15 @@ public final class Attempt implements AutoCloseable {
 	private Outcome exchanged(Outcome how, Throwable cause) {
 		Outcome furthest;
 		synchronized (this) {
-			furthest = (this.outcome == null || this.outcome.compareTo(how) < 0) ? how : this.outcome;
-			this.outcome = furthest;
+			if (this.outcome == null || this.outcome.compareTo(how) < 0) {
+				this.outcome = how;
+			}
+			furthest = this.outcome;
 		}
-		end(how.isOfConnection() ? "refused" : "failed", cause,
-				(this.awaitsBody && !how.isOfConnection()) ? Outcome.UNKNOWN : how);
+		String tag = how.isOfConnection() ? "refused" : "failed";
+		boolean causedByCaller = this.awaitsBody && !how.isOfConnection();
+		Outcome outcomeForInstance = causedByCaller ? Outcome.UNKNOWN : how;
+		end(tag, cause, outcomeForInstance);
 		return furthest;
 	}
 
@@ -448,7 +485,8 @@ public final class Attempt implements AutoCloseable {
 	 */
 	void completed(int status, @Nullable Throwable cause) {
 		if (this.attempts != null || cause instanceof TimeoutException) {
-			end((cause != null) ? "failed" : "answered", cause, Outcome.UNKNOWN);
+			String tag = (cause != null) ? "failed" : "answered";
+			end(tag, cause, Outcome.UNKNOWN);
 		}
 		else if (cause != null) {
 			failed(cause);
@@ -473,7 +511,8 @@ public final class Attempt implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		end(this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED);
+		Outcome outcomeForInstance = this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED;
+		end(outcomeForInstance);
 	}
 
 	/**

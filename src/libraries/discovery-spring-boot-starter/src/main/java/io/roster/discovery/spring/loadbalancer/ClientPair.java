@@ -68,8 +68,15 @@ abstract class ClientPair<C> implements DisposableBean {
 		if (this.balanced == null) {
 			HttpClientSettings own = this.settings
 				.orElse(HttpClientSettings.defaults().withConnectTimeout(connectTimeout()));
-			own = this.customized ? own : own.withRedirects(HttpRedirects.DONT_FOLLOW);
-			this.balanced = own.equals(this.settings) ? this.usual : build(own);
+			if (!this.customized) {
+				own = own.withRedirects(HttpRedirects.DONT_FOLLOW);
+			}
+			if (own.equals(this.settings)) {
+				this.balanced = this.usual;
+			}
+			else {
+				this.balanced = build(own);
+			}
 		}
 		return this.balanced;
 	}
@@ -97,8 +104,9 @@ abstract class ClientPair<C> implements DisposableBean {
 	 */
 	private synchronized @Nullable Object applyToBoth(MethodInvocation call) throws Throwable {
 		Method method = call.getMethod();
-		if (this.usual instanceof SmartLifecycle && method.getName().equals("stop")
-				&& method.getParameterCount() == 1) {
+		boolean isStopWithCallback = this.usual instanceof SmartLifecycle && method.getName().equals("stop")
+				&& method.getParameterCount() == 1;
+		if (isStopWithCallback) {
 			// The callback must run only once.
 			applyToBalanced(Lifecycle.class.getMethod("stop"));
 			return call.proceed();
@@ -132,8 +140,13 @@ abstract class ClientPair<C> implements DisposableBean {
 	 */
 	private Duration connectTimeout() {
 		Duration read = this.settings.readTimeout();
-		Duration most = (read != null && timesWholeExchange()) ? read.multipliedBy(3).dividedBy(4) : Duration.ZERO;
-		return (most.toMillis() > 0 && most.compareTo(Failover.CONNECT_TIMEOUT) < 0) ? most : Failover.CONNECT_TIMEOUT;
+		if (read != null && timesWholeExchange()) {
+			Duration limit = read.multipliedBy(3).dividedBy(4);
+			if (limit.toMillis() > 0 && limit.compareTo(Failover.CONNECT_TIMEOUT) < 0) {
+				return limit;
+			}
+		}
+		return Failover.CONNECT_TIMEOUT;
 	}
 
 	@Override

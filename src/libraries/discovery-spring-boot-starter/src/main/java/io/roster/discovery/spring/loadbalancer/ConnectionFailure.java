@@ -102,8 +102,11 @@ public final class ConnectionFailure {
 		if (isCausedBy(failure, ConnectionFailure::isInterrupt)) {
 			return Outcome.CANCELLED;
 		}
-		return (isCausedBy(failure, ConnectionFailure::isOfTheConnection)
-				&& !isCausedBy(failure, ConnectionFailure::isOfTheCaller)) ? Outcome.DROPPED : Outcome.UNKNOWN;
+		if (isCausedBy(failure, ConnectionFailure::isOfTheConnection)
+				&& !isCausedBy(failure, ConnectionFailure::isOfTheCaller)) {
+			return Outcome.DROPPED;
+		}
+		return Outcome.UNKNOWN;
 	}
 
 	private static boolean isReadTimeout(Throwable cause) {
@@ -135,9 +138,12 @@ public final class ConnectionFailure {
 	 * invalid certificate does count as a connection failure.
 	 */
 	private static boolean isOfTheCaller(Throwable cause) {
-		return isInstance(cause, NOT_THE_CONNECTION) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
-				|| NO_ROOM.equals(cause.getMessage()) || (cause.getCause() == null && !isOfTheConnection(cause)
-						&& !(cause instanceof GeneralSecurityException));
+		if (isInstance(cause, NOT_THE_CONNECTION) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
+				|| NO_ROOM.equals(cause.getMessage())) {
+			return true;
+		}
+		boolean isRootCause = cause.getCause() == null;
+		return isRootCause && !isOfTheConnection(cause) && !(cause instanceof GeneralSecurityException);
 	}
 
 	/**

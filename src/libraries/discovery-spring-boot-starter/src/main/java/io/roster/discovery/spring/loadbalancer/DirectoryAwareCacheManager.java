@@ -114,12 +114,18 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 
 		@Override
 		public @Nullable ValueWrapper get(Object service) {
-			return isCurrent(service) ? this.cache.get(service) : null;
+			if (!isCurrent(service)) {
+				return null;
+			}
+			return this.cache.get(service);
 		}
 
 		@Override
 		public <T> @Nullable T get(Object service, @Nullable Class<T> type) {
-			return isCurrent(service) ? this.cache.get(service, type) : null;
+			if (!isCurrent(service)) {
+				return null;
+			}
+			return this.cache.get(service, type);
 		}
 
 		/**

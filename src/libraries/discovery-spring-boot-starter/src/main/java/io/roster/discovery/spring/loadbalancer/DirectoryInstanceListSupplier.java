@@ -25,8 +25,10 @@ record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 	public Flux<List<ServiceInstance>> get() {
 		return this.lookup.ready(this.service).thenMany(Flux.defer(() -> {
 			List<ServiceInstance> routable = this.lookup.routable(this.service);
-			return this.others.isEmpty() ? Flux.just(routable)
-					: this.others.addTo(routable, this.lookup.all(this.service).instances()).flux();
+			if (this.others.isEmpty()) {
+				return Flux.just(routable);
+			}
+			return this.others.addTo(routable, this.lookup.all(this.service).instances()).flux();
 		}));
 	}
 
@@ -35,7 +37,10 @@ record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 	 * not loaded yet or other registries must be consulted.
 	 */
 	@Nullable List<ServiceInstance> getNow() {
-		return this.others.isEmpty() ? this.lookup.routableIfLoaded(this.service) : null;
+		if (!this.others.isEmpty()) {
+			return null;
+		}
+		return this.lookup.routableIfLoaded(this.service);
 	}
 
 }

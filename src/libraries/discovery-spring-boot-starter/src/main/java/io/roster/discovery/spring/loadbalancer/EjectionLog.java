@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.util.Iterator;
 import java.util.function.Consumer;
 
 import io.roster.discovery.balance.Ejection;
@@ -25,7 +26,8 @@ record EjectionLog(
 		if (ejection.pauses() == 1) {
 			// A dead instance needs no warning: it causes no failed request, and soon
 			// leaves the list.
-			log.atLevel((ejection.cause() == Ejection.Cause.FAILURES) ? Level.WARN : Level.INFO)
+			Level level = (ejection.cause() == Ejection.Cause.FAILURES) ? Level.WARN : Level.INFO;
+			log.atLevel(level)
 				.log("{} of {} is ejected, and gets no requests until it answers again: {}", name(instance),
 						instance.getServiceId(), ejection.reason());
 		}
@@ -43,14 +45,16 @@ record EjectionLog(
 	 * fail the request that triggered the event.
 	 */
 	private void each(Consumer<EjectionListener<ServiceInstance>> call) {
-		this.listeners.orderedStream().forEach((listener) -> {
+		Iterator<EjectionListener<ServiceInstance>> ordered = this.listeners.orderedStream().iterator();
+		while (ordered.hasNext()) {
+			EjectionListener<ServiceInstance> listener = ordered.next();
 			try {
 				call.accept(listener);
 			}
 			catch (RuntimeException ex) {
 				log.warn("{} failed", listener, ex);
 			}
-		});
+		}
 	}
 
 	/**

@@ -97,8 +97,10 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * with the client's observation from the subscriber's context as its parent.
 	 */
 	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, Async<T> adapter) {
-		return Mono.deferContextual((context) -> sendAsync(service,
-				first(method, context.getOrDefault(ObservationThreadLocalAccessor.KEY, null)), adapter, context));
+		return Mono.deferContextual((context) -> {
+			Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
+			return sendAsync(service, first(method, parent), adapter, context);
+		});
 	}
 
 	/**
@@ -120,9 +122,15 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 			T answer = signal.get();
 			Attempt next = attempt.next(failure, retry);
 			if (next == null) {
-				return (failure != null) ? Mono.error(failure) : Mono.justOrEmpty(answer);
+				if (failure != null) {
+					return Mono.error(failure);
+				}
+				return Mono.justOrEmpty(answer);
 			}
-			Mono<Void> discarded = (answer != null) ? adapter.discard(answer) : Mono.empty();
+			Mono<Void> discarded = Mono.empty();
+			if (answer != null) {
+				discarded = adapter.discard(answer);
+			}
 			return discarded.onErrorComplete().then(repeatAsync(next, retry, adapter, context));
 		});
 	}
@@ -138,8 +146,12 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 */
 	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter, ContextView context) {
 		Attempt enclosing = context.getOrDefault(Attempt.class, null);
-		attempt.clientDisconnected = (enclosing != null) ? enclosing.clientDisconnected
-				: ClientDisconnectHandler.disconnected(context);
+		if (enclosing != null) {
+			attempt.clientDisconnected = enclosing.clientDisconnected;
+		}
+		else {
+			attempt.clientDisconnected = ClientDisconnectHandler.disconnected(context);
+		}
 		return Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
 			if (attempt.clientDisconnected.getAsBoolean()) {
 				attempt.end(Outcome.UNKNOWN);
@@ -152,8 +164,13 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * none.
 	 */
 	private Retry retry(@Nullable String service) {
-		LoadBalancerProperties settings = (service != null) ? this.properties.apply(service) : null;
-		return (settings != null) ? settings.getRetry() : new Retry();
+		if (service != null) {
+			LoadBalancerProperties settings = this.properties.apply(service);
+			if (settings != null) {
+				return settings.getRetry();
+			}
+		}
+		return new Retry();
 	}
 
 	/**

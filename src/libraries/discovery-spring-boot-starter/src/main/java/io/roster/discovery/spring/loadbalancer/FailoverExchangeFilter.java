@@ -51,8 +51,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 
 			@Override
 			public Mono<ClientResponse> send(Attempt attempt) {
-				return Mono.deferContextual((context) -> exchange(
-						inLane(request, FailoverExchangeFilter.this.lane.get(context)), next, attempt));
+				return Mono.deferContextual((context) -> {
+					String contextLane = FailoverExchangeFilter.this.lane.get(context);
+					return exchange(inLane(request, contextLane), next, attempt);
+				});
 			}
 
 			@Override
@@ -75,7 +77,8 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		if (named == null && ofChain == null) {
 			return request;
 		}
-		String lane = (named == null || request.headers().containsHeader("traceparent")) ? ofChain : named;
+		boolean namedByCaller = named != null && !request.headers().containsHeader("traceparent");
+		String lane = namedByCaller ? named : ofChain;
 		return ClientRequest.from(request).headers((headers) -> {
 			headers.remove(Baggage.HEADER);
 			Baggage.withLane(baggage, lane).forEach((line) -> headers.add(Baggage.HEADER, line));
@@ -89,12 +92,12 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	private Mono<ClientResponse> exchange(ClientRequest request, ExchangeFunction next, Attempt attempt) {
 		Map<String, Object> attributes = new LinkedHashMap<>(request.attributes());
 		attributes.put(Attempt.ATTRIBUTE, attempt);
-		return super.filter(
-				new AttemptRequest(request, ObservedBody.of(request.body(), attempt),
-						Collections.unmodifiableMap(attributes)),
-				(sent) -> next.exchange(sent)
-					.doOnNext((answer) -> report(answer, attempt))
-					.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure))));
+		ClientRequest attemptRequest = new AttemptRequest(request, ObservedBody.of(request.body(), attempt),
+				Collections.unmodifiableMap(attributes));
+		ExchangeFunction reportingExchange = (sent) -> next.exchange(sent)
+			.doOnNext((answer) -> report(answer, attempt))
+			.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure)));
+		return super.filter(attemptRequest, reportingExchange);
 	}
 
 	/**
@@ -116,7 +119,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof WebClientRequestException request && attempt.isTo(request.getUri())) {
 				Mono<Void> report = Mono.fromRunnable(() -> attempt.failedHereOrElsewhere(failure));
-				return attempt.alone ? report : report.subscribeOn(Schedulers.boundedElastic());
+				if (attempt.alone) {
+					return report;
+				}
+				return report.subscribeOn(Schedulers.boundedElastic());
 			}
 		}
 		return Mono.empty();

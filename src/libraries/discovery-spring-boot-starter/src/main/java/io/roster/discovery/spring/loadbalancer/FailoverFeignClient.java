@@ -76,12 +76,23 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 
 	@Override
 	public Response execute(Request request, Request.Options options) throws IOException {
-		Request.Options balanced = hasOwnConnectTimeout(options) ? options
-				: new Request.Options(Failover.CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
-						options.readTimeoutUnit(), options.isFollowRedirects());
-		return this.failover.send(URI.create(request.url()).getHost(),
-				this.failover.first(HttpMethod.valueOf(request.httpMethod().name()), null),
-				(attempt) -> super.execute(inLane(request), balanced), Response::close);
+		Request.Options balanced = withDefaultConnectTimeout(options);
+		String service = URI.create(request.url()).getHost();
+		Attempt first = this.failover.first(HttpMethod.valueOf(request.httpMethod().name()), null);
+		return this.failover.send(service, first, (attempt) -> super.execute(inLane(request), balanced),
+				Response::close);
+	}
+
+	/**
+	 * Returns the options with {@link Failover#CONNECT_TIMEOUT}, unless the application
+	 * has set a connect timeout.
+	 */
+	private Request.Options withDefaultConnectTimeout(Request.Options options) {
+		if (hasOwnConnectTimeout(options)) {
+			return options;
+		}
+		return new Request.Options(Failover.CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, options.readTimeout(),
+				options.readTimeoutUnit(), options.isFollowRedirects());
 	}
 
 	/**
@@ -107,11 +118,16 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * properties specify that value.
 	 */
 	private boolean hasOwnConnectTimeout(Request.Options options) {
-		return options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS
-				|| (this.properties != null && this.properties.getConfig()
-					.values()
-					.stream()
-					.anyMatch((client) -> Objects.equals(client.getConnectTimeout(), FEIGN_CONNECT_MILLIS)));
+		if (options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS) {
+			return true;
+		}
+		if (this.properties == null) {
+			return false;
+		}
+		return this.properties.getConfig()
+			.values()
+			.stream()
+			.anyMatch((client) -> Objects.equals(client.getConnectTimeout(), FEIGN_CONNECT_MILLIS));
 	}
 
 	/**
@@ -130,17 +146,24 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		boolean emptyPost = request.httpMethod() == Request.HttpMethod.POST && request.length() == 0;
 		boolean ofJdk = DEFAULT_CLIENTS.contains(client.getClass().getName());
 		Request once = emptyPost ? withEmptyBody(request, ofJdk) : request;
-		// Feign's default client does not show its settings for TLS.
-		Client sender = (emptyPost && ofJdk && !(ownTls && "https".equals(uri.getScheme()))) ? new EmptyPostClient()
-				: client;
+		// Feign's default client does not expose its TLS settings, so a substitute would
+		// lose them.
+		boolean needsOwnTls = ownTls && "https".equals(uri.getScheme());
+		boolean useEmptyPostClient = emptyPost && ofJdk && !needsOwnTls;
+		Client sender = useEmptyPostClient ? new EmptyPostClient() : client;
 		attempt.alone = true;
 		Response answer = attempt.exchange(() -> sender.execute(once, withoutRedirects(options)), Response::status);
 		if (answer.status() / 100 != 3) {
 			return answer;
 		}
-		Redirect redirect = Redirect.of(HttpMethod.valueOf(request.httpMethod().name()), uri, answer.status(),
-				answer.headers().getOrDefault(HttpHeaders.LOCATION, List.of()).stream().findFirst().orElse(null),
-				!client.getClass().getName().equals(WITH_SAME_HEADERS));
+		HttpMethod method = HttpMethod.valueOf(request.httpMethod().name());
+		String location = answer.headers()
+			.getOrDefault(HttpHeaders.LOCATION, List.of())
+			.stream()
+			.findFirst()
+			.orElse(null);
+		boolean keepsHeaders = client.getClass().getName().equals(WITH_SAME_HEADERS);
+		Redirect redirect = Redirect.of(method, uri, answer.status(), location, !keepsHeaders);
 		if (redirect == null || !options.isFollowRedirects() || redirect.leavesTls(uri)) {
 			return answer;
 		}
@@ -150,8 +173,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		redirect.adapt(headers);
 		Map<String, Collection<String>> next = new HashMap<>();
 		headers.forEach(next::put);
+		byte[] body = redirect.sameBody() ? request.body() : null;
 		Request second = Request.create(Request.HttpMethod.valueOf(redirect.method().name()), redirect.uri().toString(),
-				next, redirect.sameBody() ? request.body() : null, request.charset(), request.requestTemplate());
+				next, body, request.charset(), request.requestTemplate());
 		return client.execute(second, options).toBuilder().request(request).build();
 	}
 
@@ -211,8 +235,10 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				return failingOver(client.getDelegate(), name);
 			}
 			// A subclass belongs to the application, and is not replaced.
-			return (bean.getClass() == FeignBlockingLoadBalancerClient.class)
-					? failingOver(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name) : bean;
+			if (bean.getClass() == FeignBlockingLoadBalancerClient.class) {
+				return failingOver(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
+			}
+			return bean;
 		}
 
 		/**
@@ -220,10 +246,13 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		 * has defined the named bean.
 		 */
 		private FailoverFeignClient failingOver(Client client, String name) {
-			String source = this.beans.containsBeanDefinition(name)
-					? this.beans.getBeanDefinition(name).getFactoryBeanName() : null;
-			return new FailoverFeignClient(client, source == null || !source.startsWith("org.springframework.cloud."),
-					this.beans);
+			String factoryBeanName = null;
+			if (this.beans.containsBeanDefinition(name)) {
+				factoryBeanName = this.beans.getBeanDefinition(name).getFactoryBeanName();
+			}
+			boolean definedBySpringCloud = factoryBeanName != null
+					&& factoryBeanName.startsWith("org.springframework.cloud.");
+			return new FailoverFeignClient(client, !definedBySpringCloud, this.beans);
 		}
 
 	}

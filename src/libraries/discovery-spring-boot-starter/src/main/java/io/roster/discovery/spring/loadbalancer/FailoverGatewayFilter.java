@@ -144,8 +144,8 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		 * ordered even later, and that run before the request or after the response.
 		 */
 		private static void report(ServerWebExchange exchange, @Nullable Throwable failure, Attempt attempt) {
-			if (exchange
-				.getAttribute(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR) instanceof HttpClientResponse answer) {
+			Object clientResponse = exchange.getAttribute(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
+			if (clientResponse instanceof HttpClientResponse answer) {
 				attempt.answered(answer.status().code());
 			}
 			else if (failure != null && ServerWebExchangeUtils.isAlreadyRouted(exchange)) {

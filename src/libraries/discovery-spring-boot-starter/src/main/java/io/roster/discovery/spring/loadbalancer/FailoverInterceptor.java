@@ -45,10 +45,13 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	@Override
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
-		return this.failover.send(request.getURI().getHost(), this.failover.first(request.getMethod(), null),
-				(attempt) -> super.intercept(withOwnHeaders(request), body,
-						(one, content) -> send(attempt, execution, one, content)),
-				ClientHttpResponse::close);
+		String service = request.getURI().getHost();
+		Attempt first = this.failover.first(request.getMethod(), null);
+		return this.failover.send(service, first, (attempt) -> {
+			ClientHttpRequestExecution sendToInstance = (instanceRequest, content) -> send(attempt, execution,
+					instanceRequest, content);
+			return super.intercept(withOwnHeaders(request), body, sendToInstance);
+		}, ClientHttpResponse::close);
 	}
 
 	/**
@@ -104,7 +107,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 		@Override
 		public FirstInterceptor andThen(ClientHttpRequestInterceptor next) {
-			return new FirstInterceptor(this.loadBalancer, (this.behind != null) ? this.behind.andThen(next) : next);
+			if (this.behind == null) {
+				return new FirstInterceptor(this.loadBalancer, next);
+			}
+			return new FirstInterceptor(this.loadBalancer, this.behind.andThen(next));
 		}
 
 		/**
@@ -113,7 +119,8 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		 */
 		@Override
 		public ClientHttpRequestExecution apply(ClientHttpRequestExecution end) {
-			WatchedExecution rest = rest((request, body) -> exchange(end, request, body))::execute;
+			ClientHttpRequestExecution reportingEnd = (request, body) -> exchange(end, request, body);
+			WatchedExecution rest = rest(reportingEnd)::execute;
 			return (request, body) -> this.loadBalancer.intercept(request, body, rest);
 		}
 
@@ -128,7 +135,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		 * given execution.
 		 */
 		private ClientHttpRequestExecution rest(ClientHttpRequestExecution end) {
-			return (this.behind != null) ? this.behind.apply(end) : end;
+			if (this.behind == null) {
+				return end;
+			}
+			return this.behind.apply(end);
 		}
 
 		/**

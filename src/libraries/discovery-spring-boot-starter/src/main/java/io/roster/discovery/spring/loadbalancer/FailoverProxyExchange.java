@@ -2,6 +2,7 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.HashMap;
@@ -129,10 +130,14 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			}
 
 		};
+		InvocationHandler handler = (proxy, method, arguments) -> {
+			if (method.getName().equals("servletRequest")) {
+				return served;
+			}
+			return AopUtils.invokeJoinpointUsingReflection(request, method, arguments);
+		};
 		return (ServerRequest) Proxy.newProxyInstance(ServerRequest.class.getClassLoader(),
-				new Class<?>[] { ServerRequest.class },
-				(proxy, method, arguments) -> method.getName().equals("servletRequest") ? served
-						: AopUtils.invokeJoinpointUsingReflection(request, method, arguments));
+				new Class<?>[] { ServerRequest.class }, handler);
 	}
 
 	private static URI uri(Request request) {
@@ -144,8 +149,9 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	 * gateway has already encoded the URI, and selects the scheme in the same way.
 	 */
 	private static URI uri(Request request, ServiceInstance instance) {
+		String scheme = instance.isSecure() ? "https" : "http";
 		return UriComponentsBuilder.fromUri(uri(request))
-			.scheme(instance.isSecure() ? "https" : "http")
+			.scheme(scheme)
 			.host(instance.getHost())
 			.port(instance.getPort())
 			.build(true)

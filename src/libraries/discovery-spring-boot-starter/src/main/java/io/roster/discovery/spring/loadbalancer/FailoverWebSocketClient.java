@@ -2,7 +2,6 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.net.URI;
 import java.util.List;
-import java.util.function.Function;
 
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.WebsocketClientSpec;
@@ -55,15 +54,25 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 			if (attempt == null || balanced == null || !attempt.isTo(url)) {
 				return this.client.execute(url, headers, handler);
 			}
-			return this.beans.getBean(Failover.class)
-				.sendAsync(balanced.url().getHost(), attempt.takeOver(), (each) -> {
-					Function<URI, Mono<Void>> handshake = (to) -> this.client
-						.execute(to, headers, new Opened(handler, each))
-						.doOnError((failure) -> ReactorNettyClients.report(failure, each));
-					return !each.repeated ? handshake.apply(url)
-							: choose(balanced, each, (chosen) -> Mono.defer(() -> handshake.apply(url(url, chosen))));
-				}, context);
+			Failover.Async<Void> adapter = (current) -> {
+				if (!current.repeated) {
+					return connect(url, headers, handler, current);
+				}
+				return choose(balanced, current,
+						(chosen) -> Mono.defer(() -> connect(url(url, chosen), headers, handler, current)));
+			};
+			Failover failover = this.beans.getBean(Failover.class);
+			return failover.sendAsync(balanced.url().getHost(), attempt.takeOver(), adapter, context);
 		});
+	}
+
+	/**
+	 * Opens a WebSocket to one instance, and reports the outcome of the handshake to the
+	 * attempt.
+	 */
+	private Mono<Void> connect(URI url, HttpHeaders headers, WebSocketHandler handler, Attempt attempt) {
+		return this.client.execute(url, headers, new Opened(handler, attempt))
+			.doOnError((failure) -> ReactorNettyClients.report(failure, attempt));
 	}
 
 	/**
@@ -83,8 +92,10 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	 */
 	private static URI url(URI first, ServerWebExchange chosen) {
 		URI instance = chosen.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
+		boolean secure = List.of("https", "wss").contains(instance.getScheme());
+		String scheme = secure ? "wss" : "ws";
 		return UriComponentsBuilder.fromUri(first)
-			.scheme(List.of("https", "wss").contains(instance.getScheme()) ? "wss" : "ws")
+			.scheme(scheme)
 			.host(instance.getHost())
 			.port(instance.getPort())
 			.build(ServerWebExchangeUtils.containsEncodedParts(first))
@@ -128,8 +139,10 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
-			return (bean.getClass() == ReactorNettyWebSocketClient.class)
-					? new FailoverWebSocketClient((ReactorNettyWebSocketClient) bean, this.beans) : bean;
+			if (bean.getClass() == ReactorNettyWebSocketClient.class) {
+				return new FailoverWebSocketClient((ReactorNettyWebSocketClient) bean, this.beans);
+			}
+			return bean;
 		}
 
 	}

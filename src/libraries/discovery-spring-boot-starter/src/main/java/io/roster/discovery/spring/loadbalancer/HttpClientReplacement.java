@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,7 +32,10 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof HttpComponentsClientHttpRequestFactoryBuilder builder) {
-			return (isOfSpringBoot(name) ? builder : builder.withHttpClientCustomizer(ApacheClients::sendPostsOnce))
+			if (isOfSpringBoot(name)) {
+				return builder.withHttpClientCustomizer(ApacheClients::observe);
+			}
+			return builder.withHttpClientCustomizer(ApacheClients::sendPostsOnce)
 				.withHttpClientCustomizer(ApacheClients::observe);
 		}
 		if (bean instanceof ClientHttpRequestFactoryBuilder<?> builder && isOfSpringBoot(name)) {
@@ -44,9 +46,13 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 		}
 		if (bean instanceof ClientHttpConnectorBuilder<?> builder && isOfSpringBoot(name)) {
 			boolean customized = isCustomized(ClientHttpConnectorBuilderCustomizer.class);
-			return (ClientHttpConnectorBuilder<ClientHttpConnector>) (settings) -> (customized && settings == null)
-					? builder.build()
-					: new InstanceConnector(builder, settings, customized).withOriginalClass(ClientHttpConnector.class);
+			return (ClientHttpConnectorBuilder<ClientHttpConnector>) (settings) -> {
+				if (customized && settings == null) {
+					return builder.build();
+				}
+				return new InstanceConnector(builder, settings, customized)
+					.withOriginalClass(ClientHttpConnector.class);
+			};
 		}
 		return bean;
 	}
@@ -59,9 +65,13 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	 */
 	private static ClientHttpRequestFactoryBuilder<ClientHttpRequestFactory> replaced(
 			ClientHttpRequestFactoryBuilder<?> builder, boolean customized) {
-		return (settings) -> (customized && settings == null) ? builder.build()
-				: new InstanceRequestFactory(builder, settings, customized)
-					.withOriginalClass(ClientHttpRequestFactory.class);
+		return (settings) -> {
+			if (customized && settings == null) {
+				return builder.build();
+			}
+			return new InstanceRequestFactory(builder, settings, customized)
+				.withOriginalClass(ClientHttpRequestFactory.class);
+		};
 	}
 
 	/**
@@ -69,18 +79,24 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	 * nor Roster.
 	 */
 	private boolean isCustomized(Class<?> customizer) {
-		return !Arrays.stream(this.beans.getBeanNamesForType(customizer, true, false))
-			.allMatch((name) -> isOfSpringBoot(name) || this.beans.isTypeMatch(name, Neutral.class));
+		for (String name : this.beans.getBeanNamesForType(customizer, true, false)) {
+			if (!isOfSpringBoot(name) && !this.beans.isTypeMatch(name, Neutral.class)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**
 	 * Returns whether the named bean is created by a {@code @Bean} method of Spring Boot.
 	 */
 	private boolean isOfSpringBoot(String name) {
-		Method method = (this.beans.containsBeanDefinition(name)
-				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)
-						? definition.getResolvedFactoryMethod() : null;
-		return method != null && method.getDeclaringClass().getName().startsWith("org.springframework.boot.");
+		if (this.beans.containsBeanDefinition(name)
+				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition) {
+			Method method = definition.getResolvedFactoryMethod();
+			return method != null && method.getDeclaringClass().getName().startsWith("org.springframework.boot.");
+		}
+		return false;
 	}
 
 	/**

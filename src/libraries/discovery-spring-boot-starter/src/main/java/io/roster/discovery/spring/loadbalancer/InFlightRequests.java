@@ -79,13 +79,17 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 			Attempt attempt = Attempt.of(data);
 			if (data != null && data.getHeaders() != null) {
 				HttpHeaders headers = data.getHeaders();
-				attempt.sends(headers.containsHeader(HttpHeaders.TRANSFER_ENCODING) ? -1
-						: Math.max(0, headers.getContentLength()));
+				boolean streamed = headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
+				long bodyLength = streamed ? -1 : Math.max(0, headers.getContentLength());
+				attempt.sends(bodyLength);
 			}
 			Call call = this.balancers.begin(instance, routing(attempt, data, instance), false);
 			attempt.result.sent(instance, this.balancers::finished);
 			attempt.begin(instance, call, this.observations);
-			end(this.attempts.put(new Key(request, this.abandoned), attempt));
+			Attempt previous = this.attempts.put(new Key(request, this.abandoned), attempt);
+			if (previous != null) {
+				previous.close();
+			}
 		}
 	}
 
@@ -116,14 +120,17 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
 		Attempt attempt = this.attempts.remove(new Key(completion.getLoadBalancerRequest(), null));
-		if (attempt != null && completion.status() != CompletionContext.Status.DISCARD) {
+		if (attempt == null) {
+			return;
+		}
+		if (completion.status() != CompletionContext.Status.DISCARD) {
 			attempt.completed(status(completion.getClientResponse()), completion.getThrowable());
 		}
-		if (attempt != null && !attempt.hasAdapter()) {
+		if (!attempt.hasAdapter()) {
 			attempt.end(Outcome.UNKNOWN);
 			attempt.result.report();
 		}
-		end(attempt);
+		attempt.close();
 	}
 
 	/**
@@ -134,13 +141,10 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 		if (answer instanceof ResponseData data && data.getHttpStatus() != null) {
 			return data.getHttpStatus().value();
 		}
-		return (WEB_MVC && answer instanceof ServerResponse ofGateway) ? ofGateway.statusCode().value() : 0;
-	}
-
-	private static void end(@Nullable Attempt attempt) {
-		if (attempt != null) {
-			attempt.close();
+		if (WEB_MVC && answer instanceof ServerResponse gatewayResponse) {
+			return gatewayResponse.statusCode().value();
 		}
+		return 0;
 	}
 
 	/**

@@ -46,8 +46,10 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
 		return Mono.deferContextual((context) -> {
 			Attempt attempt = context.getOrDefault(Attempt.class, null);
-			return (attempt != null && attempt.isTo(uri)) ? exchange(attempt, method, uri, request)
-					: this.usual.connect(method, uri, request);
+			if (attempt != null && attempt.isTo(uri)) {
+				return exchange(attempt, method, uri, request);
+			}
+			return this.usual.connect(method, uri, request);
 		});
 	}
 
@@ -83,13 +85,15 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			return Mono.just(answer);
 		}
 		redirect.adapt(headers);
-		Function<ClientHttpRequest, Mono<Void>> next = (sent) -> request
-			.apply(new AdaptedRequest(sent, redirect.sameBody(), (own) -> {
-				redirect.adapt(own);
+		Function<ClientHttpRequest, Mono<Void>> next = (sent) -> {
+			Consumer<HttpHeaders> adaptHeaders = (nextHeaders) -> {
+				redirect.adapt(nextHeaders);
 				if (!redirect.sameServer()) {
 					sent.getCookies().clear();
 				}
-			}));
+			};
+			return request.apply(new AdaptedRequest(sent, redirect.sameBody(), adaptHeaders));
+		};
 		return answer.getBody()
 			.doOnNext(DataBufferUtils.releaseConsumer())
 			.then(Mono.defer(() -> balanced().connect(redirect.method(), redirect.uri(), next)))
@@ -106,9 +110,14 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	 * to HTTP.
 	 */
 	private boolean follows(Redirect redirect, URI from, HttpHeaders headers) {
-		return !(isApache() && redirect.takesCredentials(headers))
-				&& this.settings.redirects() != HttpRedirects.DONT_FOLLOW
-				&& !(redirect.leavesTls(from) && this.usual instanceof JdkClientHttpConnector);
+		if (isApache() && redirect.takesCredentials(headers)) {
+			return false;
+		}
+		if (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) {
+			return false;
+		}
+		boolean refusesDowngrade = redirect.leavesTls(from) && this.usual instanceof JdkClientHttpConnector;
+		return !refusesDowngrade;
 	}
 
 	/**
@@ -129,12 +138,18 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 
 		@Override
 		public Mono<Void> writeWith(Publisher<? extends DataBuffer> body) {
-			return this.withBody ? adapted().writeWith(body) : setComplete();
+			if (!this.withBody) {
+				return setComplete();
+			}
+			return adapted().writeWith(body);
 		}
 
 		@Override
 		public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
-			return this.withBody ? adapted().writeAndFlushWith(body) : setComplete();
+			if (!this.withBody) {
+				return setComplete();
+			}
+			return adapted().writeAndFlushWith(body);
 		}
 
 		@Override

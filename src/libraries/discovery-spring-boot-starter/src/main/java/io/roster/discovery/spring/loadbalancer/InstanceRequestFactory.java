@@ -45,7 +45,10 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		if (attempt == null) {
 			return this.usual.createRequest(uri, method);
 		}
-		return this.customized ? balanced().createRequest(uri, method) : new InstanceRequest(attempt, uri, method);
+		if (this.customized) {
+			return balanced().createRequest(uri, method);
+		}
+		return new InstanceRequest(attempt, uri, method);
 	}
 
 	/**
@@ -57,9 +60,14 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		if (this.usual instanceof JettyClientHttpRequestFactory && redirect.sameBody() && hasBody) {
 			return false;
 		}
-		boolean simple = this.usual instanceof SimpleClientHttpRequestFactory;
-		return this.settings.redirects() != HttpRedirects.DONT_FOLLOW && (!simple || method.equals(HttpMethod.GET))
-				&& !(redirect.leavesTls(from) && (simple || this.usual instanceof JdkClientHttpRequestFactory));
+		if (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) {
+			return false;
+		}
+		if (this.usual instanceof SimpleClientHttpRequestFactory) {
+			return method.equals(HttpMethod.GET) && !redirect.leavesTls(from);
+		}
+		boolean refusesDowngrade = redirect.leavesTls(from) && this.usual instanceof JdkClientHttpRequestFactory;
+		return !refusesDowngrade;
 	}
 
 	/**
@@ -99,8 +107,10 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 
 		@Override
 		protected OutputStream getBodyInternal(HttpHeaders headers) {
-			CollectedBody collected = (this.body instanceof CollectedBody before) ? before
-					: new CollectedBody(new ByteArrayOutputStream());
+			if (this.body instanceof CollectedBody existing) {
+				return existing.content();
+			}
+			CollectedBody collected = new CollectedBody(new ByteArrayOutputStream());
 			this.body = collected;
 			return collected.content();
 		}
@@ -110,7 +120,10 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			this.attempt.alone = true;
 			ClientHttpResponse answer = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
 					FailoverInterceptor::status);
-			return answer.getStatusCode().is3xxRedirection() ? follow(answer, HttpHeaders.copyOf(headers)) : answer;
+			if (answer.getStatusCode().is3xxRedirection()) {
+				return follow(answer, HttpHeaders.copyOf(headers));
+			}
+			return answer;
 		}
 
 		/**
@@ -125,13 +138,17 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			for (int followed = 0; followed < Redirect.MOST; followed++) {
 				Redirect next = Redirect.of(last.method(), last.uri(), answer.getStatusCode().value(),
 						answer.getHeaders().getFirst(HttpHeaders.LOCATION), false);
-				if (next == null || !follows(next, last.uri(), last.method(), content != null)
-						|| (next.sameBody() && content != null && !content.repeatable())) {
+				if (next == null || !follows(next, last.uri(), last.method(), content != null)) {
+					break;
+				}
+				if (next.sameBody() && content != null && !content.repeatable()) {
 					break;
 				}
 				answer.close();
 				next.adapt(headers);
-				content = next.sameBody() ? content : null;
+				if (!next.sameBody()) {
+					content = null;
+				}
 				answer = send(next.method(), next.uri(), headers, content);
 				last = next;
 			}

@@ -77,12 +77,14 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	@Override
-	@SuppressWarnings("rawtypes") // the interface has it so
+	@SuppressWarnings("rawtypes") // the interface declares the raw type
 	public Mono<Response<ServiceInstance>> choose(Request request) {
 		RequestData data = ServiceBalancers.data(request);
 		Attempts attempts = Attempt.of(data).attempts();
-		String lane = (this.lanesEnabled && data != null && data.getHeaders() != null)
-				? Baggage.lane(data.getHeaders().getOrEmpty(Baggage.HEADER)) : null;
+		String lane = null;
+		if (this.lanesEnabled && data != null && data.getHeaders() != null) {
+			lane = Baggage.lane(data.getHeaders().getOrEmpty(Baggage.HEADER));
+		}
 		if (lane == null) {
 			return choose(request, attempts, List.of());
 		}
@@ -102,8 +104,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		if (supplier instanceof DirectoryInstanceListSupplier directory) {
 			return Mono.defer(() -> {
 				List<ServiceInstance> all = directory.getNow();
-				return (all != null) ? choose(new Search(attempts, lane, home(all), all))
-						: chooseWhenSupplied(request, attempts, lane);
+				if (all == null) {
+					return chooseWhenSupplied(request, attempts, lane);
+				}
+				return choose(new Search(attempts, lane, home(all), all));
 			});
 		}
 		return chooseWhenSupplied(request, attempts, lane);
@@ -131,7 +135,8 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 */
 	private Mono<Response<ServiceInstance>> choose(Search search) {
 		boolean inLane = !search.lane().isEmpty() && !this.reserves.areSuspects(search.lane());
-		return choose(search, search.attempts().places(inLane, !search.home().suspects()).iterator());
+		List<Place> places = search.attempts().places(inLane, !search.home().suspects());
+		return choose(search, places.iterator());
 	}
 
 	/**
@@ -158,7 +163,11 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 */
 	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> there, Place place,
 			Iterator<Place> remaining) {
-		return chooseAmong(search, there, place).map(Mono::just).orElseGet(() -> choose(search, remaining));
+		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, there, place);
+		if (chosen.isPresent()) {
+			return Mono.just(chosen.get());
+		}
+		return choose(search, remaining);
 	}
 
 	/**
@@ -172,10 +181,11 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		if (there.isEmpty()) {
 			return Optional.empty();
 		}
-		boolean ofSupplier = place == null || place == Place.HOME;
-		return this.balancers.of(there.get(0).getServiceId())
-			.choose(there, ofSupplier ? search.preferred() : there, search.attempts(), place)
-			.map(ofSupplier ? this::selected : DefaultResponse::new);
+		LeastRequests<ServiceInstance> balancer = this.balancers.of(there.get(0).getServiceId());
+		if (place == null || place == Place.HOME) {
+			return balancer.choose(there, search.preferred(), search.attempts(), place).map(this::selected);
+		}
+		return balancer.choose(there, there, search.attempts(), place).map(DefaultResponse::new);
 	}
 
 	/**
@@ -186,10 +196,11 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * @return the underlying supplier, or the given supplier if it applies no preferences
 	 */
 	private static ServiceInstanceListSupplier withoutPreferences(ServiceInstanceListSupplier supplier) {
-		if (supplier instanceof RequestBasedStickySessionServiceInstanceListSupplier
+		boolean appliesPreference = supplier instanceof RequestBasedStickySessionServiceInstanceListSupplier
 				|| supplier instanceof SameInstancePreferenceServiceInstanceListSupplier
 				|| supplier instanceof ZonePreferenceServiceInstanceListSupplier
-				|| supplier instanceof SubsetServiceInstanceListSupplier) {
+				|| supplier instanceof SubsetServiceInstanceListSupplier;
+		if (appliesPreference) {
 			return withoutPreferences(((DelegatingServiceInstanceListSupplier) supplier).getDelegate());
 		}
 		if (supplier instanceof RetryAwareServiceInstanceListSupplier
@@ -209,8 +220,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	private Home home(List<ServiceInstance> all) {
 		Home known = this.home;
 		if (known.all() != all) {
-			List<ServiceInstance> atHome = all.stream().noneMatch(ReserveLookup::isAbroad) ? all
-					: List.copyOf(all.stream().filter((instance) -> !ReserveLookup.isAbroad(instance)).toList());
+			List<ServiceInstance> atHome = all;
+			if (all.stream().anyMatch(ReserveLookup::isAbroad)) {
+				atHome = List.copyOf(all.stream().filter((instance) -> !ReserveLookup.isAbroad(instance)).toList());
+			}
 			known = new Home(all, atHome, this.reserves.areSuspects(atHome));
 			this.home = known;
 		}
@@ -224,16 +237,22 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * warning once, and returns an empty response.
 	 */
 	private Response<ServiceInstance> lastResort(Search search) {
-		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null)
-			.or(() -> chooseAmong(search, this.reserves.instances(this.service), null))
-			.or(() -> chooseAmong(search, search.home().all(), null));
+		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null);
 		if (chosen.isEmpty()) {
-			this.balancers.missed(this.lookup.name(this.service));
+			chosen = chooseAmong(search, this.reserves.instances(this.service), null);
 		}
-		if (chosen.isEmpty() && !this.missing.getAndSet(true)) {
+		if (chosen.isEmpty()) {
+			chosen = chooseAmong(search, search.home().all(), null);
+		}
+		if (chosen.isPresent()) {
+			return chosen.get();
+		}
+		this.balancers.missed(this.lookup.name(this.service));
+		boolean alreadyLogged = this.missing.getAndSet(true);
+		if (!alreadyLogged) {
 			logger.warn(this.lookup.explainMissing(this.service));
 		}
-		return chosen.orElseGet(EmptyResponse::new);
+		return new EmptyResponse();
 	}
 
 	/**

@@ -24,7 +24,10 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 	 */
 	static BodyInserter<?, ? super ClientHttpRequest> of(BodyInserter<?, ? super ClientHttpRequest> body,
 			Attempt attempt) {
-		return BodyInserters.empty().equals(body) ? body : new ObservedBody(body, attempt);
+		if (BodyInserters.empty().equals(body)) {
+			return body;
+		}
+		return new ObservedBody(body, attempt);
 	}
 
 	/**
@@ -47,10 +50,12 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 	 */
 	private <T> Publisher<T> observed(Publisher<T> content, HttpHeaders headers) {
 		this.attempt.sends(headers.getContentLength());
-		return (content instanceof Mono<T> value) ? value.doOnError(this.attempt::endedElsewhere)
-				: Flux.from(content)
-					.doOnSubscribe((subscription) -> this.attempt.consumed = true)
-					.doOnError(this.attempt::endedElsewhere);
+		if (content instanceof Mono<T> value) {
+			return value.doOnError(this.attempt::endedElsewhere);
+		}
+		return Flux.from(content)
+			.doOnSubscribe((subscription) -> this.attempt.consumed = true)
+			.doOnError(this.attempt::endedElsewhere);
 	}
 
 	/**

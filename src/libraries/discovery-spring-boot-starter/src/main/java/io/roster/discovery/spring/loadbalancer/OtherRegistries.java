@@ -113,8 +113,10 @@ final class OtherRegistries {
 	 * changes
 	 */
 	Mono<List<ServiceInstance>> addTo(List<ServiceInstance> routable, List<Instance> all) {
-		return routable.isEmpty() ? this.instances.map((others) -> merge(routable, all, others))
-				: Mono.just(merge(routable, all, last()));
+		if (routable.isEmpty()) {
+			return this.instances.map((others) -> merge(routable, all, others));
+		}
+		return Mono.just(merge(routable, all, last()));
 	}
 
 	/**
@@ -143,9 +145,14 @@ final class OtherRegistries {
 		List<ServiceInstance> onlyThere = unregistered.stream()
 			.filter((each) -> !this.lastRegistered.containsKey(endpoint(each)))
 			.toList();
-		// An instance that went back to the other registry may be the only one.
-		List<ServiceInstance> instances = (routable.isEmpty() && onlyThere.isEmpty()) ? List.copyOf(unregistered)
-				: Stream.concat(routable.stream(), onlyThere.stream()).collect(Collectors.toUnmodifiableList());
+		List<ServiceInstance> instances;
+		if (routable.isEmpty() && onlyThere.isEmpty()) {
+			// The only instance may have moved back to the other registry.
+			instances = List.copyOf(unregistered);
+		}
+		else {
+			instances = Stream.concat(routable.stream(), onlyThere.stream()).collect(Collectors.toUnmodifiableList());
+		}
 		this.merged = new Merged(routable, all, others, now, instances);
 		return instances;
 	}

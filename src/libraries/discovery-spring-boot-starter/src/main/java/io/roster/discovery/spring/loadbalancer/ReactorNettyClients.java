@@ -110,7 +110,8 @@ final class ReactorNettyClients {
 		if (url == null || chosen == null) {
 			return false;
 		}
-		String origin = (chosen.isSecure() ? "https://" : "http://") + chosen.getHost() + ':' + chosen.getPort() + '/';
+		String scheme = chosen.isSecure() ? "https" : "http";
+		String origin = scheme + "://" + chosen.getHost() + ':' + chosen.getPort() + '/';
 		return url.startsWith(origin) || attempt.isTo(URI.create(url));
 	}
 
@@ -128,8 +129,8 @@ final class ReactorNettyClients {
 			ChannelConfig config = handler.channel().config();
 			if (config.getConnectTimeoutMillis() == NO_OWN_TIMEOUT_MILLIS) {
 				boolean balanced = isInstance(remote, ReactorNetty.getChannelContext(handler.channel()));
-				config.setConnectTimeoutMillis(
-						balanced ? (int) Failover.CONNECT_TIMEOUT.toMillis() : NETTY_TIMEOUT_MILLIS);
+				int timeoutMillis = balanced ? (int) Failover.CONNECT_TIMEOUT.toMillis() : NETTY_TIMEOUT_MILLIS;
+				config.setConnectTimeoutMillis(timeoutMillis);
 			}
 			super.connect(handler, remote, local, promise);
 		}
@@ -139,13 +140,23 @@ final class ReactorNettyClients {
 		 * context.
 		 */
 		private static boolean isInstance(SocketAddress remote, @Nullable ContextView context) {
-			Attempt attempt = (context != null) ? context.getOrDefault(Attempt.class, null) : null;
+			if (context == null) {
+				return false;
+			}
+			Attempt attempt = context.getOrDefault(Attempt.class, null);
 			ServiceInstance chosen = (attempt != null) ? attempt.instance() : null;
-			// The address may be resolved, and then spells IPv6 in its own way.
-			return chosen != null && remote instanceof InetSocketAddress address
-					&& (chosen.getPort() < 0 || chosen.getPort() == address.getPort())
-					&& (chosen.getHost().equalsIgnoreCase(address.getHostString())
-							|| (chosen.getHost().contains(":") && address.getAddress() instanceof Inet6Address));
+			if (chosen == null || !(remote instanceof InetSocketAddress address)) {
+				return false;
+			}
+			if (chosen.getPort() >= 0 && chosen.getPort() != address.getPort()) {
+				return false;
+			}
+			if (chosen.getHost().equalsIgnoreCase(address.getHostString())) {
+				return true;
+			}
+			// A resolved IPv6 address may use another notation, so any two IPv6 addresses
+			// match.
+			return chosen.getHost().contains(":") && address.getAddress() instanceof Inet6Address;
 		}
 
 	}

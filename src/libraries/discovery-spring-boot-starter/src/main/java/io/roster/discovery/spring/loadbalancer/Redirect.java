@@ -51,14 +51,30 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	 * valid location
 	 */
 	static @Nullable Redirect of(HttpMethod method, URI uri, int status, @Nullable String location, boolean anew) {
-		URI target = (location != null && STATUSES.contains(status)) ? resolve(uri, location) : null;
+		if (location == null || !STATUSES.contains(status)) {
+			return null;
+		}
+		URI target = resolve(uri, location);
 		if (target == null) {
 			return null;
 		}
-		boolean get = (status == 303 && !method.equals(HttpMethod.HEAD))
-				|| (status < 303 && method.equals(HttpMethod.POST));
-		return new Redirect(get ? HttpMethod.GET : method, target, !get, isSameServer(uri, target),
-				anew && get && !method.equals(HttpMethod.GET));
+		boolean sameServer = isSameServer(uri, target);
+		if (!continuesWithGet(method, status)) {
+			return new Redirect(method, target, true, sameServer, false);
+		}
+		boolean methodChanges = !method.equals(HttpMethod.GET);
+		return new Redirect(HttpMethod.GET, target, false, sameServer, anew && methodChanges);
+	}
+
+	/**
+	 * Returns whether a redirect status requires a {@code GET} without a body: 303 for
+	 * any method but {@code HEAD}, and 301 or 302 for {@code POST}.
+	 */
+	private static boolean continuesWithGet(HttpMethod method, int status) {
+		if (status == 303) {
+			return !method.equals(HttpMethod.HEAD);
+		}
+		return status < 303 && method.equals(HttpMethod.POST);
 	}
 
 	/**
@@ -79,9 +95,11 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	private static @Nullable URI resolve(URI uri, String location) {
 		String target = location.replace(" ", "%20");
 		try {
-			return target.startsWith("?")
-					? URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + uri.getRawPath() + target)
-					: uri.resolve(target);
+			if (target.startsWith("?")) {
+				// URI.resolve would drop the last segment of the path.
+				return URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + uri.getRawPath() + target);
+			}
+			return uri.resolve(target);
 		}
 		catch (IllegalArgumentException ex) {
 			return null;

@@ -65,8 +65,8 @@ public class RosterLoadBalancerClientConfiguration {
 			ObjectProvider<DiscoveryClient> clients) {
 		String service = LoadBalancerClientFactory.getName(environment);
 		List<DiscoveryClient> others = clients.orderedStream()
-			.filter((
-					client) -> !(client instanceof CompositeDiscoveryClient || client instanceof RosterDiscoveryClient))
+			.filter((client) -> !(client instanceof CompositeDiscoveryClient))
+			.filter((client) -> !(client instanceof RosterDiscoveryClient))
 			.toList();
 		return new DirectoryInstanceListSupplier(service, lookup, new OtherRegistries(service, others));
 	}
@@ -82,7 +82,10 @@ public class RosterLoadBalancerClientConfiguration {
 	@Nullable LoadBalancerCacheManager rosterLoadBalancerCacheManager(ApplicationContext context, ServiceLookup lookup) {
 		ApplicationContext application = Objects.requireNonNull(context.getParent());
 		LoadBalancerCacheManager shared = application.getBeanProvider(LoadBalancerCacheManager.class).getIfUnique();
-		return (shared != null) ? new DirectoryAwareCacheManager(shared, lookup) : null;
+		if (shared == null) {
+			return null;
+		}
+		return new DirectoryAwareCacheManager(shared, lookup);
 	}
 
 	/**

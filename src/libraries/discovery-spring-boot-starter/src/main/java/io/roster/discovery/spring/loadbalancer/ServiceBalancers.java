@@ -3,6 +3,7 @@ package io.roster.discovery.spring.loadbalancer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 
@@ -87,7 +88,8 @@ public final class ServiceBalancers {
 	 * @return the call, which must be ended when the request completes
 	 */
 	public Call begin(ServiceInstance instance, Routing routing, boolean grpc) {
-		LeastRequests<ServiceInstance> balancer = of(grpc ? instance.getServiceId() + GRPC : instance.getServiceId());
+		String name = grpc ? instance.getServiceId() + GRPC : instance.getServiceId();
+		LeastRequests<ServiceInstance> balancer = of(name);
 		this.called.sent(instance, balancer, grpc);
 		return balancer.begin(instance, routing);
 	}
@@ -129,8 +131,10 @@ public final class ServiceBalancers {
 		}
 		String id = instance.getInstanceId();
 		Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
-		return new Candidate((id != null) ? id : instance.getHost() + ':' + instance.getPort(),
-				metadata.get(Instance.ZONE_KEY), Instance.weightOf(metadata), false);
+		if (id == null) {
+			id = instance.getHost() + ':' + instance.getPort();
+		}
+		return new Candidate(id, metadata.get(Instance.ZONE_KEY), Instance.weightOf(metadata), false);
 	}
 
 	ServiceInstance unwrap(ServiceInstance instance) {
@@ -147,12 +151,19 @@ public final class ServiceBalancers {
 		Map<String, Ejection> ejections = new HashMap<>();
 		for (Instance listed : list.instances().stream().filter(Instance::routable).toList()) {
 			ServiceInstance instance = new RosterServiceInstance(listed);
-			of(list.name()).ejection(instance)
-				.or(() -> of(list.name() + GRPC).ejection(instance)
-					.map((its) -> new Ejection(its.cause(), "gRPC: " + its.reason(), its.pauses(), its.remaining())))
-				.ifPresent((ejection) -> ejections.put(listed.path(), ejection));
+			Optional<Ejection> ejection = of(list.name()).ejection(instance);
+			if (ejection.isEmpty()) {
+				ejection = of(list.name() + GRPC).ejection(instance).map(ServiceBalancers::withGrpcReasonPrefix);
+			}
+			if (ejection.isPresent()) {
+				ejections.put(listed.path(), ejection.get());
+			}
 		}
 		return ejections;
+	}
+
+	private static Ejection withGrpcReasonPrefix(Ejection ejection) {
+		return new Ejection(ejection.cause(), "gRPC: " + ejection.reason(), ejection.pauses(), ejection.remaining());
 	}
 
 	/**
@@ -160,7 +171,10 @@ public final class ServiceBalancers {
 	 * does not provide them.
 	 */
 	static @Nullable RequestData data(Request<?> request) {
-		return (request.getContext() instanceof RequestDataContext context) ? context.getClientRequest() : null;
+		if (request.getContext() instanceof RequestDataContext context) {
+			return context.getClientRequest();
+		}
+		return null;
 	}
 
 }
