@@ -3,11 +3,11 @@ package io.roster.demo.bikesvc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bike.
+ * A bike that can be rented.
  *
- * @param id names it, and {@code bike-<id>} its lock
- * @param model what kind of bike
- * @param rider who has rented it now; {@code null} while it is free
+ * @param id the id of the bike. The bike's lock is named {@code bike-<id>}
+ * @param model the model of the bike
+ * @param rider the current rider, or {@code null} if the bike is free
  */
 record Bike(String id, String model, @Nullable String rider) {
 

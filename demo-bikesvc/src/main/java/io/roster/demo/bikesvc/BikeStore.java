@@ -18,7 +18,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Bikes and rentals in the database. */
+/**
+ * JDBC repository for bikes and their rentals.
+ */
 @Repository
 @RequiredArgsConstructor
 class BikeStore {
@@ -29,6 +31,9 @@ class BikeStore {
 
 	private final FencingGuard guard;
 
+	/**
+	 * Returns all bikes with their current riders, ordered by id.
+	 */
 	List<Bike> bikes() {
 		return this.jdbc.sql("""
 				select bike.id, bike.model, rental.rider from bike
@@ -42,7 +47,9 @@ class BikeStore {
 		return this.jdbc.sql("select count(*) from bike where id = ?").param(bike).query(Integer.class).single() > 0;
 	}
 
-	/** Writes a rental in one transaction with the check of its token. */
+	/**
+	 * Checks the fencing token of the lock and inserts the rental, in one transaction.
+	 */
 	@Transactional
 	Rental addFenced(HeldLock lock, Rental rental) {
 		this.connections.execute((Connection connection) -> {
@@ -52,7 +59,10 @@ class BikeStore {
 		return add(rental);
 	}
 
-	/** Safe only under the lock of the bike. */
+	/**
+	 * Inserts the rental and returns it. The caller must hold the lock of the bike.
+	 * @throws ProblemException if the bike is already rented
+	 */
 	Rental add(Rental rental) {
 		String others = "select count(*) from rental where bike = ? and returned_at is null";
 		if (this.jdbc.sql(others).param(rental.bike()).query(Integer.class).single() > 0) {
@@ -67,8 +77,8 @@ class BikeStore {
 	}
 
 	/**
-	 * Ends a rental.
-	 * @return whether there was one
+	 * Ends a rental by storing the time at which the bike was returned.
+	 * @return {@code false} if the rental does not exist or has already ended
 	 */
 	boolean giveBack(String bike, UUID rental, Instant at) {
 		return this.jdbc.sql("update rental set returned_at = ? where id = ? and bike = ? and returned_at is null")

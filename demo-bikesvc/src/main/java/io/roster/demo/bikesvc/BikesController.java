@@ -22,7 +22,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The bikes over HTTP. */
+/**
+ * REST controller for listing, renting and returning bikes.
+ */
 @RestController
 @RequestMapping("/bikes")
 @RequiredArgsConstructor
@@ -40,7 +42,10 @@ class BikesController {
 
 	private final Sickness sickness;
 
-	/** Spring MVC calls this method before each handler of this controller. */
+	/**
+	 * Fails the request with status 500 while this instance simulates a fault. Spring MVC
+	 * calls this method before each handler of this controller.
+	 */
 	@ModelAttribute
 	void failIfSick() {
 		if (this.sickness.sick()) {
@@ -86,7 +91,10 @@ class BikesController {
 		}
 	}
 
-	/** Asked for each answer: the id changes with the session. */
+	/**
+	 * Returns the id under which this instance is registered, or {@code "unregistered"}.
+	 * The id is not cached, because it changes with the ZooKeeper session.
+	 */
 	private String servedBy() {
 		return this.self.id().orElse("unregistered");
 	}

@@ -3,10 +3,10 @@ package io.roster.demo.bikesvc;
 import java.util.List;
 
 /**
- * What {@code GET /bikes} answers.
+ * The response body of {@code GET /bikes}.
  *
- * @param servedBy the id under which the answering instance is registered
- * @param price of a ride
+ * @param servedBy the id of the instance that served the request
+ * @param price the price of a ride
  * @param bikes all bikes
  */
 record BikesView(String servedBy, String price, List<Bike> bikes) {

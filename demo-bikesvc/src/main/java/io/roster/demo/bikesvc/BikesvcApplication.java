@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.context.annotation.Bean;
 
 /**
- * The demo's service.
+ * The bike rental service of the demo.
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan
@@ -22,11 +22,11 @@ public class BikesvcApplication {
 	 * @param args command line properties
 	 */
 	public static void main(String[] args) {
-		// Where H2 listens if several instances share one database file (AUTO_SERVER).
-		// By default, H2 would listen everywhere.
+		// H2 opens a port if several instances share one database file (AUTO_SERVER). By
+		// default, it would listen on all network interfaces.
 		System.getProperties().putIfAbsent("h2.bindAddress", InetAddress.getLoopbackAddress().getHostAddress());
-		// Test every connection before its use. The instance that served the database may
-		// have ended.
+		// Validate every connection before it is used, because the instance that served
+		// the database may have stopped.
 		System.setProperty("com.zaxxer.hikari.aliveBypassWindowMs", "0");
 		SpringApplication.run(BikesvcApplication.class, args);
 	}

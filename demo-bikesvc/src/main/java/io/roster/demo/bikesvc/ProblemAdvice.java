@@ -18,7 +18,9 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Turns what goes wrong into problems (RFC 9457). */
+/**
+ * Translates lock, fencing and database exceptions into problem details (RFC 9457).
+ */
 @Slf4j
 @RestControllerAdvice
 class ProblemAdvice extends PlainProblemAdvice {
@@ -59,6 +61,9 @@ class ProblemAdvice extends PlainProblemAdvice {
 				ex.getMessage() + ". Nothing was rented; try again.");
 	}
 
+	/**
+	 * Creates a response with status 503 that asks the client to retry after one second.
+	 */
 	private static ResponseEntity<Object> later(String name, String title, @Nullable String detail) {
 		ProblemDetail problem = ProblemType.describe(HttpStatus.SERVICE_UNAVAILABLE, name, title, detail);
 		return new ProblemException(problem, 1).toResponse();

@@ -16,7 +16,10 @@ import lombok.RequiredArgsConstructor;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Rents bikes, one rider at a time for each bike, whichever instance is asked. */
+/**
+ * Service that rents out bikes. A distributed lock per bike ensures that a bike has only
+ * one rider at a time, regardless of which instance serves the request.
+ */
 @Component
 @RequiredArgsConstructor
 class RentalDesk {
@@ -29,19 +32,26 @@ class RentalDesk {
 
 	private final Clock clock;
 
+	/**
+	 * Returns the name of the lock that protects the given bike.
+	 */
 	static String lockOf(String bike) {
 		return "bike-" + bike;
 	}
 
-	/** What a ride costs now; pushed configuration changes it while the service runs. */
+	/**
+	 * Returns the current price of a ride, which pushed configuration can change at
+	 * runtime.
+	 */
 	String price() {
 		return this.ride.getPrice();
 	}
 
 	/**
-	 * Rents a bike. Blocks while others hold its lock.
-	 * @throws io.roster.http.problem.ProblemException if somebody rides it
-	 * @throws io.roster.locks.client.LockException if its lock cannot be had, or is lost
+	 * Rents a bike. Blocks while another request holds the lock of the bike.
+	 * @throws io.roster.http.problem.ProblemException if the bike is already rented
+	 * @throws io.roster.locks.client.LockException if the lock cannot be acquired, or is
+	 * lost
 	 */
 	@WithLock(value = "bike-#{#bike}", fenced = true)
 	@Transactional
@@ -50,9 +60,11 @@ class RentalDesk {
 	}
 
 	/**
-	 * The same by hand, in slow motion: to show a queue, and a process that is paused.
-	 * @throws io.roster.fencing.StaleTokenException if the lock was lost in the last
-	 * moment, and somebody else has rented the bike since
+	 * Rents a bike, using the {@link LockClient} instead of {@link WithLock}. Sleeps for
+	 * the given times before the write, to demonstrate a queue of waiters and a paused
+	 * process.
+	 * @throws io.roster.fencing.StaleTokenException if the lock was lost just before the
+	 * write, and another request has rented the bike since then
 	 */
 	Rental rent(String bike, String rider, RentalTimes times) throws InterruptedException {
 		AcquireOptions options = this.locks.defaults()
@@ -63,12 +75,17 @@ class RentalDesk {
 			if (!lock.isHeld()) {
 				throw new LeaseLostException("Lock " + lock.lock() + " expired, and nothing was written. Try again.");
 			}
-			// Any process may be paused here, and wakes up believing what it has seen.
+			// Any process can be paused here, and then resumes as if it still held the
+			// lock.
 			TimeUnit.MILLISECONDS.sleep(times.pause().toMillis());
 			return this.store.addFenced(lock, rental(bike, rider, lock));
 		}
 	}
 
+	/**
+	 * Creates a rental with a random id, the current price and the token of the lock.
+	 * Does not store it.
+	 */
 	private Rental rental(String bike, String rider, HeldLock lock) {
 		return new Rental(UUID.randomUUID(), bike, rider, price(), Long.toString(lock.fencingToken()),
 				this.clock.instant());

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * The body of {@code POST /bikes/{id}/rentals}.
+ * The request body of {@code POST /bikes/{id}/rentals}.
  *
- * @param rider who rents, 1 to 60 characters
- * @param waitTime how long to wait for the bike's lock, such as {@code "10s"}; 10 s by
- * default
- * @param hold how long to keep the lock before the bike is rented, so that a demo can
- * show others waiting; not at all by default
- * @param pause how long to act as a process that is paused just before it writes, and
- * cannot renew its lock; not at all by default
+ * @param rider the name of the rider, 1 to 60 characters
+ * @param waitTime how long to wait for the bike's lock, such as {@code "10s"}. Defaults
+ * to 10 seconds
+ * @param hold how long to hold the lock before the bike is rented, so that the demo can
+ * show other requests waiting. Defaults to zero
+ * @param pause how long to simulate a process that is paused just before the write and
+ * cannot renew its lock. Defaults to zero
  */
 record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable String waitTime, @Nullable String hold,
 		@Nullable String pause) {
@@ -27,7 +27,10 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 
 	private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
 
-	/** The rider, as long as one is named. */
+	/**
+	 * Returns the name of the rider without surrounding whitespace.
+	 * @throws InvalidRequestException if the name is missing, blank or too long
+	 */
 	String checkedRider() {
 		if (this.rider == null || this.rider.isBlank() || this.rider.length() > LONGEST_RIDER) {
 			throw new InvalidRequestException("rider", "rider must have 1 to " + LONGEST_RIDER + " characters.");
@@ -35,16 +38,29 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 		return this.rider.strip();
 	}
 
+	/**
+	 * Returns whether the request specifies at least one of the three durations.
+	 */
 	boolean hasTimes() {
 		return this.waitTime != null || this.hold != null || this.pause != null;
 	}
 
+	/**
+	 * Parses the three durations, applying defaults for those that are absent.
+	 * @throws InvalidRequestException if a duration is malformed, negative or above its
+	 * limit
+	 */
 	RentalTimes checkedTimes(BikesvcProperties limits) {
 		return new RentalTimes(duration("wait", this.waitTime, DEFAULT_WAIT, limits.maxWait()),
 				duration("hold", this.hold, Duration.ZERO, limits.maxHold()),
 				duration("pause", this.pause, Duration.ZERO, limits.maxHold()));
 	}
 
+	/**
+	 * Parses a duration between zero and the given maximum, or returns the default if the
+	 * text is {@code null}.
+	 * @throws InvalidRequestException if the duration is malformed or out of range
+	 */
 	private static Duration duration(String field, @Nullable String text, Duration otherwise, Duration longest) {
 		if (text == null) {
 			return otherwise;
@@ -56,7 +72,7 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 			}
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
-			// The message below is clearer.
+			// Reported below, with a clearer message.
 		}
 		throw new InvalidRequestException(field, "%s must be a time such as \"5s\", from \"0s\" to \"%ds\", not \"%s\"."
 			.formatted(field, longest.toSeconds(), text));

@@ -3,20 +3,21 @@ package io.roster.demo.bikesvc;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * What a ride costs. No record, because it is bound again, as the same object, whenever
- * the pushed configuration changes. The accessors are not public, so that Spring Cloud
- * does not set the price back to nothing for the moment before it is bound.
+ * Configuration properties for the price of a ride.
+ * <p>
+ * This class is not a record, because the same object is rebound whenever the pushed
+ * configuration changes. The accessors are not public, so that Spring Cloud does not
+ * briefly reset the price before rebinding it.
  */
 @ConfigurationProperties("ride")
 class RideProperties {
 
-	/** Written by the thread that follows the configuration, read by all others. */
+	/**
+	 * Price of a ride. Written by the thread that applies configuration changes, and read
+	 * by other threads.
+	 */
 	private volatile String price = "";
 
-	/**
-	 * The price of a ride.
-	 * @return the price now
-	 */
 	String getPrice() {
 		return this.price;
 	}

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Whether this instance simulates a fault. The sickness ends by itself, because any
- * caller may start it without credentials.
+ * A switch that makes this instance simulate a fault. The fault ends automatically,
+ * because any caller can start it without credentials.
  */
 final class Sickness {
 
@@ -20,10 +20,16 @@ final class Sickness {
 		this.endNanos = ticker.getAsLong();
 	}
 
+	/**
+	 * Returns whether the simulated fault is active.
+	 */
 	boolean sick() {
 		return this.endNanos - this.ticker.getAsLong() > 0;
 	}
 
+	/**
+	 * Starts the simulated fault for {@link #MAX_DURATION}, or ends it immediately.
+	 */
 	void sick(boolean sick) {
 		this.endNanos = this.ticker.getAsLong() + (sick ? MAX_DURATION.toNanos() : 0);
 	}

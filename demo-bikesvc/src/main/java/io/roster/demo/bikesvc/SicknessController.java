@@ -9,7 +9,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Makes this instance sick, and well again. */
+/**
+ * REST controller that starts and ends the simulated fault of this instance.
+ */
 @RestController
 @RequestMapping("/sickness")
 @RequiredArgsConstructor

@@ -1,8 +1,9 @@
 /**
- * The demo's service. It registers as {@code bikesvc}, shows its bikes, and rents each of
- * them under a lock of its own. What it rents stands in a database, which refuses those
- * who have lost their lock: one of this process alone, or in the demo one that its
- * instances share. Begin with {@code BikesvcApplication}.
+ * The bike rental service of the demo. The service registers as {@code bikesvc}, lists
+ * its bikes, and rents out each bike under a separate lock. Rentals are stored in a
+ * database that rejects writes with a stale fencing token. The database is either private
+ * to the process or, in the demo, shared by all instances. Begin with
+ * {@code BikesvcApplication}.
  */
 @NullMarked
 package io.roster.demo.bikesvc;

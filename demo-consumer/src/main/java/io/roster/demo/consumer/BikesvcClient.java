@@ -12,7 +12,10 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
 
-/** Calls whichever instance of bikesvc the load balancer chooses, and counts. */
+/**
+ * A client that calls bikesvc through the load balancer and counts the results per
+ * instance.
+ */
 @Component
 class BikesvcClient {
 
@@ -30,8 +33,8 @@ class BikesvcClient {
 	}
 
 	/**
-	 * What an instance answers to {@code GET /bikes}.
-	 * @throws ProblemException if none does
+	 * Calls {@code GET /bikes}, counts the result, and returns the response body.
+	 * @throws ProblemException if the call fails
 	 */
 	JsonNode bikes() {
 		try {
@@ -48,7 +51,9 @@ class BikesvcClient {
 		}
 	}
 
-	/** Counts a failed call, and describes it. */
+	/**
+	 * Counts a failed call for the given instance and returns the exception to throw.
+	 */
 	private ProblemException noRide(String instance, RuntimeException cause) {
 		this.tally.failed(instance);
 		return new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, "no-ride", "Nobody has a bike for you",
@@ -56,10 +61,17 @@ class BikesvcClient {
 						+ ". GET /servers shows the instances that are known; try again.");
 	}
 
+	/**
+	 * Returns the instance id in a response body, or {@code "unknown"} if there is none.
+	 */
 	private static String servedBy(JsonNode answer) {
 		return answer.path("servedBy").asString(UNKNOWN);
 	}
 
+	/**
+	 * Parses the body of an error response. Returns a {@link MissingNode} if it is not
+	 * JSON.
+	 */
 	private static JsonNode problemOf(RestClientResponseException failure) {
 		try {
 			return JsonMapper.shared().readTree(failure.getResponseBodyAsByteArray());

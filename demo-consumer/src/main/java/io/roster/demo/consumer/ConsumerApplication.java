@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
 
 /**
- * The demo's consumer.
+ * The demo application that discovers and calls bikesvc.
  */
 @SpringBootApplication
 public class ConsumerApplication {

@@ -8,20 +8,21 @@ import io.roster.discovery.Instance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance in JSON, as registry-server shows it.
+ * The JSON representation of an instance, in the format of registry-server.
  *
- * @param id the name of its znode
- * @param name the service
- * @param sequence the number that the ensemble gave it
- * @param path its znode
- * @param address where it listens; {@code null} for a member that names no endpoint
- * @param port where it listens; {@code null} exactly when the address is
- * @param secure whether it speaks TLS
- * @param status UP, DRAINING or OUT_OF_SERVICE
- * @param metadata what it says about itself
- * @param registeredAt when its znode was created
- * @param layout sequential or curator
- * @param suspect whether the ensemble has it no more, but its loss is doubted
+ * @param id the name of the instance's znode
+ * @param name the name of the service
+ * @param sequence the sequence number that ZooKeeper assigned to the znode
+ * @param path the path of the znode
+ * @param address the address of the instance, or {@code null} if it has no endpoint
+ * @param port the port, which is {@code null} if and only if the address is
+ * @param secure whether the instance uses TLS
+ * @param status {@code UP}, {@code DRAINING} or {@code OUT_OF_SERVICE}
+ * @param metadata the metadata that the instance has registered
+ * @param registeredAt the creation time of the znode
+ * @param layout {@code sequential} or {@code curator}
+ * @param suspect whether the znode is gone, but the instance is kept because it may still
+ * be running
  */
 record InstanceView(String id, String name, @Nullable Integer sequence, String path, @Nullable String address,
 		@Nullable Integer port, boolean secure, String status, Map<String, String> metadata,

@@ -23,9 +23,11 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * Tells the page what happens, a few times per second. Each page has a thread of its own,
- * so that a slow one holds up nobody else. The streams end before the web server stops,
- * which waits for open requests.
+ * REST controller that streams the current state to the demo page, several times per
+ * second.
+ * <p>
+ * Each open page has its own thread, so that a slow client does not delay the others. The
+ * streams end before the web server stops, because the server waits for open requests.
  */
 @RestController
 @RequiredArgsConstructor
@@ -61,6 +63,10 @@ class LiveController {
 		return page;
 	}
 
+	/**
+	 * Sends the state periodically until the page is closed or the application stops, and
+	 * then releases the page's permit.
+	 */
 	private void feed(SseEmitter page) {
 		try {
 			do {
@@ -90,6 +96,9 @@ class LiveController {
 				failed, failures, this.load.perSecond(), connection.elections(), connection.epoch());
 	}
 
+	/**
+	 * Ends all streams.
+	 */
 	@EventListener(ContextClosedEvent.class)
 	void stop() {
 		this.stopped.countDown();

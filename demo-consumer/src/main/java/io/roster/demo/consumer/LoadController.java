@@ -10,7 +10,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Switches the load on and off. */
+/**
+ * REST controller that reads and sets the request rate of the {@link LoadGenerator}.
+ */
 @RestController
 @RequestMapping("/load")
 @RequiredArgsConstructor

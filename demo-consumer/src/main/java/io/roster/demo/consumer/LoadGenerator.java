@@ -17,8 +17,8 @@ import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.stereotype.Component;
 
 /**
- * A small, steady load on bikesvc, so that there is something to be seen. A request that
- * finds too many others still waiting for their answers is left out.
+ * Generates a small, steady load on bikesvc, so that the demo page has traffic to show. A
+ * request is skipped if too many others are still in flight.
  */
 @Component
 @RequiredArgsConstructor
@@ -41,12 +41,17 @@ class LoadGenerator {
 
 	private int perSecond;
 
-	/** Requests per second, 0 for none. */
+	/**
+	 * Returns the number of requests per second, or 0 if the load is switched off.
+	 */
 	synchronized int perSecond() {
 		return this.perSecond;
 	}
 
-	/** Changes the rate; nothing happens after the application has begun to stop. */
+	/**
+	 * Sets the number of requests per second, where 0 switches the load off. Has no
+	 * effect once the application has begun to stop.
+	 */
 	synchronized void perSecond(int rate) {
 		if (this.clock.isShutdown()) {
 			return;
@@ -61,24 +66,30 @@ class LoadGenerator {
 		this.perSecond = rate;
 	}
 
+	/**
+	 * Submits one request to the executor, unless too many requests are in flight.
+	 */
 	private void request() {
 		if (this.inFlight.tryAcquire()) {
 			try {
 				this.applicationTaskExecutor.execute(this::ride);
 			}
 			catch (RuntimeException | Error ex) {
-				// A request that cannot begin is left out, and must not be the last one.
+				// Skip this request. An exception would cancel the periodic task.
 				this.inFlight.release();
 			}
 		}
 	}
 
+	/**
+	 * Calls bikesvc, ignoring a failed call, and releases the in-flight permit.
+	 */
 	private void ride() {
 		try {
 			this.bikesvc.bikes();
 		}
 		catch (ProblemException ex) {
-			// The tally has it, and the page shows it.
+			// The client has already counted the failure for the demo page.
 		}
 		finally {
 			this.inFlight.release();

@@ -3,9 +3,9 @@ package io.roster.demo.consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much load this application makes by itself.
+ * The load that this application generates, as a request or response body.
  *
- * @param perSecond requests per second; 0 for none
+ * @param perSecond the number of requests per second, or 0 for no load
  */
 record LoadView(@Nullable Integer perSecond) {
 

@@ -7,7 +7,9 @@ import tools.jackson.databind.JsonNode;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Rides, by way of bikesvc. */
+/**
+ * REST controller that fetches the list of bikes from bikesvc.
+ */
 @RestController
 @RequiredArgsConstructor
 class RidesController {

@@ -7,7 +7,10 @@ import lombok.RequiredArgsConstructor;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What this application's own mirror shows. */
+/**
+ * REST controller that lists the bikesvc instances in this application's local mirror of
+ * the registry.
+ */
 @RestController
 @RequiredArgsConstructor
 class ServersController {

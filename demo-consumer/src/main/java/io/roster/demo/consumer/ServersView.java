@@ -7,14 +7,14 @@ import io.roster.discovery.directory.ServiceList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the consumer knows of bikesvc.
+ * The consumer's view of the bikesvc instances.
  *
- * @param revision names this state
- * @param stale whether it may be behind, because the ensemble is away
- * @param ageMs how long ago the ensemble was last heard of, in milliseconds
- * @param staleSince when the ensemble was heard of last; {@code null} while the list is
- * fresh or has never been read
- * @param instances the instances, whatever their status
+ * @param revision the revision of the list
+ * @param stale whether the list may be outdated, because the ensemble is unreachable
+ * @param ageMs the time since the last contact with the ensemble, in milliseconds
+ * @param staleSince the time of the last contact with the ensemble, or {@code null} if
+ * the list is current or has never been loaded
+ * @param instances all instances, regardless of their status
  */
 record ServersView(String revision, boolean stale, long ageMs, @Nullable Instant staleSince,
 		List<InstanceView> instances) {

@@ -24,10 +24,11 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /**
- * Makes one instance of bikesvc sick, and well again. The browser may have no route to
- * the instance, so this application passes the call on, without the load balancer. It is
- * no proxy: it calls one path of registered instances, follows no redirect, and passes on
- * one boolean.
+ * REST controller that starts and ends the simulated fault of one bikesvc instance.
+ * <p>
+ * The browser may have no route to the instance, so this controller forwards the call,
+ * bypassing the load balancer. It is not a general proxy: it calls a single path on
+ * registered instances, follows no redirects, and forwards only one boolean.
  */
 @RestController
 @RequestMapping("/servers/{id}/sickness")
@@ -58,17 +59,27 @@ class SicknessController {
 		return call(id, (uri) -> this.client.put().uri(uri).contentType(MediaType.APPLICATION_JSON).body(checked));
 	}
 
+	/**
+	 * Sends a request to the given instance and returns the response body.
+	 * @throws ProblemException with status 404 if the instance is unknown, or 502 if the
+	 * call fails
+	 */
 	private SicknessView call(String id, Function<URI, RestClient.RequestHeadersSpec<?>> request) {
 		try {
 			return request.apply(uriOf(id)).retrieve().requiredBody(SicknessView.class);
 		}
 		catch (RestClientException | IllegalStateException | URISyntaxException ex) {
-			// The message of the cause may contain the answer of any server.
+			// Omit the message of the cause, which may contain the response of an
+			// arbitrary server.
 			throw new ProblemException(HttpStatus.BAD_GATEWAY, "instance-failed", "The instance did not answer",
 					id + " did not answer the call to /sickness. Check that the instance runs, and try again.");
 		}
 	}
 
+	/**
+	 * Returns the URI of the {@code /sickness} endpoint of the given instance.
+	 * @throws ProblemException if the instance is unknown or has no address
+	 */
 	private URI uriOf(String id) throws URISyntaxException {
 		for (Instance instance : this.directory.instances(BikesvcClient.SERVICE).instances()) {
 			if (instance.id().equals(id) && instance.port() != null) {

@@ -7,11 +7,15 @@ import java.util.concurrent.ConcurrentMap;
 
 import org.springframework.stereotype.Component;
 
-/** How many requests each instance has served and failed since the start. */
+/**
+ * Counters of the successful and failed requests per instance since startup.
+ */
 @Component
 class Tally {
 
-	/** More than a demo has: beyond it, new names are counted together. */
+	/**
+	 * The maximum number of instance ids per map, which is more than a demo needs.
+	 */
 	private static final int MAX_NAMES = 1_000;
 
 	private final ConcurrentMap<String, Long> served = new ConcurrentHashMap<>();
@@ -26,16 +30,24 @@ class Tally {
 		count(this.failed, instance);
 	}
 
-	/** Served requests by instance, those that have left included. */
+	/**
+	 * Returns a sorted copy of the success counts, including instances that have left.
+	 */
 	Map<String, Long> served() {
 		return new TreeMap<>(this.served);
 	}
 
-	/** Failed requests by instance, those that have left included. */
+	/**
+	 * Returns a sorted copy of the failure counts, including instances that have left.
+	 */
 	Map<String, Long> failed() {
 		return new TreeMap<>(this.failed);
 	}
 
+	/**
+	 * Increments the count of the instance, or the count of {@code "others"} once the map
+	 * is full.
+	 */
 	private static void count(ConcurrentMap<String, Long> counts, String instance) {
 		String name = (counts.size() < MAX_NAMES) ? instance : "others";
 		counts.merge(name, 1L, Long::sum);

@@ -1,7 +1,7 @@
 /**
- * The demo's consumer. It calls {@code bikesvc} through the load balancer, shows what it
- * knows of its instances, and has a page on which one sees each instance's requests as
- * they happen. Begin with {@code ConsumerApplication}.
+ * The consumer application of the demo. The application calls {@code bikesvc} through the
+ * load balancer, lists the instances that it has discovered, and serves a page that shows
+ * the requests per instance in real time. Begin with {@code ConsumerApplication}.
  */
 @NullMarked
 package io.roster.demo.consumer;

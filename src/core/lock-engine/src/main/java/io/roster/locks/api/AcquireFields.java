@@ -13,8 +13,8 @@ import io.roster.locks.OnDeadlock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an acquire. Every field is read as text and checked here, so that a refusal
- * can say which field is wrong and what it may be.
+ * The body of an acquire request. Every field is bound as text and validated here, so
+ * that an error response can name the invalid field and its allowed values.
  */
 public record AcquireFields(@Nullable String owner, @Nullable String mode, @Nullable String ttl,
 		@JsonProperty("wait") @Nullable String maxWait, @Nullable String onDeadlock, @Nullable String fencingToken,
@@ -31,6 +31,10 @@ public record AcquireFields(@Nullable String owner, @Nullable String mode, @Null
 				this.fencingToken, principalType);
 	}
 
+	/**
+	 * Returns the metadata, or an empty map if it is absent.
+	 * @throws InvalidLockRequestException if a value is {@code null}
+	 */
 	private Map<String, String> checkedMetadata() {
 		if (this.metadata == null) {
 			return Map.of();

@@ -3,14 +3,16 @@ package io.roster.locks.api;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** An answer of the lock API, which a web server turns into its response. */
+/**
+ * A response of the lock API, independent of the web server that sends it.
+ */
 public sealed interface Answer {
 
 	/** Returns the HTTP status. */
 	int status();
 
 	/**
-	 * The answer to a call that has succeeded, or that still waits.
+	 * The response to a call that has succeeded, or whose lease is still waiting.
 	 *
 	 * @param status the HTTP status
 	 * @param body the value that is written as JSON
@@ -19,12 +21,13 @@ public sealed interface Answer {
 	}
 
 	/**
-	 * An error, which is written as a problem detail (RFC 9457).
+	 * An error response, which is written as a problem detail (RFC 9457).
 	 *
 	 * @param problem the kind of error
-	 * @param fact what is wrong, as a sentence
-	 * @param members further members of the body, in their order
-	 * @param retryAfterSeconds the header {@code Retry-After}, or 0 for no header
+	 * @param fact a sentence that describes the error
+	 * @param members additional members of the JSON body, in order
+	 * @param retryAfterSeconds the value of the {@code Retry-After} header, or 0 to omit
+	 * the header
 	 */
 	record Refusal(LockProblem problem, String fact, Map<String, Object> members,
 			int retryAfterSeconds) implements Answer {
@@ -34,13 +37,18 @@ public sealed interface Answer {
 			return this.problem.status();
 		}
 
-		/** Returns a copy with a further member. */
+		/**
+		 * Returns a copy with an additional member in the JSON body.
+		 */
 		public Refusal with(String member, Object value) {
 			Map<String, Object> all = new LinkedHashMap<>(this.members);
 			all.put(member, value);
 			return new Refusal(this.problem, this.fact, all, this.retryAfterSeconds);
 		}
 
+		/**
+		 * Returns a copy with the given {@code Retry-After} value.
+		 */
 		Refusal retryAfter(long seconds) {
 			return new Refusal(this.problem, this.fact, this.members, Math.toIntExact(seconds));
 		}

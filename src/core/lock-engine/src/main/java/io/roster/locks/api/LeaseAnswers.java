@@ -16,12 +16,15 @@ import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import org.jspecify.annotations.Nullable;
 
-/** The status and the body for each result of a call about a lease. */
+/**
+ * Maps the results of lease operations to an HTTP status and a response body.
+ */
 public final class LeaseAnswers {
 
 	/**
-	 * How long all names in a refusal may be, in characters. Thousands of refusals may
-	 * wait for their clients, and a hundred holders may have owners of 2,048 characters.
+	 * The limit for the total length of the holders' names in an error response, in
+	 * characters. Thousands of responses may be buffered for their clients, and each
+	 * could list a hundred holders with owner names of 2,048 characters.
 	 */
 	private static final int MOST_NAMES = 8 * 1024;
 
@@ -29,8 +32,9 @@ public final class LeaseAnswers {
 	}
 
 	/**
-	 * Returns the answer to an acquire.
-	 * @param conceal removes from a holder what the caller must not see
+	 * Returns the response to an acquire request.
+	 * @param conceal a function that removes the fields of a holder that the caller must
+	 * not see
 	 */
 	public static Answer acquired(AcquireResult result, UnaryOperator<Place> conceal) {
 		if (result instanceof AcquireResult.Held held) {
@@ -79,7 +83,10 @@ public final class LeaseAnswers {
 		return gone();
 	}
 
-	/** The first holders: as many as fit, and one in any case. */
+	/**
+	 * Returns the first holders, up to and including the holder at which the total length
+	 * of the owners, principals and revocation reasons exceeds {@link #MOST_NAMES}.
+	 */
 	private static List<Place> named(List<Place> holders) {
 		int count = 0;
 		for (int length = 0; count < holders.size() && length <= MOST_NAMES; count++) {
@@ -93,15 +100,26 @@ public final class LeaseAnswers {
 		return (name != null) ? name.length() : 0;
 	}
 
+	/**
+	 * Creates the error response for an exceeded limit, with the limit in the message and
+	 * as a member of the body.
+	 */
 	private static Answer limited(LockProblem kind, String fact, int limit) {
 		return kind.because(fact.formatted(limit)).with("limit", limit);
 	}
 
+	/**
+	 * Creates the error response for a lease that an operator has revoked.
+	 */
 	private static Answer revoked(String reason) {
 		String fact = "An operator has revoked the lease: %s.".formatted(reason);
 		return LockProblem.LEASE_REVOKED.because(fact).with("reason", reason);
 	}
 
+	/**
+	 * Returns the response to a renewal: status 200 with the lease, or an error if the
+	 * lease is revoked, gone or owned by another principal.
+	 */
 	public static Answer renewed(RenewResult result) {
 		if (result instanceof RenewResult.Revoked revoked) {
 			return revoked(revoked.reason());
@@ -112,6 +130,10 @@ public final class LeaseAnswers {
 		return (result instanceof RenewResult.Renewed renewed) ? new Answer.Success(200, renewed.lease()) : gone();
 	}
 
+	/**
+	 * Returns the response to a lookup: status 200 with the lease, or an error if the
+	 * lease is gone or owned by another principal.
+	 */
 	public static Answer found(FindResult result) {
 		if (result instanceof FindResult.NotYours) {
 			return notYours();
@@ -119,6 +141,10 @@ public final class LeaseAnswers {
 		return (result instanceof FindResult.Found found) ? new Answer.Success(200, found.lease()) : gone();
 	}
 
+	/**
+	 * Returns the response to a release: status 200, even if the lease was already gone,
+	 * or an error if another principal owns the lease.
+	 */
 	public static Answer released(ReleaseResult result) {
 		return switch (result) {
 			case RELEASED, GONE -> new Answer.Success(200, Map.of("state", result));
@@ -127,9 +153,10 @@ public final class LeaseAnswers {
 	}
 
 	/**
-	 * The answer to a call that waits no longer, because the replica stops or the client
-	 * has closed the connection.
-	 * @param result what was found of its lease
+	 * Returns the response to a call whose wait was cut short, because the replica is
+	 * stopping or the client has closed the connection. The status is 202 if the lease is
+	 * still waiting, and 503 otherwise.
+	 * @param result the result of looking up the lease
 	 */
 	public static Answer interrupted(FindResult result) {
 		return (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING)
@@ -138,14 +165,16 @@ public final class LeaseAnswers {
 					.retryAfter(1);
 	}
 
-	/** Returns the answer to a request with a wrong field. */
+	/**
+	 * Returns the error response to a request with an invalid field.
+	 */
 	public static Answer invalid(String field, String fact) {
 		return LockProblem.INVALID_REQUEST.because(fact).with("field", field);
 	}
 
 	/**
-	 * Returns the answer to a failure of the locks, or {@code null} for any other
-	 * exception.
+	 * Returns the error response for an invalid request, an unavailable ensemble, a
+	 * timeout or a cancellation. Returns {@code null} for any other exception.
 	 */
 	public static @Nullable Answer failed(Throwable cause) {
 		if (cause instanceof InvalidLockRequestException invalid) {
@@ -161,10 +190,16 @@ public final class LeaseAnswers {
 		return null;
 	}
 
+	/**
+	 * Creates the error response for a lease that belongs to another principal.
+	 */
 	private static Answer notYours() {
 		return LockProblem.NOT_YOUR_LEASE.because("The lease was made by another principal than yours.");
 	}
 
+	/**
+	 * Creates the error response for a lease that no longer exists.
+	 */
 	private static Answer gone() {
 		return LockProblem.LEASE_GONE.because("The lease has expired, or was given back or removed.");
 	}

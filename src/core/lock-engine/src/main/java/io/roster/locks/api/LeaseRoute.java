@@ -10,12 +10,12 @@ import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The method and the path of a call that acquires, renews or releases a lease.
+ * The parsed method and path of a call that acquires, renews or releases a lease.
  *
- * @param type which call it is
- * @param lock the percent-encoded name of the lock; {@code null} below
+ * @param type the type of the call
+ * @param lock the percent-encoded name of the lock, or {@code null} for paths below
  * {@code /multi-locks}
- * @param lease the id of the lease, not checked yet; empty if the path has none
+ * @param lease the unvalidated lease id, or an empty string if the path has none
  */
 public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 
@@ -23,16 +23,19 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 
 	public static final String MULTI_LOCKS = "/api/v1/multi-locks";
 
-	/** Without a semicolon, which PathFirewall refuses in a request. */
+	/**
+	 * The pattern of all lease paths. It excludes semicolons, which {@code PathFirewall}
+	 * rejects.
+	 */
 	private static final Pattern PATH = Pattern
 		.compile("/api/v1/(?:locks/([^/?;]+)/leases|multi-locks)(?:/([^/?;]+)(/renew)?)?");
 
 	private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
 
 	/**
-	 * Finds the route of a request.
-	 * @param path as it was sent, without the context path
-	 * @return {@code null} if the request is no lease call
+	 * Determines the route of a request.
+	 * @param path the undecoded request path, without the context path
+	 * @return the route, or {@code null} if the request is not a lease call
 	 */
 	public static @Nullable LeaseRoute parse(String method, String path) {
 		Matcher parts = PATH.matcher(path);
@@ -58,7 +61,10 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 				? new LeaseRoute(type, lock, Objects.requireNonNullElse(lease, "")) : null;
 	}
 
-	/** The decoded name of the lock. */
+	/**
+	 * Returns the decoded name of the lock, or {@code null} for a multi-lock route.
+	 * @throws InvalidLockRequestException if the percent-encoding is malformed
+	 */
 	public @Nullable String name() {
 		if (this.lock == null) {
 			return null;
@@ -67,11 +73,13 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 			throw new InvalidLockRequestException("lock",
 					"The name of the lock is not percent-encoded: " + this.lock + ".");
 		}
-		// URLDecoder reads forms, in which a plus sign is a space.
+		// URLDecoder is meant for HTML forms, and would turn a plus sign into a space.
 		return URLDecoder.decode(this.lock.replace("+", "%2B"), StandardCharsets.UTF_8);
 	}
 
-	/** The calls, with their paths as the API's description has them. */
+	/**
+	 * The types of lease calls, with their HTTP methods and OpenAPI path templates.
+	 */
 	public enum Type {
 
 		ACQUIRE("PUT", LEASE), RENEW("POST", LEASE + "/renew"), RELEASE("DELETE", LEASE),

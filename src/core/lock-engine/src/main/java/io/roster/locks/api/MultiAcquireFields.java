@@ -13,13 +13,16 @@ import io.roster.locks.LockNames;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an acquire of several locks.
+ * The body of a request that acquires several locks at once.
  */
 public record MultiAcquireFields(@Nullable String lease, @Nullable String owner, @Nullable List<@Nullable String> locks,
 		@Nullable String ttl, @JsonProperty("wait") @Nullable String maxWait, @Nullable String onDeadlock,
 		@Nullable String fencingToken, @Nullable Map<String, String> metadata) {
 
-	/** Checks the fields, and creates the request. */
+	/**
+	 * Validates the fields and creates the request. Generates a random lease id if the
+	 * body has none.
+	 */
 	public AcquireRequest toRequest(@Nullable String principal, @Nullable String principalType, Duration defaultTtl) {
 		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();
 		return new AcquireFields(this.owner, null, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,
@@ -28,8 +31,9 @@ public record MultiAcquireFields(@Nullable String lease, @Nullable String owner,
 	}
 
 	/**
-	 * Renames the field {@code lock} of an error, because this body has even a single
-	 * lock in the list {@code locks}.
+	 * Converts an error about the field {@code lock} into an error about {@code locks},
+	 * because this body uses that list even for a single lock. Returns other errors
+	 * unchanged.
 	 */
 	public static InvalidLockRequestException renameField(InvalidLockRequestException invalid) {
 		if (invalid.field().equals("lock")) {
@@ -38,6 +42,10 @@ public record MultiAcquireFields(@Nullable String lease, @Nullable String owner,
 		return invalid;
 	}
 
+	/**
+	 * Returns the names of the locks.
+	 * @throws InvalidLockRequestException if the list is missing or contains {@code null}
+	 */
 	private List<String> checkedLocks() {
 		if (this.locks == null || this.locks.stream().anyMatch(Objects::isNull)) {
 			throw new InvalidLockRequestException("locks", "locks is a list of the names of locks, without null.");

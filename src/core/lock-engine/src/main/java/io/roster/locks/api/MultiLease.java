@@ -8,21 +8,26 @@ import io.roster.locks.LeaseState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer about a lease of several locks.
+ * The response body for a multi-lock lease.
  *
- * @param lease the lease's id, a UUID
- * @param owner who asked for it, as the client said, if it did
- * @param locks the names of the locks, as they were asked for first
- * @param state HELD when it holds all of them
- * @param fencingToken the decimal token of a holder; a waiting lease has none
+ * @param lease the lease id, a UUID
+ * @param owner the owner that the client specified, if any
+ * @param locks the names of the locks, as given in the first request
+ * @param state {@code HELD} if the lease holds all of its locks
+ * @param fencingToken the decimal fencing token, or {@code null} while the lease is
+ * waiting
  * @param ttl how long the lease lives after a write, such as {@code 30s}
- * @param expiresInMs as that of a lease of one lock
+ * @param expiresInMs the remaining lifetime, as defined by {@link Lease#expiresInMs()}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MultiLease(String lease, @Nullable String owner, List<String> locks, LeaseState state,
 		@Nullable String fencingToken, String ttl, long expiresInMs) {
 
-	/** Makes the answer about a lease of several locks out of that about one. */
+	/**
+	 * Converts the {@link Lease} in a successful response to the multi-lock format.
+	 * Returns any other response unchanged.
+	 * @param several whether the call is a multi-lock call. If not, nothing is converted
+	 */
 	public static Answer ifSeveral(boolean several, Answer answer) {
 		if (several && answer instanceof Answer.Success success && success.body() instanceof Lease lease) {
 			return new Answer.Success(success.status(), new MultiLease(lease.lease(), lease.owner(), lease.locks(),

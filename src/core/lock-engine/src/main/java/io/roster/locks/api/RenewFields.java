@@ -5,10 +5,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a renewal, which may be left out.
+ * The optional body of a renew request.
  */
 public record RenewFields(@Nullable String fencingToken, @Nullable String endAfter) {
 
+	/**
+	 * Parses {@code endAfter} as a duration, or returns {@code null} if the field is
+	 * absent.
+	 */
 	public @Nullable Duration parseEndAfter() {
 		return (this.endAfter != null) ? RequestText.duration("endAfter", this.endAfter, Duration.ZERO) : null;
 	}

@@ -7,7 +7,7 @@ import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the values in the parameters and the body of a request.
+ * Utility methods that parse the text values in request parameters and bodies.
  */
 public final class RequestText {
 
@@ -15,14 +15,14 @@ public final class RequestText {
 	}
 
 	/**
-	 * Reads a number.
-	 * @param field the parameter's name
-	 * @param text what the request says; {@code null} if nothing
-	 * @param absent what that means
-	 * @param from the least that is taken
-	 * @param to the most that is taken
+	 * Parses an integer within a range.
+	 * @param field the name of the field, for the error message
+	 * @param text the text to parse, or {@code null} if the field is absent
+	 * @param absent the value to return if the field is absent
+	 * @param from the minimum value, inclusive
+	 * @param to the maximum value, inclusive
 	 * @return the number
-	 * @throws InvalidLockRequestException it is another one, or none
+	 * @throws InvalidLockRequestException if the text is not a number within the range
 	 */
 	public static long number(String field, @Nullable String text, long absent, long from, long to) {
 		if (text == null) {
@@ -35,12 +35,16 @@ public final class RequestText {
 			}
 		}
 		catch (NumberFormatException ex) {
-			// Refused below, like a number out of its range.
+			// Rejected below, like a number that is out of range.
 		}
 		throw new InvalidLockRequestException(field,
 				"%s is a number from %d to %d, and not '%s'.".formatted(field, from, to, text));
 	}
 
+	/**
+	 * Parses a duration, or returns the default if the text is {@code null}.
+	 * @throws InvalidLockRequestException if the text is not a duration with a unit
+	 */
 	public static Duration duration(String field, @Nullable String text, Duration absent) {
 		if (text == null) {
 			return absent;
@@ -52,8 +56,10 @@ public final class RequestText {
 	}
 
 	/**
-	 * Reads a constant of an enum by its exact name.
-	 * @param choices the names, for the refusal
+	 * Returns the enum constant with exactly the given name, or the default if the text
+	 * is {@code null}.
+	 * @param choices the allowed names, for the error message
+	 * @throws InvalidLockRequestException if there is no such constant
 	 */
 	public static <E extends Enum<E>> E constant(String field, @Nullable String text, E absent, String choices) {
 		try {

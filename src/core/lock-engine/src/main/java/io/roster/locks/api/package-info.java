@@ -1,8 +1,9 @@
 /**
- * The format of the calls that acquire, renew and release: their routes, the fields of
- * their bodies, and their answers. The lock service and the embedded lock service of
- * {@code roster-test} both use it, so it depends on no web server. It is not an API for
- * applications. Begin with {@code LeaseRoute}, and then {@code LeaseAnswers}.
+ * The format of the calls that acquire, renew and release leases: their routes, request
+ * bodies and responses. Both the lock service and the embedded lock service of
+ * {@code roster-test} use this package, so it does not depend on a web server. It is not
+ * an API for applications. Begin with {@code LeaseRoute}, and then
+ * {@link io.roster.locks.api.LeaseAnswers}.
  */
 @NullMarked
 package io.roster.locks.api;

@@ -22,15 +22,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The records of what operators did: the newest of them, each written in the transaction
- * that does it, so that there is none without the other. Thread-safe.
+ * The most recent audit records of operator actions, stored in ZooKeeper. Each record is
+ * written in the same transaction as its action, so that neither exists without the
+ * other. This class is thread-safe.
  */
 public final class AuditRecords implements AutoCloseable {
 
-	/** Where the records are, whatever the root of the locks is. */
+	/**
+	 * The parent path of the records, which is independent of the root path of the locks.
+	 */
 	public static final String ROOT = "/roster/audit";
 
-	/** How many records are kept, in the ensemble and in a replica's memory. */
+	/**
+	 * The number of records to retain, both in the ensemble and in a replica's memory.
+	 */
 	static final int KEPT = 1000;
 
 	private static final Logger log = LoggerFactory.getLogger(AuditRecords.class);
@@ -45,9 +50,10 @@ public final class AuditRecords implements AutoCloseable {
 	private final Clock clock;
 
 	/**
-	 * The records in an ensemble.
-	 * @param journal the journal at {@link #ROOT}, which this closes
-	 * @param clock shows when something was done
+	 * Creates an instance that stores its records in the given journal.
+	 * @param journal the journal at {@link #ROOT}, which is closed together with this
+	 * object
+	 * @param clock the clock for the timestamps of the records
 	 */
 	public AuditRecords(Journal journal, Clock clock) {
 		this.journal = journal;
@@ -55,9 +61,8 @@ public final class AuditRecords implements AutoCloseable {
 	}
 
 	/**
-	 * Makes the change that records something. Add it to the transaction that does it.
-	 * @param event what is recorded
-	 * @return the change
+	 * Creates the change that writes the audit record for an event. The caller must add
+	 * the change to the transaction that performs the action.
 	 */
 	public Change.CreateRecord toChange(LockEvent event) {
 		return new Change.CreateRecord(
@@ -65,17 +70,18 @@ public final class AuditRecords implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes the oldest records, where there are too many.
+	 * Deletes the oldest records if there are more than the retained number.
 	 */
 	public void trim() {
 		this.journal.trim(KEPT);
 	}
 
 	/**
-	 * Reads the records.
-	 * @return all that are older than what the ensemble has told this process before;
-	 * exceptionally with a {@link LocksUnavailableException} without a connection, or if
-	 * the ensemble refuses them
+	 * Reads the stored records. The result is at least as recent as anything that this
+	 * process has previously received from the ensemble.
+	 * @return a future with the records, which fails with a
+	 * {@link LocksUnavailableException} if there is no connection or the ensemble denies
+	 * access
 	 */
 	public CompletableFuture<List<AuditRecord>> read() {
 		Mirror mirror = this.journal.mirror();
@@ -89,23 +95,32 @@ public final class AuditRecords implements AutoCloseable {
 		});
 	}
 
-	/** Shortly after the start, it is not known yet whether the ensemble refuses them. */
+	/**
+	 * Returns a future that completes when the mirror has caught up. Shortly after
+	 * startup, it is not yet known whether the ensemble denies access, so this method
+	 * first polls until the mirror has either loaded or been refused.
+	 */
 	private static CompletableFuture<Void> caughtUp(Mirror mirror) {
 		return (mirror.refusal() != null || mirror.firstSnapshot().isDone()) ? mirror.caughtUp()
 				: CompletableFuture.runAsync(() -> {
 				}, SOON).thenCompose((waited) -> caughtUp(mirror));
 	}
 
+	/**
+	 * Parses the record in a znode. Returns {@code null} if the data is missing or
+	 * invalid.
+	 */
 	private static @Nullable AuditRecord parse(Node node) {
 		return (node.data() != null) ? parse(node.path(), node.data(), node.czxid()) : null;
 	}
 
 	/**
-	 * Reads a record.
-	 * @param path where it stands
-	 * @param data what stands there
-	 * @param czxid when it was written
-	 * @return the record, or {@code null} if it is somebody else's data
+	 * Parses a stored record. Logs a warning if the data cannot be parsed.
+	 * @param path the path of the znode
+	 * @param data the data of the znode
+	 * @param czxid the transaction that created the znode, which becomes the revision of
+	 * the record
+	 * @return the record, or {@code null} if the data is not an audit record
 	 */
 	public static @Nullable AuditRecord parse(String path, byte[] data, long czxid) {
 		try {

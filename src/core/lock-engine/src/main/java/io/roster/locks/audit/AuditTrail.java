@@ -30,15 +30,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Who held what, and who was thrown out: a log line for each grant, expiry, revocation
- * and forced release, and the newest grants and expiries for those who ask. A listener to
- * what a replica does. The lines are written on a thread of their own, because the
- * threads of the queues do no I/O. That thread wakes up once for all lines of a moment.
- * When the log cannot follow, lines are left out and counted. Thread-safe.
+ * A listener for a replica's lock events that logs every grant, expiry, revocation and
+ * forced release. It also keeps the most recent grants and expiries in memory for
+ * queries.
+ * <p>
+ * Log lines are written on a dedicated thread, because the threads that update the queues
+ * must not perform I/O. That thread wakes up once for all lines of a short interval. If
+ * logging cannot keep up, lines are dropped and counted. This class is thread-safe.
  */
 public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 
-	/** Its level switches the lines off. */
+	/**
+	 * The audit logger. Setting its level above INFO disables all audit lines.
+	 */
 	private static final Logger audit = LoggerFactory.getLogger("io.roster.locks.audit");
 
 	private static final int MOST_UNWRITTEN = 10_000;
@@ -47,7 +51,10 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 
 	private final Clock clock;
 
-	/** By kind, because the many grants must not push out an expiry. */
+	/**
+	 * The most recent records, kept per type so that frequent grants do not evict
+	 * expiries.
+	 */
 	private final Map<AuditRecord.Change, Deque<AuditRecord>> newest = new EnumMap<>(AuditRecord.Change.class);
 
 	private final AtomicLong leftOut = new AtomicLong();
@@ -59,13 +66,17 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	private final TaskThread writer = new TaskThread("roster-locks-audit");
 
 	/**
-	 * An empty trail.
-	 * @param clock shows when something was done
+	 * Creates an empty audit trail.
+	 * @param clock the clock for the timestamps of the records
 	 */
 	public AuditTrail(Clock clock) {
 		this.clock = clock;
 	}
 
+	/**
+	 * Queues the record of an audited event for logging, and retains it in memory if it
+	 * is a grant or an expiry.
+	 */
 	@Override
 	public void accept(LockEvent event) {
 		AuditRecord record = record(event, this.clock.instant());
@@ -93,6 +104,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Logs all queued records. Runs on the writer thread.
+	 */
 	private void writeAll() {
 		this.isPlanned.set(false);
 		for (AuditRecord record = this.unwritten.poll(); record != null; record = this.unwritten.poll()) {
@@ -100,7 +114,10 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		}
 	}
 
-	/** What an event is in the trail, or {@code null} where it is not in it. */
+	/**
+	 * Converts an event to an audit record. Returns {@code null} unless the event is a
+	 * grant, an expiry, a revocation or a forced release.
+	 */
 	static @Nullable AuditRecord record(LockEvent event, Instant at) {
 		if (event instanceof LockEvent.Granted granted) {
 			return new AuditRecord(Long.toString(granted.revision()), at, AuditRecord.Change.GRANTED,
@@ -121,6 +138,10 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		return null;
 	}
 
+	/**
+	 * Logs a record as key-value pairs, at INFO for a grant and at WARN otherwise. First
+	 * logs the number of dropped lines, if there are any.
+	 */
 	private void write(AuditRecord record) {
 		long missing = this.leftOut.getAndSet(0);
 		if (missing > 0) {
@@ -147,7 +168,8 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	}
 
 	/**
-	 * In quotes where it is not one word: clients choose it, and must not forge a line.
+	 * Quotes and escapes a value unless it is a single plain word. The values come from
+	 * clients, which must not be able to forge a log line.
 	 */
 	private static String quoted(String value) {
 		StringBuilder quoted = new StringBuilder();
@@ -167,14 +189,16 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	}
 
 	/**
-	 * The revision up to which this trail has told what this replica has granted, and
-	 * what has expired here.
-	 * @return the revision of the newest record, -1 if there is none
+	 * Returns the revision of the latest grant or expiry that this replica has recorded,
+	 * or -1 if there is none.
 	 */
 	public long revision() {
 		return newest().stream().mapToLong(AuditTrail::revision).max().orElse(-1);
 	}
 
+	/**
+	 * Returns a copy of the grants and expiries that are kept in memory.
+	 */
 	private List<AuditRecord> newest() {
 		synchronized (this.newest) {
 			return this.newest.values().stream().flatMap(Deque::stream).toList();
@@ -182,20 +206,22 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	}
 
 	/**
-	 * A part of the trail: all records of a revision come together.
-	 * @param stored what operators did
-	 * @param before the {@link #revision()} from before that was read: it has all of what
-	 * operators did until then
-	 * @param lock only of this lock, or {@code null} for all
-	 * @param after only later than this revision
-	 * @param limit how many
-	 * @return the oldest of them
+	 * Merges the stored operator actions with the records in memory, and returns one page
+	 * of the result. The records of a revision are never split across pages, so a page
+	 * may exceed the limit.
+	 * @param stored the operator actions that were read from the ensemble
+	 * @param before the value of {@link #revision()} before that read. The stored records
+	 * are complete up to this revision
+	 * @param lock the lock to filter by, or {@code null} for all locks
+	 * @param after the revision after which the page begins
+	 * @param limit the page size
+	 * @return the oldest matching records, in order of revision
 	 */
 	public AuditPage page(List<AuditRecord> stored, long before, @Nullable String lock, long after, int limit) {
 		long last = Math.max(before, stored.stream().mapToLong(AuditTrail::revision).max().orElse(-1));
-		// An operator's deed comes before the grant that it has led to.
+		// Operator actions go first, so that each precedes the grant that it caused.
 		List<AuditRecord> all = new ArrayList<>(stored);
-		// A later one may be newer than a deed that was not read.
+		// Omit later records, which may follow an operator action that has not been read.
 		newest().stream().filter((record) -> revision(record) <= last).forEach(all::add);
 		all.removeIf((record) -> revision(record) <= after || (lock != null && !lock.equals(record.lock())));
 		all.sort(Comparator.comparingLong(AuditTrail::revision));
@@ -210,7 +236,10 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		return Long.parseLong(record.revision());
 	}
 
-	/** What was granted last is still to be written. A log that stalls loses it. */
+	/**
+	 * Stops the writer thread, waiting up to one second for the queued lines. These lines
+	 * are lost if logging is blocked.
+	 */
 	@Override
 	public void close() {
 		this.writer.finish(Duration.ofSeconds(1));

@@ -1,6 +1,6 @@
 /**
- * Who held what, and who was thrown out. {@link io.roster.locks.audit.AuditTrail} is the
- * door.
+ * The audit trail of grants, expiries, revocations and forced releases. Begin with
+ * {@link io.roster.locks.audit.AuditTrail}.
  */
 @NullMarked
 package io.roster.locks.audit;

@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The strongly connected components of a directed graph: Tarjan's algorithm ("Depth-first
- * search and linear graph algorithms", 1972) without recursion, because a queue of ten
- * thousand makes a path of ten thousand. Linear in nodes and edges.
+ * Finds the strongly connected components of a directed graph with Tarjan's algorithm
+ * ("Depth-first search and linear graph algorithms", 1972). The implementation is
+ * iterative, because a queue of ten thousand waiters produces a path of that length. The
+ * running time is linear in the number of nodes and edges.
  */
 final class Components {
 
@@ -21,7 +22,9 @@ final class Components {
 
 	private final boolean[] open;
 
-	/** The next edge of each node on the path. */
+	/**
+	 * For each node on the search path, the index of the next edge to follow.
+	 */
 	private final int[] next;
 
 	private final int[] path;
@@ -48,9 +51,9 @@ final class Components {
 	}
 
 	/**
-	 * Finds them.
-	 * @param edges the targets of each node
-	 * @return the nodes of each component that has more than one
+	 * Finds the strongly connected components that have more than one node.
+	 * @param edges for each node, the targets of its outgoing edges
+	 * @return the nodes of each component
 	 */
 	static List<int[]> of(int[][] edges) {
 		Components components = new Components(edges);
@@ -62,6 +65,10 @@ final class Components {
 		return components.found;
 	}
 
+	/**
+	 * Runs a depth-first search from the given node, collecting the components that it
+	 * reaches.
+	 */
 	private void search(int root) {
 		enter(root);
 		while (this.depth > 0) {
@@ -80,6 +87,10 @@ final class Components {
 		}
 	}
 
+	/**
+	 * Assigns the next index to a node, and pushes the node onto the search path and the
+	 * component stack.
+	 */
 	private void enter(int node) {
 		this.index[node] = this.seen;
 		this.low[node] = this.seen;
@@ -89,6 +100,11 @@ final class Components {
 		this.stack[this.stacked++] = node;
 	}
 
+	/**
+	 * Pops a node from the search path and propagates its low-link value to its parent.
+	 * If the node is the root of a component, pops that component from the stack, and
+	 * records it if it has several nodes.
+	 */
 	private void leave(int node) {
 		this.depth--;
 		if (this.depth > 0) {

@@ -27,19 +27,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for deadlocks between owners. Who has waited for a moment is looked at every
- * moment, so that each replica tells of a deadlock within a second; whose nodes these are
- * is read once for each node, and only of queues in which somebody has waited so long.
- * Nodes of sessions have no owner: nobody knows where else its client stands.
+ * Detects deadlocks between lease owners.
+ * <p>
+ * A periodic scan examines the nodes that have waited for a minimum time, so that every
+ * replica reports a deadlock within a second. The owner of a node is read only once, and
+ * only in queues that have such a waiter. Nodes of ZooKeeper sessions have no owner, so
+ * it is unknown which other queues their clients are in.
  */
 public final class DeadlockSearch {
 
-	/** How often to look. */
+	/**
+	 * The interval between two scans.
+	 */
 	public static final Duration EVERY = Duration.ofMillis(200);
 
 	private static final Logger log = LoggerFactory.getLogger(DeadlockSearch.class);
 
-	/** Short waits are no deadlocks, and nothing is read for them. */
+	/**
+	 * The minimum wait for a scan. Shorter waits are not treated as deadlocks and cause
+	 * no reads.
+	 */
 	private static final long WAITED = Duration.ofMillis(250).toNanos();
 
 	private final Supplier<Queues> queues;
@@ -53,9 +60,9 @@ public final class DeadlockSearch {
 	private volatile DeadlockList found = new DeadlockList("0", List.of());
 
 	/**
-	 * For one replica.
-	 * @param queues the queues as they are now
-	 * @param reader reads whose nodes are
+	 * Creates the deadlock search for a replica.
+	 * @param queues the supplier of the current queues
+	 * @param reader the reader that loads the owners of nodes
 	 * @param ticker the replica's monotonic clock
 	 */
 	public DeadlockSearch(Supplier<Queues> queues, NodeReader reader, LongSupplier ticker) {
@@ -65,24 +72,24 @@ public final class DeadlockSearch {
 	}
 
 	/**
-	 * What was seen last. Thread-safe.
-	 * @return the deadlocks
+	 * Returns the deadlocks that the latest scan found. This method is thread-safe.
 	 */
 	public DeadlockList found() {
 		return this.found;
 	}
 
 	/**
-	 * Looks for deadlocks, and tells of those that have come and gone. To be called by
-	 * one thread, outside of the serial executor.
+	 * Scans the queues for deadlocks, stores the result, and logs the deadlocks that have
+	 * appeared or disappeared. Must be called by a single thread, outside of the serial
+	 * executor.
 	 */
 	public void look() {
 		Queues queues = this.queues.get();
 		List<List<QueueNode>> lines = lines(queues, this::upToLastWait);
 		if (!this.isLearning) {
-			// What comes to be known is looked at the next time.
+			// The next scan uses the result of this read.
 			this.isLearning = true;
-			// Whether a hidden node can be read by now, ExpiryRules tries once a second.
+			// Skip hidden nodes. The expiry check retries reading them once per second.
 			learn(queues, lines, (node) -> !node.isHidden(), (answered) -> this.isLearning = false);
 		}
 		List<WaitLine> waits = waits(queues, lines).stream().map(WaitLine::ofThreads).toList();
@@ -93,6 +100,12 @@ public final class DeadlockSearch {
 		this.found = new DeadlockList(Long.toString(queues.revision()), now);
 	}
 
+	/**
+	 * Reads the outdated lock configurations of the given lines, and their unread lease
+	 * nodes that match the filter.
+	 * @param then receives whether the ensemble replied. Is called immediately with
+	 * {@code true} if there is nothing to read
+	 */
 	private void learn(Queues queues, List<List<QueueNode>> lines, Predicate<QueueNode> isWanted,
 			Consumer<Boolean> then) {
 		List<String> outdatedLocks = lines.stream()
@@ -112,20 +125,22 @@ public final class DeadlockSearch {
 		}
 	}
 
-	/** The deadlocks that are not among the others. */
+	/**
+	 * Returns the deadlocks of the first list that do not occur in the second list.
+	 */
 	private static Stream<Deadlock> without(List<Deadlock> deadlocks, List<Deadlock> others) {
 		Set<Key> keys = others.stream().map(Key::of).collect(Collectors.toSet());
 		return deadlocks.stream().filter((deadlock) -> !keys.contains(Key.of(deadlock)));
 	}
 
 	/**
-	 * Looks, for the nodes of a lease that wait, whether their owner waits for itself
-	 * over others. To be called inside the serial executor, which this holds up for a
-	 * look at every node in a queue where somebody waits.
-	 * @param nodes the nodes, whose data is known
-	 * @param isThere which other nodes are looked at
-	 * @param then takes the cycle, or {@code null} if there is none; not called where
-	 * that cannot be known now, because the connection was lost
+	 * Checks whether the waiting nodes of a lease close a cycle, so that their owner
+	 * waits for itself. Must be called in the serial executor, which is blocked while
+	 * every node of every contended queue is examined.
+	 * @param nodes the waiting nodes, whose data must be known
+	 * @param isThere selects the nodes of the queues that are taken into account
+	 * @param then receives the cycle, or {@code null} if there is none. Is not called if
+	 * the connection is lost before the result is known
 	 */
 	public void check(List<QueueNode> nodes, Predicate<QueueNode> isThere, Consumer<@Nullable Deadlock> then) {
 		Queues queues = this.queues.get();
@@ -147,6 +162,10 @@ public final class DeadlockSearch {
 		});
 	}
 
+	/**
+	 * Returns the cycle that the given waiting node closes, or {@code null} if there is
+	 * none. A cycle is possible only if the node's owner is known and has another node.
+	 */
 	private static @Nullable Deadlock closedBy(QueueNode node, Queues queues, List<List<QueueNode>> lines) {
 		QueueNode there = queues.findInLine(node.key());
 		Owner owner = (there != null) ? owner(there) : null;
@@ -157,11 +176,18 @@ public final class DeadlockSearch {
 				: null;
 	}
 
-	/** As they are known now. */
+	/**
+	 * Returns the current state of the given nodes, omitting those that have left their
+	 * queue.
+	 */
 	private static List<QueueNode> stillThere(Queues queues, List<QueueNode> line) {
 		return line.stream().map((node) -> queues.findInLine(node.key())).filter(Objects::nonNull).toList();
 	}
 
+	/**
+	 * Selects nodes from each queue with the given function, and returns the selections
+	 * that contain at least two nodes.
+	 */
 	private static List<List<QueueNode>> lines(Queues queues, Function<LockQueue, List<QueueNode>> nodes) {
 		return queues.locks()
 			.values()
@@ -172,7 +198,10 @@ public final class DeadlockSearch {
 			.toList();
 	}
 
-	/** Later nodes cannot block a node that has waited for long. */
+	/**
+	 * Returns the nodes of a queue up to the last node that has been queued for
+	 * {@link #WAITED}. Later nodes cannot block a long-waiting node.
+	 */
 	private List<QueueNode> upToLastWait(LockQueue queue) {
 		List<QueueNode> nodes = List.copyOf(queue.line().values());
 		long now = this.ticker.getAsLong();
@@ -183,7 +212,10 @@ public final class DeadlockSearch {
 		return nodes.subList(0, end);
 	}
 
-	/** A queue of which it is not known what it is would be told wrongly. */
+	/**
+	 * Converts lists of nodes into the input of a {@link WaitGraph}. Skips locks whose
+	 * configuration is not current, because they could produce a wrong report.
+	 */
 	private static List<WaitLine> waits(Queues queues, List<List<QueueNode>> lines) {
 		List<WaitLine> waits = new ArrayList<>();
 		for (List<QueueNode> nodes : lines) {
@@ -196,12 +228,17 @@ public final class DeadlockSearch {
 		return waits;
 	}
 
+	/**
+	 * Returns the owner and principal of a node, or {@code null} if no owner is known.
+	 */
 	private static @Nullable Owner owner(QueueNode node) {
 		String name = node.owner();
 		return (name != null) ? new Owner(name, node.principal()) : null;
 	}
 
-	/** What two deadlocks have in common that are the same. */
+	/**
+	 * The identity of a deadlock across scans.
+	 */
 	private record Key(List<String> owners, List<String> locks) {
 
 		static Key of(Deadlock deadlock) {

@@ -21,17 +21,21 @@ import io.roster.locks.deadlock.WaitLine.Owner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owners who can never go on, and the cycles among them. Everybody is called by a
- * number; who is not known by name is on cycles, but not told.
+ * The wait-for graph of the owners that can never proceed, used to find the cycles among
+ * them. Each owner is identified by an index, called an actor. Anonymous owners take part
+ * in cycles, but are not reported.
  * <p>
- * A place waits for each place in front that stands in its way. Not all these edges are
- * kept, which would be many millions in a long queue: an edge to the nearest exclusive
- * place that waits leads on to everybody in front of that.
+ * A queue entry waits for every conflicting entry ahead of it. Storing all of these edges
+ * would take many millions for a long queue. Instead, the edges end at the nearest
+ * exclusive waiter, through which all earlier entries are reachable.
  */
 final class StuckOwners {
 
 	private final List<@Nullable Owner> owners;
 
+	/**
+	 * The waits of each actor.
+	 */
 	private final List<List<Wait>> waits = new ArrayList<>();
 
 	StuckOwners(List<@Nullable Owner> owners) {
@@ -39,11 +43,18 @@ final class StuckOwners {
 		owners.forEach((owner) -> this.waits.add(new ArrayList<>(0)));
 	}
 
-	/** A queue, whose places are added in their order. */
+	/**
+	 * Creates a builder for the waits of one lock. Entries must be added in queue order.
+	 */
 	Queue queue(String lock) {
 		return new Queue(lock);
 	}
 
+	/**
+	 * Returns the deadlocks with at least two named owners, sorted by their first owner.
+	 * If a strongly connected component contains cycles that run through lock holders
+	 * only, these cycles are reported instead of the whole component.
+	 */
 	List<Deadlock> deadlocks() {
 		List<Deadlock> deadlocks = new ArrayList<>();
 		for (int[] together : Components.of(edges((wait) -> wait.nearest))) {
@@ -59,12 +70,21 @@ final class StuckOwners {
 		return deadlocks;
 	}
 
+	/**
+	 * Builds the adjacency list of each actor from the distinct targets of its waits.
+	 */
 	private int[][] edges(Function<Wait, int[]> targets) {
 		return this.waits.stream()
 			.map((its) -> its.stream().flatMapToInt((wait) -> Arrays.stream(targets.apply(wait))).distinct().toArray())
 			.toArray(int[][]::new);
 	}
 
+	/**
+	 * Creates the description of a deadlock between the given actors, with sorted owners,
+	 * locks and waits.
+	 * @param byHolders whether to list only waits for holders, and not waits for other
+	 * waiters
+	 */
 	private Deadlock deadlock(int[] cycle, boolean byHolders) {
 		Set<Integer> members = Arrays.stream(cycle).boxed().collect(Collectors.toSet());
 		List<String> names = members.stream().flatMap(this::name).sorted().toList();
@@ -89,16 +109,25 @@ final class StuckOwners {
 		return new Deadlock(names, locks(sorted), sorted);
 	}
 
+	/**
+	 * Returns the distinct lock names of the given waits, sorted.
+	 */
 	private static List<String> locks(Collection<Deadlock.Wait> waits) {
 		return waits.stream().map(Deadlock.Wait::lock).distinct().sorted().toList();
 	}
 
+	/**
+	 * Returns the owner name of an actor, or an empty stream if the actor is anonymous.
+	 */
 	private Stream<String> name(int actor) {
 		Owner owner = this.owners.get(actor);
 		return (owner != null) ? Stream.of(owner.name()) : Stream.empty();
 	}
 
-	/** Looks for the shortest way back to whoever waits, which begins with that wait. */
+	/**
+	 * Finds the shortest cycle that starts with the actor's wait for the given lock,
+	 * using a breadth-first search. Returns {@code null} if there is none.
+	 */
 	@Nullable Deadlock closedBy(int actor, String lock) {
 		Map<Integer, Step> reached = new HashMap<>();
 		Deque<Integer> next = new ArrayDeque<>();
@@ -115,6 +144,10 @@ final class StuckOwners {
 		return reached.containsKey(actor) ? cycle(actor, reached) : null;
 	}
 
+	/**
+	 * Enqueues the targets of a wait that have not been visited yet, and records how they
+	 * were reached.
+	 */
 	private static void follow(int from, Wait wait, Map<Integer, Step> reached, Deque<Integer> next) {
 		wait.targets().forEach((target) -> {
 			if (reached.putIfAbsent(target, new Step(from, wait.lock)) == null) {
@@ -123,6 +156,10 @@ final class StuckOwners {
 		});
 	}
 
+	/**
+	 * Reconstructs the cycle that starts and ends at the given actor from the recorded
+	 * search steps.
+	 */
 	private Deadlock cycle(int actor, Map<Integer, Step> reached) {
 		Deque<Deadlock.Wait> waits = new ArrayDeque<>();
 		int at = actor;
@@ -136,33 +173,46 @@ final class StuckOwners {
 		return new Deadlock(waits.stream().map(Deadlock.Wait::owner).toList(), locks(waits), List.copyOf(waits));
 	}
 
-	/** How somebody was reached. */
+	/**
+	 * The edge through which the search reached an actor: the waiting actor and the lock.
+	 */
 	private record Step(int from, String lock) {
 	}
 
 	/**
-	 * A wait that never ends.
+	 * A wait that can never end.
 	 *
-	 * @param actor who waits
+	 * @param actor the waiting actor
 	 * @param lock the name of the lock
-	 * @param nearest those in front, back to the nearest one that leads on to all others
-	 * @param allHolders those of the queue who hold, or would if it were for this queue
-	 * alone
-	 * @param holdersBefore how many of the holders are in front
+	 * @param nearest the conflicting actors ahead, back to the nearest exclusive waiter,
+	 * through which all others are reachable
+	 * @param allHolders the conflicting actors that hold the lock, or would hold it if
+	 * only this queue were considered
+	 * @param holdersBefore the number of these holders that are ahead of the actor
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // never compared
 	private record Wait(int actor, String lock, int[] nearest, List<Integer> allHolders, int holdersBefore) {
 
 		private static final int[] NOBODY = {};
 
+		/**
+		 * Returns the holders that are ahead of the waiting actor.
+		 */
 		private Stream<Integer> holders() {
 			return this.allHolders.subList(0, this.holdersBefore).stream();
 		}
 
+		/**
+		 * Returns the holders that are ahead of the waiting actor and belong to the given
+		 * set.
+		 */
 		int[] holders(Set<Integer> among) {
 			return holders().filter(among::contains).mapToInt(Integer::intValue).toArray();
 		}
 
+		/**
+		 * Returns the holders ahead and the nearest blocking actors, without duplicates.
+		 */
 		IntStream targets() {
 			return IntStream.concat(holders().mapToInt(Integer::intValue), Arrays.stream(this.nearest)).distinct();
 		}
@@ -170,7 +220,7 @@ final class StuckOwners {
 	}
 
 	/**
-	 * The stuck places of one queue.
+	 * A builder that adds the waits of one queue's stuck entries to the graph.
 	 */
 	final class Queue {
 
@@ -188,6 +238,10 @@ final class StuckOwners {
 			this.lock = lock;
 		}
 
+		/**
+		 * Appends an entry as a holder or a waiter. For a waiter, records a wait for the
+		 * conflicting entries ahead of it.
+		 */
 		void add(int actor, boolean shared, boolean isWaiting) {
 			if (isWaiting) {
 				StuckOwners.this.waits.get(actor)

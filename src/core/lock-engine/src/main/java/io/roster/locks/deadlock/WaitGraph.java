@@ -13,21 +13,27 @@ import io.roster.locks.deadlock.WaitLine.Owner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who can never go on. An owner takes locks one after the other and gives them back when
- * it has had all for which it waits. Its place waits for those in front: an exclusive one
- * for all of them, a shared one for the exclusive ones, one of a semaphore for all but
- * {@code permits - 1}, whichever these are. So an owner with several waits (several locks
- * at once, or several threads) needs all of them, and one at a semaphore any of those who
- * hold it.
+ * A wait-for graph that determines which owners can never proceed.
  * <p>
- * Therefore a cycle of waits is not yet a deadlock. What can finish is taken out first,
- * in any order, because nobody who finishes ever holds up another one (the graph
- * reduction of Holt, "Some deadlock properties of computer systems", 1972); what is left
- * can never go on, and its cycles are {@link StuckOwners}' to find. Both cost about as
- * much as there are places. Immutable when it is made.
+ * The model assumes that an owner acquires locks one after another, and releases them
+ * once it has acquired all that it waits for. A queue entry waits for the entries ahead
+ * of it: an exclusive entry for all of them, a shared entry for the exclusive ones, and a
+ * semaphore entry until at most {@code permits - 1} of them remain. So an owner with
+ * several waits (a multi-lock lease, or several threads) needs all of them to end, while
+ * a waiter at a semaphore needs any one holder to finish.
+ * <p>
+ * A cycle of waits is therefore not necessarily a deadlock. The owners that can finish
+ * are removed first. The order does not matter, because finishing never blocks another
+ * owner (the graph reduction of Holt, "Some deadlock properties of computer systems",
+ * 1972). The remaining owners can never proceed, and {@link StuckOwners} finds their
+ * cycles. Both steps are roughly linear in the number of entries. Instances are immutable
+ * after construction.
  */
 final class WaitGraph {
 
+	/**
+	 * Map from an owner to its index in the graph, called an actor.
+	 */
 	private final Map<Owner, Integer> actors = new HashMap<>();
 
 	private final List<@Nullable Owner> owners = new ArrayList<>();
@@ -36,16 +42,25 @@ final class WaitGraph {
 
 	private final List<Line> lines;
 
-	/** How many of its waits will not end, as far as is known, of each actor. */
+	/**
+	 * For each actor, the number of its waits that have not been shown to end.
+	 */
 	private final int[] waits;
 
+	/**
+	 * Builds the graph for the given queues and reduces it.
+	 */
 	WaitGraph(List<WaitLine> queues) {
 		this.lines = queues.stream().map(this::line).toList();
-		// At first each place waits.
+		// Initially, every entry counts as waiting.
 		this.waits = this.linesOf.stream().mapToInt(List::size).toArray();
 		reduce();
 	}
 
+	/**
+	 * Creates the reduction state of a queue and registers its entries with their actors.
+	 * Each anonymous entry gets a separate actor.
+	 */
 	private Line line(WaitLine queue) {
 		Line line = new Line(queue);
 		for (int place = 0; place < line.actors.length; place++) {
@@ -56,12 +71,18 @@ final class WaitGraph {
 		return line;
 	}
 
+	/**
+	 * Registers an actor for the given owner and returns its index.
+	 */
 	private int newActor(@Nullable Owner owner) {
 		this.owners.add(owner);
 		this.linesOf.add(new ArrayList<>(1));
 		return this.owners.size() - 1;
 	}
 
+	/**
+	 * Reduces the queues repeatedly until no further wait can be resolved.
+	 */
 	private void reduce() {
 		Deque<Line> open = new ArrayDeque<>(this.lines);
 		for (Line line = open.poll(); line != null; line = open.poll()) {
@@ -70,6 +91,11 @@ final class WaitGraph {
 		}
 	}
 
+	/**
+	 * Resolves each wait in a queue that has fewer conflicting stuck entries ahead of it
+	 * than the lock has permits. When the last wait of an actor is resolved, the actor's
+	 * queues are added to the worklist again.
+	 */
 	private void reduce(Line line, Deque<Line> open) {
 		int left = 0;
 		int exclusivesLeft = 0;
@@ -90,7 +116,10 @@ final class WaitGraph {
 		}
 	}
 
-	/** Whoever stands in one place only has been counted where it stands. */
+	/**
+	 * Adds the queues of an actor that can finish to the worklist. Does nothing if the
+	 * actor has a single entry, because the current pass already accounts for it.
+	 */
 	private void reopen(int actor, Deque<Line> open) {
 		List<Line> its = this.linesOf.get(actor);
 		for (Line line : (its.size() > 1) ? its : List.<Line>of()) {
@@ -102,27 +131,32 @@ final class WaitGraph {
 	}
 
 	/**
-	 * The deadlocks: each a set of owners, more than one, who all wait for each other.
-	 * Where a cycle leads by holders of locks alone, those are told who are on it, and
-	 * not the others who stand in the queue in between.
-	 * @return the deadlocks, in an order of their own; no owner is in two of them
+	 * Returns the deadlocks, each a set of two or more owners that wait for each other.
+	 * If a cycle runs through lock holders only, just the owners on that cycle are
+	 * reported, without the waiters that are queued between them.
+	 * @return the deadlocks, sorted by their first owner. No owner occurs in more than
+	 * one
 	 */
 	List<Deadlock> deadlocks() {
 		return stuck().deadlocks();
 	}
 
 	/**
-	 * The cycle that a wait closes.
-	 * @param owner who waits
-	 * @param lock for which lock
-	 * @return a shortest one, from this owner on, who may be alone in it; {@code null} if
-	 * there is none
+	 * Finds the shortest cycle that an owner closes by waiting for a lock.
+	 * @param owner the waiting owner
+	 * @param lock the name of the lock
+	 * @return the cycle, which starts with the given owner and may contain no other, or
+	 * {@code null} if there is none
 	 */
 	@Nullable Deadlock closedBy(Owner owner, String lock) {
 		Integer actor = this.actors.get(owner);
 		return (actor != null && this.waits[actor] > 0) ? stuck().closedBy(actor, lock) : null;
 	}
 
+	/**
+	 * Builds the graph of the actors that still have unresolved waits after the
+	 * reduction.
+	 */
 	private StuckOwners stuck() {
 		StuckOwners stuck = new StuckOwners(this.owners);
 		for (Line line : this.lines) {
@@ -136,13 +170,18 @@ final class WaitGraph {
 		return stuck;
 	}
 
+	/**
+	 * The state of one queue during the reduction.
+	 */
 	private static final class Line {
 
 		private final WaitLine queue;
 
 		private final int[] actors;
 
-		/** Whether it waits for ever, as far as is known. */
+		/**
+		 * For each entry, whether its wait has not been shown to end.
+		 */
 		private final boolean[] waits;
 
 		private boolean isOpen = true;

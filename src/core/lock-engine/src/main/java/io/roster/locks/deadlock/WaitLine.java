@@ -8,19 +8,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One lock's queue as the search for deadlocks sees it.
+ * The queue of one lock, reduced to the data that deadlock detection needs.
  *
  * @param lock the name of the lock
- * @param permits how many places hold it together, where they do not share it
- * @param places the places in their order
+ * @param permits the number of non-shared entries that can hold the lock at the same time
+ * @param places the entries, in queue order
  */
 record WaitLine(String lock, int permits, List<Spot> places) {
 
 	/**
-	 * The same where whoever waits behind a place of its own is another thread of that
-	 * name: each on its own, and not known. It is so in every program whose threads share
-	 * a name and compete for one lock, which is no deadlock.
-	 * @return the queue with them
+	 * Returns a copy in which every waiter that is queued behind an entry of the same
+	 * owner is anonymous. Such a waiter is assumed to be an independent thread. Threads
+	 * that share an owner name and compete for one lock always produce this pattern, and
+	 * it is not a deadlock.
 	 */
 	WaitLine ofThreads() {
 		Set<Owner> before = new HashSet<>();
@@ -36,20 +36,21 @@ record WaitLine(String lock, int permits, List<Spot> places) {
 	}
 
 	/**
-	 * Somebody who takes locks one after the other. Two principals may use one name.
+	 * The identity of a client that acquires locks one after another. It includes the
+	 * principal, because two principals may use the same owner name.
 	 *
-	 * @param name the owner that requests name
-	 * @param principal who asks in that name
+	 * @param name the owner name in the requests
+	 * @param principal the principal that sent the requests
 	 */
 	record Owner(String name, @Nullable String principal) {
 	}
 
 	/**
-	 * A place.
+	 * A holder or waiter in the queue.
 	 *
-	 * @param owner who stands there; {@code null} for somebody who is not known, and so
-	 * stands in no other queue
-	 * @param shared whether it shares the lock with its like
+	 * @param owner the owner, or {@code null} for an anonymous entry, whose client is
+	 * assumed to be in no other queue
+	 * @param shared whether the entry requests the lock in shared mode
 	 */
 	record Spot(@Nullable Owner owner, boolean shared) {
 	}

@@ -1,6 +1,6 @@
 /**
- * Owners who wait for each other. {@link io.roster.locks.deadlock.DeadlockSearch} is the
- * door.
+ * Detection of deadlocks between lease owners. Begin with
+ * {@link io.roster.locks.deadlock.DeadlockSearch}.
  */
 @NullMarked
 package io.roster.locks.deadlock;

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Durations as the HTTP API writes them: see {@code src/docs/reference/http-api.md}.
+ * Converts durations to the formats of the HTTP API. See
+ * {@code src/docs/reference/http-api.md}.
  */
 public final class Durations {
 
@@ -12,9 +13,8 @@ public final class Durations {
 	}
 
 	/**
-	 * Writes a duration.
-	 * @param duration a duration
-	 * @return {@code 30s}, or {@code 1500ms} where it is no whole number of seconds
+	 * Formats a duration in seconds, such as {@code 30s}, or in milliseconds, such as
+	 * {@code 1500ms}, if it is not a whole number of seconds.
 	 */
 	public static String text(Duration duration) {
 		long millis = duration.toMillis();
@@ -22,9 +22,8 @@ public final class Durations {
 	}
 
 	/**
-	 * The rest of a time in whole milliseconds.
-	 * @param nanos nanoseconds, perhaps below zero
-	 * @return milliseconds, rounded down, 0 at least
+	 * Converts nanoseconds to milliseconds, rounding down. Returns 0 for a negative
+	 * value.
 	 */
 	public static long restMillis(long nanos) {
 		return TimeUnit.NANOSECONDS.toMillis(Math.max(0, nanos));

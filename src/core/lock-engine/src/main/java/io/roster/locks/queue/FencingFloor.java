@@ -9,30 +9,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What is added to the czxid of a lease to make its fencing token: epoch x 2^48 + base x
- * 2^32. The floor only rises.
+ * The offset that is added to the czxid of a lease to form its fencing token:
+ * {@code epoch * 2^48 + base * 2^32}. The floor never decreases.
  * <p>
- * The floor is stored in the names of znodes beside those of the locks. A replica knows a
- * name as soon as the znode exists, and so before all later transactions. The name of a
- * lock cannot begin with a space.
+ * The floor is stored in the names of znodes next to the lock znodes. A replica receives
+ * a name as soon as the znode exists, and therefore before all later transactions. The
+ * names begin with a space, which a lock name cannot.
  *
- * @param epoch the greatest {@code fencing-epoch} that a replica has had
- * @param base follows the clock when the floor is {@linkplain #raised raised}
+ * @param epoch the highest {@code fencing-epoch} that any replica has been configured
+ * with
+ * @param base a value that is derived from the clock when the floor is
+ * {@linkplain #raised raised}
  */
 public record FencingFloor(int epoch, long base) {
 
 	/** The floor of a new ensemble. */
 	public static final FencingFloor NONE = new FencingFloor(0, 0);
 
-	/** The upper half of a zxid counts the elections. */
+	/**
+	 * The bit offset of the upper half of a zxid, which counts the leader elections.
+	 */
 	static final int ELECTION_BITS = 32;
 
-	/** One epoch adds as much to a token as so many elections. */
+	/**
+	 * The number of leader elections that increase a token as much as one epoch does.
+	 */
 	static final long ELECTIONS = 1L << 16;
 
 	private static final String BASE = " fencing-base-";
 
-	/** The znode whose children store the epochs. Older replicas take it for a base. */
+	/**
+	 * The name of the znode whose children store the epochs. Older replicas interpret it
+	 * as a base.
+	 */
 	public static final String EPOCHS = BASE + "0";
 
 	private static final Pattern NAME = Pattern.compile(BASE + "(\\d{1,10})(?:/epoch-(\\d{1,5})|/.*)?");
@@ -51,26 +60,26 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
-	 * Whether a znode belongs to the floor, and so is no lock.
-	 * @param name its path below the root of the locks, without a slash in front
-	 * @return whether it does
+	 * Returns whether a znode stores a part of the floor, and therefore is not a lock.
+	 * @param name the path of the znode relative to the lock root, without a leading
+	 * slash
 	 */
 	public static boolean isStoredIn(String name) {
 		return name.startsWith(BASE) && NAME.matcher(name).matches();
 	}
 
 	/**
-	 * The data of the floor's znodes.
-	 * @return a warning for people
+	 * Returns the data for the floor's znodes, which is a warning not to delete them.
 	 */
 	public static byte[] data() {
 		return "Do not delete: fencing tokens would fall.".getBytes(StandardCharsets.UTF_8);
 	}
 
 	/**
-	 * Reads the name of a znode.
-	 * @param name its path below the root of the locks, without a slash in front
-	 * @return this floor, or a higher one if the name says so
+	 * Returns this floor, raised to the base or epoch in a znode name if that is higher.
+	 * Unrelated names are ignored.
+	 * @param name the path of the znode relative to the lock root, without a leading
+	 * slash
 	 */
 	public FencingFloor with(String name) {
 		Matcher parts = NAME.matcher(name);
@@ -82,25 +91,25 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
-	 * Combines two floors.
-	 * @param other another floor
-	 * @return the lowest floor that is below neither
+	 * Returns a floor with the higher epoch and the higher base of the two floors.
 	 */
 	public FencingFloor atLeast(FencingFloor other) {
 		return new FencingFloor(Math.max(this.epoch, other.epoch), Math.max(this.base, other.base));
 	}
 
 	/**
-	 * Raises the floor above all tokens so far, also those that nobody remembers.
+	 * Returns a floor above all tokens issued so far, including those of which no record
+	 * remains.
 	 * <p>
-	 * Base and elections together become the seconds since 2026. They then grow with each
-	 * election, and so more slowly than the clock. The lead of {@link #ELECTIONS} covers
-	 * the bases of 0.1.0-preview.2, which have the seconds without the elections.
-	 * @param now the time of day
-	 * @param zxid a transaction of this ensemble, the newer the better
-	 * @param before the highest floor that is remembered, for a clock that is wrong
-	 * @param zxidBefore the newest transaction that is remembered with it
-	 * @return the new floor. Its base stays if the tokens would not fit into 63 bits
+	 * The base is chosen so that the base plus the election count equals the seconds
+	 * since 2026, plus a margin. That sum then grows by one per election, and so more
+	 * slowly than the clock. The margin of {@link #ELECTIONS} covers the bases of
+	 * 0.1.0-preview.2, which are the seconds without the election count subtracted.
+	 * @param now the wall-clock time
+	 * @param zxid a transaction of this ensemble, preferably the latest
+	 * @param before the highest known earlier floor, which protects against a wrong clock
+	 * @param zxidBefore the latest known transaction under that earlier floor
+	 * @return the new floor. The base is not raised if the tokens would exceed 63 bits
 	 */
 	public FencingFloor raised(Instant now, long zxid, FencingFloor before, long zxidBefore) {
 		long top = Math.max(Duration.between(BEGIN, now).toSeconds() + ELECTIONS,
@@ -111,37 +120,42 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
-	 * The date that the base stands for.
-	 * @return what the clock showed at least when the floor was raised, if there were
-	 * fewer raises than seconds
+	 * Returns the instant that the base represents. This is a lower bound for the clock
+	 * time at which the floor was raised, provided that it was raised less than once per
+	 * second.
 	 */
 	public Instant date() {
 		return BEGIN.plusSeconds(this.base - ELECTIONS);
 	}
 
 	/**
-	 * Whether tokens can be made with this floor.
-	 * @return whether they fit into 63 bits
+	 * Returns whether tokens with this floor fit into 63 bits.
 	 */
 	public boolean fits() {
 		return height() + ELECTIONS <= 1L << (Long.SIZE - 1 - ELECTION_BITS);
 	}
 
+	/**
+	 * Returns the election count in the upper half of a zxid, or 0 for a negative zxid.
+	 */
 	private static long elections(long zxid) {
 		return Math.max(0, zxid) >>> ELECTION_BITS;
 	}
 
-	/** In units of 2^32. */
+	/**
+	 * Returns the offset that this floor adds to a token, in units of 2^32.
+	 */
 	long height() {
 		return this.epoch * ELECTIONS + this.base;
 	}
 
 	/**
-	 * The znodes that store this floor. Create them in this order: an epoch that is
-	 * stored says that the base was raised for it.
-	 * @param root the root of the locks
-	 * @return their paths; none if it does not {@link #fits fit}, because it would stop
-	 * all locks for good
+	 * Returns the paths of the znodes that store this floor. They must be created in the
+	 * returned order, because a stored epoch implies that the base has been raised for
+	 * it.
+	 * @param root the root path of the locks
+	 * @return the paths, or an empty list if the floor does not {@link #fits fit},
+	 * because storing it would disable all locks permanently
 	 */
 	public List<String> paths(String root) {
 		List<String> paths = new ArrayList<>();

@@ -11,15 +11,15 @@ import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fencing tokens: the czxid of a node, plus the floor at the time of the grant. They grow
- * from each exclusive holder to the next, also when the lock's znode was removed and made
- * again, because every node is created by a later transaction.
+ * Computes fencing tokens. A token is the czxid of a node plus the floor at the time of
+ * the grant. Tokens increase from each exclusive holder to the next, even if the lock's
+ * znode is deleted and recreated, because every node is created by a later transaction.
  *
- * @param floor the floor now
- * @param history the znodes of the floor that the ensemble stores
- * @param kept the tokens of the leases that were held when the floor rose. If a replica
- * does not know such a token, it reports a higher one, which is still below the token of
- * the next holder. A holder that shows its token always gets that token back
+ * @param floor the current floor
+ * @param history the floor znodes that the ensemble stores
+ * @param kept the tokens of the leases that were held when the floor was raised. If a
+ * replica does not know such a token, it reports a higher one, which is still below the
+ * token of the next holder. A holder that presents its token always gets that token back
  */
 public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, Long> kept) {
 
@@ -27,7 +27,7 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	private static final long STEP = 1L << FencingFloor.ELECTION_BITS;
 
 	/**
-	 * The tokens of an ensemble that stores no floor.
+	 * Creates an instance for an ensemble that stores no floor.
 	 * @param epoch the configured epoch
 	 */
 	public FencingTokens(int epoch) {
@@ -35,11 +35,11 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	}
 
 	/**
-	 * Takes a change of the floor's znodes. The floor does not fall.
-	 * @param stored the znodes now
-	 * @param queues the queues before the change. Their holders keep their tokens, and
-	 * their waiters get higher ones
-	 * @return the tokens from now on
+	 * Returns a copy that reflects a change of the floor znodes. The floor never
+	 * decreases.
+	 * @param stored the current floor znodes
+	 * @param queues the queues before the change. If the floor rises, their holders keep
+	 * their tokens, and their waiters get higher ones
 	 */
 	public FencingTokens with(FloorHistory stored, Queues queues) {
 		FencingFloor next = this.floor.atLeast(stored.highest());
@@ -47,17 +47,19 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	}
 
 	/**
-	 * Adds the tokens of holders whose grant this replica has not seen. A holder has held
-	 * its lock at least since the last change of the queue, so it gets the base of that
-	 * transaction. No earlier holder can have had a higher base.
-	 * @param queues the queues
-	 * @param changedAt the last transaction that changed a lock or its queue, for the
-	 * locks where that is known
-	 * @return the tokens from now on
+	 * Returns a copy that also retains tokens for holders whose grant this replica has
+	 * not seen. A holder has held its lock at least since the last change of the queue,
+	 * so it gets the base that was in effect at that transaction. No earlier holder can
+	 * have had a higher base.
+	 * <p>
+	 * Returns this instance if the current floor differs from the stored floor.
+	 * @param queues the current queues
+	 * @param changedAt map from a lock name to the last transaction that changed the lock
+	 * or its queue, if known
 	 */
 	public FencingTokens withHolders(Queues queues, Map<String, Long> changedAt) {
 		if (!this.floor.equals(this.history.highest())) {
-			// Earlier holders may have got a floor that is not stored.
+			// Earlier holders may have received tokens with a floor that is not stored.
 			return this;
 		}
 		return new FencingTokens(this.floor, this.history, ofHolders(queues, (node) -> {
@@ -97,12 +99,11 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	}
 
 	/**
-	 * Whether a token can have been given to the holder in a node. The token's floor need
-	 * not be stored any more. But it is not below the floor at the node's creation, which
-	 * excludes the tokens of older nodes whose czxid has the same lower half.
-	 * @param token the token
+	 * Returns whether a token could have been issued for a node. The token's floor need
+	 * not be stored any more. But it must not be below the floor at the node's creation,
+	 * which excludes the tokens of older nodes whose czxid has the same lower half.
+	 * @param token the token to check
 	 * @param czxid the transaction that created the node
-	 * @return whether it can
 	 */
 	public boolean isOf(long token, long czxid) {
 		if (token < czxid || (token - czxid) % STEP != 0) {
@@ -113,20 +114,26 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 		return height % FencingFloor.ELECTIONS == 0 || height >= this.history.atLeastAt(czxid).height();
 	}
 
+	/**
+	 * Returns whether the czxid is known and can be added to the floor without overflow.
+	 */
 	private boolean canMake(long czxid) {
 		return czxid >= 0 && this.floor.height() <= (Long.MAX_VALUE - czxid) >>> FencingFloor.ELECTION_BITS;
 	}
 
 	/**
-	 * The token of a holder.
-	 * @param node its node
-	 * @return the token
+	 * Returns the token of a holder: its retained token if there is one, or else a token
+	 * with the current floor.
 	 */
 	public long of(QueueNode node) {
 		Long token = keptOf(node);
 		return (token != null) ? token : of(node.czxid());
 	}
 
+	/**
+	 * Returns the retained token of the node's lease, or {@code null} if there is none or
+	 * it does not match the node.
+	 */
 	private @Nullable Long keptOf(QueueNode node) {
 		UUID lease = node.name().lease();
 		Long token = (lease != null) ? this.kept.get(lease) : null;
@@ -134,9 +141,9 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	}
 
 	/**
-	 * The token of a node that is granted now.
+	 * Returns the token for a node that is granted under the current floor.
 	 * @param czxid the transaction that created the node
-	 * @return the token
+	 * @throws IllegalStateException if the czxid is unknown or the token would overflow
 	 */
 	public long of(long czxid) {
 		if (!canMake(czxid)) {
@@ -147,10 +154,8 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	}
 
 	/**
-	 * Reads a token.
-	 * @param token a decimal number, or {@code null}
-	 * @return the number, or {@code null}
-	 * @throws InvalidLockRequestException if it is none
+	 * Parses a decimal token, or returns {@code null} if the argument is {@code null}.
+	 * @throws InvalidLockRequestException if the text is not a non-negative 64-bit number
 	 */
 	public static @Nullable Long parse(@Nullable String token) {
 		if (token == null) {
@@ -163,7 +168,7 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 			}
 		}
 		catch (NumberFormatException ex) {
-			// told below
+			// Rejected below, like a negative number.
 		}
 		throw new InvalidLockRequestException("fencingToken",
 				"a fencing token is a decimal string of a 64-bit number, this one is '" + token + "'");

@@ -9,15 +9,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The znodes of the {@link FencingFloor} that an ensemble stores. They show what the
- * floor was at an earlier transaction. Immutable.
+ * An immutable set of the {@link FencingFloor} znodes that an ensemble stores, used to
+ * determine the floor at an earlier transaction.
  */
 public final class FloorHistory {
 
 	/** The history of an ensemble that stores no floor. */
 	public static final FloorHistory NONE = new FloorHistory(Map.of());
 
-	/** The greatest number of bases that are kept for old leases. */
+	/**
+	 * The maximum number of bases that are retained for old leases.
+	 */
 	static final int MOST_BASES = 100;
 
 	private final Map<String, Raise> raises;
@@ -27,10 +29,10 @@ public final class FloorHistory {
 	}
 
 	/**
-	 * Adds a znode.
-	 * @param name its path below the root of the locks
-	 * @param czxid the transaction that created it, or {@link QueueNode#UNKNOWN_CZXID}
-	 * @return the new history
+	 * Returns a copy that includes the given floor znode.
+	 * @param name the path of the znode relative to the lock root
+	 * @param czxid the transaction that created the znode, or
+	 * {@link QueueNode#UNKNOWN_CZXID}
 	 */
 	public FloorHistory with(String name, long czxid) {
 		Map<String, Raise> all = new HashMap<>(this.raises);
@@ -39,9 +41,8 @@ public final class FloorHistory {
 	}
 
 	/**
-	 * Removes a znode.
-	 * @param name its path below the root of the locks
-	 * @return the new history
+	 * Returns a copy without the given floor znode.
+	 * @param name the path of the znode relative to the lock root
 	 */
 	public FloorHistory without(String name) {
 		Map<String, Raise> all = new HashMap<>(this.raises);
@@ -105,6 +106,10 @@ public final class FloorHistory {
 			.toList();
 	}
 
+	/**
+	 * A floor znode, with the floor that its name encodes and the transaction that
+	 * created it.
+	 */
 	private record Raise(String name, FencingFloor floor, long czxid) {
 
 		boolean isDated() {

@@ -14,34 +14,38 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What stands in the node of a lease, as JSON. Unknown fields are ignored, so that
- * replicas of two versions can share a queue.
+ * The JSON content of a lease's znode. Unknown fields are ignored, so that replicas of
+ * different versions can share a queue.
  * <p>
- * The node is not one of ZooKeeper's TTL nodes. Each server would need a property for
- * them, their age counts from the last write, also while the lease still waits, and they
- * go by the servers' wall clocks.
+ * Leases do not use ZooKeeper's TTL nodes. Those must be enabled by a property on every
+ * server, their age counts from the last write even while the lease is still waiting, and
+ * they depend on the servers' wall clocks.
  *
- * @param owner who asked for it
- * @param mode how it wants the lock
+ * @param owner the owner name that the client specified
+ * @param mode the requested lock mode
  * @param ttlMs the TTL in milliseconds
- * @param metadata as the client gave it
- * @param revoked why an operator has revoked it, or {@code null}: then it is not renewed
- * any more
- * @param principal to whom the lease belongs, {@code null} for anyone: it stands in the
- * node from its creation and never changes, so that who has read it once knows it
- * @param locks the names of all its locks, as they were asked for, where the lease is one
- * of several at once; {@code null} for the lease of one lock. It never changes either
- * @param ending {@code true} if its client has let it end: the TTL counts from then, and
- * the lease is not renewed any more. {@code null} for all others
- * @param principalType the type of the principal's credentials. It is {@code null} if a
- * replica of 0.1.0-preview.2 or older has written the node: then the name alone counts
+ * @param metadata the metadata that the client supplied
+ * @param revoked the reason for which an operator revoked the lease, or {@code null} if
+ * it is not revoked. A revoked lease cannot be renewed
+ * @param principal the principal that owns the lease, or {@code null} if any caller may
+ * use it. The value is set at creation and never changes, so it has to be read only once
+ * @param locks the lock names of a multi-lock lease as requested, or {@code null} for a
+ * single lock. This value never changes either
+ * @param ending {@code true} if the client has scheduled the end of the lease, otherwise
+ * {@code null}. The TTL then counts from that write, and the lease cannot be renewed
+ * @param principalType the type of the principal's credentials, or {@code null} if a
+ * replica of 0.1.0-preview.2 or older wrote the znode. In that case, only the principal's
+ * name is compared
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<String, String> metadata,
 		@Nullable String revoked, @Nullable String principal, @Nullable List<String> locks, @Nullable Boolean ending,
 		@Nullable String principalType) {
 
-	/** Where the nanoseconds of 64 bits, and sums of them, are far from their end. */
+	/**
+	 * The maximum TTL, which keeps 64-bit nanosecond values and their sums far from
+	 * overflow.
+	 */
 	public static final Duration LONGEST_TTL = Duration.ofDays(36_500);
 
 	/** By default, Jackson ignores the fields that a later version adds. */
@@ -57,9 +61,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * What a request wants.
-	 * @param request the request
-	 * @return the data of a new lease
+	 * Creates the data of a new lease from an acquire request.
 	 */
 	public static LeaseData of(AcquireRequest request) {
 		return new LeaseData(request.owner(), request.mode(), request.ttl().toMillis(), request.metadata(), null,
@@ -68,9 +70,9 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * Reads the data of a node that is named as a lease's.
-	 * @param bytes the data
-	 * @return the lease, or {@code null} if the node is somebody else's
+	 * Parses the data of a znode whose name has the format of a lease.
+	 * @return the lease data, or {@code null} if the bytes are not JSON with a mode and a
+	 * valid TTL, which means that another kind of client created the znode
 	 */
 	@SuppressWarnings("ConstantValue") // Jackson does not know that the mode is not null
 	public static @Nullable LeaseData parse(byte @Nullable [] bytes) {
@@ -89,9 +91,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * The same, revoked.
-	 * @param reason why
-	 * @return the data
+	 * Returns a copy that is marked as revoked for the given reason.
 	 */
 	public LeaseData revoked(String reason) {
 		return new LeaseData(this.owner, this.mode, this.ttlMs, this.metadata, reason, this.principal, this.locks,
@@ -99,9 +99,8 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * The same, which ends after a time.
-	 * @param time the time, which counts from the write
-	 * @return the data
+	 * Returns a copy that is marked as ending, with the given time as its TTL.
+	 * @param time the remaining lifetime, counted from the write
 	 */
 	public LeaseData endingAfter(Duration time) {
 		return new LeaseData(this.owner, this.mode, Math.max(1, time.toMillis()), this.metadata, this.revoked,
@@ -109,19 +108,20 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * Whether its client has let it end.
-	 * @return whether it is not renewed any more
+	 * Returns whether the client has scheduled the end of the lease, so that it can no
+	 * longer be renewed.
 	 */
 	public boolean ends() {
 		return Boolean.TRUE.equals(this.ending);
 	}
 
 	/**
-	 * What a request wants, in a node that is there: it stays whose it is, and its TTL
-	 * may grow, never shrink. A copy of an earlier request, which was on its way for
-	 * long, must not shorten the time that a holder counts on.
-	 * @param node what stands in the node
-	 * @return what is to stand there
+	 * Merges this requested data into the data of an existing znode. The stored
+	 * principal, locks and ending flag are preserved. The TTL may grow but never shrinks,
+	 * because a delayed duplicate of an earlier request must not shorten the time that a
+	 * holder relies on.
+	 * @param node the data that is currently stored
+	 * @return the data to write
 	 */
 	public LeaseData mergedInto(LeaseData node) {
 		return new LeaseData(this.owner, this.mode, Math.max(this.ttlMs, node.ttlMs), this.metadata, this.revoked,
@@ -129,25 +129,19 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * Writes it.
-	 * @return JSON
+	 * Serializes this data as JSON.
 	 */
 	public byte[] bytes() {
 		return WRITER.writeValueAsBytes(this);
 	}
 
 	/**
-	 * How long the lease lives after each write.
-	 * @return the TTL
+	 * Returns how long the lease lives after each write.
 	 */
 	public Duration ttl() {
 		return Duration.ofMillis(this.ttlMs);
 	}
 
-	/**
-	 * The TTL in nanoseconds.
-	 * @return the TTL
-	 */
 	public long ttlNanos() {
 		return ttl().toNanos();
 	}

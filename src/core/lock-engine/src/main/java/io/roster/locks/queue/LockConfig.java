@@ -9,20 +9,23 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What stands in a lock's own znode, as JSON. While that znode lives only the permits of
- * a semaphore change, and they only grow: all else changes in the transaction that
- * deletes the empty znode and makes it again. So it is read once for each czxid, and
- * again when the znode was written to.
+ * The declaration of a lock, stored as JSON in the lock's znode.
+ * <p>
+ * During the lifetime of that znode, the only possible change is an increase of a
+ * semaphore's permits. Any other change deletes and recreates the empty znode in one
+ * transaction. The data is therefore read once per czxid, and again after each write.
  *
- * @param kind what the lock was declared as, or {@code null} where it was not: then its
- * first node makes the kind, for as long as the queue is not empty
- * @param permits how many may hold a semaphore at once, from 1 up; {@code null} for other
- * kinds, which have one
+ * @param kind the declared kind, or {@code null} if the lock is undeclared. In that case,
+ * the first node determines the kind until the queue is empty
+ * @param permits the number of concurrent holders of a semaphore, at least 1, or
+ * {@code null} for the other kinds, which have one permit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 
-	/** Not declared. */
+	/**
+	 * The configuration of an undeclared lock.
+	 */
 	public static final LockConfig NONE = new LockConfig(null, null);
 
 	/** By default, Jackson ignores the fields that a later version adds. */
@@ -30,15 +33,17 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 
 	private static final byte[] NOTHING = JSON.writeValueAsBytes(NONE);
 
-	/** A semaphore has at least one permit, also if its znode says less. */
+	/**
+	 * Normalizes the permits: at least 1 for a semaphore, even if the stored value is
+	 * lower, and {@code null} for other kinds.
+	 */
 	public LockConfig {
 		permits = (kind == LockKind.SEMAPHORE) ? Math.max(1, (permits != null) ? permits : 1) : null;
 	}
 
 	/**
-	 * Reads the data of a lock's znode.
-	 * @param bytes the data
-	 * @return what it declares; data of somebody else's declares nothing
+	 * Parses the data of a lock's znode. Returns {@link #NONE} if the data is missing or
+	 * in a foreign format.
 	 */
 	public static LockConfig parse(byte @Nullable [] bytes) {
 		if (bytes == null || bytes.length == 0) {
@@ -54,52 +59,47 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	}
 
 	/**
-	 * Whether Roster has written the data of a lock's znode, and not a client that made
-	 * the lock for itself.
-	 * @param bytes the data
-	 * @return whether it is Roster's
+	 * Returns whether the data of a lock's znode was written by Roster, rather than by a
+	 * ZooKeeper client that created the lock itself.
 	 */
 	public static boolean isOwn(byte @Nullable [] bytes) {
 		return Arrays.equals(NONE.bytes(), bytes) || parse(bytes).declared();
 	}
 
 	/**
-	 * Writes it.
-	 * @return JSON; an empty object where nothing is declared, so that Roster's znodes
-	 * are known
+	 * Serializes this configuration as JSON. An undeclared lock is written as an empty
+	 * object, so that Roster can recognize its own znodes.
 	 */
 	public byte[] bytes() {
 		return declared() ? JSON.writeValueAsBytes(this) : NOTHING.clone();
 	}
 
 	/**
-	 * How many may hold the lock at once, other than by sharing it.
-	 * @return the permits, 1 for other kinds than a semaphore
+	 * Returns the number of non-shared holders that the lock allows: the permits of a
+	 * semaphore, or 1 for other kinds.
 	 */
 	public int permitsOrOne() {
 		return (this.permits != null) ? this.permits : 1;
 	}
 
 	/**
-	 * Whether it declares a semaphore.
-	 * @return whether it does
+	 * Returns whether the lock is declared as a semaphore.
 	 */
 	public boolean semaphore() {
 		return this.kind == LockKind.SEMAPHORE;
 	}
 
 	/**
-	 * Whether a lock may become one of this kind without being empty.
-	 * @param now what the lock is declared as
-	 * @return whether only the permits grow
+	 * Returns whether this configuration only increases the permits of a semaphore. Such
+	 * a change is allowed while the queue is not empty.
+	 * @param now the current configuration of the lock
 	 */
 	public boolean raises(LockConfig now) {
 		return semaphore() && now.semaphore() && permitsOrOne() > now.permitsOrOne();
 	}
 
 	/**
-	 * Whether it declares anything.
-	 * @return whether it does
+	 * Returns whether a kind has been declared for the lock.
 	 */
 	public boolean declared() {
 		return this.kind != null;

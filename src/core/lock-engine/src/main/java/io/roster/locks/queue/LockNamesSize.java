@@ -3,46 +3,47 @@ package io.roster.locks.queue;
 import java.nio.charset.StandardCharsets;
 
 /**
- * How long the names of some locks are together.
+ * The number and the total size of a set of lock names.
  *
- * @param count how many locks there are
- * @param bytes what they take where ZooKeeper lists them
+ * @param count the number of locks
+ * @param bytes the size of the names in a ZooKeeper response that lists them
  */
 public record LockNamesSize(int count, int bytes) {
 
-	/** No locks. */
+	/**
+	 * The size of an empty set.
+	 */
 	public static final LockNamesSize NONE = new LockNamesSize(0, 0);
 
-	/** In front of each name, ZooKeeper sends its length. */
+	/**
+	 * The size of the length prefix that ZooKeeper sends before each name.
+	 */
 	private static final int LENGTH = 4;
 
 	/**
-	 * With one more lock.
-	 * @param lock its name
-	 * @return the size
+	 * Returns the size after adding the given lock name.
 	 */
 	public LockNamesSize plus(String lock) {
 		return new LockNamesSize(this.count + 1, this.bytes + bytes(lock));
 	}
 
 	/**
-	 * Without one of the locks.
-	 * @param lock its name
-	 * @return the size
+	 * Returns the size after removing the given lock name.
 	 */
 	public LockNamesSize minus(String lock) {
 		return new LockNamesSize(this.count - 1, this.bytes - bytes(lock));
 	}
 
 	/**
-	 * With other locks.
-	 * @param other their size
-	 * @return the size
+	 * Returns the sum of this size and the given size.
 	 */
 	public LockNamesSize plus(LockNamesSize other) {
 		return new LockNamesSize(this.count + other.count, this.bytes + other.bytes);
 	}
 
+	/**
+	 * Returns the size of a name in UTF-8, including its length prefix.
+	 */
 	private static int bytes(String lock) {
 		return LENGTH + lock.getBytes(StandardCharsets.UTF_8).length;
 	}

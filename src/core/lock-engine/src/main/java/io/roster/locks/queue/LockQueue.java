@@ -14,38 +14,43 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The queue of one lock, and the rule that says who holds it. Immutable.
+ * The immutable queue of one lock, including the rule that determines its holders.
  * <p>
  * The holders are the first nodes of the line. The next node joins them if a permit is
- * free, or nobody holds, or it and all holders are shared. A change moves this border,
- * and looks only at the nodes that the border passes.
+ * free, if there is no holder, or if that node and all holders are shared. A change moves
+ * the boundary between holders and waiters, and examines only the nodes that the boundary
+ * passes. All times are nanoseconds of the replica's monotonic clock.
  *
  * @param lock the name of the lock
- * @param czxid the transaction that created the lock's own znode, or unknown
- * @param config what the lock was declared as when that was read last, {@code null} if it
- * never was. While the znode lives, only the permits grow
- * @param isConfigCurrent whether {@code config} is known and, as far as this replica
- * knows, nobody can have written to the lock's znode since
- * @param line the nodes that count, in their order
+ * @param czxid the transaction that created the lock's znode, or
+ * {@link QueueNode#UNKNOWN_CZXID}
+ * @param config the declaration of the lock as last read, or {@code null} if it has not
+ * been read. While the znode exists, the only possible change is an increase of the
+ * permits
+ * @param isConfigCurrent whether {@code config} has been read and, as far as this replica
+ * knows, the znode cannot have been modified since
+ * @param line the holders and waiters, in queue order
  * @param released the nodes that were handed over: their clients have released them at
- * this replica, and the deletes are on their way. Nodes that this replica deletes for
+ * this replica, and the deletes are in flight. Nodes that this replica deletes for
  * another reason stay in the line until they are gone
- * @param holders how many nodes hold the lock
- * @param lastHolder the last of the holders
- * @param readWrites how many of all nodes are named as those of a read-write lock
- * @param idleSince since when nobody has used the lock, if nobody does
- * @param numbering which numbers the nodes had that this replica has seen
+ * @param holders the number of nodes that hold the lock
+ * @param lastHolder the name of the last holder in the line, or {@code null} if there is
+ * none
+ * @param readWrites the number of nodes, including released ones, whose names have the
+ * format of a read-write lock
+ * @param idleSince the time at which the queue became empty. Only meaningful while it is
+ * empty
+ * @param numbering the state of the sequence numbers that this replica has observed
  */
 public record LockQueue(String lock, long czxid, @Nullable LockConfig config, boolean isConfigCurrent,
 		TreePMap<NodeName, QueueNode> line, TreePMap<NodeName, QueueNode> released, int holders,
 		@Nullable NodeName lastHolder, int readWrites, long idleSince, Numbering numbering) {
 
 	/**
-	 * An empty queue.
+	 * Creates an empty queue whose configuration has not been read.
 	 * @param lock the name of the lock
-	 * @param czxid the transaction that created the lock's own znode
-	 * @param now the time
-	 * @return the queue
+	 * @param czxid the transaction that created the lock's znode
+	 * @param now the current time
 	 */
 	public static LockQueue empty(String lock, long czxid, long now) {
 		return new LockQueue(lock, czxid, null, false, TreePMap.empty(), TreePMap.empty(), 0, null, 0, now,
@@ -53,10 +58,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * The lock's own znode is there, or somebody has written to it: what it declares is
-	 * to be read.
+	 * Returns a copy whose configuration must be read again, because the lock's znode was
+	 * discovered or modified. The previous configuration is retained only if the czxid is
+	 * known and unchanged.
 	 * @param znodeCzxid the transaction that created the znode
-	 * @return the queue
 	 */
 	public LockQueue withOutdatedConfig(long znodeCzxid) {
 		boolean same = this.czxid == znodeCzxid && znodeCzxid != QueueNode.UNKNOWN_CZXID;
@@ -65,11 +70,12 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * The lock's own znode was read, or made.
+	 * Returns a copy with the given configuration, and with the holders adjusted to its
+	 * permits. Called after the lock's znode has been read or created. Returns this queue
+	 * if the czxid belongs to a different znode.
 	 * @param znodeCzxid the transaction that created the znode
-	 * @param read what it declares
-	 * @param now the time
-	 * @return the queue, in which others may hold the lock
+	 * @param read the configuration in the znode
+	 * @param now the current time
 	 */
 	public LockQueue withConfig(long znodeCzxid, LockConfig read, long now) {
 		boolean isKnown = znodeCzxid != QueueNode.UNKNOWN_CZXID;
@@ -83,10 +89,8 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * Takes in a node, or puts what is known now in the place of what was known of it.
-	 * @param node the node
-	 * @param now the time
-	 * @return the queue
+	 * Returns a copy in which the given node is added, or replaces the node of the same
+	 * name. Adding a node updates the holders.
 	 */
 	public LockQueue with(QueueNode node, long now) {
 		if (this.released.containsKey(node.name())) {
@@ -101,16 +105,15 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		if (!isNew) {
 			return queue;
 		}
-		// Curator's downgrade makes a node in front of others.
+		// When Curator downgrades a write lock, it creates a node ahead of existing
+		// nodes.
 		boolean isBehind = this.lastHolder == null || this.lastHolder.compareTo(node.name()) < 0;
 		return isBehind ? queue.admitWaiters(this.holders, this.lastHolder, now) : queue.admitWaiters(0, null, now);
 	}
 
 	/**
-	 * Takes out a node that is gone.
-	 * @param name the name of the node
-	 * @param now the time
-	 * @return the queue
+	 * Returns a copy without the given deleted node, in which eligible waiters have
+	 * become holders. Returns this queue if the node is unknown.
 	 */
 	public LockQueue without(NodeName name, long now) {
 		QueueNode node = find(name);
@@ -121,11 +124,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * The client of a node has released it, and its delete is on its way: the node does
-	 * not count any more.
-	 * @param name the name of the node
-	 * @param now the time
-	 * @return the queue
+	 * Returns a copy in which the given node has moved from the line to the released
+	 * nodes, so that it no longer blocks waiters. Called when the client has released the
+	 * node and the delete is in flight. Returns this queue if the node is not in the
+	 * line.
 	 */
 	public LockQueue handedOver(NodeName name, long now) {
 		QueueNode node = this.line.get(name);
@@ -133,11 +135,9 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * The delete of a node that was handed over is lost or refused: the node counts
-	 * again.
-	 * @param name the name of the node
-	 * @param now the time
-	 * @return the queue
+	 * Returns a copy in which a released node is back in the line and the holders are
+	 * recomputed. Called when the delete of the node was lost or rejected. Returns this
+	 * queue if the node is not among the released nodes.
 	 */
 	public LockQueue countingAgain(NodeName name, long now) {
 		QueueNode node = this.released.get(name);
@@ -148,15 +148,19 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * The same queue after a look at its numbers.
-	 * @param seen which numbers this replica has seen
-	 * @return the queue
+	 * Returns a copy with the given state of the sequence numbers.
 	 */
 	public LockQueue withNumbering(Numbering seen) {
 		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line, this.released,
 				this.holders, this.lastHolder, this.readWrites, this.idleSince, seen);
 	}
 
+	/**
+	 * Returns a copy without the given node in the line, in which eligible waiters have
+	 * become holders. Starts the idle time if the queue is now empty.
+	 * @param released the released nodes of the copy
+	 * @param readWrites the number of read-write nodes in the copy
+	 */
 	private LockQueue outOfLine(NodeName name, TreePMap<NodeName, QueueNode> released, int readWrites, long now) {
 		boolean held = holds(name);
 		TreePMap<NodeName, QueueNode> rest = this.line.minus(name);
@@ -168,9 +172,11 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * Lets nodes in behind those of which it is known that they hold.
-	 * @param count how many these are
-	 * @param border the last of them
+	 * Returns a copy in which the nodes after the known holders become holders, in order,
+	 * until one of them has to wait.
+	 * @param count the number of known holders, or 0 to recompute all holders
+	 * @param border the last known holder, or {@code null} to start at the head of the
+	 * line
 	 */
 	private LockQueue admitWaiters(int count, @Nullable NodeName border, long now) {
 		TreePMap<NodeName, QueueNode> nodes = this.line;
@@ -190,28 +196,32 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 				end, this.readWrites, this.idleSince, this.numbering);
 	}
 
-	/** Whether the next node holds the lock together with those that do. */
+	/**
+	 * Returns whether the next node can join the given number of holders, because a
+	 * permit is free or because the node and the holders are all shared.
+	 */
 	private boolean joins(int holding, boolean isShared) {
 		return holding < permits() || (permits() == 1 && isShared && this.line.firstKey().shared());
 	}
 
 	/**
-	 * Whether a new node would hold the lock at once.
-	 * @param mode how the lock is wanted
-	 * @return whether it would, as far as this replica knows
+	 * Returns whether a new node with the given mode would hold the lock immediately, as
+	 * far as this replica knows.
 	 */
 	public boolean isFree(Mode mode) {
 		return waiters() == 0 && joins(this.holders, mode == Mode.SHARED);
 	}
 
+	/**
+	 * Returns 1 if the node's name has the format of a read-write lock, and 0 otherwise.
+	 */
 	private static int readWrite(QueueNode node) {
 		return (node.name().kind() == LockKind.READ_WRITE) ? 1 : 0;
 	}
 
 	/**
-	 * Finds a node, also one that was handed over.
-	 * @param name its name
-	 * @return the node, or {@code null} if it is not here
+	 * Returns the node with the given name from the line or the released nodes, or
+	 * {@code null} if there is none.
 	 */
 	public @Nullable QueueNode find(NodeName name) {
 		QueueNode node = this.line.get(name);
@@ -219,18 +229,15 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * Whether a node holds the lock.
-	 * @param name its name
-	 * @return whether it does
+	 * Returns whether the node with the given name holds the lock.
 	 */
 	public boolean holds(NodeName name) {
 		return this.lastHolder != null && name.compareTo(this.lastHolder) <= 0 && this.line.containsKey(name);
 	}
 
 	/**
-	 * The nodes that hold the lock and did not before.
-	 * @param before the queue before, or {@code null} if there was none
-	 * @return the nodes, in order
+	 * Returns the nodes that have become holders since an earlier state, in queue order.
+	 * @param before the earlier state of the queue, or {@code null} if the queue is new
 	 */
 	public List<QueueNode> newHolders(@Nullable LockQueue before) {
 		List<QueueNode> nodes = new ArrayList<>();
@@ -246,34 +253,29 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * How many nodes that count stand in front of one.
-	 * @param name the name of the node
-	 * @return 0 for the first
+	 * Returns the number of holders and waiters ahead of the given node.
 	 */
 	public int position(NodeName name) {
 		return this.line.headMap(name).size();
 	}
 
 	/**
-	 * How many may hold the lock at once, other than by sharing it. One, as long as it is
-	 * not known what was declared: who knows less grants later.
-	 * @return the permits
+	 * Returns the number of non-shared holders that the lock allows. Returns 1 while the
+	 * configuration is unknown, which can only delay a grant.
 	 */
 	public int permits() {
 		return (this.config != null) ? this.config.permitsOrOne() : 1;
 	}
 
 	/**
-	 * Counts the nodes that wait.
-	 * @return how many there are
+	 * Returns the number of waiting nodes.
 	 */
 	public int waiters() {
 		return this.line.size() - this.holders;
 	}
 
 	/**
-	 * The nodes that hold the lock.
-	 * @return the nodes in order
+	 * Returns the nodes that hold the lock, in queue order.
 	 */
 	public Collection<QueueNode> holding() {
 		return (this.lastHolder != null) ? this.line.headMap(this.lastHolder, true).values() : List.of();
@@ -295,41 +297,38 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * The nodes that wait.
-	 * @return the nodes in order
+	 * Returns the waiting nodes, in queue order.
 	 */
 	public Collection<QueueNode> waiting() {
 		return ((this.lastHolder != null) ? this.line.tailMap(this.lastHolder, false) : this.line).values();
 	}
 
 	/**
-	 * The first holders and the first waiters.
-	 * @param most how many of each
-	 * @return the nodes in order
+	 * Returns the first holders followed by the first waiters, in queue order.
+	 * @param most the limit, which applies separately to holders and waiters
 	 */
 	public List<QueueNode> first(int most) {
 		return Stream.concat(holding().stream().limit(most), waiting().stream().limit(most)).toList();
 	}
 
 	/**
-	 * Whether no node stands here.
-	 * @return whether there is none, not even one that was handed over
+	 * Returns whether the queue has no holders, waiters or released nodes.
 	 */
 	public boolean isEmpty() {
 		return this.line.isEmpty() && this.released.isEmpty();
 	}
 
 	/**
-	 * Whether the lock counts for the limit: somebody stands in it, or has declared it.
-	 * @return whether it does
+	 * Returns whether the lock counts toward the maximum number of locks, because it has
+	 * nodes or is declared.
 	 */
 	public boolean isUsed() {
 		return !isEmpty() || declared() != null;
 	}
 
 	/**
-	 * For whom the lock counts: to whom its first lease belongs.
-	 * @return the principal; {@code null} where that is nobody, or not known
+	 * Returns the principal of the first node, whose quota the lock counts toward.
+	 * Returns {@code null} if the line is empty, or that node has no known principal.
 	 */
 	public @Nullable String principal() {
 		QueueNode first = this.line.isEmpty() ? null : this.line.get(this.line.firstKey());
@@ -337,16 +336,16 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * What the lock was declared as.
-	 * @return the kind, or {@code null} where it was not, or that is not known
+	 * Returns the declared kind, or {@code null} if the lock is undeclared or its
+	 * configuration has not been read.
 	 */
 	public @Nullable LockKind declared() {
 		return (this.config != null) ? this.config.kind() : null;
 	}
 
 	/**
-	 * What the lock is now: as declared, else as its first node.
-	 * @return the kind
+	 * Returns the effective kind of the lock: the declared kind, or else the kind of the
+	 * first node. An empty, undeclared lock is a mutex.
 	 */
 	public LockKind kind() {
 		LockKind declared = declared();
@@ -365,18 +364,16 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * Whether nodes of a mutex and nodes of a read-write lock stand here.
-	 * @return whether both do
+	 * Returns whether the queue contains both mutex nodes and read-write nodes.
 	 */
 	public boolean isMixed() {
 		return this.readWrites > 0 && this.readWrites < this.line.size() + this.released.size();
 	}
 
 	/**
-	 * The kind of a new node: as declared, else the kind that the mode makes, else as the
-	 * first node.
-	 * @param mode how the lock is wanted
-	 * @return the kind
+	 * Returns the kind for a new node with the given mode. This is the declared kind if
+	 * there is one, {@code READ_WRITE} for a shared node, and the current {@link #kind()}
+	 * otherwise.
 	 */
 	public LockKind kindFor(Mode mode) {
 		LockKind declared = declared();
@@ -384,9 +381,8 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * Whether a node would be created now, and named as it is.
-	 * @param node the node
-	 * @return whether it would
+	 * Returns whether a node is compatible with the kind of the lock: its mode is
+	 * supported, and a new node with that mode would get the same name format.
 	 */
 	public boolean fits(QueueNode node) {
 		LockKind wanted = kindFor(node.mode());

@@ -1,7 +1,7 @@
 package io.roster.locks.queue;
 
 /**
- * Where a node stands.
+ * The key that identifies a node across all queues.
  *
  * @param lock the name of the lock
  * @param name the name of the node

@@ -8,21 +8,26 @@ import io.roster.locks.Mode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a node in a queue. Nodes are ordered by their ten-digit suffix, as
- * Curator's {@code StandardLockInternalsDriver} orders them; the name breaks a tie,
- * because Curator's downgrade makes its read node with its write node's number.
+ * The parsed name of a node in a lock queue.
+ * <p>
+ * Nodes are ordered by their ten-digit suffix, as in Curator's
+ * {@code StandardLockInternalsDriver}. Ties are broken by the full name, because Curator
+ * reuses the number of the write node for the read node when it downgrades a lock.
  *
  * @param text the name of the znode
- * @param sequence the number at its end
- * @param kind the kind of lock whose nodes are named so
- * @param shared whether the node shares the lock with its like
- * @param lease the lease whose node would be named so, if its data says that it is one;
- * Curator's recipes make such names too
+ * @param sequence the sequence number at the end of the name
+ * @param kind the kind of lock that uses this name format
+ * @param shared whether the name denotes a shared (read) node
+ * @param lease the UUID in the name, or {@code null} if the name does not have the format
+ * of a lease. Curator's recipes use the same format, so only the data shows whether the
+ * node is a lease
  */
 public record NodeName(String text, long sequence, LockKind kind, boolean shared,
 		@Nullable UUID lease) implements Comparable<NodeName> {
 
-	/** How many digits the ensemble puts at the end. */
+	/**
+	 * The number of digits in the sequence number that ZooKeeper appends.
+	 */
 	private static final int DIGITS = 10;
 
 	private static final String PROTECTED = "_c_";
@@ -36,10 +41,8 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 	private static final String WRITE = "__WRIT__";
 
 	/**
-	 * Reads a name.
-	 * @param text the name of a znode
-	 * @return the name, or {@code null} if it has no sequence number and so no place in
-	 * the order
+	 * Parses the name of a znode. Returns {@code null} if the name has no sequence
+	 * number, and therefore no position in the queue.
 	 */
 	public static @Nullable NodeName parse(String text) {
 		int end = text.length() - DIGITS;
@@ -57,6 +60,10 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 		return new NodeName(text, sequence, kind, shared, lease(prefix));
 	}
 
+	/**
+	 * Extracts the lease id from a name without its sequence number. Returns {@code null}
+	 * if the name does not have the format of a lease.
+	 */
 	private static @Nullable UUID lease(String prefix) {
 		if (!prefix.startsWith(PROTECTED) || prefix.length() <= END_OF_LEASE || prefix.charAt(END_OF_LEASE) != '-') {
 			return null;
@@ -68,11 +75,8 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 	}
 
 	/**
-	 * The name of a lease's node up to the number that the ensemble adds.
-	 * @param lease the id of the lease
-	 * @param kind what the lock is
-	 * @param mode how it is wanted
-	 * @return the prefix
+	 * Builds the name for the node of a lease, without the sequence number that ZooKeeper
+	 * appends.
 	 */
 	public static String prefix(UUID lease, LockKind kind, Mode mode) {
 		String side = (mode == Mode.SHARED) ? READ : WRITE;
@@ -80,8 +84,7 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 	}
 
 	/**
-	 * How the name says that the lock is wanted.
-	 * @return the mode
+	 * Returns the lock mode that the name denotes.
 	 */
 	public Mode mode() {
 		return this.shared ? Mode.SHARED : Mode.EXCLUSIVE;

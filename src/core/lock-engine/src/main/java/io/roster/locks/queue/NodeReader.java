@@ -4,17 +4,16 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * Reads from the ensemble what the queues do not know. What is read goes into the
- * {@link Queues}.
+ * Loads missing or outdated data from the ensemble into the {@link Queues}.
  */
 @FunctionalInterface
 public interface NodeReader {
 
 	/**
-	 * Reads nodes, and what locks were declared as.
-	 * @param nodes the nodes
-	 * @param locks the names of the locks
-	 * @param then takes whether the ensemble answered, in the serial executor
+	 * Reads the data of nodes and the configurations of locks asynchronously.
+	 * @param nodes the nodes to read
+	 * @param locks the names of the locks whose configurations to read
+	 * @param then receives whether the ensemble replied. Is called in the serial executor
 	 */
 	void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> then);
 

@@ -3,26 +3,32 @@ package io.roster.locks.queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which numbers the nodes of a queue had that this replica has seen. ZooKeeper hides the
- * events of znodes that this replica may not read. It numbers all znodes that are created
- * in a queue. So if a number is missing, a hidden node may stand in the queue, and the
- * names in the queue must be listed.
+ * An immutable tracker of the sequence numbers in a queue, used to detect hidden nodes.
+ * <p>
+ * ZooKeeper sends no events for znodes that this replica is not allowed to read, but it
+ * numbers all znodes that are created in a queue. A gap in the numbers therefore means
+ * that the queue may contain a hidden node, and that its children must be listed.
  *
- * @param next the number of the next node, or {@code null} if it is not known
+ * @param next the expected number of the next node, or {@code null} if it is unknown
  * @param isComplete whether this replica knows all nodes in the queue
  */
 public record Numbering(@Nullable Long next, boolean isComplete) {
 
-	/** All nodes that were there were listed, and the next number is not known. */
+	/**
+	 * The state of a queue whose nodes have all been listed, but whose next number is
+	 * unknown.
+	 */
 	static final Numbering UNKNOWN = new Numbering(null, true);
 
-	/** The queue is new. */
+	/**
+	 * The state of a newly created queue.
+	 */
 	public static final Numbering NEW = new Numbering(0L, true);
 
 	/**
-	 * A node was created.
-	 * @param name its name, {@code null} for a name without a number
-	 * @return the numbers with it
+	 * Returns the state after a node has been created. The result is marked as incomplete
+	 * if a number was skipped or the expected number was unknown.
+	 * @param name the name of the node, or {@code null} if it has no sequence number
 	 */
 	public Numbering created(@Nullable NodeName name) {
 		Long expected = this.next;
@@ -34,9 +40,9 @@ public record Numbering(@Nullable Long next, boolean isComplete) {
 	}
 
 	/**
-	 * The names in the queue were listed, or are to be listed.
-	 * @param isListed whether they were
-	 * @return the same numbers
+	 * Returns a copy that is marked as complete or incomplete.
+	 * @param isListed {@code true} if the children have been listed, {@code false} if
+	 * they still need to be listed
 	 */
 	public Numbering listed(boolean isListed) {
 		return new Numbering(this.next, isListed);

@@ -8,28 +8,30 @@ import io.roster.locks.Mode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a queue as this replica knows it: a holder or a waiter. Immutable; its
- * identity is its czxid. Times are nanoseconds of the replica's monotonic clock.
+ * This replica's immutable view of a holder or waiter in a queue. A node is identified by
+ * its czxid. All times are nanoseconds of the replica's monotonic clock.
  * <p>
- * A write starts the TTL anew, because it may be a renewal. A lost connection does the
- * same, because it may hide a write. Then the version is not known, and the node is read.
- * If the version is the one from before, nobody has renewed the lease, and the read puts
- * the start of the TTL back. A revocation is a write, but no renewal.
+ * A write restarts the TTL, because it may be a renewal. A connection loss also restarts
+ * the TTL, because a write may have been missed. In both cases, the version becomes
+ * unknown and the node is read again. If the version turns out to be unchanged, the lease
+ * was not renewed, and the earlier start of the TTL is restored. A revocation is a write,
+ * but not a renewal.
  *
  * @param lock the name of the lock
  * @param name the name of the znode
- * @param czxid the transaction that created the node, or {@link #UNKNOWN_CZXID}, for a
- * moment with servers older than 3.9
- * @param firstSeenAt when this replica saw the node first
- * @param ttlStart from when its TTL counts: when the last event of the node came. If a
- * read shows that nobody has renewed the lease, the TTL counts from before that event
- * @param lastKnownVersion the version that this replica has read or written last, if any;
- * it may be outdated
- * @param version the version of the data, as long as the node {@link #isDataCurrent()}
- * @param type whose node it is
- * @param data the lease that stood in the node when it was read or written last; somebody
- * may have written to it since. {@code null} where the node is no lease, or unread
- * @param heldSince when the node came to hold its lock, {@code null} if it never did
+ * @param czxid the transaction that created the node, or {@link #UNKNOWN_CZXID}, which
+ * occurs briefly with servers older than 3.9
+ * @param firstSeenAt the time at which this replica first saw the node
+ * @param ttlStart the time from which the TTL counts. This is the arrival of the node's
+ * last event, or an earlier time if a read has shown that the lease was not renewed
+ * @param lastKnownVersion the version that this replica last read or wrote, if any. It
+ * may be outdated
+ * @param version the data version, which is valid only if {@link #isDataCurrent()}
+ * @param type the type of the node
+ * @param data the lease data as last read or written, which may be outdated, or
+ * {@code null} if the node is unread or not a lease
+ * @param heldSince the time at which the node became a holder, or {@code null} if it
+ * never did
  */
 public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt, long ttlStart,
 		@Nullable KnownVersion lastKnownVersion, int version, Type type, @Nullable LeaseData data,
@@ -38,16 +40,18 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	/** A czxid that is not known yet. */
 	public static final long UNKNOWN_CZXID = -1;
 
-	/** The version since the last event. No znode has it, so that no write succeeds. */
+	/**
+	 * The placeholder version of a node that has not been read since its last event. No
+	 * znode has this version, so a conditional write with it fails.
+	 */
 	private static final int OUTDATED = Integer.MIN_VALUE;
 
 	/**
-	 * A node that is new.
+	 * Creates a node whose data has not been read yet.
 	 * @param lock the name of the lock
 	 * @param name the name of the znode
-	 * @param czxid the transaction that created it
-	 * @param now when its event came
-	 * @return the node
+	 * @param czxid the transaction that created the znode
+	 * @param now the time at which the creation event arrived
 	 */
 	public static QueueNode created(String lock, NodeName name, long czxid, long now) {
 		return new QueueNode(lock, name, czxid, now, now, null, OUTDATED, Type.UNREAD, null, null);
@@ -64,82 +68,80 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	}
 
 	/**
-	 * Where it stands.
-	 * @return the lock and the name
+	 * Returns the key that consists of the lock name and the node name.
 	 */
 	public NodeKey key() {
 		return new NodeKey(this.lock, this.name);
 	}
 
 	/**
-	 * Whether a czxid is this node's, and not that of one made later under its path.
-	 * @param otherCzxid a czxid
-	 * @return whether it may be
+	 * Returns whether the given czxid may belong to this node, rather than to a later
+	 * znode with the same path. An unknown czxid on either side counts as a match.
 	 */
 	public boolean isSame(long otherCzxid) {
 		return this.czxid == otherCzxid || this.czxid == UNKNOWN_CZXID || otherCzxid == UNKNOWN_CZXID;
 	}
 
 	/**
-	 * Whether ZooKeeper hides its events, as far as this replica knows: it may not read
-	 * the node.
-	 * @return whether only its name is known
+	 * Returns whether only the name of the node is known, and not its czxid. This
+	 * indicates that the replica is not allowed to read the node, and receives no events
+	 * for it.
 	 */
 	public boolean isHidden() {
 		return this.czxid == UNKNOWN_CZXID;
 	}
 
 	/**
-	 * Whether its data was read, or written here, and nobody has written to it since.
-	 * @return whether its data and version are those in the ensemble, as far as is known
+	 * Returns whether the data and version are up to date: this replica has read or
+	 * written them, and knows of no later write.
 	 */
 	public boolean isDataCurrent() {
 		return this.version != OUTDATED;
 	}
 
 	/**
-	 * The lease that stands here, or may stand here.
-	 * @return the id; {@code null} where the node is a session's or somebody else's
+	 * Returns the lease id in the name if the node is a lease or is still unread. Returns
+	 * {@code null} for the nodes of sessions and other clients.
 	 */
 	public @Nullable UUID lease() {
 		return (this.type == Type.UNREAD || this.type == Type.LEASE) ? this.name.lease() : null;
 	}
 
 	/**
-	 * How it was asked for; until it is read as its name says.
-	 * @return the mode
+	 * Returns the mode in the lease data, or the mode that the name denotes if there is
+	 * no data.
 	 */
 	public Mode mode() {
 		return (this.data != null) ? this.data.mode() : this.name.mode();
 	}
 
 	/**
-	 * Who asked for the lease in it, as far as it is read.
-	 * @return the owner
+	 * Returns the owner of the lease, or {@code null} if it has none or has not been
+	 * read.
 	 */
 	public @Nullable String owner() {
 		return (this.data != null) ? this.data.owner() : null;
 	}
 
 	/**
-	 * To whom the lease in it belongs, once it is read.
-	 * @return the principal; {@code null} for anyone
+	 * Returns the principal of the lease, or {@code null} if any caller may use the lease
+	 * or it has not been read.
 	 */
 	public @Nullable String principal() {
 		return (this.data != null) ? this.data.principal() : null;
 	}
 
 	/**
-	 * The type of the principal's credentials.
-	 * @return the type; {@code null} for all types
+	 * Returns the type of the principal's credentials, or {@code null} if any type is
+	 * accepted or the lease has not been read.
 	 */
 	public @Nullable String principalType() {
 		return (this.data != null) ? this.data.principalType() : null;
 	}
 
 	/**
-	 * The locks of the lease in it, once it is read.
-	 * @return the names, as they were asked for
+	 * Returns all lock names of a multi-lock lease as requested, or only this node's lock
+	 * if the lease has a single lock or has not been read.
 	 */
 	public List<String> locks() {
 		List<String> several = (this.data != null) ? this.data.locks() : null;
@@ -147,36 +149,38 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	}
 
 	/**
-	 * Somebody has written to it, or may have: its data is to be read again. The TTL
-	 * counts from now, until the read shows that nobody has renewed the lease.
-	 * @param now when that was found
-	 * @return the node
+	 * Returns a copy whose data must be read again, because the znode may have been
+	 * modified. The TTL restarts, until a read shows that the lease was not renewed.
+	 * @param now the time at which the possible write was detected
 	 */
 	public QueueNode outdated(long now) {
 		return outdated(now, this.lastKnownVersion);
 	}
 
 	/**
-	 * The connection was lost, and with it the events of writes. Meanwhile the TTL stands
-	 * still: nobody could renew the lease at this replica.
-	 * @param lastContactAt when the ensemble was heard last before that
-	 * @param now when there was a new one
-	 * @return the node
+	 * Returns an outdated copy for use after a reconnect, because write events may have
+	 * been missed. The time without a connection does not count toward the TTL, because
+	 * the lease could not be renewed at this replica.
+	 * @param lastContactAt the time of the last contact with the ensemble before the
+	 * connection was lost
+	 * @param now the time of the reconnect
 	 */
 	public QueueNode reconnected(long lastContactAt, long now) {
 		return outdated(now,
 				(this.lastKnownVersion != null) ? this.lastKnownVersion.delayed(now - lastContactAt) : null);
 	}
 
+	/**
+	 * Returns an outdated copy with a restarted TTL and the given last known version.
+	 */
 	private QueueNode outdated(long now, @Nullable KnownVersion seen) {
 		return new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt, now, seen, OUTDATED, this.type,
 				this.data, this.heldSince);
 	}
 
 	/**
-	 * What the event of an old server did not tell.
-	 * @param czxid the transaction that created it
-	 * @return the node
+	 * Returns a copy with the given czxid, which older servers do not include in their
+	 * events.
 	 */
 	public QueueNode identified(long czxid) {
 		return new QueueNode(this.lock, this.name, czxid, this.firstSeenAt, this.ttlStart, this.lastKnownVersion,
@@ -184,15 +188,15 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	}
 
 	/**
-	 * It was read, or written by this replica. If the version is the one seen before,
-	 * nobody has renewed the lease: the TTL counts from then. A session's node stays one
-	 * whatever stands in it.
-	 * @param czxid the transaction that created it
-	 * @param version the version of its data
-	 * @param ephemeral whether a session owns it
-	 * @param lease the lease in it, or {@code null} if there is none
-	 * @param now when the reply came
-	 * @return the node
+	 * Returns a copy with the data that this replica has read or written, and the
+	 * resulting type. If the version shows that the lease was not renewed, the TTL counts
+	 * from the time at which the last known version was received. An ephemeral node is
+	 * always a session's node, regardless of its data.
+	 * @param czxid the transaction that created the znode
+	 * @param version the data version
+	 * @param ephemeral whether a session owns the znode
+	 * @param lease the parsed lease data, or {@code null} if the znode has none
+	 * @param now the time at which the reply arrived
 	 */
 	public QueueNode withData(long czxid, int version, boolean ephemeral, @Nullable LeaseData lease, long now) {
 		LeaseData own = (ephemeral || this.name.lease() == null) ? null : lease;
@@ -206,9 +210,8 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	}
 
 	/**
-	 * It holds its lock.
-	 * @param now since when
-	 * @return the node
+	 * Returns a copy that has held its lock since the given time, or this node if such a
+	 * time is already set.
 	 */
 	public QueueNode holding(long now) {
 		return (this.heldSince != null) ? this : new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt,
@@ -220,38 +223,52 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 		return this.lock + "/" + this.name.text();
 	}
 
-	/** Whose node it is. */
+	/**
+	 * The type of a node, which depends on the client that created it.
+	 */
 	public enum Type {
 
-		/** It was never read. */
+		/**
+		 * A node whose data has never been read.
+		 */
 		UNREAD,
 
 		/** A lease of the lock service. */
 		LEASE,
 
-		/** A session owns it, which takes it away. */
+		/**
+		 * An ephemeral node, which is deleted when its ZooKeeper session ends.
+		 */
 		SESSION,
 
-		/** Anything else. */
+		/**
+		 * A persistent node that is not a lease.
+		 */
 		OTHER
 
 	}
 
 	/**
-	 * A version of the data that this replica knows from a reply. If a later reply has
-	 * the same version, nobody has renewed the lease since the first one came, whatever
-	 * events this replica has missed.
+	 * A data version that this replica has received in a reply. If a later reply has the
+	 * same version, the lease has not been renewed in between, regardless of any missed
+	 * events.
 	 *
-	 * @param version the version
-	 * @param at when the first reply came
+	 * @param version the data version
+	 * @param at the time at which the first reply arrived
 	 */
 	public record KnownVersion(int version, long at) {
 
-		/** A revocation is one write, which renews nothing. */
+		/**
+		 * Returns whether a later version implies a renewal. Any write counts as a
+		 * renewal, except for the single write of a revocation.
+		 */
 		private boolean isRenewed(int later, boolean isRevoked) {
 			return later != this.version && !(isRevoked && later == this.version + 1);
 		}
 
+		/**
+		 * Returns a copy whose time is later by the given number of nanoseconds.
+		 */
 		private KnownVersion delayed(long by) {
 			return new KnownVersion(this.version, this.at + by);
 		}

@@ -26,8 +26,8 @@ import io.roster.locks.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the queues of one moment to onlookers. What it lists is made when it is read, on
- * any thread.
+ * Creates read-only API views from a snapshot of the queues. List elements are created
+ * lazily, on the thread that reads them.
  */
 public final class QueueViews {
 
@@ -47,16 +47,16 @@ public final class QueueViews {
 	private final long now;
 
 	/**
-	 * By lock and czxid, where the first nodes of leases of several locks were looked
-	 * for.
+	 * A cache of nodes by lock name and czxid, used to find the first node of a
+	 * multi-lock lease.
 	 */
 	private final Map<String, Map<Long, QueueNode>> firstNodes = new ConcurrentHashMap<>();
 
 	/**
-	 * Views of one moment.
-	 * @param queues the queues
-	 * @param tokens makes the fencing tokens
-	 * @param now the time on the replica's monotonic clock
+	 * Creates the views for a snapshot.
+	 * @param queues the snapshot of the queues
+	 * @param tokens the source of the fencing tokens
+	 * @param now the time of the snapshot on the replica's monotonic clock
 	 */
 	public QueueViews(Queues queues, FencingTokens tokens, long now) {
 		this.queues = queues;
@@ -65,8 +65,7 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Lists all locks.
-	 * @return the locks with counts
+	 * Returns a summary of every lock.
 	 */
 	public LockList locks() {
 		return new LockList(revision(),
@@ -74,12 +73,12 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Lists some locks.
-	 * @param owner a part of the name of an owner or a principal who stands in their
-	 * queues, {@code null} for all locks
-	 * @param orName whether such a part in the name of the lock is enough
-	 * @param most how many; of more than that, those with the longest waits
-	 * @return the locks with counts
+	 * Returns the summaries of the locks that match a search text, ignoring case.
+	 * @param owner the text to find in the owner or principal of any holder or waiter, or
+	 * {@code null} for all locks
+	 * @param orName whether a lock also matches if its name contains the text
+	 * @param most the maximum number of locks. If more match, the result has the locks
+	 * with the longest waits, and the totals of all matches
 	 */
 	public LockList locks(@Nullable String owner, boolean orName, int most) {
 		String part = (owner != null) ? owner.toLowerCase(Locale.ROOT) : null;
@@ -97,6 +96,10 @@ public final class QueueViews {
 		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(most).toList(), countInUse(found));
 	}
 
+	/**
+	 * Counts the non-empty locks with their holders and waiters. Locks of scheduled tasks
+	 * are counted separately.
+	 */
 	private static LockCounts countInUse(List<LockSummary> found) {
 		List<LockSummary> used = found.stream().filter((lock) -> lock.holders() + lock.waiters() > 0).toList();
 		List<LockSummary> locks = used.stream().filter((lock) -> lock.task() == null).toList();
@@ -104,7 +107,10 @@ public final class QueueViews {
 				locks.stream().mapToInt(LockSummary::waiters).sum(), used.size() - locks.size());
 	}
 
-	/** The closest name is the shortest that has the part in it. */
+	/**
+	 * Returns the shortest owner or principal name in a queue that contains the search
+	 * text, with its position (0 for a holder). Returns {@code null} if no name matches.
+	 */
 	private static LockSummary.@Nullable Match match(LockQueue queue, String part) {
 		LockSummary.Match closest = null;
 		int position = 0;
@@ -118,10 +124,18 @@ public final class QueueViews {
 		return closest;
 	}
 
+	/**
+	 * Returns whether a name contains the given lower-case text, ignoring the case of the
+	 * name.
+	 */
 	private static boolean contains(@Nullable String name, String part) {
 		return name != null && name.toLowerCase(Locale.ROOT).contains(part);
 	}
 
+	/**
+	 * Creates the summary of a lock, with its counts, the name and age of its first
+	 * holder, and the age of its first waiter.
+	 */
 	private LockSummary summary(LockQueue queue, LockSummary.@Nullable Match match) {
 		List<QueueNode> first = queue.first(1);
 		QueueNode holder = (queue.holders() > 0) ? first.get(0) : null;
@@ -132,17 +146,21 @@ public final class QueueViews {
 				queue.task());
 	}
 
+	/**
+	 * Returns the milliseconds since a holder was granted the lock, or since this replica
+	 * first saw a waiter.
+	 */
 	private long age(QueueNode node, boolean holds) {
 		Long since = node.heldSince();
 		return Durations.restMillis(this.now - ((holds && since != null) ? since : node.firstSeenAt()));
 	}
 
 	/**
-	 * The leases of which it is not known whose they are.
-	 * @param all whether of everybody, or of the first holder and the first waiter of
-	 * each lock. Possible claims of a task are always included, because any of them may
-	 * have the last due time
-	 * @return their nodes
+	 * Returns the lease nodes whose owners are unknown, because the nodes have never been
+	 * read.
+	 * @param all whether to consider all nodes, or only the first holder and the first
+	 * waiter of each lock. Possible claims of a task are always included, because any of
+	 * them may have the last due time
 	 */
 	public List<QueueNode> unnamed(boolean all) {
 		return this.queues.locks()
@@ -155,10 +173,10 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Shows one queue.
+	 * Returns the view of one lock with its holders and waiters. An unknown lock is shown
+	 * as an empty mutex.
 	 * @param lock the name of the lock
-	 * @param most how many of the holders, and how many of the waiters
-	 * @return the queue; an empty one where there is none
+	 * @param most the limit, which applies separately to holders and waiters
 	 */
 	public LockView lock(String lock, int most) {
 		LockQueue queue = this.queues.find(lock);
@@ -172,7 +190,10 @@ public final class QueueViews {
 				queue.task());
 	}
 
-	/** No copy of all of them. */
+	/**
+	 * Returns the first nodes up to the limit. The collection is not copied if it is
+	 * within the limit.
+	 */
 	private static Collection<QueueNode> first(Collection<QueueNode> nodes, int most) {
 		return (nodes.size() > most) ? nodes.stream().limit(most).toList() : nodes;
 	}
@@ -182,10 +203,10 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Shows nodes.
-	 * @param nodes the first holders of a queue and its first waiters, or some of them,
-	 * queue by queue
-	 * @return those that still count
+	 * Returns the views of the given nodes, omitting nodes that no longer hold or wait.
+	 * The given waiters of each lock get consecutive positions after the lock's holders.
+	 * @param nodes some or all of the first holders and first waiters of each queue,
+	 * grouped by lock
 	 */
 	public List<Place> places(Collection<QueueNode> nodes) {
 		List<Place> places = new ArrayList<>();
@@ -205,11 +226,11 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Shows one node.
+	 * Creates the view of one node. Values that are not known yet are {@code null}.
 	 * @param node the node
-	 * @param holds whether it holds its lock
-	 * @param position how many nodes stand in front of it
-	 * @return the node as far as it is known
+	 * @param holds whether the node holds its lock
+	 * @param position the number of nodes ahead of a waiter. A holder always gets
+	 * position 0
 	 */
 	public Place place(QueueNode node, boolean holds, int position) {
 		LeaseData data = node.data();
@@ -224,6 +245,9 @@ public final class QueueViews {
 				node.principal(), node.principalType());
 	}
 
+	/**
+	 * Infers the kind of client that created a node from the node's type and name format.
+	 */
 	private static ClientKind client(QueueNode node) {
 		return switch (node.type()) {
 			case LEASE -> ClientKind.REST;
@@ -233,7 +257,11 @@ public final class QueueViews {
 		};
 	}
 
-	/** Renewals of a lease of several locks write to its first node alone. */
+	/**
+	 * Returns the time from which the TTL of a node's lease counts. For a multi-lock
+	 * lease, the time comes from the node of the alphabetically first lock, because
+	 * renewals write only to that node.
+	 */
 	private long keptAt(QueueNode node) {
 		String firstLock = Collections.min(node.locks());
 		if (node.lock().equals(firstLock)) {
@@ -243,6 +271,9 @@ public final class QueueViews {
 		return (first != null) ? first.ttlStart() : node.ttlStart();
 	}
 
+	/**
+	 * Returns the holders and waiters of a lock, keyed by czxid.
+	 */
 	private Map<Long, QueueNode> byTransaction(String lock) {
 		Map<Long, QueueNode> nodes = new HashMap<>();
 		LockQueue queue = this.queues.find(lock);
@@ -253,11 +284,10 @@ public final class QueueViews {
 	}
 
 	/**
-	 * The nodes of a view that this replica has never read, or not since somebody has
-	 * written to them.
+	 * Returns those of the first holders and waiters of a lock whose data is unread or
+	 * outdated.
 	 * @param lock the name of the lock
-	 * @param most how many of the holders, and how many of the waiters
-	 * @return the nodes
+	 * @param most the number of holders, and the number of waiters, to examine
 	 */
 	public List<QueueNode> outdatedNodes(String lock, int most) {
 		LockQueue queue = this.queues.find(lock);
@@ -266,10 +296,8 @@ public final class QueueViews {
 	}
 
 	/**
-	 * The locks whose znodes this replica has never read, or not since somebody has
-	 * written to them.
-	 * @param lock the name of a lock, or {@code null} for all
-	 * @return the names of the locks
+	 * Returns the names of the locks whose configuration is unread or outdated.
+	 * @param lock the only lock to examine, or {@code null} for all locks
 	 */
 	public List<String> outdatedLocks(@Nullable String lock) {
 		Stream<LockQueue> all = (lock != null) ? Stream.ofNullable(this.queues.find(lock))

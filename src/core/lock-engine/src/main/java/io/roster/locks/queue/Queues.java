@@ -9,33 +9,31 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The queues of all locks at one moment. Immutable, so that any thread may look.
+ * An immutable snapshot of the queues of all locks, which any thread may read.
  *
- * @param root the path below which the locks live
- * @param revision names this state; the newest transaction that this replica has seen
- * @param locks the queues by the names of their locks
- * @param used how many locks count for the limit
- * @param listed the names of all locks, as ZooKeeper lists them
- * @param shares by principal, the names of the locks in whose queues it stands first
- * @param held how many nodes hold their locks
- * @param waiting how many nodes wait
+ * @param root the root path of the locks
+ * @param revision the latest transaction that this replica has seen, which identifies the
+ * snapshot
+ * @param locks the queues by lock name
+ * @param used the number of locks that count toward the limit
+ * @param listed the size of all lock names in a ZooKeeper listing
+ * @param shares for each principal, the size of the names of the locks whose first node
+ * it owns
+ * @param held the total number of holders
+ * @param waiting the total number of waiters
  */
 public record Queues(String root, long revision, TreePMap<String, LockQueue> locks, int used, LockNamesSize listed,
 		TreePMap<String, LockNamesSize> shares, int held, int waiting) {
 
 	/**
-	 * No locks.
-	 * @param root the path below which they will live
-	 * @return the queues
+	 * Creates a snapshot without locks for the given root path.
 	 */
 	public static Queues none(String root) {
 		return new Queues(root, 0, TreePMap.empty(), 0, LockNamesSize.NONE, TreePMap.empty(), 0, 0);
 	}
 
 	/**
-	 * The same locks at another revision.
-	 * @param revision the newest transaction
-	 * @return the queues
+	 * Returns a copy with the given revision.
 	 */
 	public Queues at(long revision) {
 		return new Queues(this.root, revision, this.locks, this.used, this.listed, this.shares, this.held,
@@ -43,23 +41,26 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	}
 
 	/**
-	 * Puts a queue in the place of the one that was known of its lock.
-	 * @param queue the queue
-	 * @return the queues
+	 * Returns a copy in which the given queue is added, or replaces the previous queue of
+	 * its lock.
 	 */
 	public Queues with(LockQueue queue) {
 		return counted(this.locks.plus(queue.lock(), queue), this.locks.get(queue.lock()), queue);
 	}
 
 	/**
-	 * Takes a lock out.
-	 * @param lock the name of the lock
-	 * @return the queues
+	 * Returns a copy without the given lock.
 	 */
 	public Queues without(String lock) {
 		return counted(this.locks.minus(lock), this.locks.get(lock), null);
 	}
 
+	/**
+	 * Returns a copy with the given locks, and with the totals adjusted for the change of
+	 * one queue.
+	 * @param before the previous queue, or {@code null} if the lock was added
+	 * @param after the new queue, or {@code null} if the lock was removed
+	 */
 	private Queues counted(TreePMap<String, LockQueue> locks, @Nullable LockQueue before, @Nullable LockQueue after) {
 		int used = ((after != null && after.isUsed()) ? 1 : 0) - ((before != null && before.isUsed()) ? 1 : 0);
 		int held = ((after != null) ? after.holders() : 0) - ((before != null) ? before.holders() : 0);
@@ -68,6 +69,10 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 				shares(before, after), this.held + held, this.waiting + waiting);
 	}
 
+	/**
+	 * Returns the size of all lock names after a queue has been added, replaced or
+	 * removed.
+	 */
 	private LockNamesSize listed(@Nullable LockQueue before, @Nullable LockQueue after) {
 		if (before == null && after != null) {
 			return this.listed.plus(after.lock());
@@ -75,6 +80,11 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 		return (before != null && after == null) ? this.listed.minus(before.lock()) : this.listed;
 	}
 
+	/**
+	 * Returns the principals' shares after a queue has changed. If the principal of the
+	 * first node differs, the lock moves from the old principal's share to the new
+	 * principal's.
+	 */
 	private TreePMap<String, LockNamesSize> shares(@Nullable LockQueue before, @Nullable LockQueue after) {
 		String left = (before != null) ? before.principal() : null;
 		String came = (after != null) ? after.principal() : null;
@@ -90,27 +100,23 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	}
 
 	/**
-	 * The locks that count for a principal.
-	 * @param principal the principal
-	 * @return their names
+	 * Returns the number and name size of the locks that count toward a principal's
+	 * quota.
 	 */
 	public LockNamesSize share(String principal) {
 		return this.shares.getOrDefault(principal, LockNamesSize.NONE);
 	}
 
 	/**
-	 * Finds a lock.
-	 * @param lock the name of the lock
-	 * @return its queue, or {@code null} if there is no such lock
+	 * Returns the queue of the given lock, or {@code null} if there is no such lock.
 	 */
 	public @Nullable LockQueue find(String lock) {
 		return this.locks.get(lock);
 	}
 
 	/**
-	 * Finds a node.
-	 * @param key where it stands
-	 * @return the node, or {@code null} if it is not there
+	 * Returns the node with the given key, even if it was handed over, or {@code null} if
+	 * there is none.
 	 */
 	public @Nullable QueueNode find(NodeKey key) {
 		LockQueue queue = find(key.lock());
@@ -118,9 +124,8 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	}
 
 	/**
-	 * Finds a node that counts: one that was not handed over.
-	 * @param key where it stands
-	 * @return the node, or {@code null} if it is not there
+	 * Returns the holder or waiter with the given key, or {@code null} if the node does
+	 * not exist or was handed over.
 	 */
 	public @Nullable QueueNode findInLine(NodeKey key) {
 		LockQueue queue = find(key.lock());
@@ -128,9 +133,7 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	}
 
 	/**
-	 * Whether a node holds its lock.
-	 * @param node the node
-	 * @return whether it does
+	 * Returns whether the given node holds its lock.
 	 */
 	public boolean holds(QueueNode node) {
 		LockQueue queue = find(node.lock());
@@ -138,26 +141,22 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	}
 
 	/**
-	 * The path of a lock's own znode.
-	 * @param lock the name of the lock
-	 * @return the path
+	 * Returns the absolute path of a lock's znode.
 	 */
 	public String path(String lock) {
 		return this.root + "/" + lock;
 	}
 
 	/**
-	 * The path of a node.
-	 * @param node the node
-	 * @return the path
+	 * Returns the absolute path of a node.
 	 */
 	public String path(QueueNode node) {
 		return path(node.lock()) + "/" + node.name().text();
 	}
 
 	/**
-	 * Counts what this replica sees.
-	 * @return the counts
+	 * Returns the numbers of locks, holders, waiters and scheduled tasks. The nodes of
+	 * tasks are not counted as holders or waiters.
 	 */
 	public LockCounts counts() {
 		List<LockQueue> tasks = this.locks.values().stream().filter((queue) -> queue.task() != null).toList();

@@ -1,6 +1,6 @@
 /**
- * Who stands where in the queues: immutable, without a clock, a thread or I/O.
- * {@link io.roster.locks.queue.Queues} is the door.
+ * The immutable model of the lock queues, with their holders and waiters. The model uses
+ * no clock, threads or I/O. Begin with {@link io.roster.locks.queue.Queues}.
  */
 @NullMarked
 package io.roster.locks.queue;

@@ -30,31 +30,47 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks' znodes as one replica sees them, in a mirror.
+ * A replica's access to the znodes of the locks, backed by a {@link Mirror}.
  * <p>
- * Events and replies come one at a time, in the order of the ensemble's transactions. A
- * reply comes after the events of its own transaction: when it comes, whoever follows the
- * events stands exactly where the request has found the ensemble, or has left it. That is
- * so because every request goes to {@link Znodes} that are in step with the mirror.
+ * Events and replies are delivered one at a time, in the order of the ensemble's
+ * transactions. A reply follows the events of its own transaction. So when a reply
+ * arrives, the event listener has seen exactly the state that the request found or
+ * produced. This holds because every request is sent through {@link Znodes} that are
+ * synchronized with the mirror.
  * <p>
- * The {@link WriteBatches} send writes to single nodes, several of them in one
- * transaction where they come at once, and answer each.
+ * Writes to single nodes go through {@link WriteBatches}, which combines concurrent
+ * writes into one transaction and replies to each of them separately.
  */
 public final class LockStore implements AutoCloseable {
 
-	/** A lock may be removed between its creation and its use, but not for ever. */
+	/**
+	 * The maximum number of attempts to create a node. A lock's znode may be deleted
+	 * between its creation and its use.
+	 */
 	private static final int CREATE_TRIES = 5;
 
-	/** How many znodes are read at once, if their data fits in one answer. */
+	/**
+	 * The maximum number of znodes to read in one request, if their data fits into one
+	 * reply.
+	 */
 	private static final int MOST_READS = 16;
 
-	/** Half of ZooKeeper's default {@code jute.maxbuffer}, which ends an answer. */
+	/**
+	 * Half of ZooKeeper's default {@code jute.maxbuffer}, which limits the size of a
+	 * reply.
+	 */
 	private static final int MAX_ANSWER = 512 * 1024;
 
-	/** Some are never read again, because their znodes are gone. */
+	/**
+	 * The size limit of {@link #suspects}. Paths of deleted znodes are never read again,
+	 * and would otherwise accumulate.
+	 */
 	private static final int MOST_SUSPECTS = 10_000;
 
-	/** Somebody must correct credentials, or an ACL. */
+	/**
+	 * The retry delay after access is denied, when an operator has to correct credentials
+	 * or an ACL.
+	 */
 	private static final Duration REFUSED_RETRY_AFTER = Duration.ofSeconds(5);
 
 	private final Mirror mirror;
@@ -70,21 +86,24 @@ public final class LockStore implements AutoCloseable {
 	private @Nullable Subscription subscription;
 
 	/**
-	 * The paths that were read together when the connection was lost. An answer that is
-	 * too large costs the connection. So these znodes are read one by one, which shows
-	 * how large their data is.
+	 * The paths that were being read in one request when the connection was lost. An
+	 * oversized reply closes the connection, so these znodes are next read individually,
+	 * which reveals the size of their data.
 	 */
 	private final Set<String> suspects = new HashSet<>();
 
-	/** The largest data of all znodes that were read together with others. */
+	/**
+	 * The largest data size, in bytes, of all znodes that were read together with others.
+	 */
 	private int largestData = 1;
 
 	/**
-	 * The znodes below a mirror's root.
-	 * @param mirror the mirror, which this store closes
-	 * @param znodes gives the znodes that the mirror is in step with
-	 * @param writesTogether whether writes that come while others are on their way travel
-	 * in one transaction
+	 * Creates a store for the znodes below the root of a mirror.
+	 * @param mirror the mirror, which is closed together with this store
+	 * @param znodes the supplier of the {@link Znodes} that are synchronized with the
+	 * mirror
+	 * @param writesTogether whether to combine writes into one transaction while other
+	 * writes are in flight
 	 */
 	public LockStore(Mirror mirror, Supplier<Znodes> znodes, boolean writesTogether) {
 		this.mirror = mirror;
@@ -93,18 +112,18 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * The path below which the locks live.
-	 * @return an absolute path
+	 * Returns the absolute root path of the locks.
 	 */
 	public String root() {
 		return this.mirror.root();
 	}
 
 	/**
-	 * Begins to tell events.
-	 * @param executor runs what it is given one at a time, in order; {@link #send} is
-	 * called inside of it, and events and replies are taken inside of it
-	 * @param events takes the events, a {@link StoreEvent.Resynced} first
+	 * Subscribes to the mirror and starts delivering events.
+	 * @param executor the serial executor, which runs tasks one at a time and in order.
+	 * Events and replies are delivered in it, and {@link #send} must be called in it
+	 * @param events the event listener, which first receives a
+	 * {@link StoreEvent.Resynced}
 	 */
 	public void open(Executor executor, Consumer<StoreEvent> events) {
 		this.executor = executor;
@@ -114,9 +133,9 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Sends a request.
+	 * Sends a request to the ensemble asynchronously.
 	 * @param request the request
-	 * @param reply takes the one reply
+	 * @param reply the callback, which is called once with the reply
 	 */
 	public void send(StoreRequest request, Consumer<StoreReply> reply) {
 		Consumer<Reply> then = (answer) -> reply.accept(reply(answer));
@@ -138,19 +157,19 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a znode and all above it, where they are missing. Nodes that this replica
-	 * creates later come after it.
-	 * @param path its path
-	 * @param data its data
-	 * @param reply takes the one reply
+	 * Creates a znode and its ancestors if they do not exist. The creation is ordered
+	 * before any node that this replica creates later.
+	 * @param path the path of the znode
+	 * @param data the data of the znode
+	 * @param reply the callback, which is called once with the reply
 	 */
 	public void ensure(String path, byte[] data, Consumer<StoreReply> reply) {
 		take(znodes().ensure(path, data, ZnodeGrant.SHARED), (answer) -> reply.accept(reply(answer)));
 	}
 
 	/**
-	 * Deletes a znode, after all that this replica has sent before. The reply is ignored.
-	 * @param path its path
+	 * Deletes a znode, after all requests that this replica has already sent. The reply
+	 * is ignored.
 	 */
 	public void delete(String path) {
 		CompletableFuture<Reply> unused = znodes().delete(path);
@@ -161,20 +180,29 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Takes a reply in the serial executor, after all events that came before it. This
-	 * method runs in the executor, too, and so holds up the event thread at the next
-	 * event: a reply that is there already has overtaken none.
+	 * Passes a reply to the callback in the serial executor, after all events that
+	 * preceded the reply. This method also runs in the executor, and so blocks the event
+	 * thread at its next event. A reply that is already complete therefore cannot have
+	 * overtaken an event.
 	 */
 	private <T> void take(CompletableFuture<T> reply, Consumer<T> then) {
 		CompletableFuture<Void> unused = reply.thenAccept((answer) -> this.executor.execute(() -> then.accept(answer)));
 	}
 
+	/**
+	 * Converts a ZooKeeper reply to a {@link StoreReply} with either the znodes or the
+	 * failure.
+	 */
 	private StoreReply reply(Reply answer) {
 		return answer.isDone() ? StoreReply.done(answer.nodes().stream().map(StoredZnode::of).toList())
 				: new StoreReply(answer.outcome(), failure(answer));
 	}
 
-	/** What to answer a call that the ensemble refuses. Waiting may help it. */
+	/**
+	 * Returns the exception to report for a request that the ensemble rejected, or
+	 * {@code null} if there was no error or the connection was lost. Denied access
+	 * becomes a {@link LocksUnavailableException}, because a later retry may succeed.
+	 */
 	private @Nullable RuntimeException failure(Reply answer) {
 		KeeperException failure = answer.failure();
 		if (failure == null || answer.outcome() == Outcome.LOST) {
@@ -187,8 +215,10 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Where a lock has no znode yet, that is made, and the request is sent again.
-	 * @param made the replies about the znodes of locks that were made for the request
+	 * Creates the requested queue nodes in one transaction. If a lock has no znode yet,
+	 * creates that znode and retries.
+	 * @param tries the number of remaining attempts, including this one
+	 * @param made the replies to the creation of lock znodes in earlier attempts
 	 */
 	private void create(StoreRequest.Create request, int tries, List<CompletableFuture<Reply>> made,
 			Consumer<StoreReply> reply) {
@@ -222,9 +252,12 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Finds the czxid of nodes, which the answer to a transaction does not have. It is
-	 * what the event said that came before. Servers older than 3.9 do not say it, and are
-	 * asked. It stays unknown if the node is gone again.
+	 * Determines the czxid of newly created nodes, and then replies to the create
+	 * request.
+	 * <p>
+	 * The reply to a transaction has no czxid, so it is taken from the preceding event in
+	 * the mirror. Servers older than 3.9 omit it from events, in which case the first
+	 * node is read. The czxid remains unknown if that node has already been deleted.
 	 */
 	private void created(List<Node> nodes, List<CompletableFuture<Reply>> made, Consumer<StoreReply> reply) {
 		Node first = nodes.get(0);
@@ -251,6 +284,10 @@ public final class LockStore implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Sends the changes as one transaction, creating missing parents of new znodes. A
+	 * single update, delete or check may be batched with other writes.
+	 */
 	private void commit(StoreRequest.Commit request, Consumer<Reply> then) {
 		Znodes znodes = znodes();
 		List<Op> ops = new ArrayList<>();
@@ -289,7 +326,13 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Reads some at a time. What cannot be read is left out, and named as the failure.
+	 * Reads znodes in successive groups, and replies once at the end or when the
+	 * connection is lost. A znode that does not exist is marked as missing. A znode that
+	 * cannot be read is omitted, and the last such error becomes the failure of the
+	 * reply.
+	 * @param paths the paths that remain to be read
+	 * @param read the znodes read so far, to which this method adds
+	 * @param refused the last failed reply so far, or {@code null}
 	 */
 	private void read(List<String> paths, List<StoredZnode> read, @Nullable Reply refused, Consumer<StoreReply> reply) {
 		List<String> group = paths.subList(0, together(paths));
@@ -327,7 +370,11 @@ public final class LockStore implements AutoCloseable {
 		});
 	}
 
-	/** How many of the first znodes are read at once. */
+	/**
+	 * Returns how many of the first paths to read in one request, at least 1. The group
+	 * is limited by the expected reply size, and ends before a path that must be read
+	 * individually.
+	 */
 	private int together(List<String> paths) {
 		int most = Math.min(paths.size(), Math.max(1, Math.min(MOST_READS, MAX_ANSWER / this.largestData)));
 		int count = 0;
@@ -337,6 +384,10 @@ public final class LockStore implements AutoCloseable {
 		return Math.max(1, count);
 	}
 
+	/**
+	 * Marks the paths of a group to be read individually, unless the group has only one
+	 * path. Discards the earlier marks if there are too many.
+	 */
 	private void suspect(List<String> group) {
 		if (this.suspects.size() > MOST_SUSPECTS) {
 			this.suspects.clear();
@@ -346,6 +397,9 @@ public final class LockStore implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Raises {@link #largestData} to the largest data size in the given replies.
+	 */
 	private void learnSizes(List<Reply> answers) {
 		answers.stream()
 			.flatMap((answer) -> answer.nodes().stream())
@@ -355,22 +409,23 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Whether what is sent now goes out.
-	 * @return whether there is a connection
+	 * Returns whether there is a connection on which requests can be sent.
 	 */
 	public boolean connected() {
 		return znodes().session() != 0;
 	}
 
 	/**
-	 * Why the ensemble refuses this replica, if it does.
-	 * @return a sentence for an operator, without a password, or {@code null}
+	 * Returns the reason why the ensemble denies access to this replica, or {@code null}
+	 * if it does not. The text is meant for operators and contains no password.
 	 */
 	public @Nullable String refusal() {
 		return this.mirror.refusal();
 	}
 
-	/** Stops telling events, and closes the mirror. */
+	/**
+	 * Stops delivering events, and closes the mirror.
+	 */
 	@Override
 	public void close() {
 		if (this.subscription != null) {

@@ -14,9 +14,9 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the events of a mirror into those of its locks.
+ * Translates the events of a mirror into {@link StoreEvent StoreEvents}.
  *
- * @param mirror the mirror
+ * @param mirror the mirror of the lock root
  */
 record MirrorEvents(Mirror mirror) {
 
@@ -30,6 +30,10 @@ record MirrorEvents(Mirror mirror) {
 				: new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
 	}
 
+	/**
+	 * Translates the change of one znode. Returns {@link StoreEvent.Other} if the znode
+	 * is neither a lock nor a queue node.
+	 */
 	private StoreEvent translate(long revision, NodeChange change) {
 		StoreEvent.Znode znode = znode(change.node());
 		if (znode == null) {
@@ -43,6 +47,9 @@ record MirrorEvents(Mirror mirror) {
 				: new StoreEvent.Deleted(revision, znode);
 	}
 
+	/**
+	 * Returns all lock znodes in a snapshot, followed by all queue nodes.
+	 */
 	private List<StoreEvent.Znode> znodes(Snapshot snapshot) {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (Node lock : snapshot.children(this.mirror.root())) {
@@ -55,6 +62,9 @@ record MirrorEvents(Mirror mirror) {
 		return znodes;
 	}
 
+	/**
+	 * Returns whether the lock root does not exist or has never had a child.
+	 */
 	private boolean isUnused(Snapshot snapshot) {
 		Node root = snapshot.node(this.mirror.root()).orElse(null);
 		if (root == null) {
@@ -65,8 +75,9 @@ record MirrorEvents(Mirror mirror) {
 	}
 
 	/**
-	 * Returns the last change of a lock, if its stat is current. The stat was read before
-	 * the nodes, so a node may have been created or deleted since.
+	 * Returns the last transaction that changed a lock's data or children, or
+	 * {@code null} if the stat is missing or does not match the nodes. The stat was read
+	 * before the nodes, so a node may have been created or deleted in between.
 	 */
 	private static @Nullable Long changedAt(@Nullable Stat stat, Collection<Node> nodes) {
 		if (stat == null || stat.getNumChildren() != nodes.size()) {
@@ -78,17 +89,24 @@ record MirrorEvents(Mirror mirror) {
 	}
 
 	/**
-	 * The server shows changes of the children, which are creates and deletes. If
-	 * somebody has written to the lock, that may have been while the queues were read.
-	 * Then the lock was read again after the names of its nodes, and a hidden node may
-	 * have come between.
+	 * Returns how many children have ever been created below a lock, or {@code null} if
+	 * that is unknown. The number is derived from the {@code cversion}, which counts both
+	 * creates and deletes.
+	 * <p>
+	 * The result is {@code null} if the lock's data has ever been modified. That write
+	 * may have happened while the queues were being read. The lock's stat would then have
+	 * been read again after its children were listed, and a hidden node may have been
+	 * created in between.
 	 */
 	private static @Nullable Long created(@Nullable Stat stat) {
 		return (stat != null && stat.getMzxid() == stat.getCzxid())
 				? (stat.getCversion() + (long) stat.getNumChildren()) / 2 : null;
 	}
 
-	/** A lock, or a node directly below one. */
+	/**
+	 * Converts a mirror node that is a lock or a direct child of a lock. Returns
+	 * {@code null} for any other path.
+	 */
 	private StoreEvent.@Nullable Znode znode(Node node) {
 		String path = node.path();
 		String root = this.mirror.root();

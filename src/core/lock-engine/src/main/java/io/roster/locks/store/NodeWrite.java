@@ -8,25 +8,33 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write to the node of a lease, which is sent alone or as a part of a transaction.
+ * A single write to the node of a lease, which is sent alone or as part of a shared
+ * transaction.
  *
- * @param op the write
- * @param dataSize how many bytes of data it has
- * @param isRaced whether it often fails, because other replicas do the same at the same
- * time, and would take others of its transaction with it
- * @param then takes the reply, inside the serial executor
+ * @param op the ZooKeeper operation
+ * @param dataSize the size of the data in bytes
+ * @param isRaced whether the write often fails because other replicas send it
+ * concurrently. Such a failure would abort the other writes in the transaction
+ * @param then the callback that receives the reply in the serial executor
  */
 record NodeWrite(Op op, int dataSize, boolean isRaced, Consumer<Reply> then) {
 
-	/** What a request takes besides its path and data. */
+	/**
+	 * The estimated size of an operation in bytes, excluding its path and data.
+	 */
 	private static final int OVERHEAD = 100;
 
-	/** About how many bytes of a request it takes. */
+	/**
+	 * Returns the approximate number of bytes that this write adds to a request.
+	 */
 	int bytes() {
 		return OVERHEAD + this.op.getPath().length() + this.dataSize;
 	}
 
-	/** The path of the lock in whose queue it creates a node, if it does. */
+	/**
+	 * Returns the path of the lock below which this write creates a node, or {@code null}
+	 * if the write is not a create.
+	 */
 	@Nullable String createsIn() {
 		String path = this.op.getPath();
 		return (this.op.getType() == OpCode.create) ? path.substring(0, path.lastIndexOf('/')) : null;

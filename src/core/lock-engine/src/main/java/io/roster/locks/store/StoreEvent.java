@@ -6,14 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens below the root of the locks.
+ * A change of the znodes below the lock root, or of the connection to the ensemble.
  */
 public sealed interface StoreEvent {
 
 	/**
-	 * The newest transaction that the event leads to.
-	 * @return a zxid; only for a moment, with servers older than 3.9, a number in its
-	 * place
+	 * Returns the zxid of the latest transaction as of this event. With servers older
+	 * than 3.9, the value may briefly be a placeholder.
 	 */
 	long revision();
 
@@ -31,8 +30,8 @@ public sealed interface StoreEvent {
 	 *
 	 * @param revision the newest transaction
 	 * @param znode the znode
-	 * @param version the version of the data, where the event says it: servers older than
-	 * 3.9 tell of one write twice, and only then with the version
+	 * @param version the data version, or {@code null} if the event has none. The version
+	 * is present only with servers older than 3.9, for which one write is reported twice
 	 */
 	record Written(long revision, Znode znode, @Nullable Integer version) implements StoreEvent {
 	}
@@ -47,10 +46,10 @@ public sealed interface StoreEvent {
 	}
 
 	/**
-	 * Everything was read again, at the start or after a loss of the connection.
+	 * All znodes were loaded, at startup or after a connection loss.
 	 *
 	 * @param revision the newest transaction
-	 * @param znodes all znodes, those of the locks before those of their nodes
+	 * @param znodes all lock znodes, followed by all queue nodes
 	 * @param isRebuilt whether the ensemble has lost its data, or was restored
 	 * @param isUnused whether no znode was ever created below the root
 	 */
@@ -58,17 +57,17 @@ public sealed interface StoreEvent {
 	}
 
 	/**
-	 * The connection is lost.
+	 * The connection was lost.
 	 *
 	 * @param revision the newest transaction
-	 * @param age how long ago the ensemble was last heard of: a silent connection is
-	 * given up late
+	 * @param age the time since the last contact with the ensemble. The loss of a silent
+	 * connection is detected only after a delay
 	 */
 	record Disconnected(long revision, Duration age) implements StoreEvent {
 	}
 
 	/**
-	 * Something happened that is neither a lock nor a node of one.
+	 * A znode changed that is neither a lock nor a queue node.
 	 *
 	 * @param revision the newest transaction
 	 */
@@ -76,23 +75,21 @@ public sealed interface StoreEvent {
 	}
 
 	/**
-	 * A znode below the root.
+	 * The znode of a lock or of a queue node.
 	 *
-	 * @param lock the name directly below the root
-	 * @param node the name below that, or {@code null} for the lock's own znode
-	 * @param czxid the transaction that created it, or -1 where that is not known yet
-	 * @param created how many znodes were ever created below a lock's own znode,
-	 * {@code null} where that is not known
-	 * @param changedAt the last transaction that changed a lock's own znode or its queue,
-	 * {@code null} where that is not known
+	 * @param lock the name of the lock, directly below the root
+	 * @param node the name of the queue node, or {@code null} for the lock's znode
+	 * @param czxid the transaction that created the znode, or -1 if it is not known yet
+	 * @param created the number of children ever created below a lock's znode, or
+	 * {@code null} if unknown
+	 * @param changedAt the last transaction that changed a lock's znode or its queue, or
+	 * {@code null} if unknown
 	 */
 	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long created, @Nullable Long changedAt) {
 
 		/**
-		 * A znode of which an event tells.
-		 * @param lock the name directly below the root
-		 * @param node the name below that, or {@code null} for the lock's own znode
-		 * @param czxid the transaction that created it
+		 * Creates a znode with only the information in a watch event, so that the number
+		 * of created children and the last change are unknown.
 		 */
 		public Znode(String lock, @Nullable String node, long czxid) {
 			this(lock, node, czxid, null, null);

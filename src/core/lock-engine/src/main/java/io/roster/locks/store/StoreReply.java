@@ -8,65 +8,64 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came back from the ensemble.
+ * The ensemble's reply to a {@link StoreRequest}.
  *
- * @param outcome how the request ended
- * @param znodes what was created, written, read or listed, in the order of the request;
- * the znodes that were read and are not there are {@link StoredZnode#isMissing() missing}
- * @param locks the znodes of locks that were made for a {@link StoreRequest.Create}
- * @param failure what to answer a caller whose request was not done
+ * @param outcome the outcome of the request
+ * @param znodes the znodes that were created, written, read or listed, in request order.
+ * A read reports nonexistent znodes as {@link StoredZnode#isMissing() missing}
+ * @param locks the lock znodes that were created for a {@link StoreRequest.Create}
+ * @param failure the exception to report to the caller if the request was rejected
  */
 public record StoreReply(Outcome outcome, List<StoredZnode> znodes, List<StoredZnode> locks,
 		@Nullable RuntimeException failure) {
 
 	/**
-	 * A request that was done, or not, and has nothing else to say.
-	 * @param outcome how it ended
-	 * @param failure what to answer a caller
+	 * Creates a reply without znodes.
 	 */
 	public StoreReply(Outcome outcome, @Nullable RuntimeException failure) {
 		this(outcome, List.of(), List.of(), failure);
 	}
 
 	/**
-	 * A request that was done.
-	 * @param znodes what it has found, written or created
-	 * @return the reply
+	 * Creates a successful reply with the znodes that the request read, wrote or created.
 	 */
 	public static StoreReply done(List<StoredZnode> znodes) {
 		return new StoreReply(Outcome.DONE, znodes, List.of(), null);
 	}
 
 	/**
-	 * Whether the request was done.
-	 * @return whether it was
+	 * Returns whether the request succeeded.
 	 */
 	public boolean isDone() {
 		return this.outcome == Outcome.DONE;
 	}
 
 	/**
-	 * Whether nobody knows if the request was done.
-	 * @return whether the connection was lost
+	 * Returns whether the connection was lost, so that it is unknown whether the request
+	 * took effect.
 	 */
 	public boolean isLost() {
 		return this.outcome == Outcome.LOST;
 	}
 
 	/**
-	 * A znode as a request has found or left it.
+	 * The state of a znode as a request read or wrote it.
 	 *
-	 * @param path its path
-	 * @param czxid the transaction that created it
-	 * @param version the version of its data; {@link #MISSING} where it is not there
-	 * @param isEphemeral whether a session owns it
-	 * @param data its data, where it was read
+	 * @param path the absolute path
+	 * @param czxid the transaction that created the znode
+	 * @param version the data version, or {@link #MISSING} if the znode does not exist
+	 * @param isEphemeral whether a session owns the znode
+	 * @param data the data, or {@code null} if it was not read
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // read once
 	public record StoredZnode(String path, long czxid, int version, boolean isEphemeral, byte @Nullable [] data) {
 
 		private static final int MISSING = -2;
 
+		/**
+		 * Converts a {@link Node}. A node without a stat is treated as persistent, with
+		 * version 0.
+		 */
 		static StoredZnode of(Node node) {
 			Stat stat = node.stat();
 			return new StoredZnode(node.path(), node.czxid(), (stat != null) ? stat.getVersion() : 0,
@@ -74,25 +73,21 @@ public record StoreReply(Outcome outcome, List<StoredZnode> znodes, List<StoredZ
 		}
 
 		/**
-		 * A znode that is not there.
-		 * @param path its path
-		 * @return the znode
+		 * Creates a placeholder for a znode that does not exist.
 		 */
 		public static StoredZnode missing(String path) {
 			return new StoredZnode(path, MISSING, MISSING, false, null);
 		}
 
 		/**
-		 * The last part of the path.
-		 * @return the name below the parent
+		 * Returns the last segment of the path.
 		 */
 		public String name() {
 			return this.path.substring(this.path.lastIndexOf('/') + 1);
 		}
 
 		/**
-		 * Whether it is not there.
-		 * @return whether the ensemble says so
+		 * Returns whether the ensemble reported that the znode does not exist.
 		 */
 		public boolean isMissing() {
 			return this.version == MISSING;

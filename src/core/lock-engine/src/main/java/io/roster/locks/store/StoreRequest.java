@@ -6,33 +6,38 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.Op;
 
 /**
- * What is asked of the ensemble. Paths are absolute.
+ * A request that the {@link LockStore} sends to the ensemble. All paths are absolute.
  */
 @SuppressWarnings("ArrayRecordComponent") // written once
 public sealed interface StoreRequest {
 
-	/** Any version of the data. */
+	/**
+	 * The expected version that matches any data version.
+	 */
 	int ANY = -1;
 
-	/** The version of data that nobody has written to since the znode was created. */
+	/**
+	 * The data version of a znode that has not been modified since its creation.
+	 */
 	int NEVER_WRITTEN = 0;
 
 	/**
-	 * Puts a node at the end of each of some queues, in one transaction. Where a lock has
-	 * no znode yet, that is made first.
+	 * Appends a node to one or more queues, in one transaction. Missing lock znodes are
+	 * created first.
 	 *
-	 * @param nodes the nodes, each of another lock
-	 * @param data what is to stand in each of them
-	 * @param lockData what is to stand in the znode of a lock that is made
+	 * @param nodes the nodes to create, each for a different lock
+	 * @param data the data of each node
+	 * @param lockData the data for any lock znode that has to be created
 	 */
 	record Create(List<NewNode> nodes, byte[] data, byte[] lockData) implements StoreRequest {
 	}
 
 	/**
-	 * A node that is to be made.
+	 * A queue node to create.
 	 *
 	 * @param lock the path of the lock
-	 * @param prefix the name of the node, up to the number that the ensemble adds
+	 * @param prefix the name of the node, without the sequence number that ZooKeeper
+	 * appends
 	 */
 	record NewNode(String lock, String prefix) {
 	}
@@ -46,34 +51,31 @@ public sealed interface StoreRequest {
 	}
 
 	/**
-	 * Waits until this member of the ensemble has caught up: after the reply the events
-	 * have told all that was there when the request was sent.
+	 * Waits until the connected ensemble member has caught up. When the reply arrives,
+	 * events have been delivered for all changes that preceded the request.
 	 */
 	record Sync() implements StoreRequest {
 	}
 
 	/**
-	 * Lists the names below a path.
+	 * Lists the children of a znode.
 	 *
-	 * @param path the path
+	 * @param path the path of the parent
 	 */
 	record Names(String path) implements StoreRequest {
 	}
 
 	/**
-	 * Makes changes, all or none. What is missing above a znode that they create is made
-	 * first.
+	 * Applies changes atomically. Missing ancestors of new znodes are created first.
 	 *
 	 * @param changes the changes
-	 * @param isRaced whether other replicas make the same changes at the same time, so
-	 * that this often fails
+	 * @param isRaced whether other replicas make the same changes concurrently, so that
+	 * the request often fails
 	 */
 	record Commit(List<Change> changes, boolean isRaced) implements StoreRequest {
 
 		/**
-		 * The same with one more change.
-		 * @param change the change
-		 * @return both, all or none
+		 * Returns a copy with the given change appended to the transaction.
 		 */
 		public Commit with(Change change) {
 			return new Commit(Stream.concat(this.changes.stream(), Stream.of(change)).toList(), this.isRaced);
@@ -87,10 +89,10 @@ public sealed interface StoreRequest {
 	sealed interface Change {
 
 		/**
-		 * A znode must be there.
+		 * Checks that a znode exists with the expected version.
 		 *
-		 * @param path its path
-		 * @param version the version of its data, or {@link StoreRequest#ANY}
+		 * @param path the path of the znode
+		 * @param version the expected data version, or {@link StoreRequest#ANY}
 		 */
 		record Check(String path, int version) implements Change {
 		}
@@ -98,26 +100,26 @@ public sealed interface StoreRequest {
 		/**
 		 * Creates the znode of a lock.
 		 *
-		 * @param path its path
-		 * @param data what is to stand in it
+		 * @param path the path of the znode
+		 * @param data the data to store
 		 */
 		record CreateLock(String path, byte[] data) implements Change {
 		}
 
 		/**
-		 * Creates a record of the other changes.
+		 * Creates the audit record for the other changes of the transaction.
 		 *
-		 * @param op what a journal gives for it
+		 * @param op the operation that appends the record to the journal
 		 */
 		record CreateRecord(Op op) implements Change {
 		}
 
 		/**
-		 * Writes to a znode.
+		 * Replaces the data of a znode.
 		 *
-		 * @param path its path
-		 * @param data what is to stand in it
-		 * @param version the version that must stand in it, or {@link StoreRequest#ANY}
+		 * @param path the path of the znode
+		 * @param data the data to store
+		 * @param version the expected data version, or {@link StoreRequest#ANY}
 		 */
 		record Update(String path, byte[] data, int version) implements Change {
 		}
@@ -125,8 +127,8 @@ public sealed interface StoreRequest {
 		/**
 		 * Deletes a znode.
 		 *
-		 * @param path its path
-		 * @param version the version that must stand in it, or {@link StoreRequest#ANY}
+		 * @param path the path of the znode
+		 * @param version the expected data version, or {@link StoreRequest#ANY}
 		 */
 		record Remove(String path, int version) implements Change {
 		}

@@ -8,36 +8,44 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The transactions that are sent behind each other without waiting for an answer.
+ * A group of transactions that are sent back to back, without waiting for replies.
  */
 final class WriteBatch {
 
-	/** A common transaction ends here, far below ZooKeeper's {@code jute.maxbuffer}. */
+	/**
+	 * The maximum size of a shared transaction, far below ZooKeeper's
+	 * {@code jute.maxbuffer}.
+	 */
 	static final int MAX_BYTES = 64 * 1024;
 
 	static final int MAX_WRITES = 250;
 
-	/** The rest goes with the next batch. */
+	/**
+	 * The maximum number of transactions per batch. Remaining writes go into the next
+	 * batch.
+	 */
 	static final int MAX_TRANSACTIONS = 100;
 
 	private final List<Transaction> common = new ArrayList<>();
 
 	private final List<List<NodeWrite>> alone = new ArrayList<>();
 
-	/** By the path of a lock, the first transaction that may have its next create. */
+	/**
+	 * Map from a lock path to the index of the first transaction that may contain the
+	 * lock's next create.
+	 */
 	private final Map<String, Integer> creates = new HashMap<>();
 
 	private WriteBatch() {
 	}
 
 	/**
-	 * Packs writes, each into the first transaction in which it may be. A create of a
-	 * lock that is not known goes alone: where that has no znode yet it is refused, and
-	 * would take the others with it.
-	 * @param collected in the order in which they came; those that are packed are taken
-	 * out
-	 * @param known whether the znode of a lock is known to be there
-	 * @return the transactions in the order in which they are to be sent, one at least
+	 * Packs writes into transactions, placing each write in the first transaction that
+	 * can accept it. A create for an unknown lock gets its own transaction, because it
+	 * fails if the lock has no znode yet, which would abort the other writes.
+	 * @param collected the pending writes in arrival order. Packed writes are removed
+	 * @param known tests whether the znode of a lock is known to exist
+	 * @return at least one transaction, in sending order
 	 */
 	static List<List<NodeWrite>> of(Deque<NodeWrite> collected, Predicate<String> known) {
 		WriteBatch batch = new WriteBatch();
@@ -47,6 +55,12 @@ final class WriteBatch {
 		return batch.transactions();
 	}
 
+	/**
+	 * Adds a write to the first suitable transaction, starting a new transaction if
+	 * necessary. A create always goes into a later transaction than the previous create
+	 * for the same lock.
+	 * @return {@code false} if the batch is full and the write was not added
+	 */
 	private boolean add(NodeWrite write, Predicate<String> known) {
 		boolean full = this.common.size() + this.alone.size() >= MAX_TRANSACTIONS;
 		String lock = write.createsIn();
@@ -70,6 +84,9 @@ final class WriteBatch {
 		return true;
 	}
 
+	/**
+	 * Returns the shared transactions, followed by the writes that are sent alone.
+	 */
 	private List<List<NodeWrite>> transactions() {
 		List<List<NodeWrite>> all = new ArrayList<>(this.common.size() + this.alone.size());
 		this.common.forEach((transaction) -> all.add(transaction.writes));
@@ -83,7 +100,10 @@ final class WriteBatch {
 
 		private int bytes;
 
-		/** What often fails has transactions of its own. */
+		/**
+		 * Returns whether this transaction is empty, or can accept the write within its
+		 * limits. Raced writes often fail, so they are never mixed with other writes.
+		 */
 		boolean hasRoomFor(NodeWrite write) {
 			return this.writes.isEmpty() || (this.writes.get(0).isRaced() == write.isRaced()
 					&& this.writes.size() < MAX_WRITES && this.bytes + write.bytes() <= MAX_BYTES);

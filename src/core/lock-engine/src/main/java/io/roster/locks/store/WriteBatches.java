@@ -17,48 +17,60 @@ import io.roster.coordination.znode.Znodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends writes together: the ensemble's cost is one proposal, one sync and one commit for
- * each transaction, whatever is in it. A write goes at once if few others are on their
- * way. Otherwise it is collected, and goes with the next batch: when the ensemble has
- * answered the others, or after a short pause if that takes longer. Confined to the
- * serial executor.
+ * Combines writes into shared transactions, because each transaction costs the ensemble
+ * one proposal, one disk sync and one commit, regardless of its content. A write is sent
+ * immediately if few others are in flight. Otherwise it is queued for the next batch,
+ * which is sent when the outstanding replies have arrived, or after a short delay if they
+ * take longer. This class is confined to the serial executor.
  * <p>
- * After a large batch, transactions are what limits the replica, and many who are
- * answered write again at once. So the next batch waits longer for the answer, and then
- * for half of these writers: the others have got a lock, and use it. It waits for them at
- * most twice as long as the answer has taken. Smaller loads would be slowed by all that.
+ * A large batch indicates that the number of transactions limits the replica, and many of
+ * its clients write again as soon as they get their reply. The next batch therefore waits
+ * longer for that reply, and then waits for half of those clients. The other half have
+ * acquired a lock and are using it. This second wait lasts at most twice as long as the
+ * reply took. Small batches skip these waits, which would only slow down a light load.
  * <p>
- * A {@link WriteBatch} is one transaction and what must not be in it, right behind it:
- * all nodes of a transaction share one czxid, which is the fencing token, so two creates
- * of one lock never travel in the same one. Requests behind each other cost one sync
- * together, so even they wait for one round trip and not for one each.
+ * A {@link WriteBatch} consists of one transaction, directly followed by the writes that
+ * must not be part of it. All nodes of a transaction share one czxid, which determines
+ * the fencing token, so two creates for the same lock never share a transaction.
+ * Consecutive requests share one disk sync, so the whole batch still takes a single round
+ * trip.
  * <p>
- * What this does not change:
+ * Batching preserves these guarantees:
  * <ul>
- * <li>Each write has its own answer. A transaction is all or nothing: one that is refused
- * for certain is taken apart, and each of its writes is sent again alone. None of them
- * was done before. The deletes of expired nodes and idle locks have transactions of their
- * own, because all replicas send them, and all but one fail.
- * <li>Where the connection is lost, each write of the transaction is lost: nobody knows
- * if it was done, and nothing is sent again before the mirror has been read.
- * <li>When the answer comes, the mirror shows the ensemble as it was right after the
- * transaction. The other writes of the transaction are shown too, and nothing later.
- * <li>The order: the creates of a lock are sent in the order in which they came. Only if
- * a transaction was taken apart, a later create may be done before one that is sent
- * again.
+ * <li>Each write gets its own reply. If a transaction is definitely rejected, none of its
+ * writes has been applied, and each is resent individually. Deletes of expired nodes and
+ * idle locks use separate transactions, because all replicas send them and all but one
+ * fail.
+ * <li>If the connection is lost, every write of the transaction is reported as lost. Its
+ * outcome is unknown, and nothing is resent before the mirror has been reloaded.
+ * <li>When a reply arrives, the mirror shows the ensemble as it was directly after the
+ * transaction, including the transaction's other writes but nothing later.
+ * <li>The creates for a lock are sent in arrival order. A later create can overtake an
+ * earlier one only if the earlier one is resent after a rejected transaction.
  * </ul>
  */
 final class WriteBatches implements AutoCloseable {
 
+	/**
+	 * The number of outstanding writes up to which a write is sent without delay.
+	 */
 	private static final int FEW = 4;
 
-	/** Further ones wait for answers, so that reads do not have to wait for long. */
+	/**
+	 * The number of writes in flight at which further writes wait for replies, so that
+	 * reads are not delayed for long.
+	 */
 	private static final int TOO_MANY = 250;
 
-	/** A batch with more writes is large. */
+	/**
+	 * The number of writes above which a batch counts as large.
+	 */
 	private static final int LARGE = 16;
 
-	/** A larger batch saves little, and the ensemble is idle while it is collected. */
+	/**
+	 * The maximum number of writes to wait for. A larger batch saves little, and the
+	 * ensemble is idle while it is collected.
+	 */
 	private static final int ENOUGH = 24;
 
 	private static final long PAUSE = Duration.ofMillis(3).toNanos();
@@ -71,29 +83,41 @@ final class WriteBatches implements AutoCloseable {
 
 	private final Executor executor;
 
-	/** Ends pauses. {@code null} if no writes share a transaction. */
+	/**
+	 * The timer that sends delayed batches, or {@code null} if batching is disabled.
+	 */
 	private final @Nullable TaskThread timer;
 
 	private final Deque<NodeWrite> collected = new ArrayDeque<>();
 
-	/** How many writes have no answer yet. */
+	/**
+	 * The number of sent writes that have no reply yet.
+	 */
 	private int onTheirWay;
 
-	/** How many writes the next batch waits for; 0 if it waits for answers. */
+	/**
+	 * The number of writes that the next batch waits for, or 0 if it waits for replies.
+	 */
 	private int awaited;
 
-	/** When the next batch goes at the latest. */
+	/**
+	 * The deadline for sending the next batch, as a {@link System#nanoTime()} value.
+	 */
 	private long dueAt = System.nanoTime();
 
-	/** When the timer looks at that next; {@code null} if it is not set. */
+	/**
+	 * The time at which the timer next checks the deadline, or {@code null} if it is not
+	 * set.
+	 */
 	private @Nullable Long timerAt;
 
 	/**
-	 * For one replica.
-	 * @param mirror knows which locks have a znode
-	 * @param znodes gives the znodes that the mirror is in step with
-	 * @param executor takes the answers
-	 * @param together whether writes share transactions at all
+	 * Creates the batcher for a replica.
+	 * @param mirror the mirror, used to check which locks have a znode
+	 * @param znodes the supplier of the {@link Znodes} that are synchronized with the
+	 * mirror
+	 * @param executor the serial executor in which replies are delivered
+	 * @param together whether batching is enabled
 	 */
 	WriteBatches(Mirror mirror, Supplier<Znodes> znodes, Executor executor, boolean together) {
 		this.mirror = mirror;
@@ -102,7 +126,9 @@ final class WriteBatches implements AutoCloseable {
 		this.timer = together ? new TaskThread("roster-locks-writes") : null;
 	}
 
-	/** Sends a write now or soon. */
+	/**
+	 * Sends a write immediately, or queues it for the next batch.
+	 */
 	void send(NodeWrite write) {
 		if (this.timer != null) {
 			this.collected.add(write);
@@ -113,6 +139,10 @@ final class WriteBatches implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Sends the next batch if it is ready. If writes remain queued, sets the timer for
+	 * the deadline, unless too many writes are in flight.
+	 */
 	private void sendCollected() {
 		if (!this.collected.isEmpty() && isComplete()) {
 			sendBatch();
@@ -126,7 +156,11 @@ final class WriteBatches implements AutoCloseable {
 		}
 	}
 
-	/** Whether the batch has nothing to wait for. */
+	/**
+	 * Returns whether the next batch can be sent now. After a large batch, the awaited
+	 * writes must have arrived or the deadline must have passed. Otherwise, no writes
+	 * must be in flight, or only a few outstanding.
+	 */
 	private boolean isComplete() {
 		if (this.awaited > 0) {
 			return this.collected.size() >= this.awaited || System.nanoTime() - this.dueAt >= 0;
@@ -134,18 +168,27 @@ final class WriteBatches implements AutoCloseable {
 		return this.onTheirWay == 0 || this.onTheirWay + this.collected.size() <= FEW;
 	}
 
+	/**
+	 * Handles the timer: sends the queued writes if the deadline has passed, and sets the
+	 * timer again if necessary. Ignores a timer that has been superseded.
+	 * @param at the time for which the timer was set
+	 */
 	private void endPause(long at) {
 		if (this.timerAt == null || this.timerAt != at) {
 			return;
 		}
 		this.timerAt = null;
-		// Another batch may have gone since the timer was set.
+		// Another batch may have been sent since the timer was set.
 		if (System.nanoTime() - this.dueAt >= 0 && !this.collected.isEmpty()) {
 			sendBatch();
 		}
 		sendCollected();
 	}
 
+	/**
+	 * Packs queued writes into one batch, sends its transactions, and sets the deadline
+	 * for the next batch.
+	 */
 	private void sendBatch() {
 		this.awaited = 0;
 		this.dueAt = System.nanoTime() + ((this.collected.size() > LARGE) ? PAUSE_AFTER_LARGE : PAUSE);
@@ -155,6 +198,9 @@ final class WriteBatches implements AutoCloseable {
 		batch.forEach((writes) -> send(present, writes));
 	}
 
+	/**
+	 * Sends the writes as one transaction, and handles the reply in the serial executor.
+	 */
 	private void send(Znodes present, List<NodeWrite> writes) {
 		this.onTheirWay += writes.size();
 		long sentAt = System.nanoTime();
@@ -162,7 +208,11 @@ final class WriteBatches implements AutoCloseable {
 			.thenAccept((reply) -> this.executor.execute(() -> answered(reply, writes, sentAt)));
 	}
 
-	/** A complete batch goes before the answers are taken, so the ensemble has work. */
+	/**
+	 * Handles the reply to a transaction. If a shared transaction was rejected, resends
+	 * its writes individually. Otherwise, passes each write its own reply. A batch that
+	 * is ready is sent before the callbacks run, to keep the ensemble busy.
+	 */
 	private void answered(Reply reply, List<NodeWrite> writes, long sentAt) {
 		this.onTheirWay -= writes.size();
 		if (writes.size() > 1 && !reply.isDone() && reply.outcome() != Outcome.LOST) {
@@ -179,12 +229,15 @@ final class WriteBatches implements AutoCloseable {
 		for (int i = 0; i < writes.size(); i++) {
 			NodeWrite write = writes.get(i);
 			Reply own = reply.isDone() ? Reply.done(List.of(reply.nodes().get(i))) : reply;
-			// Each apart from the others.
+			// Run each callback as a separate task.
 			this.executor.execute(() -> write.then().accept(own));
 		}
 	}
 
-	/** What is collected is answered as lost, because the mirror is closed, too. */
+	/**
+	 * Stops the timer. Queued writes are reported as lost, because the mirror is closed
+	 * as well.
+	 */
 	@Override
 	public void close() {
 		if (this.timer != null) {

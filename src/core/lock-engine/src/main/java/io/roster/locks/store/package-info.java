@@ -1,6 +1,7 @@
 /**
- * The ensemble as the locks need it. {@link io.roster.locks.store.LockStore} is the door.
- * Paths, data and transactions live in here, and no leases.
+ * The lock engine's access to ZooKeeper. This package deals with paths, data and
+ * transactions, and has no knowledge of leases. Begin with
+ * {@link io.roster.locks.store.LockStore}.
  */
 @NullMarked
 package io.roster.locks.store;

@@ -15,8 +15,9 @@ import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that have changed and of which watchers are not told yet, in the order of
- * their changes. What another replica has written to a node is read first.
+ * A queue of the changed nodes that have not been reported to watchers yet, in the order
+ * of their changes. If another replica has written to a node, the new data is read before
+ * the node leaves this queue.
  */
 final class ChangedNodes {
 
@@ -28,10 +29,15 @@ final class ChangedNodes {
 
 	private final Predicate<QueueNode> awaitsReply;
 
-	/** As they were known last. */
+	/**
+	 * The last known state of each changed node.
+	 */
 	private final Map<NodeKey, QueueNode> nodes = new LinkedHashMap<>();
 
-	/** Those that were read: what is not known by now will not be. */
+	/**
+	 * The nodes whose read has completed. They are reported even if their data is still
+	 * unknown.
+	 */
 	private final Set<NodeKey> read = new HashSet<>();
 
 	private boolean isReading;
@@ -42,6 +48,10 @@ final class ChangedNodes {
 		this.awaitsReply = awaitsReply;
 	}
 
+	/**
+	 * Adds a changed node, or updates it in place if it is already queued. An earlier
+	 * read of the node no longer counts.
+	 */
 	void add(QueueNode node) {
 		this.nodes.put(node.key(), node);
 		this.read.remove(node.key());
@@ -52,14 +62,18 @@ final class ChangedNodes {
 		this.read.clear();
 	}
 
-	/** A view: removing a key removes the node. */
+	/**
+	 * Returns a live view of the keys. Removing a key removes the node.
+	 */
 	Set<NodeKey> keys() {
 		return this.nodes.keySet();
 	}
 
 	/**
-	 * Takes the next node out, if it is known what stands in it now; else reads that.
-	 * @return the node as it was known last, {@code null} if there is none yet
+	 * Removes and returns the first node if it is ready to be reported. Otherwise, starts
+	 * reading the outdated nodes.
+	 * @return the last known state of the node, or {@code null} if this queue is empty or
+	 * its first node is not ready
 	 */
 	@Nullable QueueNode next() {
 		if (this.nodes.isEmpty()) {
@@ -75,11 +89,19 @@ final class ChangedNodes {
 		return first;
 	}
 
+	/**
+	 * Returns whether a node can be reported: it has left its lock's queue, has current
+	 * data, or has already been read.
+	 */
 	private boolean isReady(NodeKey key) {
 		QueueNode now = this.queues.get().findInLine(key);
 		return now == null || now.isDataCurrent() || this.read.contains(key);
 	}
 
+	/**
+	 * Starts reading a batch of the nodes that are not ready, unless a read is in
+	 * progress. Skips nodes whose data may arrive with a pending reply.
+	 */
 	private void readOutdated() {
 		if (this.isReading) {
 			return;

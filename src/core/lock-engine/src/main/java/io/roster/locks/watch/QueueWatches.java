@@ -21,19 +21,23 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Tells watchers how the queues change: for each changed node the difference between what
- * was told of it and what it is now. Changed nodes wait in one line until their data is
- * known; what another replica has written is read first. For what nobody watches, nothing
- * is read and nothing kept.
+ * Notifies watchers of changes to the lock queues. For each changed node, watchers
+ * receive the difference between its last reported state and its current state. Changes
+ * are queued in order until the node's data is known, so data that another replica has
+ * written is read first. Nothing is read or queued for locks without watchers.
  * <p>
- * When more happens than can be told, or is not known because the connection was lost,
- * everybody gets a snapshot instead. Confined to the serial executor, in which nothing is
- * done for each node of a queue: a queue may have thousands, and its readers may come and
- * go all the time.
+ * If changes arrive faster than they can be delivered, or were missed during a connection
+ * loss, all watchers receive a new snapshot instead.
+ * <p>
+ * This class is confined to the serial executor. It never iterates over a whole queue
+ * there, because a queue may have thousands of nodes, and watchers may come and go
+ * constantly.
  */
 public final class QueueWatches {
 
-	/** How much may wait to be told. */
+	/**
+	 * The maximum number of unreported changes, and of undelivered events.
+	 */
 	private static final int MOST = 10_000;
 
 	private static final int SNAPSHOT_TRIES = 3;
@@ -48,31 +52,42 @@ public final class QueueWatches {
 
 	private final ChangedNodes changed;
 
-	/** By lock; those who watch all are below the empty name, which no lock has. */
+	/**
+	 * The watchers by lock name. Watchers of all locks use the empty string, which is not
+	 * a valid lock name.
+	 */
 	private final Map<String, Set<Watcher>> watchers = new HashMap<>();
 
 	/**
-	 * The queues that are watched as they were when all was told last, or when the first
-	 * watcher came. Of these nodes, nothing else was told.
+	 * The watched queues as they were when all changes had last been reported, or when a
+	 * watcher started. This is the reported state of every node without an entry in
+	 * {@link #toldSince}.
 	 */
 	private TreePMap<String, LockQueue> told = TreePMap.empty();
 
-	/** What was told of nodes since; {@code null} of one that is gone. */
+	/**
+	 * The reported node states that override {@link #told}. A {@code null} value
+	 * represents an absent node.
+	 */
 	private final Map<NodeKey, @Nullable Told> toldSince = new HashMap<>();
 
-	/** What has happened is not told: all begin anew with a snapshot. */
+	/**
+	 * Whether changes have been discarded, so that all watchers need a new snapshot.
+	 */
 	private boolean isFlooded;
 
-	/** The last revision up to which everything was told. */
+	/**
+	 * The latest revision up to which all changes have been reported.
+	 */
 	private long complete;
 
 	/**
-	 * For one replica.
-	 * @param queues the queues as they are now
-	 * @param reader reads what the queues do not know
-	 * @param views shows the queues as they are now
-	 * @param awaitsReply whether the reply to an own request may say what stands in a
-	 * node
+	 * Creates the watch registry of a replica.
+	 * @param queues the supplier of the current queues
+	 * @param reader the reader that loads missing data
+	 * @param views the supplier of views of the current queues
+	 * @param awaitsReply tests whether the reply to a pending request of this replica may
+	 * provide the data of a node
 	 */
 	public QueueWatches(Supplier<Queues> queues, NodeReader reader, Supplier<QueueViews> views,
 			Predicate<QueueNode> awaitsReply) {
@@ -83,11 +98,11 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Begins to tell a watcher.
+	 * Registers a watcher. The watcher first receives a snapshot, unless it already has
+	 * the current revision and no changes are pending.
 	 * @param watcher the watcher
-	 * @param seen the revision that it has, if it has one: it is told only what comes if
-	 * nothing has happened since
-	 * @param isInSync whether the queues follow the ensemble
+	 * @param seen the last revision that the watcher has received, or {@code null}
+	 * @param isInSync whether the queues are in sync with the ensemble
 	 */
 	public void add(Watcher watcher, @Nullable String seen, boolean isInSync) {
 		this.watchers.computeIfAbsent(watcher.lock, (lock) -> new LinkedHashSet<>()).add(watcher);
@@ -102,8 +117,8 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Ends a watch.
-	 * @param watcher the watcher
+	 * Closes and unregisters a watcher, and discards the pending changes of locks that
+	 * are no longer watched.
 	 */
 	public void remove(Watcher watcher) {
 		watcher.isClosed = true;
@@ -124,8 +139,10 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * First reads what is not known. What changes from now on is kept for the watchers,
-	 * so the thread that looks through the queue need not be the serial executor's.
+	 * Suspends change events for the given watchers, reads any outdated data, and then
+	 * sends them a snapshot. Changes from now on are queued for the watchers, so the
+	 * search for outdated nodes can run outside of the serial executor.
+	 * @param lock the name of the lock, or an empty string for all locks
 	 */
 	private void snapshot(String lock, List<Watcher> all) {
 		all.forEach((watcher) -> watcher.hasBegun = false);
@@ -137,6 +154,11 @@ public final class QueueWatches {
 		});
 	}
 
+	/**
+	 * Sends a snapshot to the watchers that are still open, and activates them. First
+	 * reads the nodes of the lock that have become outdated in the meantime.
+	 * @param tries the maximum number of further reads before the snapshot is sent anyway
+	 */
 	private void tellSnapshot(String lock, List<Watcher> all, int tries) {
 		List<QueueNode> outdated = this.changed.keys()
 			.stream()
@@ -158,7 +180,10 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * The watcher knows all that stands there now, also what others are yet to be told.
+	 * Enables change events for a watcher that has the current state, and makes that
+	 * state the baseline of the watched queues. The state includes pending changes that
+	 * other watchers have not received yet. These are recorded in the watcher, so that it
+	 * does not receive them twice.
 	 */
 	private void begin(Watcher watcher) {
 		watcher.hasBegun = true;
@@ -176,16 +201,28 @@ public final class QueueWatches {
 				: (queue != null) ? this.told.plus(watcher.lock, queue) : this.told.minus(watcher.lock);
 	}
 
+	/**
+	 * Returns the last reported state of a node, or {@code null} if the node is absent
+	 * from the watchers' point of view.
+	 */
 	private @Nullable Told toldOf(NodeKey key) {
 		return this.toldSince.containsKey(key) ? this.toldSince.get(key) : toldAtFirst(key);
 	}
 
+	/**
+	 * Returns the state of a node in the baseline {@link #told}, or {@code null} if it is
+	 * absent there.
+	 */
 	private @Nullable Told toldAtFirst(NodeKey key) {
 		LockQueue queue = this.told.get(key.lock());
 		QueueNode node = (queue != null) ? queue.line().get(key.name()) : null;
 		return (queue != null && node != null) ? new Told(node, queue.holds(key.name())) : null;
 	}
 
+	/**
+	 * Records the reported state of a node, where {@code null} means removed. A removed
+	 * node needs no entry if it is also absent from the baseline.
+	 */
 	private void remember(NodeKey key, @Nullable Told now) {
 		if (now != null || toldAtFirst(key) != null) {
 			this.toldSince.put(key, now);
@@ -195,6 +232,10 @@ public final class QueueWatches {
 		}
 	}
 
+	/**
+	 * Returns the current state of a node, or {@code null} if it no longer holds or
+	 * waits.
+	 */
 	private @Nullable Told now(NodeKey key) {
 		QueueNode node = this.queues.get().findInLine(key);
 		return (node != null) ? new Told(node, this.queues.get().holds(node)) : null;
@@ -205,8 +246,9 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Something has happened to a node, or is about to.
-	 * @param node the node as it was known last
+	 * Queues a node that has changed, or is about to change, if its lock is watched.
+	 * Falls back to snapshots if too many changes are pending.
+	 * @param node the last known state of the node
 	 */
 	public void changed(QueueNode node) {
 		if (this.isFlooded || !isWatched(node.lock())) {
@@ -218,13 +260,17 @@ public final class QueueWatches {
 		}
 	}
 
+	/**
+	 * Discards the pending changes, and marks all watchers as needing a new snapshot.
+	 */
 	private void flood() {
 		this.isFlooded = true;
 		this.changed.clear();
 	}
 
 	/**
-	 * Everything was read anew.
+	 * Marks all watchers as needing a new snapshot, because the queues were reloaded from
+	 * the ensemble.
 	 */
 	public void resynced() {
 		if (!this.watchers.isEmpty()) {
@@ -233,8 +279,9 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * To be called now and then.
-	 * @param isInSync whether the queues follow the ensemble
+	 * Starts new snapshots for all watchers if changes were discarded, once earlier
+	 * events have been delivered and the queues are in sync. Must be called periodically.
+	 * @param isInSync whether the queues are in sync with the ensemble
 	 */
 	public void tick(boolean isInSync) {
 		if (this.isFlooded && this.thread.isIdle() && isInSync) {
@@ -244,8 +291,9 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Tells what is known, and reads what is not. To be called when the serial executor
-	 * has done all else.
+	 * Reports the pending changes in order, up to the first node whose data has to be
+	 * read, and starts that read. Advances the baseline if no change remains. Must be
+	 * called when the serial executor has finished its other work.
 	 */
 	public void tell() {
 		for (QueueNode last = this.changed.next(); last != null; last = this.changed.next()) {
@@ -258,6 +306,11 @@ public final class QueueWatches {
 		}
 	}
 
+	/**
+	 * Reports the change of one node to the active watchers of its lock and of all locks.
+	 * For a watcher that started while the change was pending, the node is compared with
+	 * the state that the watcher started from.
+	 */
 	private void tell(QueueNode last) {
 		NodeKey key = last.key();
 		Told now = now(key);
@@ -279,8 +332,17 @@ public final class QueueWatches {
 		}
 	}
 
+	/**
+	 * Publishes the events for the difference between two states of a node: removed,
+	 * added or updated. A node that was recreated under the same name is reported as
+	 * removed and then added.
+	 * @param before the previously reported state, or {@code null} if the node was absent
+	 * @param now the current state, or {@code null} if the node is gone
+	 * @param last the last known state, which is used for a removal event
+	 */
 	private void tell(List<Watcher> listeners, @Nullable Told before, @Nullable Told now, QueueNode last) {
-		// While others wait to be told, the listeners do not have the state of all locks.
+		// While other changes are pending, the watchers have not reached the current
+		// revision.
 		String revision = Long.toString(this.changed.keys().isEmpty() ? this.queues.get().revision() : this.complete);
 		QueueViews views = this.views.get();
 		boolean isSame = before != null && now != null && before.node().isSame(now.node().czxid());
@@ -297,10 +359,17 @@ public final class QueueWatches {
 		}
 	}
 
+	/**
+	 * Queues an event for delivery on the watch thread.
+	 */
 	private void tell(List<Watcher> listeners, QueueEvent event) {
 		tell(listeners, () -> event);
 	}
 
+	/**
+	 * Queues a lazily created event for delivery on the watch thread. Falls back to
+	 * snapshots if the backlog is full.
+	 */
 	private void tell(List<Watcher> listeners, Supplier<QueueEvent> event) {
 		if (!this.thread.tell(listeners, event, MOST)) {
 			flood();

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells events to those who watch, on one thread of its own, so that the event thread is
- * not held up by their number.
+ * Delivers events to watchers on a dedicated thread, so that a large number of watchers
+ * does not delay the event thread.
  */
 final class WatchThread implements AutoCloseable {
 
@@ -21,17 +21,19 @@ final class WatchThread implements AutoCloseable {
 
 	private final AtomicInteger untold = new AtomicInteger();
 
-	/** Whether all has been told. */
+	/**
+	 * Returns whether no events are queued for delivery.
+	 */
 	boolean isIdle() {
 		return this.untold.get() == 0;
 	}
 
 	/**
-	 * Tells an event soon, after those before it.
-	 * @param listeners to whom
-	 * @param event what; made on this thread
-	 * @param most how many may wait to be told
-	 * @return {@code false} if as many wait already
+	 * Queues an event for delivery after all earlier events.
+	 * @param listeners the watchers to notify
+	 * @param event the supplier of the event, which is called on the watch thread
+	 * @param most the maximum number of queued events
+	 * @return {@code false} if the event was rejected because that limit is reached
 	 */
 	boolean tell(List<Watcher> listeners, Supplier<QueueEvent> event, int most) {
 		if (this.untold.incrementAndGet() > most) {
@@ -49,9 +51,8 @@ final class WatchThread implements AutoCloseable {
 	}
 
 	/**
-	 * Does something else for listeners, after all that is to be told already.
-	 * @param listeners for whom
-	 * @param task what
+	 * Runs a task on the watch thread after all queued events. Skips the task if all of
+	 * the given watchers are closed by then.
 	 */
 	void execute(List<Watcher> listeners, Runnable task) {
 		this.thread.execute(() -> {
@@ -65,6 +66,10 @@ final class WatchThread implements AutoCloseable {
 		return listeners.stream().anyMatch((listener) -> !listener.isClosed);
 	}
 
+	/**
+	 * Passes an event to a watcher unless it is closed. Logs any exception that the
+	 * listener throws.
+	 */
 	private static void tell(Watcher watcher, QueueEvent event) {
 		try {
 			if (!watcher.isClosed) {

@@ -10,45 +10,60 @@ import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who watches one lock, or all.
+ * A subscription to the queue events of one lock or of all locks.
  */
 public final class Watcher {
 
-	/** The name of the lock; all locks are the empty name, which no lock has. */
+	/**
+	 * The name of the lock, or an empty string for all locks. No lock has an empty name.
+	 */
 	final String lock;
 
 	final Consumer<QueueEvent> listener;
 
-	/** What its snapshot has shown of nodes of which others are yet to be told. */
+	/**
+	 * The node states in this watcher's snapshot that had not yet been reported to other
+	 * watchers.
+	 */
 	final Map<NodeKey, @Nullable Told> ahead = new HashMap<>();
 
+	/**
+	 * Whether the watcher has its initial state and receives change events.
+	 */
 	boolean hasBegun;
 
 	volatile boolean isClosed;
 
 	/**
-	 * Somebody new.
-	 * @param lock the lock, or {@code null} for all
-	 * @param listener what is told
+	 * Creates a watcher.
+	 * @param lock the name of the lock, or {@code null} for all locks
+	 * @param listener the listener that receives the events
 	 */
 	public Watcher(@Nullable String lock, Consumer<QueueEvent> listener) {
 		this.lock = (lock != null) ? lock : "";
 		this.listener = listener;
 	}
 
+	/**
+	 * Returns whether this watcher covers the lock with the given name.
+	 */
 	boolean watches(String other) {
 		return this.lock.isEmpty() || this.lock.equals(other);
 	}
 
 	/**
-	 * What was told of a node.
+	 * The state of a node as it is reported to watchers.
 	 *
 	 * @param node the node
-	 * @param isHolding whether it held its lock
+	 * @param isHolding whether the node holds its lock
 	 */
 	record Told(QueueNode node, boolean isHolding) {
 
-		/** A renewal alone is not told, nor what was never known before. */
+		/**
+		 * Returns whether an update must be reported, because the node has gained or lost
+		 * the lock, or its lease data has changed. A plain renewal and the first read of
+		 * the data do not count.
+		 */
 		boolean differsFrom(Told before) {
 			return this.isHolding != before.isHolding
 					|| (before.node.data() != null && !before.node.data().equals(this.node.data()));

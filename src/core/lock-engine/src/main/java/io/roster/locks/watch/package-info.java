@@ -1,6 +1,6 @@
 /**
- * Tells listeners how the queues change. {@link io.roster.locks.watch.QueueWatches} is
- * the door.
+ * Notification of listeners about changes to the lock queues. Begin with
+ * {@link io.roster.locks.watch.QueueWatches}.
  */
 @NullMarked
 package io.roster.locks.watch;
