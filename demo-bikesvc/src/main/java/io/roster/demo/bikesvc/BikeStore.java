@@ -64,8 +64,9 @@ class BikeStore {
 	 * @throws ProblemException if the bike is already rented
 	 */
 	Rental add(Rental rental) {
-		String others = "select count(*) from rental where bike = ? and returned_at is null";
-		if (this.jdbc.sql(others).param(rental.bike()).query(Integer.class).single() > 0) {
+		String sql = "select count(*) from rental where bike = ? and returned_at is null";
+		int openRentals = this.jdbc.sql(sql).param(rental.bike()).query(Integer.class).single();
+		if (openRentals > 0) {
 			throw new ProblemException(HttpStatus.CONFLICT, "bike-taken", "Somebody rides this bike",
 					"Bike " + rental.bike() + " is rented. Choose another one, or wait until it is given back.");
 		}

@@ -67,16 +67,22 @@ class BikesController {
 	@ApiResponse(responseCode = "201", description = "Rented; Location is where it is given back")
 	@ApiResponse(responseCode = "404", description = "There is no such bike")
 	@ApiResponse(responseCode = "409",
-			description = "Somebody rides it, or has rented it since this request's lock was lost")
-	@ApiResponse(responseCode = "503", description = "Its lock was not to be had in time")
+			description = "The bike is rented, or was rented by another request after this request lost its lock")
+	@ApiResponse(responseCode = "503", description = "The lock of the bike could not be acquired in time")
 	ResponseEntity<RentalView> rent(@PathVariable String id, @RequestBody RentalRequest request)
 			throws InterruptedException {
 		String rider = request.checkedRider();
 		RentalTimes times = request.checkedTimes(this.properties);
 		if (!this.store.exists(id)) {
-			throw unknownBike("There is no bike " + id + ". GET /bikes shows those that there are.");
+			throw unknownBike("There is no bike " + id + ". GET /bikes lists all bikes.");
 		}
-		Rental rental = request.hasTimes() ? this.desk.rent(id, rider, times) : this.desk.rent(id, rider);
+		Rental rental;
+		if (request.hasTimes()) {
+			rental = this.desk.rent(id, rider, times);
+		}
+		else {
+			rental = this.desk.rent(id, rider);
+		}
 		return ResponseEntity.created(URI.create("/bikes/" + id + "/rentals/" + rental.id()))
 			.body(new RentalView(servedBy(), RentalDesk.lockOf(id), rental));
 	}

@@ -70,7 +70,10 @@ class RentalDesk {
 		AcquireOptions options = this.locks.defaults()
 			.withMaxWait(times.maxWait())
 			.withMetadata(Map.of("rider", rider));
-		try (HeldLock lock = this.locks.acquire(lockOf(bike), times.isPaused() ? options.withoutRenewal() : options)) {
+		if (times.isPaused()) {
+			options = options.withoutRenewal();
+		}
+		try (HeldLock lock = this.locks.acquire(lockOf(bike), options)) {
 			TimeUnit.MILLISECONDS.sleep(times.hold().toMillis());
 			if (!lock.isHeld()) {
 				throw new LeaseLostException("Lock " + lock.lock() + " expired, and nothing was written. Try again.");

@@ -31,7 +31,8 @@ final class Sickness {
 	 * Starts the simulated fault for {@link #MAX_DURATION}, or ends it immediately.
 	 */
 	void sick(boolean sick) {
-		this.endNanos = this.ticker.getAsLong() + (sick ? MAX_DURATION.toNanos() : 0);
+		long durationNanos = sick ? MAX_DURATION.toNanos() : 0;
+		this.endNanos = this.ticker.getAsLong() + durationNanos;
 	}
 
 }

@@ -18,7 +18,7 @@ class ServersController {
 	private final Directory directory;
 
 	@GetMapping("/servers")
-	@Operation(summary = "Shows the instances of bikesvc as this application knows them, without asking anybody")
+	@Operation(summary = "Shows the instances of bikesvc as this application knows them, without a remote call")
 	ServersView servers() {
 		return ServersView.of(this.directory.instances(BikesvcClient.SERVICE));
 	}

@@ -20,9 +20,11 @@ record ServersView(String revision, boolean stale, long ageMs, @Nullable Instant
 		List<InstanceView> instances) {
 
 	static ServersView of(ServiceList list) {
-		boolean sinceKnown = list.loaded() && list.stale();
-		return new ServersView(list.revision(), list.stale(), list.age().toMillis(),
-				sinceKnown ? Instant.now().minus(list.age()) : null,
+		Instant staleSince = null;
+		if (list.loaded() && list.stale()) {
+			staleSince = Instant.now().minus(list.age());
+		}
+		return new ServersView(list.revision(), list.stale(), list.age().toMillis(), staleSince,
 				list.instances().stream().map(InstanceView::of).toList());
 	}
 

@@ -83,8 +83,8 @@ class SicknessController {
 	private URI uriOf(String id) throws URISyntaxException {
 		for (Instance instance : this.directory.instances(BikesvcClient.SERVICE).instances()) {
 			if (instance.id().equals(id) && instance.port() != null) {
-				return new URI(instance.secure() ? "https" : "http", null, instance.address(), instance.port(),
-						"/sickness", null, null);
+				String scheme = instance.secure() ? "https" : "http";
+				return new URI(scheme, null, instance.address(), instance.port(), "/sickness", null, null);
 			}
 		}
 		throw new ProblemException(HttpStatus.NOT_FOUND, "unknown-instance", "There is no such instance",

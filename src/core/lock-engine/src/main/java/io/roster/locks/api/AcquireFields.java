@@ -39,12 +39,12 @@ public record AcquireFields(@Nullable String owner, @Nullable String mode, @Null
 		if (this.metadata == null) {
 			return Map.of();
 		}
-		this.metadata.forEach((key, value) -> {
-			if (value == null) {
-				throw new InvalidLockRequestException("metadata." + key,
+		for (Map.Entry<String, String> entry : this.metadata.entrySet()) {
+			if (entry.getValue() == null) {
+				throw new InvalidLockRequestException("metadata." + entry.getKey(),
 						"The values of metadata are strings, not null.");
 			}
-		});
+		}
 		return this.metadata;
 	}
 

@@ -65,7 +65,7 @@ public final class LeaseAnswers {
 		}
 		if (result instanceof AcquireResult.OtherMode other) {
 			return LockProblem.LEASE_IN_OTHER_MODE
-				.because("The lease stands in the queue with the mode %s.".formatted(other.mode()))
+				.because("The lease is already in the queue with the mode %s.".formatted(other.mode()))
 				.with("mode", other.mode());
 		}
 		if (result instanceof AcquireResult.Revoked revoked) {
@@ -89,9 +89,11 @@ public final class LeaseAnswers {
 	 */
 	private static List<Place> named(List<Place> holders) {
 		int count = 0;
-		for (int length = 0; count < holders.size() && length <= MOST_NAMES; count++) {
+		int totalLength = 0;
+		while (count < holders.size() && totalLength <= MOST_NAMES) {
 			Place holder = holders.get(count);
-			length += length(holder.owner()) + length(holder.principal()) + length(holder.revoked());
+			totalLength += length(holder.owner()) + length(holder.principal()) + length(holder.revoked());
+			count++;
 		}
 		return holders.subList(0, count);
 	}
@@ -127,7 +129,10 @@ public final class LeaseAnswers {
 		if (result instanceof RenewResult.NotYours) {
 			return notYours();
 		}
-		return (result instanceof RenewResult.Renewed renewed) ? new Answer.Success(200, renewed.lease()) : gone();
+		if (result instanceof RenewResult.Renewed renewed) {
+			return new Answer.Success(200, renewed.lease());
+		}
+		return gone();
 	}
 
 	/**
@@ -138,7 +143,10 @@ public final class LeaseAnswers {
 		if (result instanceof FindResult.NotYours) {
 			return notYours();
 		}
-		return (result instanceof FindResult.Found found) ? new Answer.Success(200, found.lease()) : gone();
+		if (result instanceof FindResult.Found found) {
+			return new Answer.Success(200, found.lease());
+		}
+		return gone();
 	}
 
 	/**
@@ -159,10 +167,10 @@ public final class LeaseAnswers {
 	 * @param result the result of looking up the lease
 	 */
 	public static Answer interrupted(FindResult result) {
-		return (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING)
-				? new Answer.Success(202, found.lease())
-				: LockProblem.REPLICA_STOPPING.because("The lease does not wait at this replica any more.")
-					.retryAfter(1);
+		if (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING) {
+			return new Answer.Success(202, found.lease());
+		}
+		return LockProblem.REPLICA_STOPPING.because("The lease does not wait at this replica any more.").retryAfter(1);
 	}
 
 	/**

@@ -44,8 +44,9 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 		}
 		String lock = parts.group(1);
 		String lease = parts.group(2);
+		boolean isRenewal = parts.group(3) != null;
 		Type type;
-		if (parts.group(3) != null) {
+		if (isRenewal) {
 			type = (lock != null) ? Type.RENEW : Type.RENEW_SEVERAL;
 		}
 		else if (lease == null) {
@@ -57,8 +58,10 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 		else {
 			type = Type.RELEASE_SEVERAL;
 		}
-		return (type != null && type.method.equals(method))
-				? new LeaseRoute(type, lock, Objects.requireNonNullElse(lease, "")) : null;
+		if (type == null || !type.method.equals(method)) {
+			return null;
+		}
+		return new LeaseRoute(type, lock, Objects.requireNonNullElse(lease, ""));
 	}
 
 	/**

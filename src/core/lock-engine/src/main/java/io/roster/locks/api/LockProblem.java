@@ -65,7 +65,7 @@ public enum LockProblem {
 	/**
 	 * The lease id is already in use with another mode.
 	 */
-	LEASE_IN_OTHER_MODE(409, "The lease was asked for in another mode", "Make up a new lease for another acquisition."),
+	LEASE_IN_OTHER_MODE(409, "The lease was asked for in another mode", "Use a new lease id for another acquisition."),
 
 	/**
 	 * The declaration of the lock cannot be changed while the lock has holders or
@@ -181,8 +181,9 @@ public enum LockProblem {
 	 * 429 and 503, the response asks the client to retry after five seconds.
 	 */
 	public Answer.Refusal because(String fact) {
-		boolean mayPassLater = this.status == 429 || this.status == 503;
-		return new Answer.Refusal(this, fact, Map.of(), mayPassLater ? 5 : 0);
+		boolean isTemporary = this.status == 429 || this.status == 503;
+		int retryAfterSeconds = isTemporary ? 5 : 0;
+		return new Answer.Refusal(this, fact, Map.of(), retryAfterSeconds);
 	}
 
 }

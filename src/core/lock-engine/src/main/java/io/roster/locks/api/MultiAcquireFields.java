@@ -25,9 +25,9 @@ public record MultiAcquireFields(@Nullable String lease, @Nullable String owner,
 	 */
 	public AcquireRequest toRequest(@Nullable String principal, @Nullable String principalType, Duration defaultTtl) {
 		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();
-		return new AcquireFields(this.owner, null, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,
-				this.metadata)
-			.toRequest(checkedLocks(), id, principal, principalType, defaultTtl);
+		AcquireFields fields = new AcquireFields(this.owner, null, this.ttl, this.maxWait, this.onDeadlock,
+				this.fencingToken, this.metadata);
+		return fields.toRequest(checkedLocks(), id, principal, principalType, defaultTtl);
 	}
 
 	/**

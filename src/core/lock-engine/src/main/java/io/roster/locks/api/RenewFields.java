@@ -14,7 +14,10 @@ public record RenewFields(@Nullable String fencingToken, @Nullable String endAft
 	 * absent.
 	 */
 	public @Nullable Duration parseEndAfter() {
-		return (this.endAfter != null) ? RequestText.duration("endAfter", this.endAfter, Duration.ZERO) : null;
+		if (this.endAfter == null) {
+			return null;
+		}
+		return RequestText.duration("endAfter", this.endAfter, Duration.ZERO);
 	}
 
 }

@@ -62,8 +62,11 @@ public final class RequestText {
 	 * @throws InvalidLockRequestException if there is no such constant
 	 */
 	public static <E extends Enum<E>> E constant(String field, @Nullable String text, E absent, String choices) {
+		if (text == null) {
+			return absent;
+		}
 		try {
-			return (text != null) ? Enum.valueOf(absent.getDeclaringClass(), text) : absent;
+			return Enum.valueOf(absent.getDeclaringClass(), text);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidLockRequestException(field, "%s is %s, and not '%s'.".formatted(field, choices, text));

@@ -65,8 +65,8 @@ public final class AuditRecords implements AutoCloseable {
 	 * the change to the transaction that performs the action.
 	 */
 	public Change.CreateRecord toChange(LockEvent event) {
-		return new Change.CreateRecord(
-				this.journal.append("record-", JSON.writeValueAsBytes(AuditTrail.record(event, this.clock.instant()))));
+		AuditRecord record = AuditTrail.record(event, this.clock.instant());
+		return new Change.CreateRecord(this.journal.append("record-", JSON.writeValueAsBytes(record)));
 	}
 
 	/**
@@ -87,9 +87,8 @@ public final class AuditRecords implements AutoCloseable {
 		Mirror mirror = this.journal.mirror();
 		return caughtUp(mirror).thenApply((done) -> {
 			if (mirror.stale()) {
-				String refusal = mirror.refusal();
-				throw LocksUnavailableException
-					.because((refusal != null) ? refusal : "the ensemble could not be asked");
+				String reason = Objects.requireNonNullElse(mirror.refusal(), "the ensemble could not be asked");
+				throw LocksUnavailableException.because(reason);
 			}
 			return this.journal.latest().stream().map(AuditRecords::parse).filter(Objects::nonNull).toList();
 		});
@@ -101,9 +100,12 @@ public final class AuditRecords implements AutoCloseable {
 	 * first polls until the mirror has either loaded or been refused.
 	 */
 	private static CompletableFuture<Void> caughtUp(Mirror mirror) {
-		return (mirror.refusal() != null || mirror.firstSnapshot().isDone()) ? mirror.caughtUp()
-				: CompletableFuture.runAsync(() -> {
-				}, SOON).thenCompose((waited) -> caughtUp(mirror));
+		if (mirror.refusal() != null || mirror.firstSnapshot().isDone()) {
+			return mirror.caughtUp();
+		}
+		CompletableFuture<Void> delay = CompletableFuture.runAsync(() -> {
+		}, SOON);
+		return delay.thenCompose((ignored) -> caughtUp(mirror));
 	}
 
 	/**
@@ -111,7 +113,10 @@ public final class AuditRecords implements AutoCloseable {
 	 * invalid.
 	 */
 	private static @Nullable AuditRecord parse(Node node) {
-		return (node.data() != null) ? parse(node.path(), node.data(), node.czxid()) : null;
+		if (node.data() == null) {
+			return null;
+		}
+		return parse(node.path(), node.data(), node.czxid());
 	}
 
 	/**
@@ -128,7 +133,7 @@ public final class AuditRecords implements AutoCloseable {
 			return (record != null) ? record.at(czxid) : null;
 		}
 		catch (JacksonException ex) {
-			log.warn("{} is no record of the audit trail: {}", path, new String(data, StandardCharsets.UTF_8), ex);
+			log.warn("{} is not a valid audit record: {}", path, new String(data, StandardCharsets.UTF_8), ex);
 			return null;
 		}
 	}

@@ -129,11 +129,14 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 					revoked.owner(), null, revoked.reason(), revoked.principal(), revoked.by(), null);
 		}
 		if (event instanceof LockEvent.Ended ended && ended.cause() != LockEvent.Cause.RELEASED) {
-			boolean forced = ended.cause() == LockEvent.Cause.FORCED;
-			return new AuditRecord(Long.toString(ended.revision()), at,
-					forced ? AuditRecord.Change.FORCED : AuditRecord.Change.EXPIRED, ended.lock(), ended.node(),
-					ended.lease(), ended.owner(), null, ended.reason(), ended.principal(), ended.by(),
-					!forced ? null : (ended.held() != null) ? LeaseState.HELD : LeaseState.WAITING);
+			AuditRecord.Change change = AuditRecord.Change.EXPIRED;
+			LeaseState state = null;
+			if (ended.cause() == LockEvent.Cause.FORCED) {
+				change = AuditRecord.Change.FORCED;
+				state = (ended.held() != null) ? LeaseState.HELD : LeaseState.WAITING;
+			}
+			return new AuditRecord(Long.toString(ended.revision()), at, change, ended.lock(), ended.node(),
+					ended.lease(), ended.owner(), null, ended.reason(), ended.principal(), ended.by(), state);
 		}
 		return null;
 	}
@@ -145,7 +148,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	private void write(AuditRecord record) {
 		long missing = this.leftOut.getAndSet(0);
 		if (missing > 0) {
-			audit.warn("{} lines of the audit trail were left out, because the log did not follow", missing);
+			audit.warn("{} lines of the audit trail were left out, because logging could not keep up", missing);
 		}
 		boolean granted = record.change() == AuditRecord.Change.GRANTED;
 		Map<String, @Nullable String> values = new LinkedHashMap<>();
@@ -173,17 +176,17 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 */
 	private static String quoted(String value) {
 		StringBuilder quoted = new StringBuilder();
-		value.codePoints().forEach((each) -> {
-			if (each == '"' || each == '\\') {
-				quoted.append('\\').append((char) each);
+		for (int codePoint : value.codePoints().toArray()) {
+			if (codePoint == '"' || codePoint == '\\') {
+				quoted.append('\\').append((char) codePoint);
 			}
-			else if (each == ' ' || ReadableNames.isVisible(each)) {
-				quoted.appendCodePoint(each);
+			else if (codePoint == ' ' || ReadableNames.isVisible(codePoint)) {
+				quoted.appendCodePoint(codePoint);
 			}
 			else {
-				quoted.append("\\u%04x".formatted(each));
+				quoted.append("\\u%04x".formatted(codePoint));
 			}
-		});
+		}
 		boolean isWord = value.contentEquals(quoted) && value.indexOf(' ') < 0 && value.indexOf('=') < 0;
 		return isWord ? value : "\"" + quoted + "\"";
 	}
@@ -222,8 +225,15 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		// Operator actions go first, so that each precedes the grant that it caused.
 		List<AuditRecord> all = new ArrayList<>(stored);
 		// Omit later records, which may follow an operator action that has not been read.
-		newest().stream().filter((record) -> revision(record) <= last).forEach(all::add);
-		all.removeIf((record) -> revision(record) <= after || (lock != null && !lock.equals(record.lock())));
+		for (AuditRecord record : newest()) {
+			if (revision(record) <= last) {
+				all.add(record);
+			}
+		}
+		all.removeIf((record) -> revision(record) <= after);
+		if (lock != null) {
+			all.removeIf((record) -> !lock.equals(record.lock()));
+		}
 		all.sort(Comparator.comparingLong(AuditTrail::revision));
 		int end = Math.min(limit, all.size());
 		while (end > 0 && end < all.size() && revision(all.get(end)) == revision(all.get(end - 1))) {

@@ -77,7 +77,8 @@ final class Components {
 				leave(node);
 				continue;
 			}
-			int target = this.edges[node][this.next[node]++];
+			int target = this.edges[node][this.next[node]];
+			this.next[node]++;
 			if (this.index[target] == NOT_SEEN) {
 				enter(target);
 			}
@@ -114,7 +115,8 @@ final class Components {
 		if (this.low[node] == this.index[node]) {
 			int end = this.stacked;
 			do {
-				this.open[this.stack[--this.stacked]] = false;
+				this.stacked--;
+				this.open[this.stack[this.stacked]] = false;
 			}
 			while (this.stack[this.stacked] != node);
 			if (end - this.stacked > 1) {

@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.roster.locks.Deadlock;
 import io.roster.locks.DeadlockList;
@@ -95,8 +94,12 @@ public final class DeadlockSearch {
 		List<WaitLine> waits = waits(queues, lines).stream().map(WaitLine::ofThreads).toList();
 		List<Deadlock> now = new WaitGraph(waits).deadlocks();
 		List<Deadlock> before = this.found.deadlocks();
-		without(now, before).forEach((deadlock) -> log.warn("Deadlock: {}", deadlock.describe()));
-		without(before, now).forEach((deadlock) -> log.info("A deadlock is gone: {}", deadlock.describe()));
+		for (Deadlock deadlock : without(now, before)) {
+			log.warn("Deadlock: {}", deadlock.describe());
+		}
+		for (Deadlock deadlock : without(before, now)) {
+			log.info("A deadlock is gone: {}", deadlock.describe());
+		}
 		this.found = new DeadlockList(Long.toString(queues.revision()), now);
 	}
 
@@ -128,9 +131,9 @@ public final class DeadlockSearch {
 	/**
 	 * Returns the deadlocks of the first list that do not occur in the second list.
 	 */
-	private static Stream<Deadlock> without(List<Deadlock> deadlocks, List<Deadlock> others) {
+	private static List<Deadlock> without(List<Deadlock> deadlocks, List<Deadlock> others) {
 		Set<Key> keys = others.stream().map(Key::of).collect(Collectors.toSet());
-		return deadlocks.stream().filter((deadlock) -> !keys.contains(Key.of(deadlock)));
+		return deadlocks.stream().filter((deadlock) -> !keys.contains(Key.of(deadlock))).toList();
 	}
 
 	/**
@@ -148,18 +151,28 @@ public final class DeadlockSearch {
 		learn(queues, lines, (node) -> true, (answered) -> {
 			if (answered) {
 				Queues now = this.queues.get();
-				List<List<QueueNode>> left = now.equals(queues) ? lines
-						: lines.stream()
-							.map((line) -> stillThere(now, line))
-							.filter((line) -> line.size() > 1)
-							.toList();
-				then.accept(nodes.stream()
-					.map((node) -> closedBy(node, now, left))
-					.filter(Objects::nonNull)
-					.findFirst()
-					.orElse(null));
+				List<List<QueueNode>> currentLines = lines;
+				if (!now.equals(queues)) {
+					currentLines = lines.stream()
+						.map((line) -> stillThere(now, line))
+						.filter((line) -> line.size() > 1)
+						.toList();
+				}
+				then.accept(findFirstCycle(nodes, now, currentLines));
 			}
 		});
+	}
+
+	/** Returns the first cycle that one of the nodes closes, or {@code null}. */
+	private static @Nullable Deadlock findFirstCycle(List<QueueNode> nodes, Queues queues,
+			List<List<QueueNode>> lines) {
+		for (QueueNode node : nodes) {
+			Deadlock cycle = closedBy(node, queues, lines);
+			if (cycle != null) {
+				return cycle;
+			}
+		}
+		return null;
 	}
 
 	/**
@@ -169,11 +182,16 @@ public final class DeadlockSearch {
 	private static @Nullable Deadlock closedBy(QueueNode node, Queues queues, List<List<QueueNode>> lines) {
 		QueueNode there = queues.findInLine(node.key());
 		Owner owner = (there != null) ? owner(there) : null;
-		boolean standsElsewhere = owner != null && lines.stream()
+		if (owner == null) {
+			return null;
+		}
+		boolean ownerHasOtherNode = lines.stream()
 			.flatMap(Collection::stream)
 			.anyMatch((other) -> owner.equals(owner(other)) && !other.key().equals(node.key()));
-		return (owner != null && standsElsewhere) ? new WaitGraph(waits(queues, lines)).closedBy(owner, node.lock())
-				: null;
+		if (!ownerHasOtherNode) {
+			return null;
+		}
+		return new WaitGraph(waits(queues, lines)).closedBy(owner, node.lock());
 	}
 
 	/**

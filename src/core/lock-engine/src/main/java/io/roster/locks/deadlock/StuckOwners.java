@@ -59,15 +59,28 @@ final class StuckOwners {
 		List<Deadlock> deadlocks = new ArrayList<>();
 		for (int[] together : Components.of(edges((wait) -> wait.nearest))) {
 			Set<Integer> members = Arrays.stream(together).boxed().collect(Collectors.toSet());
-			List<int[]> byHolders = Components
-				.of(edges((wait) -> members.contains(wait.actor) ? wait.holders(members) : Wait.NOBODY));
-			(byHolders.isEmpty() ? Stream.of(together) : byHolders.stream())
-				.map((cycle) -> deadlock(cycle, !byHolders.isEmpty()))
-				.filter((deadlock) -> deadlock.owners().size() > 1)
-				.forEach(deadlocks::add);
+			List<int[]> holderCycles = Components.of(edgesToHolders(members));
+			boolean byHolders = !holderCycles.isEmpty();
+			List<int[]> cycles = byHolders ? holderCycles : List.of(together);
+			for (int[] cycle : cycles) {
+				Deadlock deadlock = deadlock(cycle, byHolders);
+				if (deadlock.owners().size() > 1) {
+					deadlocks.add(deadlock);
+				}
+			}
 		}
 		deadlocks.sort(Comparator.comparing((deadlock) -> deadlock.owners().get(0)));
 		return deadlocks;
+	}
+
+	/** Builds the adjacency lists from waiters to holders among the given actors. */
+	private int[][] edgesToHolders(Set<Integer> members) {
+		return edges((wait) -> {
+			if (!members.contains(wait.actor)) {
+				return Wait.NOBODY;
+			}
+			return wait.holders(members);
+		});
 	}
 
 	/**
@@ -98,8 +111,9 @@ final class StuckOwners {
 					.flatMap(this::name)
 					.sorted()
 					.toList();
-				if (!others.isEmpty()) {
-					name(actor).forEach((name) -> waits.add(new Deadlock.Wait(name, wait.lock, others)));
+				Owner owner = this.owners.get(actor);
+				if (owner != null && !others.isEmpty()) {
+					waits.add(new Deadlock.Wait(owner.name(), wait.lock, others));
 				}
 			}
 		}
@@ -149,11 +163,11 @@ final class StuckOwners {
 	 * were reached.
 	 */
 	private static void follow(int from, Wait wait, Map<Integer, Step> reached, Deque<Integer> next) {
-		wait.targets().forEach((target) -> {
+		for (int target : wait.targets().toArray()) {
 			if (reached.putIfAbsent(target, new Step(from, wait.lock)) == null) {
 				next.add(target);
 			}
-		});
+		}
 	}
 
 	/**
@@ -166,7 +180,10 @@ final class StuckOwners {
 		do {
 			Step step = reached.getOrDefault(at, new Step(actor, ""));
 			List<String> waitsFor = name(at).toList();
-			name(step.from).forEach((name) -> waits.addFirst(new Deadlock.Wait(name, step.lock, waitsFor)));
+			Owner waiter = this.owners.get(step.from);
+			if (waiter != null) {
+				waits.addFirst(new Deadlock.Wait(waiter.name(), step.lock, waitsFor));
+			}
 			at = step.from;
 		}
 		while (at != actor);
@@ -244,9 +261,9 @@ final class StuckOwners {
 		 */
 		void add(int actor, boolean shared, boolean isWaiting) {
 			if (isWaiting) {
-				StuckOwners.this.waits.get(actor)
-					.add(shared ? wait(actor, this.nearestExclusive, this.exclusiveHolders)
-							: wait(actor, this.nearest, this.holders));
+				List<Integer> blockers = shared ? this.nearestExclusive : this.nearest;
+				List<Integer> blockingHolders = shared ? this.exclusiveHolders : this.holders;
+				StuckOwners.this.waits.get(actor).add(wait(actor, blockers, blockingHolders));
 			}
 			else {
 				this.holders.add(actor);

@@ -65,7 +65,12 @@ final class WaitGraph {
 		Line line = new Line(queue);
 		for (int place = 0; place < line.actors.length; place++) {
 			Owner owner = queue.places().get(place).owner();
-			line.actors[place] = (owner != null) ? this.actors.computeIfAbsent(owner, this::newActor) : newActor(null);
+			if (owner != null) {
+				line.actors[place] = this.actors.computeIfAbsent(owner, this::newActor);
+			}
+			else {
+				line.actors[place] = newActor(null);
+			}
 			this.linesOf.get(line.actors[place]).add(line);
 		}
 		return line;
@@ -111,7 +116,9 @@ final class WaitGraph {
 			}
 			if (this.waits[actor] > 0) {
 				left++;
-				exclusivesLeft += line.isShared(place) ? 0 : 1;
+				if (!line.isShared(place)) {
+					exclusivesLeft++;
+				}
 			}
 		}
 	}
@@ -122,7 +129,10 @@ final class WaitGraph {
 	 */
 	private void reopen(int actor, Deque<Line> open) {
 		List<Line> its = this.linesOf.get(actor);
-		for (Line line : (its.size() > 1) ? its : List.<Line>of()) {
+		if (its.size() <= 1) {
+			return;
+		}
+		for (Line line : its) {
 			if (!line.isOpen) {
 				line.isOpen = true;
 				open.add(line);
@@ -150,7 +160,10 @@ final class WaitGraph {
 	 */
 	@Nullable Deadlock closedBy(Owner owner, String lock) {
 		Integer actor = this.actors.get(owner);
-		return (actor != null && this.waits[actor] > 0) ? stuck().closedBy(actor, lock) : null;
+		if (actor == null || this.waits[actor] <= 0) {
+			return null;
+		}
+		return stuck().closedBy(actor, lock);
 	}
 
 	/**

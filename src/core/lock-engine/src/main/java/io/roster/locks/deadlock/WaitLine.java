@@ -27,10 +27,18 @@ record WaitLine(String lock, int permits, List<Spot> places) {
 		List<Spot> spots = new ArrayList<>();
 		int exclusives = 0;
 		for (Spot spot : this.places) {
-			boolean waits = (spot.shared ? exclusives : spots.size()) >= this.permits;
-			boolean again = spot.owner != null && !before.add(spot.owner);
-			spots.add((waits && again) ? new Spot(null, spot.shared) : spot);
-			exclusives += spot.shared ? 0 : 1;
+			int conflictsAhead = spot.shared ? exclusives : spots.size();
+			boolean isWaiting = conflictsAhead >= this.permits;
+			boolean isRepeatedOwner = spot.owner != null && !before.add(spot.owner);
+			if (isWaiting && isRepeatedOwner) {
+				spots.add(new Spot(null, spot.shared));
+			}
+			else {
+				spots.add(spot);
+			}
+			if (!spot.shared) {
+				exclusives++;
+			}
 		}
 		return new WaitLine(this.lock, this.permits, spots);
 	}

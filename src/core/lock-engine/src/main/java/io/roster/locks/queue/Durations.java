@@ -18,7 +18,10 @@ public final class Durations {
 	 */
 	public static String text(Duration duration) {
 		long millis = duration.toMillis();
-		return (millis % 1000 == 0) ? (millis / 1000) + "s" : millis + "ms";
+		if (millis % 1000 == 0) {
+			return (millis / 1000) + "s";
+		}
+		return millis + "ms";
 	}
 
 	/**

@@ -112,8 +112,9 @@ public record FencingFloor(int epoch, long base) {
 	 * @return the new floor. The base is not raised if the tokens would exceed 63 bits
 	 */
 	public FencingFloor raised(Instant now, long zxid, FencingFloor before, long zxidBefore) {
-		long top = Math.max(Duration.between(BEGIN, now).toSeconds() + ELECTIONS,
-				before.base + elections(zxidBefore) + 1);
+		long requiredByClock = Duration.between(BEGIN, now).toSeconds() + ELECTIONS;
+		long requiredByHistory = before.base + elections(zxidBefore) + 1;
+		long top = Math.max(requiredByClock, requiredByHistory);
 		FencingFloor known = atLeast(before);
 		FencingFloor raised = new FencingFloor(known.epoch, Math.max(known.base + 1, top - elections(zxid)));
 		return raised.fits() ? raised : known;

@@ -43,7 +43,10 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	 */
 	public FencingTokens with(FloorHistory stored, Queues queues) {
 		FencingFloor next = this.floor.atLeast(stored.highest());
-		return new FencingTokens(next, stored, next.equals(this.floor) ? this.kept : ofHolders(queues, this::of));
+		if (next.equals(this.floor)) {
+			return new FencingTokens(next, stored, this.kept);
+		}
+		return new FencingTokens(next, stored, ofHolders(queues, this::of));
 	}
 
 	/**
@@ -62,13 +65,19 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 			// Earlier holders may have received tokens with a floor that is not stored.
 			return this;
 		}
-		return new FencingTokens(this.floor, this.history, ofHolders(queues, (node) -> {
-			Long base = this.history.baseAt(changedAt.getOrDefault(node.lock(), -1L));
-			if (base == null || keptOf(node) != null) {
-				return of(node);
-			}
-			return new FencingFloor(this.floor.epoch(), base).height() * STEP + node.czxid();
-		}));
+		return new FencingTokens(this.floor, this.history, ofHolders(queues, (node) -> inferToken(node, changedAt)));
+	}
+
+	/**
+	 * Computes a holder's token from the base at the last change of its queue. Returns
+	 * the regular token if one is already retained or that base is unknown.
+	 */
+	private long inferToken(QueueNode node, Map<String, Long> changedAt) {
+		Long base = this.history.baseAt(changedAt.getOrDefault(node.lock(), -1L));
+		if (base == null || keptOf(node) != null) {
+			return of(node);
+		}
+		return new FencingFloor(this.floor.epoch(), base).height() * STEP + node.czxid();
 	}
 
 	/**
@@ -137,7 +146,10 @@ public record FencingTokens(FencingFloor floor, FloorHistory history, Map<UUID, 
 	private @Nullable Long keptOf(QueueNode node) {
 		UUID lease = node.name().lease();
 		Long token = (lease != null) ? this.kept.get(lease) : null;
-		return (token != null && isOf(token, node.czxid())) ? token : null;
+		if (token == null || !isOf(token, node.czxid())) {
+			return null;
+		}
+		return token;
 	}
 
 	/**

@@ -1,10 +1,10 @@
 package io.roster.locks.queue;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,10 @@ public final class FloorHistory {
 	 */
 	public @Nullable Long baseAt(long zxid) {
 		long base = atLeastAt(zxid).base();
-		return (base > 0 && this.raises.values().stream().allMatch(Raise::isDated)) ? base : null;
+		if (base > 0 && this.raises.values().stream().allMatch(Raise::isDated)) {
+			return base;
+		}
+		return null;
 	}
 
 	/**
@@ -99,11 +102,15 @@ public final class FloorHistory {
 			.filter((raise) -> raise.floor().base() > 0)
 			.sorted(Comparator.comparingLong((raise) -> raise.floor().base()))
 			.toList();
-		int tooMany = bases.size() - MOST_BASES;
-		return IntStream.range(0, bases.size())
-			.filter((i) -> i < tooMany || bases.get(i).floor().base() < lowestInUse)
-			.mapToObj((i) -> bases.get(i).name())
-			.toList();
+		int excess = bases.size() - MOST_BASES;
+		List<String> names = new ArrayList<>();
+		for (int i = 0; i < bases.size(); i++) {
+			Raise raise = bases.get(i);
+			if (i < excess || raise.floor().base() < lowestInUse) {
+				names.add(raise.name());
+			}
+		}
+		return List.copyOf(names);
 	}
 
 	/**

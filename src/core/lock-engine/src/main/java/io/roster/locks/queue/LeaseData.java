@@ -53,7 +53,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 
 	private static final ObjectWriter WRITER = JSON.writerFor(LeaseData.class);
 
-	@SuppressWarnings("NullAway") // Jackson leaves out what the JSON does not have
+	@SuppressWarnings("NullAway") // Jackson passes null for absent fields
 	public LeaseData {
 		metadata = (metadata != null) ? Map.copyOf(metadata) : Map.of();
 		principal = Claim.normal(principal);
@@ -64,9 +64,9 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 * Creates the data of a new lease from an acquire request.
 	 */
 	public static LeaseData of(AcquireRequest request) {
+		List<String> multiLocks = (request.locks().size() > 1) ? request.locks() : null;
 		return new LeaseData(request.owner(), request.mode(), request.ttl().toMillis(), request.metadata(), null,
-				request.principal(), (request.locks().size() > 1) ? request.locks() : null, null,
-				request.principalType());
+				request.principal(), multiLocks, null, request.principalType());
 	}
 
 	/**

@@ -38,7 +38,12 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	 * lower, and {@code null} for other kinds.
 	 */
 	public LockConfig {
-		permits = (kind == LockKind.SEMAPHORE) ? Math.max(1, (permits != null) ? permits : 1) : null;
+		if (kind != LockKind.SEMAPHORE) {
+			permits = null;
+		}
+		else if (permits == null || permits < 1) {
+			permits = 1;
+		}
 	}
 
 	/**

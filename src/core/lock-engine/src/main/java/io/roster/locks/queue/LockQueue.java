@@ -64,9 +64,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * @param znodeCzxid the transaction that created the znode
 	 */
 	public LockQueue withOutdatedConfig(long znodeCzxid) {
-		boolean same = this.czxid == znodeCzxid && znodeCzxid != QueueNode.UNKNOWN_CZXID;
-		return new LockQueue(this.lock, znodeCzxid, same ? this.config : null, false, this.line, this.released,
-				this.holders, this.lastHolder, this.readWrites, this.idleSince, this.numbering);
+		boolean isSameZnode = this.czxid == znodeCzxid && znodeCzxid != QueueNode.UNKNOWN_CZXID;
+		LockConfig retainedConfig = isSameZnode ? this.config : null;
+		return new LockQueue(this.lock, znodeCzxid, retainedConfig, false, this.line, this.released, this.holders,
+				this.lastHolder, this.readWrites, this.idleSince, this.numbering);
 	}
 
 	/**
@@ -79,13 +80,17 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public LockQueue withConfig(long znodeCzxid, LockConfig read, long now) {
 		boolean isKnown = znodeCzxid != QueueNode.UNKNOWN_CZXID;
-		if (this.czxid != znodeCzxid && this.czxid != QueueNode.UNKNOWN_CZXID && isKnown) {
+		boolean isOtherZnode = isKnown && this.czxid != QueueNode.UNKNOWN_CZXID && this.czxid != znodeCzxid;
+		if (isOtherZnode) {
 			return this;
 		}
-		LockQueue queue = new LockQueue(this.lock, isKnown ? znodeCzxid : this.czxid, read, true, this.line,
-				this.released, this.holders, this.lastHolder, this.readWrites, this.idleSince, this.numbering);
-		return (read.permitsOrOne() < permits()) ? queue.admitWaiters(0, null, now)
-				: queue.admitWaiters(this.holders, this.lastHolder, now);
+		long newCzxid = isKnown ? znodeCzxid : this.czxid;
+		LockQueue queue = new LockQueue(this.lock, newCzxid, read, true, this.line, this.released, this.holders,
+				this.lastHolder, this.readWrites, this.idleSince, this.numbering);
+		if (read.permitsOrOne() < permits()) {
+			return queue.admitWaiters(0, null, now);
+		}
+		return queue.admitWaiters(this.holders, this.lastHolder, now);
 	}
 
 	/**
@@ -99,16 +104,20 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 					this.idleSince, this.numbering);
 		}
 		boolean isNew = !this.line.containsKey(node.name());
+		int addedReadWrites = isNew ? readWrite(node) : 0;
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent,
 				this.line.plus(node.name(), node), this.released, this.holders, this.lastHolder,
-				this.readWrites + (isNew ? readWrite(node) : 0), this.idleSince, this.numbering);
+				this.readWrites + addedReadWrites, this.idleSince, this.numbering);
 		if (!isNew) {
 			return queue;
 		}
 		// When Curator downgrades a write lock, it creates a node ahead of existing
 		// nodes.
 		boolean isBehind = this.lastHolder == null || this.lastHolder.compareTo(node.name()) < 0;
-		return isBehind ? queue.admitWaiters(this.holders, this.lastHolder, now) : queue.admitWaiters(0, null, now);
+		if (isBehind) {
+			return queue.admitWaiters(this.holders, this.lastHolder, now);
+		}
+		return queue.admitWaiters(0, null, now);
 	}
 
 	/**
@@ -131,7 +140,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public LockQueue handedOver(NodeName name, long now) {
 		QueueNode node = this.line.get(name);
-		return (node != null) ? outOfLine(name, this.released.plus(name, node), this.readWrites, now) : this;
+		if (node == null) {
+			return this;
+		}
+		return outOfLine(name, this.released.plus(name, node), this.readWrites, now);
 	}
 
 	/**
@@ -141,10 +153,13 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public LockQueue countingAgain(NodeName name, long now) {
 		QueueNode node = this.released.get(name);
-		return (node == null) ? this
-				: new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line.plus(name, node),
-						this.released.minus(name), 0, null, this.readWrites, this.idleSince, this.numbering)
-					.admitWaiters(0, null, now);
+		if (node == null) {
+			return this;
+		}
+		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent,
+				this.line.plus(name, node), this.released.minus(name), 0, null, this.readWrites, this.idleSince,
+				this.numbering);
+		return queue.admitWaiters(0, null, now);
 	}
 
 	/**
@@ -164,11 +179,14 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	private LockQueue outOfLine(NodeName name, TreePMap<NodeName, QueueNode> released, int readWrites, long now) {
 		boolean held = holds(name);
 		TreePMap<NodeName, QueueNode> rest = this.line.minus(name);
-		NodeName border = (held && name.equals(this.lastHolder)) ? rest.lowerKey(name) : this.lastHolder;
-		long idleSince = (rest.isEmpty() && released.isEmpty()) ? now : this.idleSince;
-		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, rest, released, 0, null,
-				readWrites, idleSince, this.numbering)
-			.admitWaiters(held ? this.holders - 1 : this.holders, border, now);
+		boolean wasLastHolder = held && name.equals(this.lastHolder);
+		NodeName border = wasLastHolder ? rest.lowerKey(name) : this.lastHolder;
+		int remainingHolders = held ? this.holders - 1 : this.holders;
+		boolean isIdle = rest.isEmpty() && released.isEmpty();
+		long idleSince = isIdle ? now : this.idleSince;
+		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, rest, released, 0,
+				null, readWrites, idleSince, this.numbering);
+		return queue.admitWaiters(remainingHolders, border, now);
 	}
 
 	/**
@@ -188,7 +206,9 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 			if (next == null || node == null || !joins(holding, next.shared())) {
 				break;
 			}
-			nodes = (node.heldSince() == null) ? nodes.plus(next, node.holding(now)) : nodes;
+			if (node.heldSince() == null) {
+				nodes = nodes.plus(next, node.holding(now));
+			}
 			end = next;
 			holding++;
 		}
@@ -201,7 +221,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * permit is free or because the node and the holders are all shared.
 	 */
 	private boolean joins(int holding, boolean isShared) {
-		return holding < permits() || (permits() == 1 && isShared && this.line.firstKey().shared());
+		if (holding < permits()) {
+			return true;
+		}
+		return permits() == 1 && isShared && this.line.firstKey().shared();
 	}
 
 	/**
@@ -278,7 +301,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns the nodes that hold the lock, in queue order.
 	 */
 	public Collection<QueueNode> holding() {
-		return (this.lastHolder != null) ? this.line.headMap(this.lastHolder, true).values() : List.of();
+		if (this.lastHolder == null) {
+			return List.of();
+		}
+		return this.line.headMap(this.lastHolder, true).values();
 	}
 
 	/**
@@ -300,7 +326,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns the waiting nodes, in queue order.
 	 */
 	public Collection<QueueNode> waiting() {
-		return ((this.lastHolder != null) ? this.line.tailMap(this.lastHolder, false) : this.line).values();
+		if (this.lastHolder == null) {
+			return this.line.values();
+		}
+		return this.line.tailMap(this.lastHolder, false).values();
 	}
 
 	/**
@@ -331,7 +360,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns {@code null} if the line is empty, or that node has no known principal.
 	 */
 	public @Nullable String principal() {
-		QueueNode first = this.line.isEmpty() ? null : this.line.get(this.line.firstKey());
+		if (this.line.isEmpty()) {
+			return null;
+		}
+		QueueNode first = this.line.get(this.line.firstKey());
 		return (first != null) ? first.principal() : null;
 	}
 
@@ -377,7 +409,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public LockKind kindFor(Mode mode) {
 		LockKind declared = declared();
-		return (declared != null) ? declared : (mode == Mode.SHARED) ? LockKind.READ_WRITE : kind();
+		if (declared != null) {
+			return declared;
+		}
+		return (mode == Mode.SHARED) ? LockKind.READ_WRITE : kind();
 	}
 
 	/**

@@ -46,9 +46,12 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 	 */
 	public static @Nullable NodeName parse(String text) {
 		int end = text.length() - DIGITS;
+		if (end < 0) {
+			return null;
+		}
 		long sequence = 0;
 		for (int i = end; i < text.length(); i++) {
-			int digit = (i >= 0) ? text.charAt(i) - '0' : -1;
+			int digit = text.charAt(i) - '0';
 			if (digit < 0 || digit > 9) {
 				return null;
 			}
@@ -56,7 +59,8 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 		}
 		String prefix = text.substring(0, end);
 		boolean shared = prefix.endsWith(READ);
-		LockKind kind = (shared || prefix.endsWith(WRITE)) ? LockKind.READ_WRITE : LockKind.MUTEX;
+		boolean isReadWrite = shared || prefix.endsWith(WRITE);
+		LockKind kind = isReadWrite ? LockKind.READ_WRITE : LockKind.MUTEX;
 		return new NodeName(text, sequence, kind, shared, lease(prefix));
 	}
 
@@ -70,8 +74,11 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 		}
 		String id = prefix.substring(PROTECTED.length(), END_OF_LEASE);
 		String side = prefix.substring(END_OF_LEASE + 1);
-		boolean isMade = side.equals(MUTEX) || side.equals(WRITE) || side.equals(READ);
-		return (isMade && LockNames.isLease(id)) ? UUID.fromString(id) : null;
+		boolean hasKnownMarker = side.equals(MUTEX) || side.equals(WRITE) || side.equals(READ);
+		if (!hasKnownMarker || !LockNames.isLease(id)) {
+			return null;
+		}
+		return UUID.fromString(id);
 	}
 
 	/**
@@ -79,8 +86,11 @@ public record NodeName(String text, long sequence, LockKind kind, boolean shared
 	 * appends.
 	 */
 	public static String prefix(UUID lease, LockKind kind, Mode mode) {
-		String side = (mode == Mode.SHARED) ? READ : WRITE;
-		return PROTECTED + lease + "-" + ((kind == LockKind.READ_WRITE) ? side : MUTEX);
+		String side = MUTEX;
+		if (kind == LockKind.READ_WRITE) {
+			side = (mode == Mode.SHARED) ? READ : WRITE;
+		}
+		return PROTECTED + lease + "-" + side;
 	}
 
 	/**

@@ -36,7 +36,10 @@ public record Numbering(@Nullable Long next, boolean isComplete) {
 		if (expected != null && (name == null || name.sequence() <= expected)) {
 			return new Numbering(expected + 1, this.isComplete);
 		}
-		return new Numbering((name != null) ? name.sequence() + 1 : null, false);
+		if (name == null) {
+			return new Numbering(null, false);
+		}
+		return new Numbering(name.sequence() + 1, false);
 	}
 
 	/**

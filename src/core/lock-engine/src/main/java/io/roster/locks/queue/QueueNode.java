@@ -104,7 +104,8 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * {@code null} for the nodes of sessions and other clients.
 	 */
 	public @Nullable UUID lease() {
-		return (this.type == Type.UNREAD || this.type == Type.LEASE) ? this.name.lease() : null;
+		boolean mayBeLease = this.type == Type.UNREAD || this.type == Type.LEASE;
+		return mayBeLease ? this.name.lease() : null;
 	}
 
 	/**
@@ -166,8 +167,10 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * @param now the time of the reconnect
 	 */
 	public QueueNode reconnected(long lastContactAt, long now) {
-		return outdated(now,
-				(this.lastKnownVersion != null) ? this.lastKnownVersion.delayed(now - lastContactAt) : null);
+		if (this.lastKnownVersion == null) {
+			return outdated(now, null);
+		}
+		return outdated(now, this.lastKnownVersion.delayed(now - lastContactAt));
 	}
 
 	/**
@@ -199,14 +202,24 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * @param now the time at which the reply arrived
 	 */
 	public QueueNode withData(long czxid, int version, boolean ephemeral, @Nullable LeaseData lease, long now) {
-		LeaseData own = (ephemeral || this.name.lease() == null) ? null : lease;
-		Type type = ephemeral ? Type.SESSION : (own != null) ? Type.LEASE : Type.OTHER;
-		boolean isRevoked = own != null && own.revoked() != null;
-		KnownVersion seen = this.lastKnownVersion;
-		long since = (seen != null && !seen.isRenewed(version, isRevoked)) ? seen.at : now;
-		return new QueueNode(this.lock, this.name, czxid, this.firstSeenAt,
-				(since - this.ttlStart < 0) ? since : this.ttlStart, new KnownVersion(version, since), version, type,
-				own, this.heldSince);
+		LeaseData leaseData = null;
+		Type type = Type.OTHER;
+		if (ephemeral) {
+			type = Type.SESSION;
+		}
+		else if (this.name.lease() != null && lease != null) {
+			type = Type.LEASE;
+			leaseData = lease;
+		}
+		boolean isRevoked = leaseData != null && leaseData.revoked() != null;
+		long notRenewedSince = now;
+		if (this.lastKnownVersion != null && !this.lastKnownVersion.isRenewed(version, isRevoked)) {
+			notRenewedSince = this.lastKnownVersion.at;
+		}
+		boolean isBeforeTtlStart = notRenewedSince - this.ttlStart < 0;
+		long newTtlStart = isBeforeTtlStart ? notRenewedSince : this.ttlStart;
+		return new QueueNode(this.lock, this.name, czxid, this.firstSeenAt, newTtlStart,
+				new KnownVersion(version, notRenewedSince), version, type, leaseData, this.heldSince);
 	}
 
 	/**
@@ -214,8 +227,11 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * time is already set.
 	 */
 	public QueueNode holding(long now) {
-		return (this.heldSince != null) ? this : new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt,
-				this.ttlStart, this.lastKnownVersion, this.version, this.type, this.data, now);
+		if (this.heldSince != null) {
+			return this;
+		}
+		return new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt, this.ttlStart, this.lastKnownVersion,
+				this.version, this.type, this.data, now);
 	}
 
 	@Override
@@ -263,7 +279,8 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 		 * renewal, except for the single write of a revocation.
 		 */
 		private boolean isRenewed(int later, boolean isRevoked) {
-			return later != this.version && !(isRevoked && later == this.version + 1);
+			boolean isOnlyRevocation = isRevoked && later == this.version + 1;
+			return later != this.version && !isOnlyRevocation;
 		}
 
 		/**

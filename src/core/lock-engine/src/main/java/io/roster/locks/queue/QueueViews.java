@@ -82,11 +82,15 @@ public final class QueueViews {
 	 */
 	public LockList locks(@Nullable String owner, boolean orName, int most) {
 		String part = (owner != null) ? owner.toLowerCase(Locale.ROOT) : null;
-		String partOfLock = (orName && part != null) ? LockNames.stored(part).toLowerCase(Locale.ROOT) : null;
+		String partOfLock = null;
+		if (orName && part != null) {
+			partOfLock = LockNames.stored(part).toLowerCase(Locale.ROOT);
+		}
 		List<LockSummary> found = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
 			LockSummary.Match match = (part != null) ? match(queue, part) : null;
-			if (part == null || match != null || (partOfLock != null && contains(queue.lock(), partOfLock))) {
+			boolean matchesLockName = partOfLock != null && contains(queue.lock(), partOfLock);
+			if (part == null || match != null || matchesLockName) {
 				found.add(summary(queue, match));
 			}
 		}
@@ -116,8 +120,12 @@ public final class QueueViews {
 		int position = 0;
 		for (QueueNode node : queue.line().values()) {
 			String name = contains(node.owner(), part) ? node.owner() : node.principal();
-			if (name != null && contains(name, part) && (closest == null || name.length() < closest.owner().length())) {
-				closest = new LockSummary.Match(name, (position < queue.holders()) ? 0 : position);
+			if (name != null && contains(name, part)) {
+				boolean isCloser = closest == null || name.length() < closest.owner().length();
+				if (isCloser) {
+					int reportedPosition = (position < queue.holders()) ? 0 : position;
+					closest = new LockSummary.Match(name, reportedPosition);
+				}
 			}
 			position++;
 		}
@@ -138,12 +146,20 @@ public final class QueueViews {
 	 */
 	private LockSummary summary(LockQueue queue, LockSummary.@Nullable Match match) {
 		List<QueueNode> first = queue.first(1);
-		QueueNode holder = (queue.holders() > 0) ? first.get(0) : null;
-		QueueNode waiter = (queue.waiters() > 0) ? first.get(first.size() - 1) : null;
-		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(),
-				(holder == null) ? null : (holder.owner() != null) ? holder.owner() : holder.principal(),
-				(holder != null) ? age(holder, true) : null, (waiter != null) ? age(waiter, false) : null, match,
-				queue.task());
+		String holderName = null;
+		Long heldMs = null;
+		if (queue.holders() > 0) {
+			QueueNode holder = first.get(0);
+			holderName = (holder.owner() != null) ? holder.owner() : holder.principal();
+			heldMs = age(holder, true);
+		}
+		Long waitingMs = null;
+		if (queue.waiters() > 0) {
+			QueueNode waiter = first.get(first.size() - 1);
+			waitingMs = age(waiter, false);
+		}
+		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(), holderName, heldMs,
+				waitingMs, match, queue.task());
 	}
 
 	/**
@@ -152,7 +168,10 @@ public final class QueueViews {
 	 */
 	private long age(QueueNode node, boolean holds) {
 		Long since = node.heldSince();
-		return Durations.restMillis(this.now - ((holds && since != null) ? since : node.firstSeenAt()));
+		if (holds && since != null) {
+			return Durations.restMillis(this.now - since);
+		}
+		return Durations.restMillis(this.now - node.firstSeenAt());
 	}
 
 	/**
@@ -163,13 +182,17 @@ public final class QueueViews {
 	 * them may have the last due time
 	 */
 	public List<QueueNode> unnamed(boolean all) {
-		return this.queues.locks()
-			.values()
-			.stream()
-			.flatMap((queue) -> (all || ClaimedTask.mayHaveClaims(queue.lock())) ? queue.line().values().stream()
-					: queue.first(1).stream())
-			.filter((node) -> node.type() == QueueNode.Type.UNREAD && node.lease() != null)
-			.toList();
+		List<QueueNode> unread = new ArrayList<>();
+		for (LockQueue queue : this.queues.locks().values()) {
+			boolean includeAll = all || ClaimedTask.mayHaveClaims(queue.lock());
+			Collection<QueueNode> candidates = includeAll ? queue.line().values() : queue.first(1);
+			for (QueueNode node : candidates) {
+				if (node.type() == QueueNode.Type.UNREAD && node.lease() != null) {
+					unread.add(node);
+				}
+			}
+		}
+		return Collections.unmodifiableList(unread);
 	}
 
 	/**
@@ -195,7 +218,10 @@ public final class QueueViews {
 	 * within the limit.
 	 */
 	private static Collection<QueueNode> first(Collection<QueueNode> nodes, int most) {
-		return (nodes.size() > most) ? nodes.stream().limit(most).toList() : nodes;
+		if (nodes.size() <= most) {
+			return nodes;
+		}
+		return nodes.stream().limit(most).toList();
 	}
 
 	private String revision() {
@@ -213,13 +239,20 @@ public final class QueueViews {
 		String lock = "";
 		int waiters = 0;
 		for (QueueNode node : nodes) {
-			waiters = node.lock().equals(lock) ? waiters : 0;
+			if (!node.lock().equals(lock)) {
+				waiters = 0;
+			}
 			lock = node.lock();
 			LockQueue queue = this.queues.find(lock);
 			QueueNode there = (queue != null) ? queue.line().get(node.name()) : null;
 			if (queue != null && there != null && there.isSame(node.czxid())) {
-				boolean holds = queue.holds(node.name());
-				places.add(place(there, holds, holds ? 0 : queue.holders() + waiters++));
+				if (queue.holds(node.name())) {
+					places.add(place(there, true, 0));
+				}
+				else {
+					places.add(place(there, false, queue.holders() + waiters));
+					waiters++;
+				}
 			}
 		}
 		return places;
@@ -235,14 +268,25 @@ public final class QueueViews {
 	public Place place(QueueNode node, boolean holds, int position) {
 		LeaseData data = node.data();
 		UUID lease = node.lease();
-		boolean hasToken = holds && node.czxid() != QueueNode.UNKNOWN_CZXID;
-		return new Place(node.lock(), (lease != null) ? lease.toString() : null, node.owner(), node.mode(),
-				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : position,
-				hasToken ? Long.toString(this.tokens.of(node)) : null,
-				(data != null) ? Durations.text(data.ttl()) : null,
-				(data != null) ? Durations.restMillis(data.ttlNanos() - (this.now - keptAt(node))) : null,
-				node.name().text(), client(node), age(node, holds), (data != null) ? data.revoked() : null,
-				node.principal(), node.principalType());
+		String leaseId = (lease != null) ? lease.toString() : null;
+		LeaseState state = holds ? LeaseState.HELD : LeaseState.WAITING;
+		int reportedPosition = holds ? 0 : position;
+		String token = null;
+		if (holds && node.czxid() != QueueNode.UNKNOWN_CZXID) {
+			token = Long.toString(this.tokens.of(node));
+		}
+		String ttl = null;
+		Long expiresInMs = null;
+		String revocationReason = null;
+		if (data != null) {
+			ttl = Durations.text(data.ttl());
+			long elapsedNanos = this.now - keptAt(node);
+			expiresInMs = Durations.restMillis(data.ttlNanos() - elapsedNanos);
+			revocationReason = data.revoked();
+		}
+		return new Place(node.lock(), leaseId, node.owner(), node.mode(), state, reportedPosition, token, ttl,
+				expiresInMs, node.name().text(), client(node), age(node, holds), revocationReason, node.principal(),
+				node.principalType());
 	}
 
 	/**
@@ -278,7 +322,9 @@ public final class QueueViews {
 		Map<Long, QueueNode> nodes = new HashMap<>();
 		LockQueue queue = this.queues.find(lock);
 		if (queue != null) {
-			queue.line().values().forEach((node) -> nodes.put(node.czxid(), node));
+			for (QueueNode node : queue.line().values()) {
+				nodes.put(node.czxid(), node);
+			}
 		}
 		return nodes;
 	}
@@ -291,8 +337,10 @@ public final class QueueViews {
 	 */
 	public List<QueueNode> outdatedNodes(String lock, int most) {
 		LockQueue queue = this.queues.find(lock);
-		return (queue != null) ? queue.first(most).stream().filter((node) -> !node.isDataCurrent()).toList()
-				: List.of();
+		if (queue == null) {
+			return List.of();
+		}
+		return queue.first(most).stream().filter((node) -> !node.isDataCurrent()).toList();
 	}
 
 	/**
@@ -300,9 +348,14 @@ public final class QueueViews {
 	 * @param lock the only lock to examine, or {@code null} for all locks
 	 */
 	public List<String> outdatedLocks(@Nullable String lock) {
-		Stream<LockQueue> all = (lock != null) ? Stream.ofNullable(this.queues.find(lock))
-				: this.queues.locks().values().stream();
-		return all.filter((queue) -> !queue.isConfigCurrent()).map(LockQueue::lock).toList();
+		Stream<LockQueue> candidates;
+		if (lock != null) {
+			candidates = Stream.ofNullable(this.queues.find(lock));
+		}
+		else {
+			candidates = this.queues.locks().values().stream();
+		}
+		return candidates.filter((queue) -> !queue.isConfigCurrent()).map(LockQueue::lock).toList();
 	}
 
 }

@@ -62,11 +62,25 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	 * @param after the new queue, or {@code null} if the lock was removed
 	 */
 	private Queues counted(TreePMap<String, LockQueue> locks, @Nullable LockQueue before, @Nullable LockQueue after) {
-		int used = ((after != null && after.isUsed()) ? 1 : 0) - ((before != null && before.isUsed()) ? 1 : 0);
-		int held = ((after != null) ? after.holders() : 0) - ((before != null) ? before.holders() : 0);
-		int waiting = ((after != null) ? after.waiters() : 0) - ((before != null) ? before.waiters() : 0);
-		return new Queues(this.root, this.revision, locks, this.used + used, listed(before, after),
-				shares(before, after), this.held + held, this.waiting + waiting);
+		int used = this.used;
+		int held = this.held;
+		int waiting = this.waiting;
+		if (before != null) {
+			if (before.isUsed()) {
+				used--;
+			}
+			held -= before.holders();
+			waiting -= before.waiters();
+		}
+		if (after != null) {
+			if (after.isUsed()) {
+				used++;
+			}
+			held += after.holders();
+			waiting += after.waiters();
+		}
+		return new Queues(this.root, this.revision, locks, used, listed(before, after), shares(before, after), held,
+				waiting);
 	}
 
 	/**
@@ -77,7 +91,10 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 		if (before == null && after != null) {
 			return this.listed.plus(after.lock());
 		}
-		return (before != null && after == null) ? this.listed.minus(before.lock()) : this.listed;
+		if (before != null && after == null) {
+			return this.listed.minus(before.lock());
+		}
+		return this.listed;
 	}
 
 	/**
@@ -94,9 +111,17 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 		}
 		if (before != null && left != null) {
 			LockNamesSize rest = share(left).minus(before.lock());
-			shares = (rest.count() > 0) ? shares.plus(left, rest) : shares.minus(left);
+			if (rest.count() > 0) {
+				shares = shares.plus(left, rest);
+			}
+			else {
+				shares = shares.minus(left);
+			}
 		}
-		return (after != null && came != null) ? shares.plus(came, share(came).plus(after.lock())) : shares;
+		if (after != null && came != null) {
+			shares = shares.plus(came, share(came).plus(after.lock()));
+		}
+		return shares;
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -194,8 +193,10 @@ public final class LockStore implements AutoCloseable {
 	 * failure.
 	 */
 	private StoreReply reply(Reply answer) {
-		return answer.isDone() ? StoreReply.done(answer.nodes().stream().map(StoredZnode::of).toList())
-				: new StoreReply(answer.outcome(), failure(answer));
+		if (!answer.isDone()) {
+			return new StoreReply(answer.outcome(), failure(answer));
+		}
+		return StoreReply.done(answer.nodes().stream().map(StoredZnode::of).toList());
 	}
 
 	/**
@@ -208,10 +209,11 @@ public final class LockStore implements AutoCloseable {
 		if (failure == null || answer.outcome() == Outcome.LOST) {
 			return null;
 		}
-		return (failure instanceof KeeperException.NoAuthException)
-				? new LocksUnavailableException(this.mirror.access().refusalOf(String.valueOf(failure.getPath())),
-						REFUSED_RETRY_AFTER)
-				: new IllegalStateException("the ensemble refuses what was asked for: " + failure.code(), failure);
+		if (failure instanceof KeeperException.NoAuthException) {
+			String message = this.mirror.access().refusalOf(String.valueOf(failure.getPath()));
+			return new LocksUnavailableException(message, REFUSED_RETRY_AFTER);
+		}
+		return new IllegalStateException("the ensemble rejected the request: " + failure.code(), failure);
 	}
 
 	/**
@@ -232,8 +234,9 @@ public final class LockStore implements AutoCloseable {
 			Reply because = answer.becauseOf(made);
 			if (because.outcome() == Outcome.NO_NODE && tries > 1) {
 				List<CompletableFuture<Reply>> locks = new ArrayList<>(made);
-				request.nodes()
-					.forEach((node) -> locks.add(znodes().ensure(node.lock(), request.lockData(), ZnodeGrant.SHARED)));
+				for (StoreRequest.NewNode node : request.nodes()) {
+					locks.add(znodes().ensure(node.lock(), request.lockData(), ZnodeGrant.SHARED));
+				}
 				create(request, tries - 1, locks, reply);
 			}
 			else if (because.isDone()) {
@@ -265,18 +268,26 @@ public final class LockStore implements AutoCloseable {
 			.flatMap((lock) -> lock.getNow(Reply.done(List.of())).nodes().stream())
 			.map(StoredZnode::of)
 			.toList();
-		LongConsumer identified = (czxid) -> reply.accept(new StoreReply(Outcome.DONE,
-				nodes.stream().map((node) -> new StoredZnode(node.path(), czxid, 0, false, null)).toList(), locks,
-				null));
-		long czxid = (first.czxid() != Node.UNKNOWN) ? first.czxid()
-				: this.mirror.snapshot().node(first.path()).map(Node::czxid).orElse(Node.UNKNOWN);
+		LongConsumer identified = (czxid) -> {
+			List<StoredZnode> createdNodes = nodes.stream()
+				.map((node) -> new StoredZnode(node.path(), czxid, 0, false, null))
+				.toList();
+			reply.accept(new StoreReply(Outcome.DONE, createdNodes, locks, null));
+		};
+		long czxid = first.czxid();
+		if (czxid == Node.UNKNOWN) {
+			czxid = this.mirror.snapshot().node(first.path()).map(Node::czxid).orElse(Node.UNKNOWN);
+		}
 		if (czxid != Node.UNKNOWN) {
 			identified.accept(czxid);
 			return;
 		}
 		take(znodes().read(first.path()), (read) -> {
-			if (read.isDone() || read.outcome() == Outcome.NO_NODE) {
-				identified.accept(read.isDone() ? read.node().czxid() : Node.UNKNOWN);
+			if (read.isDone()) {
+				identified.accept(read.node().czxid());
+			}
+			else if (read.outcome() == Outcome.NO_NODE) {
+				identified.accept(Node.UNKNOWN);
 			}
 			else {
 				reply.accept(reply(read));
@@ -337,9 +348,7 @@ public final class LockStore implements AutoCloseable {
 	private void read(List<String> paths, List<StoredZnode> read, @Nullable Reply refused, Consumer<StoreReply> reply) {
 		List<String> group = paths.subList(0, together(paths));
 		boolean isAlone = paths.size() == 1 && read.isEmpty();
-		CompletableFuture<List<Reply>> answered = (group.size() == 1) ? znodes().read(group.get(0)).thenApply(List::of)
-				: znodes().readAll(group);
-		take(answered, (answers) -> {
+		take(readGroup(group), (answers) -> {
 			Reply failed = refused;
 			for (int i = 0; i < group.size(); i++) {
 				Reply answer = answers.get(i);
@@ -357,17 +366,30 @@ public final class LockStore implements AutoCloseable {
 			if (isLost) {
 				suspect(group);
 			}
-			else if (this.suspects.removeAll(group) || !isAlone) {
-				learnSizes(answers);
+			else {
+				boolean wasSuspect = this.suspects.removeAll(group);
+				if (wasSuspect || !isAlone) {
+					learnSizes(answers);
+				}
 			}
 			if (group.size() < paths.size() && !isLost) {
 				read(paths.subList(group.size(), paths.size()), read, failed, reply);
 			}
+			else if (failed == null) {
+				reply.accept(StoreReply.done(read));
+			}
 			else {
-				reply.accept((failed == null) ? StoreReply.done(read)
-						: new StoreReply(failed.outcome(), read, List.of(), failure(failed)));
+				reply.accept(new StoreReply(failed.outcome(), read, List.of(), failure(failed)));
 			}
 		});
+	}
+
+	/** Reads a group of znodes at once, and completes with one reply per path. */
+	private CompletableFuture<List<Reply>> readGroup(List<String> group) {
+		if (group.size() == 1) {
+			return znodes().read(group.get(0)).thenApply(List::of);
+		}
+		return znodes().readAll(group);
 	}
 
 	/**
@@ -376,7 +398,8 @@ public final class LockStore implements AutoCloseable {
 	 * individually.
 	 */
 	private int together(List<String> paths) {
-		int most = Math.min(paths.size(), Math.max(1, Math.min(MOST_READS, MAX_ANSWER / this.largestData)));
+		int znodesPerReply = Math.max(1, Math.min(MOST_READS, MAX_ANSWER / this.largestData));
+		int most = Math.min(paths.size(), znodesPerReply);
 		int count = 0;
 		while (count < most && !this.suspects.contains(paths.get(count))) {
 			count++;
@@ -401,11 +424,14 @@ public final class LockStore implements AutoCloseable {
 	 * Raises {@link #largestData} to the largest data size in the given replies.
 	 */
 	private void learnSizes(List<Reply> answers) {
-		answers.stream()
-			.flatMap((answer) -> answer.nodes().stream())
-			.map(Node::data)
-			.filter(Objects::nonNull)
-			.forEach((data) -> this.largestData = Math.max(this.largestData, data.length));
+		for (Reply answer : answers) {
+			for (Node node : answer.nodes()) {
+				byte[] data = node.data();
+				if (data != null) {
+					this.largestData = Math.max(this.largestData, data.length);
+				}
+			}
+		}
 	}
 
 	/**

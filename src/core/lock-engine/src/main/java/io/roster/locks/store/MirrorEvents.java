@@ -25,9 +25,10 @@ record MirrorEvents(Mirror mirror) {
 		if (event instanceof MirrorEvent.Changed changed) {
 			return translate(snapshot.revision(), changed.change());
 		}
-		return (event instanceof MirrorEvent.Synced synced)
-				? new StoreEvent.Resynced(snapshot.revision(), znodes(snapshot), synced.rebuilt(), isUnused(snapshot))
-				: new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
+		if (event instanceof MirrorEvent.Synced synced) {
+			return new StoreEvent.Resynced(snapshot.revision(), znodes(snapshot), synced.rebuilt(), isUnused(snapshot));
+		}
+		return new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
 	}
 
 	/**
@@ -41,10 +42,13 @@ record MirrorEvents(Mirror mirror) {
 		}
 		if (change instanceof NodeChange.Updated) {
 			Stat stat = change.node().stat();
-			return new StoreEvent.Written(revision, znode, (stat != null) ? stat.getVersion() : null);
+			Integer version = (stat != null) ? stat.getVersion() : null;
+			return new StoreEvent.Written(revision, znode, version);
 		}
-		return (change instanceof NodeChange.Created) ? new StoreEvent.Created(revision, znode)
-				: new StoreEvent.Deleted(revision, znode);
+		if (change instanceof NodeChange.Created) {
+			return new StoreEvent.Created(revision, znode);
+		}
+		return new StoreEvent.Deleted(revision, znode);
 	}
 
 	/**
@@ -57,7 +61,9 @@ record MirrorEvents(Mirror mirror) {
 					changedAt(lock.stat(), snapshot.children(lock.path()))));
 		}
 		for (Node lock : snapshot.children(this.mirror.root())) {
-			snapshot.children(lock.path()).forEach((node) -> znodes.add(Objects.requireNonNull(znode(node))));
+			for (Node node : snapshot.children(lock.path())) {
+				znodes.add(Objects.requireNonNull(znode(node)));
+			}
 		}
 		return znodes;
 	}
@@ -99,8 +105,10 @@ record MirrorEvents(Mirror mirror) {
 	 * created in between.
 	 */
 	private static @Nullable Long created(@Nullable Stat stat) {
-		return (stat != null && stat.getMzxid() == stat.getCzxid())
-				? (stat.getCversion() + (long) stat.getNumChildren()) / 2 : null;
+		if (stat == null || stat.getMzxid() != stat.getCzxid()) {
+			return null;
+		}
+		return (stat.getCversion() + (long) stat.getNumChildren()) / 2;
 	}
 
 	/**
@@ -119,7 +127,10 @@ record MirrorEvents(Mirror mirror) {
 			return new StoreEvent.Znode(below, null, node.czxid(), created(node.stat()), null);
 		}
 		String name = below.substring(slash + 1);
-		return (name.indexOf('/') < 0) ? new StoreEvent.Znode(below.substring(0, slash), name, node.czxid()) : null;
+		if (name.indexOf('/') >= 0) {
+			return null;
+		}
+		return new StoreEvent.Znode(below.substring(0, slash), name, node.czxid());
 	}
 
 }

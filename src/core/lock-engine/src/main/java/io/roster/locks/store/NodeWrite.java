@@ -36,8 +36,11 @@ record NodeWrite(Op op, int dataSize, boolean isRaced, Consumer<Reply> then) {
 	 * if the write is not a create.
 	 */
 	@Nullable String createsIn() {
+		if (this.op.getType() != OpCode.create) {
+			return null;
+		}
 		String path = this.op.getPath();
-		return (this.op.getType() == OpCode.create) ? path.substring(0, path.lastIndexOf('/')) : null;
+		return path.substring(0, path.lastIndexOf('/'));
 	}
 
 }

@@ -68,8 +68,9 @@ public record StoreReply(Outcome outcome, List<StoredZnode> znodes, List<StoredZ
 		 */
 		static StoredZnode of(Node node) {
 			Stat stat = node.stat();
-			return new StoredZnode(node.path(), node.czxid(), (stat != null) ? stat.getVersion() : 0,
-					stat != null && stat.getEphemeralOwner() != 0, node.data());
+			int version = (stat != null) ? stat.getVersion() : 0;
+			boolean isEphemeral = stat != null && stat.getEphemeralOwner() != 0;
+			return new StoredZnode(node.path(), node.czxid(), version, isEphemeral, node.data());
 		}
 
 		/**

@@ -65,7 +65,11 @@ final class WriteBatch {
 		boolean full = this.common.size() + this.alone.size() >= MAX_TRANSACTIONS;
 		String lock = write.createsIn();
 		if (lock != null && !known.test(lock)) {
-			return !full && this.alone.add(List.of(write));
+			if (full) {
+				return false;
+			}
+			this.alone.add(List.of(write));
+			return true;
 		}
 		int place = (lock != null) ? this.creates.getOrDefault(lock, 0) : 0;
 		while (place < this.common.size() && !this.common.get(place).hasRoomFor(write)) {
@@ -89,7 +93,9 @@ final class WriteBatch {
 	 */
 	private List<List<NodeWrite>> transactions() {
 		List<List<NodeWrite>> all = new ArrayList<>(this.common.size() + this.alone.size());
-		this.common.forEach((transaction) -> all.add(transaction.writes));
+		for (Transaction transaction : this.common) {
+			all.add(transaction.writes);
+		}
 		all.addAll(this.alone);
 		return all;
 	}
@@ -105,8 +111,17 @@ final class WriteBatch {
 		 * limits. Raced writes often fail, so they are never mixed with other writes.
 		 */
 		boolean hasRoomFor(NodeWrite write) {
-			return this.writes.isEmpty() || (this.writes.get(0).isRaced() == write.isRaced()
-					&& this.writes.size() < MAX_WRITES && this.bytes + write.bytes() <= MAX_BYTES);
+			if (this.writes.isEmpty()) {
+				return true;
+			}
+			if (this.writes.size() >= MAX_WRITES || this.bytes + write.bytes() > MAX_BYTES) {
+				return false;
+			}
+			boolean hasRacedWrites = this.writes.get(0).isRaced();
+			if (write.isRaced()) {
+				return hasRacedWrites;
+			}
+			return !hasRacedWrites;
 		}
 
 		void add(NodeWrite write) {

@@ -147,9 +147,12 @@ final class WriteBatches implements AutoCloseable {
 		if (!this.collected.isEmpty() && isComplete()) {
 			sendBatch();
 		}
+		if (this.timer == null || this.collected.isEmpty() || this.onTheirWay >= TOO_MANY) {
+			return;
+		}
 		long at = this.dueAt;
-		if (this.timer != null && !this.collected.isEmpty() && this.onTheirWay < TOO_MANY
-				&& (this.timerAt == null || at - this.timerAt < 0)) {
+		boolean needsEarlierTimer = this.timerAt == null || at - this.timerAt < 0;
+		if (needsEarlierTimer) {
 			this.timerAt = at;
 			this.timer.runAfter(Duration.ofNanos(at - System.nanoTime()),
 					() -> this.executor.execute(() -> endPause(at)));
@@ -191,11 +194,14 @@ final class WriteBatches implements AutoCloseable {
 	 */
 	private void sendBatch() {
 		this.awaited = 0;
-		this.dueAt = System.nanoTime() + ((this.collected.size() > LARGE) ? PAUSE_AFTER_LARGE : PAUSE);
+		long delay = (this.collected.size() > LARGE) ? PAUSE_AFTER_LARGE : PAUSE;
+		this.dueAt = System.nanoTime() + delay;
 		Snapshot known = this.mirror.snapshot();
 		List<List<NodeWrite>> batch = WriteBatch.of(this.collected, (lock) -> known.node(lock).isPresent());
 		Znodes present = this.znodes.get();
-		batch.forEach((writes) -> send(present, writes));
+		for (List<NodeWrite> writes : batch) {
+			send(present, writes);
+		}
 	}
 
 	/**
@@ -215,9 +221,12 @@ final class WriteBatches implements AutoCloseable {
 	 */
 	private void answered(Reply reply, List<NodeWrite> writes, long sentAt) {
 		this.onTheirWay -= writes.size();
-		if (writes.size() > 1 && !reply.isDone() && reply.outcome() != Outcome.LOST) {
+		boolean isRejected = !reply.isDone() && reply.outcome() != Outcome.LOST;
+		if (writes.size() > 1 && isRejected) {
 			Znodes present = this.znodes.get();
-			writes.forEach((write) -> send(present, List.of(write)));
+			for (NodeWrite write : writes) {
+				send(present, List.of(write));
+			}
 			return;
 		}
 		if (writes.size() > LARGE && this.awaited == 0) {
@@ -228,10 +237,21 @@ final class WriteBatches implements AutoCloseable {
 		sendCollected();
 		for (int i = 0; i < writes.size(); i++) {
 			NodeWrite write = writes.get(i);
-			Reply own = reply.isDone() ? Reply.done(List.of(reply.nodes().get(i))) : reply;
+			Reply own = replyForWrite(reply, i);
 			// Run each callback as a separate task.
 			this.executor.execute(() -> write.then().accept(own));
 		}
+	}
+
+	/**
+	 * Returns the part of a transaction's reply that belongs to the write at the given
+	 * index. A failure applies to all writes.
+	 */
+	private static Reply replyForWrite(Reply reply, int index) {
+		if (!reply.isDone()) {
+			return reply;
+		}
+		return Reply.done(List.of(reply.nodes().get(index)));
 	}
 
 	/**

@@ -118,7 +118,9 @@ final class ChangedNodes {
 			this.reader.read(outdated, List.of(), (answered) -> {
 				this.isReading = false;
 				if (answered) {
-					outdated.forEach((node) -> this.read.add(node.key()));
+					for (QueueNode node : outdated) {
+						this.read.add(node.key());
+					}
 				}
 			});
 		}

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -123,7 +124,11 @@ public final class QueueWatches {
 	public void remove(Watcher watcher) {
 		watcher.isClosed = true;
 		Set<Watcher> others = this.watchers.get(watcher.lock);
-		if (others != null && others.remove(watcher) && others.isEmpty()) {
+		if (others == null) {
+			return;
+		}
+		boolean wasRegistered = others.remove(watcher);
+		if (wasRegistered && others.isEmpty()) {
 			this.watchers.remove(watcher.lock);
 			this.changed.keys().removeIf((key) -> !isWatched(key.lock()));
 		}
@@ -145,13 +150,30 @@ public final class QueueWatches {
 	 * @param lock the name of the lock, or an empty string for all locks
 	 */
 	private void snapshot(String lock, List<Watcher> all) {
-		all.forEach((watcher) -> watcher.hasBegun = false);
+		for (Watcher watcher : all) {
+			watcher.hasBegun = false;
+		}
 		QueueViews views = this.views.get();
 		this.thread.execute(all, () -> {
-			List<QueueNode> nodes = lock.isEmpty() ? List.of() : views.outdatedNodes(lock, Integer.MAX_VALUE);
-			this.reader.read(nodes, views.outdatedLocks(lock.isEmpty() ? null : lock),
-					(answered) -> tellSnapshot(lock, all, answered ? SNAPSHOT_TRIES : 0));
+			if (lock.isEmpty()) {
+				this.reader.read(List.of(), views.outdatedLocks(null), snapshotCallback(lock, all, SNAPSHOT_TRIES));
+			}
+			else {
+				this.reader.read(views.outdatedNodes(lock, Integer.MAX_VALUE), views.outdatedLocks(lock),
+						snapshotCallback(lock, all, SNAPSHOT_TRIES));
+			}
 		});
+	}
+
+	/**
+	 * Returns a callback that sends the snapshot after a read. If the ensemble did not
+	 * reply, no further reads are attempted.
+	 */
+	private Consumer<Boolean> snapshotCallback(String lock, List<Watcher> all, int tries) {
+		return (answered) -> {
+			int allowedReads = answered ? tries : 0;
+			tellSnapshot(lock, all, allowedReads);
+		};
 	}
 
 	/**
@@ -167,15 +189,19 @@ public final class QueueWatches {
 			.filter((node) -> node != null && !node.isDataCurrent())
 			.toList();
 		if (tries > 0 && !outdated.isEmpty()) {
-			this.reader.read(outdated, List.of(), (answered) -> tellSnapshot(lock, all, answered ? tries - 1 : 0));
+			this.reader.read(outdated, List.of(), snapshotCallback(lock, all, tries - 1));
 			return;
 		}
 		List<Watcher> listeners = all.stream().filter((watcher) -> !watcher.isClosed).toList();
 		if (!listeners.isEmpty()) {
 			listeners.forEach(this::begin);
 			QueueViews views = this.views.get();
-			tell(listeners, () -> lock.isEmpty() ? new QueueEvent.AllLocks(views.locks())
-					: new QueueEvent.Snapshot(views.lock(lock, Integer.MAX_VALUE)));
+			if (lock.isEmpty()) {
+				tell(listeners, () -> new QueueEvent.AllLocks(views.locks()));
+			}
+			else {
+				tell(listeners, () -> new QueueEvent.Snapshot(views.lock(lock, Integer.MAX_VALUE)));
+			}
 		}
 	}
 
@@ -197,8 +223,15 @@ public final class QueueWatches {
 		}
 		TreePMap<String, LockQueue> now = this.queues.get().locks();
 		LockQueue queue = now.get(watcher.lock);
-		this.told = watcher.lock.isEmpty() ? now
-				: (queue != null) ? this.told.plus(watcher.lock, queue) : this.told.minus(watcher.lock);
+		if (watcher.lock.isEmpty()) {
+			this.told = now;
+		}
+		else if (queue != null) {
+			this.told = this.told.plus(watcher.lock, queue);
+		}
+		else {
+			this.told = this.told.minus(watcher.lock);
+		}
 	}
 
 	/**
@@ -206,7 +239,10 @@ public final class QueueWatches {
 	 * from the watchers' point of view.
 	 */
 	private @Nullable Told toldOf(NodeKey key) {
-		return this.toldSince.containsKey(key) ? this.toldSince.get(key) : toldAtFirst(key);
+		if (this.toldSince.containsKey(key)) {
+			return this.toldSince.get(key);
+		}
+		return toldAtFirst(key);
 	}
 
 	/**
@@ -215,8 +251,14 @@ public final class QueueWatches {
 	 */
 	private @Nullable Told toldAtFirst(NodeKey key) {
 		LockQueue queue = this.told.get(key.lock());
-		QueueNode node = (queue != null) ? queue.line().get(key.name()) : null;
-		return (queue != null && node != null) ? new Told(node, queue.holds(key.name())) : null;
+		if (queue == null) {
+			return null;
+		}
+		QueueNode node = queue.line().get(key.name());
+		if (node == null) {
+			return null;
+		}
+		return new Told(node, queue.holds(key.name()));
 	}
 
 	/**
@@ -238,7 +280,10 @@ public final class QueueWatches {
 	 */
 	private @Nullable Told now(NodeKey key) {
 		QueueNode node = this.queues.get().findInLine(key);
-		return (node != null) ? new Told(node, this.queues.get().holds(node)) : null;
+		if (node == null) {
+			return null;
+		}
+		return new Told(node, this.queues.get().holds(node));
 	}
 
 	private boolean isWatched(String lock) {
@@ -343,7 +388,9 @@ public final class QueueWatches {
 	private void tell(List<Watcher> listeners, @Nullable Told before, @Nullable Told now, QueueNode last) {
 		// While other changes are pending, the watchers have not reached the current
 		// revision.
-		String revision = Long.toString(this.changed.keys().isEmpty() ? this.queues.get().revision() : this.complete);
+		boolean isLastChange = this.changed.keys().isEmpty();
+		long reachedRevision = isLastChange ? this.queues.get().revision() : this.complete;
+		String revision = Long.toString(reachedRevision);
 		QueueViews views = this.views.get();
 		boolean isSame = before != null && now != null && before.node().isSame(now.node().czxid());
 		if (before != null && !isSame) {

@@ -44,7 +44,9 @@ final class WatchThread implements AutoCloseable {
 			this.untold.decrementAndGet();
 			if (isThere(listeners)) {
 				QueueEvent made = event.get();
-				listeners.forEach((listener) -> tell(listener, made));
+				for (Watcher listener : listeners) {
+					tell(listener, made);
+				}
 			}
 		});
 		return true;

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import io.roster.locks.QueueEvent;
+import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +66,13 @@ public final class Watcher {
 		 * the data do not count.
 		 */
 		boolean differsFrom(Told before) {
-			return this.isHolding != before.isHolding
-					|| (before.node.data() != null && !before.node.data().equals(this.node.data()));
+			boolean gainedLock = this.isHolding && !before.isHolding;
+			boolean lostLock = !this.isHolding && before.isHolding;
+			if (gainedLock || lostLock) {
+				return true;
+			}
+			LeaseData previousData = before.node.data();
+			return previousData != null && !previousData.equals(this.node.data());
 		}
 
 	}
