@@ -29,16 +29,16 @@ interface LeaseApi {
 	 */
 	String GONE = """
 			{"type":"urn:roster:problem:lease-gone","title":"The lease is gone","status":410,\
-			"detail":"The lease has expired, or was given back or removed. Whatever the lock protects may be in other \
-			hands: stop, and acquire it anew with a new lease."}""";
+			"detail":"The lease has expired, or was released or removed. Another owner may hold the lock now. Stop \
+			the protected work, and acquire the lock again with a new lease."}""";
 
 	/**
 	 * Example response for a lease that an operator has revoked.
 	 */
 	String REVOKED = """
 			{"type":"urn:roster:problem:lease-revoked","title":"The lease was revoked","status":410,\
-			"detail":"An operator has revoked the lease: the host of billing-1 is replaced. Stop what the lock protects; \
-			give the lease back when that is done, and acquire it anew with a new lease.",\
+			"detail":"An operator has revoked the lease: the host of billing-1 is replaced. Stop the protected work, then \
+			release the lease and acquire the lock again with a new lease.",\
 			"reason":"the host of billing-1 is replaced"}""";
 
 	/**
@@ -46,15 +46,15 @@ interface LeaseApi {
 	 */
 	String NOT_YOURS = """
 			{"type":"urn:roster:problem:not-your-lease","title":"The lease is another principal's","status":403,\
-			"detail":"The lease was made by another principal than yours. Use it with the credentials that made it, or \
-			make up a new lease; an operator may revoke or remove it. Nothing was changed."}""";
+			"detail":"The lease was created by another principal. Use it with the credentials that created it, \
+			or use a new lease id. An operator may revoke or remove the lease. Nothing was changed."}""";
 
 	/**
 	 * Example response for a lock whose queue is full.
 	 */
 	String FULL = """
 			{"type":"urn:roster:problem:queue-full","title":"Too many wait for the lock","status":429,\
-			"detail":"10000 places wait for the lock already. Ask again later; roster.locks.max-waiters is the limit, \
+			"detail":"10000 waiters are already in the queue. Ask again later; roster.locks.max-waiters is the limit, \
 			and nothing was changed.","limit":10000}""";
 
 	/**
@@ -85,8 +85,8 @@ interface LeaseApi {
 	 */
 	String CONFLICT = """
 			{"type":"urn:roster:problem:lock-held","title":"The lock is held by somebody else","status":409,\
-			"detail":"The lock was not free and the request did not want to wait; it left nothing behind. \
-			Ask again later, or with a wait.","holders":[{"lock":"invoice-42",\
+			"detail":"The lock was not free and the request did not ask to wait. The request left nothing in the queue. \
+			Try again later, or set a wait time.","holders":[{"lock":"invoice-42",\
 			"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","mode":"EXCLUSIVE","state":"HELD",\
 			"position":0,"fencingToken":"4294967311","ttl":"30s","expiresInMs":21000,\
 			"node":"_c_5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11-lock-0000000007","client":"rest","sinceMs":9000}],\
@@ -97,9 +97,9 @@ interface LeaseApi {
 	 */
 	String DEADLOCK = """
 			{"type":"urn:roster:problem:deadlock","title":"Waiting would be a deadlock","status":409,\
-			"detail":"It would wait for itself: billing-2 waits for lock invoice-42 behind billing-1, billing-1 waits for \
-			lock invoice-43 behind billing-2. Give back what the owner holds, and this lease if an earlier call was \
-			answered 202: it keeps its place. Then begin anew with a new lease.","cycle":{"owners":["billing-2","billing-1"],"locks":["invoice-42","invoice-43"],\
+			"detail":"The owner would wait for itself: billing-2 waits for lock invoice-42 behind billing-1, billing-1 waits for \
+			lock invoice-43 behind billing-2. Release the owner's locks. Also release this lease if an earlier call was \
+			answered 202, because it is still queued. Then start again with a new lease.","cycle":{"owners":["billing-2","billing-1"],"locks":["invoice-42","invoice-43"],\
 			"waits":[{"owner":"billing-2","lock":"invoice-42","for":["billing-1"]},\
 			{"owner":"billing-1","lock":"invoice-43","for":["billing-2"]}]}}""";
 
@@ -177,7 +177,7 @@ interface LeaseApi {
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = Lease.class),
 					examples = @ExampleObject(HELD)))
 	@ApiResponse(responseCode = "410",
-			description = "The lease has ended or was revoked. The holder must stop its work on whatever the "
+			description = "The lease has ended or was revoked. The holder must stop the work that the "
 					+ "lock protects.",
 			content = @Content(mediaType = "application/problem+json", examples = {
 					@ExampleObject(name = "gone", value = GONE), @ExampleObject(name = "revoked", value = REVOKED) }))

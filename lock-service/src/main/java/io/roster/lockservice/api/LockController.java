@@ -59,8 +59,8 @@ class LockController {
 
 	private static final String IN_USE = """
 			{"type":"urn:roster:problem:lock-in-use","title":"The lock is in use","status":409,\
-			"detail":"The lock is a MUTEX. Its kind changes only while nobody holds it or waits for it, and permits \
-			become fewer only then: ask again then.","kind":"MUTEX","permits":1}""";
+			"detail":"The lock is a MUTEX. The kind can be changed, and the permits decreased, only while the lock \
+			has no holders or waiters. Try again then.","kind":"MUTEX","permits":1}""";
 
 	private static final String STALE = "The header Roster-Stale marks the answer of a replica without ZooKeeper.";
 
@@ -85,10 +85,9 @@ class LockController {
 					examples = @ExampleObject(LOCKS)))
 	@GetMapping
 	Object locks(
-			@Parameter(
-					description = "Return only the locks that this owner holds or waits for. A part of the name "
-							+ "of the owner or of its principal is enough. match says where the owner stands in the "
-							+ "queue: position 0 is a holder.",
+			@Parameter(description = "Return only the locks that this owner holds or waits for. A part of the name "
+					+ "of the owner or of its principal is enough. The field match has the owner's position in the "
+					+ "queue: position 0 is a holder.",
 					example = "billing-1") @RequestParam(required = false) @Nullable String owner,
 			@Parameter(description = "Like owner, and also return the locks with this text in their names.",
 					example = "billing") @RequestParam(required = false) @Nullable String search,

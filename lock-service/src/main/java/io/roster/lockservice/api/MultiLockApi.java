@@ -68,7 +68,7 @@ interface MultiLockApi {
 					examples = @ExampleObject(HELD)))
 	@ApiResponse(responseCode = "410",
 			description = "The lease has ended or was revoked. The holder must stop "
-					+ "its work on whatever the locks protect.",
+					+ "the work that the locks protect.",
 			content = @Content(mediaType = "application/problem+json",
 					examples = { @ExampleObject(name = "gone", value = LeaseApi.GONE),
 							@ExampleObject(name = "revoked", value = LeaseApi.REVOKED) }))

@@ -70,7 +70,7 @@ class TeamController {
 
 	@Operation(summary = "Remove the old passwords of a team",
 			description = "Replaces them with the new ones in all ACLs of the team.")
-	@ApiResponse(responseCode = "409", description = "Processes use an old password, or there are no new ones.")
+	@ApiResponse(responseCode = "409", description = "Processes use an old password, or the team has no new passwords.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{team}/passwords/old")
 	void removeOldPasswords(@PathVariable String team,
@@ -85,7 +85,7 @@ class TeamController {
 			description = "Deletes all znodes of the team, its quota and its record. An interrupted removal can be "
 					+ "repeated.")
 	@ApiResponse(responseCode = "409",
-			description = "Processes of the team still run, or a znode belongs to somebody else.")
+			description = "Processes of the team still run, or a znode belongs to another user.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{team}")
 	void remove(@PathVariable String team,

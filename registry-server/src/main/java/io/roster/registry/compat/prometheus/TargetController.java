@@ -28,7 +28,7 @@ class TargetController {
 	private final Directory directory;
 
 	@Operation(summary = "List all instances as Prometheus targets",
-			description = "For http_sd_configs. Contains every instance with an address, whatever its status. "
+			description = "For http_sd_configs. Contains every instance with an address, regardless of its status. "
 					+ "While ZooKeeper is unreachable, the answer contains the last known instances. Before "
 					+ "the first list is loaded, the answer is 503, and Prometheus keeps its targets.")
 	@GetMapping("/targets")

@@ -79,14 +79,14 @@ class BackupController {
 
 	@Operation(summary = "Restore a backup",
 			description = "Creates the znodes that are missing, and gives the others the data of the backup. Without a "
-					+ "path, it also raises the fencing tokens. What is not restored stands in refused.")
+					+ "path, it also raises the fencing tokens. The field refused lists what was not restored.")
 	@ApiResponse(responseCode = "400", description = "The backup is damaged. Nothing was changed.")
 	@PostMapping(path = "/restore", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
 	@RequestBody(description = "A backup, or a tar archive of a member's data. It may be compressed with gzip.",
 			required = true, content = @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM_VALUE,
 					schema = @Schema(type = "string", format = "binary")))
 	RestoreView restore(
-			@Parameter(description = "Only say what would change.") @RequestParam(
+			@Parameter(description = "Only report what would change.") @RequestParam(
 					defaultValue = "false") boolean dryRun,
 			@Parameter(description = "Restore only this znode and all below it.",
 					example = "/config/bikesvc") @RequestParam(required = false) @Nullable String path,

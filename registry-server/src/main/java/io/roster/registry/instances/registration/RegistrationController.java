@@ -53,7 +53,7 @@ class RegistrationController {
 	@ApiResponse(responseCode = "201",
 			description = "The instance is registered. The header Location contains its URL.")
 	@ApiResponse(responseCode = "429",
-			description = "There is no room for another registration, of this principal or in all.")
+			description = "The registration limit of this principal, or the overall limit, has been reached.")
 	@ApiResponse(responseCode = "503",
 			description = "ZooKeeper is unreachable. If the instance was registered all the same, it disappears "
 					+ "after its TTL.")

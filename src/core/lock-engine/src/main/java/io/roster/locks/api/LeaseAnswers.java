@@ -45,8 +45,8 @@ public final class LeaseAnswers {
 		}
 		if (result instanceof AcquireResult.Refused refused) {
 			List<Place> holders = named(refused.holders()).stream().map(conceal).toList();
-			return LockProblem.LOCK_HELD
-				.because("The lock was not free and the request did not want to wait; it left nothing behind.")
+			return LockProblem.LOCK_HELD.because(
+					"The lock was not free and the request did not ask to wait. The request left nothing in the queue.")
 				.with("holders", holders)
 				.with("holderCount", refused.holderCount());
 		}
@@ -55,12 +55,12 @@ public final class LeaseAnswers {
 		}
 		if (result instanceof AcquireResult.Deadlocked deadlocked) {
 			return LockProblem.DEADLOCK
-				.because("It would wait for itself: %s.".formatted(deadlocked.cycle().describe()))
+				.because("The owner would wait for itself: %s.".formatted(deadlocked.cycle().describe()))
 				.with("cycle", deadlocked.cycle());
 		}
 		if (result instanceof AcquireResult.WrongKind wrong) {
 			return LockProblem.MODE_NOT_AVAILABLE
-				.because("The lock is a %s, which does not have the mode asked for.".formatted(wrong.kind()))
+				.because("The lock is a %s, which does not have the requested mode.".formatted(wrong.kind()))
 				.with("kind", wrong.kind());
 		}
 		if (result instanceof AcquireResult.OtherMode other) {
@@ -72,7 +72,7 @@ public final class LeaseAnswers {
 			return revoked(revoked.reason());
 		}
 		if (result instanceof AcquireResult.QueueFull full) {
-			return limited(LockProblem.QUEUE_FULL, "%d places wait for the lock already.", full.limit());
+			return limited(LockProblem.QUEUE_FULL, "%d waiters are already in the queue.", full.limit());
 		}
 		if (result instanceof AcquireResult.TooManyLocks tooMany) {
 			return limited(LockProblem.TOO_MANY_LOCKS, "There are %d locks already.", tooMany.limit());
@@ -170,7 +170,7 @@ public final class LeaseAnswers {
 		if (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING) {
 			return new Answer.Success(202, found.lease());
 		}
-		return LockProblem.REPLICA_STOPPING.because("The lease does not wait at this replica any more.").retryAfter(1);
+		return LockProblem.REPLICA_STOPPING.because("The lease is no longer waiting at this replica.").retryAfter(1);
 	}
 
 	/**
@@ -202,14 +202,14 @@ public final class LeaseAnswers {
 	 * Creates the error response for a lease that belongs to another principal.
 	 */
 	private static Answer notYours() {
-		return LockProblem.NOT_YOUR_LEASE.because("The lease was made by another principal than yours.");
+		return LockProblem.NOT_YOUR_LEASE.because("The lease was created by another principal.");
 	}
 
 	/**
 	 * Creates the error response for a lease that no longer exists.
 	 */
 	private static Answer gone() {
-		return LockProblem.LEASE_GONE.because("The lease has expired, or was given back or removed.");
+		return LockProblem.LEASE_GONE.because("The lease has expired, or was released or removed.");
 	}
 
 }

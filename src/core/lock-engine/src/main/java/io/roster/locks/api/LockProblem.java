@@ -45,15 +45,15 @@ public enum LockProblem {
 	/**
 	 * The lock is not free, and the request has no wait time.
 	 */
-	LOCK_HELD(409, "The lock is held by somebody else", "Ask again later, or with a wait."),
+	LOCK_HELD(409, "The lock is held by somebody else", "Try again later, or set a wait time."),
 
 	/**
 	 * Waiting would close a cycle back to the request's own owner, and the request asked
 	 * to be refused in that case.
 	 */
 	DEADLOCK(409, "Waiting would be a deadlock",
-			"Give back what the owner holds, and this lease if an earlier call was answered 202: it keeps its place. "
-					+ "Then begin anew with a new lease."),
+			"Release the owner's locks. Also release this lease if an earlier call was answered 202, because it is still queued. "
+					+ "Then start again with a new lease."),
 
 	/**
 	 * The kind of the lock does not support the requested mode.
@@ -72,7 +72,7 @@ public enum LockProblem {
 	 * waiters.
 	 */
 	LOCK_IN_USE(409, "The lock is in use",
-			"Its kind changes only while nobody holds it or waits for it, and permits become fewer only then: ask again "
+			"The kind can be changed, and the permits decreased, only while the lock has no holders or waiters. Try again "
 					+ "then."),
 
 	/**
@@ -106,18 +106,18 @@ public enum LockProblem {
 
 	/** The lease belongs to another principal. */
 	NOT_YOUR_LEASE(403, "The lease is another principal's",
-			"Use it with the credentials that made it, or make up a new lease; an operator may revoke or remove it. "
+			"Use it with the credentials that created it, or use a new lease id. An operator may revoke or remove the lease. "
 					+ "Nothing was changed."),
 
 	/**
 	 * The lease has expired, or was released or removed.
 	 */
 	LEASE_GONE(410, "The lease is gone",
-			"Whatever the lock protects may be in other hands: stop, and acquire it anew with a new lease."),
+			"Another owner may hold the lock now. Stop the protected work, and acquire the lock again with a new lease."),
 
 	/** An operator has revoked the lease. */
 	LEASE_REVOKED(410, "The lease was revoked",
-			"Stop what the lock protects; give the lease back when that is done, and acquire it anew with a new lease."),
+			"Stop the protected work, then release the lease and acquire the lock again with a new lease."),
 
 	/** This replica is not connected to a quorum of the ensemble. */
 	ENSEMBLE_UNREACHABLE(503, "The ensemble cannot be reached",
