@@ -37,7 +37,7 @@ record CreateBody(
 		}
 		String expected = "mode is PERSISTENT, PERSISTENT_SEQUENTIAL or CONTAINER";
 		if (ObjectUtils.containsConstant(CreateMode.values(), name, true)) {
-			throw new InvalidRequestException("mode", name + " needs a session of the creator's; " + expected + ".");
+			throw new InvalidRequestException("mode", name + " is not supported over HTTP; " + expected + ".");
 		}
 		throw new InvalidRequestException("mode", expected + ", and not '" + name + "'.");
 	}

@@ -125,7 +125,7 @@ class InstanceController {
 			return unknown(instance.name(), instance.id());
 		}
 		if (cause instanceof InstanceTooLargeException) {
-			return new InvalidRequestException("metadata", "This cannot be: " + cause.getMessage() + ".");
+			return new InvalidRequestException("metadata", "Invalid value: " + cause.getMessage() + ".");
 		}
 		if (cause instanceof IllegalArgumentException) {
 			return Problem.FOREIGN_INSTANCE

@@ -37,7 +37,7 @@ public final class InvalidRequestException extends RuntimeException {
 			return made.get();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidRequestException(field, "This cannot be: " + ex.getMessage() + ".");
+			throw new InvalidRequestException(field, "Invalid value: " + ex.getMessage() + ".");
 		}
 	}
 
