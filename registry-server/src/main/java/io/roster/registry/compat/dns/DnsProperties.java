@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param port the port of the DNS server, UDP and TCP, for example 8653. -1 turns the DNS
  * server off, 0 selects a free port
  * @param address the address on which the DNS server listens. DNS has no credentials:
- * everybody who reaches this address can read all names and addresses
+ * every client that reaches this address can read all names and addresses
  * @param zone the DNS zone of the services. It must end with a dot
  * @param ttl how long a resolver may cache an answer
  * @param maxTcpConnections the maximum number of open TCP connections. A further

@@ -19,7 +19,7 @@ import org.springframework.util.StringUtils;
  * creates.
  *
  * @param username the ZooKeeper user (scheme digest). Without a user name, all znodes are
- * open to everybody who reaches the ensemble
+ * open to every client that reaches the ensemble
  * @param password the password of the ZooKeeper user. It is never logged, and the
  * Actuator masks it. Without a password, the user name is the subject of the certificate
  * in roster.zookeeper.ssl.bundle, as in CN=roster
