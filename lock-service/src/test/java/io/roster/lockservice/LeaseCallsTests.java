@@ -211,7 +211,7 @@ class LeaseCallsTests {
 				"{\"owner\":\"test\",\"wait\":\"10s\",\"onDeadlock\":\"REFUSE\"}");
 		assertThat(refused.status()).isEqualTo(409);
 		assertThat(refused.field("type")).isEqualTo("urn:roster:problem:deadlock");
-		assertThat(refused.field("detail")).contains("this lease", "it keeps its place");
+		assertThat(refused.field("detail")).contains("this lease", "it is still queued");
 		assertThat(replica.release(this.lock, this.second).field("state")).isEqualTo("RELEASED");
 	}
 
