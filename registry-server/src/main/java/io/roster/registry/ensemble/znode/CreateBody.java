@@ -37,7 +37,9 @@ record CreateBody(
 		}
 		String expected = "mode is PERSISTENT, PERSISTENT_SEQUENTIAL or CONTAINER";
 		if (ObjectUtils.containsConstant(CreateMode.values(), name, true)) {
-			throw new InvalidRequestException("mode", name + " is not supported over HTTP; " + expected + ".");
+			throw new InvalidRequestException("mode",
+					name + " is not supported: HTTP offers neither TTL modes nor modes that need a session; " + expected
+							+ ".");
 		}
 		throw new InvalidRequestException("mode", expected + ", and not '" + name + "'.");
 	}
