@@ -10,28 +10,46 @@ import java.util.stream.Stream;
 import io.roster.discovery.Instance;
 import io.roster.registry.instances.calls.CallsView.State;
 
-/** The sums over the reports and the instances of one application. */
+/**
+ * A summary of the call reports and the registered instances of one application.
+ */
 final class Application {
 
 	final String name;
 
-	/** By the called service. */
+	/**
+	 * The combined calls of all instances, keyed by the name of the called service.
+	 */
 	final Map<String, CallSum> calls = new HashMap<>();
 
-	/** By the called service, how many instances call it and are not idle. */
+	/**
+	 * The number of instances that actively call each service. Idle callers do not count.
+	 */
 	final Map<String, Integer> callers = new HashMap<>();
 
+	/**
+	 * The reports that contain at least one ejected instance.
+	 */
 	final List<CallReport> withEjections;
 
+	/**
+	 * Whether any report omits calls or ejections.
+	 */
 	final boolean truncated;
 
-	/** Without suspects. */
+	/**
+	 * The registered instances of the application, excluding suspect instances.
+	 */
 	final List<Instance> instances;
 
-	/** The addresses of the instances that get requests. */
+	/**
+	 * The {@code host:port} addresses of the instances that receive requests.
+	 */
 	final Set<String> up;
 
-	/** How many instances have no report. */
+	/**
+	 * The number of instances that have not published a report.
+	 */
 	final int unknown;
 
 	Application(String name, Stream<CallReport> reports, List<Instance> listed) {
@@ -57,6 +75,9 @@ final class Application {
 				|| this.calls.values().stream().anyMatch((sum) -> sum.failed().percent() > 0);
 	}
 
+	/**
+	 * Returns the address as {@code host:port}, with an IPv6 host in brackets.
+	 */
 	private static String address(Instance instance) {
 		String host = String.valueOf(instance.address());
 		return (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port();

@@ -16,22 +16,31 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All applications that are registered or report. Sums up only those again that have
- * changed. Only {@link #changed} is thread-safe.
+ * Maintains a summary of each application that has registered instances or call reports.
+ * A summary is recomputed only if the application has changed.
+ * <p>
+ * Only {@link #changed(String)} is thread-safe.
  */
 @RequiredArgsConstructor
 final class Applications {
 
+	/**
+	 * Looks up the registered instances of an application by its name.
+	 */
 	private final Function<String, List<Instance>> instances;
 
 	private final Map<String, CallReport> byPath = new HashMap<>();
 
-	/** By application, the paths of its reports. */
+	/**
+	 * The znode paths of the reports, keyed by application name.
+	 */
 	private final SetMap<String, String> paths = new SetMap<>();
 
 	private final Map<String, Application> sums = new ConcurrentHashMap<>();
 
-	/** By service, the applications that call it. */
+	/**
+	 * The calling applications, keyed by the name of the called service.
+	 */
 	private final SetMap<String, Application> callers = new SetMap<>();
 
 	private final Set<Application> reportingTrouble = new HashSet<>();
@@ -41,7 +50,10 @@ final class Applications {
 
 	private final Set<String> changed = ConcurrentHashMap.newKeySet();
 
-	/** Takes the new report of a znode; {@code null} if it has none any more. */
+	/**
+	 * Stores the current report of a znode, and marks the affected applications as
+	 * changed. A {@code null} report removes the previous report.
+	 */
 	void put(String path, @Nullable CallReport report) {
 		CallReport before = this.byPath.remove(path);
 		if (before != null) {
@@ -55,6 +67,9 @@ final class Applications {
 		}
 	}
 
+	/**
+	 * Marks an application as changed, so that {@link #byName()} recomputes its summary.
+	 */
 	void changed(String name) {
 		this.changed.add(name);
 	}
@@ -63,7 +78,10 @@ final class Applications {
 		return !this.changed.isEmpty();
 	}
 
-	/** Applies the changes, and returns a live map that any thread may read. */
+	/**
+	 * Recomputes the summaries of the changed applications.
+	 * @return a live map of all summaries by application name, which any thread may read
+	 */
 	Map<String, Application> byName() {
 		for (String name : List.copyOf(this.changed)) {
 			this.changed.remove(name);
@@ -76,6 +94,11 @@ final class Applications {
 		return this.sums;
 	}
 
+	/**
+	 * Replaces the previous summary of an application in the indexes of callers and of
+	 * reported trouble. Invalidates the cached names if the application has gained its
+	 * first instance or lost its last.
+	 */
 	private void updateIndexes(@Nullable Application before, Application now) {
 		if (before != null) {
 			before.calls.keySet().forEach((service) -> this.callers.remove(service, before));
@@ -90,6 +113,9 @@ final class Applications {
 		}
 	}
 
+	/**
+	 * Returns whether the application has at least one instance that is not suspect.
+	 */
 	private static boolean isRegistered(@Nullable Application application) {
 		return application != null && !application.instances.isEmpty();
 	}
@@ -110,9 +136,9 @@ final class Applications {
 	}
 
 	/**
-	 * Returns the applications that decide which services fail and which instances are
-	 * sick, as of the last {@link #byName()}. These report trouble, or call a service
-	 * with an ejected instance.
+	 * Returns the applications that report trouble or call a service with an ejected
+	 * instance, as of the last {@link #byName()}. These applications are sufficient to
+	 * determine which services are failing and which instances are sick.
 	 */
 	Set<Application> witnesses() {
 		Set<Application> witnesses = new HashSet<>(this.reportingTrouble);

@@ -14,7 +14,10 @@ import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.calls.CallsView.EjectionView;
 import io.roster.registry.instances.calls.CallsView.FailureView;
 
-/** Publishes the verdicts as meters. */
+/**
+ * Publishes two gauges for each service: the number of sick instances, and the share of
+ * failed requests.
+ */
 final class CallMeters {
 
 	private final MultiGauge sickGauge;
@@ -36,6 +39,10 @@ final class CallMeters {
 			.register(meters);
 	}
 
+	/**
+	 * Updates the gauge values from the given view. Registers the gauges again if the set
+	 * of registered or failing services has changed.
+	 */
 	void update(CallsView view, Set<String> registered) {
 		Set<String> failingBefore = this.failing.keySet();
 		this.sick = view.ejections()
@@ -53,6 +60,10 @@ final class CallMeters {
 		}
 	}
 
+	/**
+	 * Registers both gauges for each registered service outside the lanes, and the
+	 * failure gauge also for any other failing service.
+	 */
 	private void registerGauges() {
 		List<String> outsideLanes = this.registered.stream()
 			.filter((service) -> Lanes.laneOf(service) == null)
@@ -64,6 +75,9 @@ final class CallMeters {
 		register(this.failingGauge, services, (service) -> this.failing.getOrDefault(service, 0.0));
 	}
 
+	/**
+	 * Replaces the rows of the gauge with one row for each of the given services.
+	 */
 	private static void register(MultiGauge gauge, Set<String> services, Function<String, Number> value) {
 		gauge.register(services.stream()
 			.map((service) -> MultiGauge.Row.of(Tags.of("service", service), () -> value.apply(service)))

@@ -14,16 +14,19 @@ import io.roster.registry.shared.reports.ReportData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ReportOnCalls} with absolute times, indexed for the {@link Verdicts}.
+ * A {@link ReportOnCalls} with absolute timestamps, indexed for use by {@link Verdicts}.
  *
- * @param caller the instance
- * @param created the czxid of the znode
- * @param calls each service once
- * @param truncated whether calls or ejections are missing
+ * @param caller the instance that wrote the report
+ * @param created the zxid of the transaction that created the report's znode
+ * @param calls one entry for each called service
+ * @param truncated whether calls or ejections are missing from the report
  */
 record CallReport(Caller caller, long created, List<Call> calls, boolean truncated) {
 
-	/** Returns {@code null} unless the znode has an application's report on calls. */
+	/**
+	 * Creates a report from the data of a znode. Returns {@code null} if the znode
+	 * contains no call report, or if the report names no application.
+	 */
 	static @Nullable CallReport of(ReportData data) {
 		if (!(data.report() instanceof ReportOnCalls report) || report.application().isEmpty()) {
 			return null;
@@ -38,6 +41,10 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 				report.truncated() || calls.size() < report.calls().size());
 	}
 
+	/**
+	 * Converts the report's entry for one service, turning ages into timestamps based on
+	 * the time when the report was written. An entry with ejections is never idle.
+	 */
 	private static Call call(Caller caller, Service service, Instant written) {
 		Map<Target, Ejected> ejected = new HashMap<>();
 		for (FaultyInstance each : service.ejected()) {
@@ -48,6 +55,10 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 				!service.failing().isEmpty(), Map.copyOf(ejected), failed(service, written));
 	}
 
+	/**
+	 * Returns the reported share of failed requests, or {@link FailedRequests#UNKNOWN} if
+	 * the caller is idle or reports no share.
+	 */
 	private static FailedRequests failed(Service service, Instant written) {
 		Failures failed = service.failed();
 		if (service.idle() || failed == null) {
@@ -56,29 +67,57 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 		return FailedRequests.of(failed.percent(), failed.reason(), written.minusMillis(failed.forMs()));
 	}
 
-	/** The calls that say something about the health of their services. */
+	/**
+	 * Returns the calls that are not idle. Only these indicate the health of a service.
+	 */
 	List<Call> active() {
 		return this.calls.stream().filter((call) -> !call.idle()).toList();
 	}
 
+	/**
+	 * Returns the ejections of all called services, keyed by the ejected instance.
+	 */
 	Map<Target, Ejected> ejected() {
 		Map<Target, Ejected> all = new HashMap<>();
 		this.calls.forEach((call) -> all.putAll(call.ejected()));
 		return all;
 	}
 
+	/**
+	 * A calling instance, identified by its application name and its address.
+	 */
 	record Caller(String application, String instance) {
 	}
 
+	/**
+	 * A called instance, identified by its service name and its address.
+	 */
 	record Target(String service, String address) {
 	}
 
+	/**
+	 * The ejection of an instance from the load balancing of one caller.
+	 */
 	record Ejected(Caller caller, boolean unreachable, String reason, Instant since) {
 	}
 
+	/**
+	 * The calls from one instance to one service.
+	 *
+	 * @param service the name of the called service
+	 * @param instances the number of instances of the service that the caller has
+	 * discovered
+	 * @param idle whether the caller sends too few requests to assess the service
+	 * @param failing whether an instance fails but still receives requests
+	 * @param ejected the ejections, keyed by the ejected instance
+	 * @param failed the share of failed requests
+	 */
 	record Call(String service, int instances, boolean idle, boolean failing, Map<Target, Ejected> ejected,
 			FailedRequests failed) {
 
+		/**
+		 * Returns the most severe state that applies to these calls.
+		 */
 		State state() {
 			if (this.instances == 0) {
 				return State.NO_INSTANCE;
@@ -89,6 +128,10 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 			return this.ejected.isEmpty() ? State.WELL : State.EJECTED;
 		}
 
+		/**
+		 * Returns whether the caller has ejected every instance of the service as
+		 * unreachable. Also returns {@code true} if the service has no instances.
+		 */
 		boolean reachesNobody() {
 			return this.ejected.values().stream().filter(Ejected::unreachable).count() >= this.instances;
 		}

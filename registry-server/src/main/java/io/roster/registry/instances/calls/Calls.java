@@ -22,9 +22,12 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Compares the reports of calls with the registered instances: once a second, if either
- * has changed. The meters need only the applications that are affected by trouble. The
- * list of all calls is created when it is first read.
+ * Provides an overview of which applications call which services, and of the failures
+ * that they report.
+ * <p>
+ * The call reports are compared with the registered instances once a second, if either
+ * has changed. The meters are computed only from the applications affected by failures or
+ * ejections. The complete view is created lazily, when it is first read.
  */
 @Component
 public class Calls {
@@ -47,7 +50,9 @@ public class Calls {
 
 	private volatile @Nullable SingletonSupplier<CallsView> view;
 
-	/** Whether the view is marked as stale. Guarded by this. */
+	/**
+	 * Whether the view is marked as stale. Guarded by {@code this}.
+	 */
 	private boolean stale;
 
 	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
@@ -61,7 +66,11 @@ public class Calls {
 		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
 	}
 
-	/** The calls from and to a service, or all. Fails until ZooKeeper has been read. */
+	/**
+	 * Returns the calls from and to the given service, or all calls if the service is
+	 * {@code null}. Long lists are truncated. Throws an exception if the data has not yet
+	 * been loaded from ZooKeeper.
+	 */
 	public CallsView of(@Nullable String service) {
 		if (this.view == null) {
 			refresh();
@@ -72,7 +81,8 @@ public class Calls {
 	}
 
 	/**
-	 * The listener runs once the calls are known, and at each change. It must not block.
+	 * Registers a listener that is invoked as soon as the calls are loaded, and after
+	 * each change. The listener must not block.
 	 */
 	public Subscription subscribe(Runnable listener) {
 		this.listeners.add(listener);
@@ -82,6 +92,11 @@ public class Calls {
 		return () -> this.listeners.remove(listener);
 	}
 
+	/**
+	 * Applies the changed reports. If the data is loaded and anything has changed,
+	 * updates the meters and the view, and notifies the listeners if the new view
+	 * differs.
+	 */
 	private synchronized void refresh() {
 		boolean isLoaded = this.mirror.firstSnapshot().isDone() && this.directory.loaded();
 		boolean stale = this.mirror.stale() || this.directory.stale();
@@ -91,7 +106,7 @@ public class Calls {
 			return;
 		}
 		if (before == null) {
-			// The first events of the directory may still be on their way.
+			// The initial events of the directory may not have been delivered yet.
 			this.directory.services().services().forEach((service) -> this.applications.changed(service.name()));
 		}
 		Map<String, Application> all = this.applications.byName();

@@ -10,7 +10,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who calls whom. */
+/**
+ * REST controller that lists the reported calls between applications and services.
+ */
 @Tag(name = "Services")
 @RestController
 @RequiredArgsConstructor

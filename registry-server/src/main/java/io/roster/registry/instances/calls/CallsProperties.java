@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 
 /**
- * How the reports of calls are judged.
+ * Configuration properties for the evaluation of call reports.
  *
  * @param failureThreshold the percentage of one application's requests to a service that
  * must fail for the service to count as failing, from 5 to 95
@@ -14,7 +14,7 @@ import org.springframework.util.Assert;
 public record CallsProperties(@DefaultValue("20") int failureThreshold) {
 
 	/**
-	 * Checks the value. Reports are too coarse for a threshold near 0 or 100.
+	 * Validates the threshold. Reports are too coarse for a threshold near 0 or 100.
 	 */
 	public CallsProperties {
 		Assert.isTrue(failureThreshold >= 5 && failureThreshold <= 95,

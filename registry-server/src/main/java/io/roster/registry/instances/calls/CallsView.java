@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 
-/** Who calls whom. Trouble stands first in each list, so that a cut list still has it. */
+/**
+ * The API representation of the calls between applications and services. Each list has
+ * its problems first, so that they survive truncation.
+ */
 @Schema(name = "Calls", description = "What applications report on their calls.")
 public record CallsView(@Schema(description = "Who calls whom, trouble first.") List<CallView> calls,
 		@Schema(description = "The failing services, worst first. Lanes do not count.") List<FailureView> failures,
@@ -23,6 +26,10 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 
 	private static final int MOST_INSTANCES = 500;
 
+	/**
+	 * Returns a copy that contains only the calls from and to the given service, its
+	 * failures and ejections, and the cut-off callers that take part in these calls.
+	 */
 	CallsView about(String service) {
 		List<CallView> near = this.calls.stream()
 			.filter((call) -> call.service().equals(service) || call.caller().equals(service))
@@ -34,6 +41,10 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 				this.truncated, this.stale);
 	}
 
+	/**
+	 * Returns a copy with each list limited to its maximum size. The copy is marked as
+	 * truncated if entries were dropped.
+	 */
 	CallsView bounded() {
 		boolean isCut = this.calls.size() > MOST_CALLS || this.failures.size() > MOST_FAILURES
 				|| Math.max(this.ejections.size(), this.cutOff.size()) > MOST_INSTANCES;
@@ -43,11 +54,16 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 				this.cutOff.stream().limit(MOST_INSTANCES).toList(), this.unknown, this.truncated || isCut, this.stale);
 	}
 
-	/** The worst comes first. */
+	/**
+	 * The health of the calls to a service, ordered from worst to best.
+	 */
 	enum State {
 
 		NO_INSTANCE, FAILING, EJECTED, WELL;
 
+		/**
+		 * Returns the worse of this state and the given state.
+		 */
 		State orWorse(State other) {
 			return (compareTo(other) < 0) ? this : other;
 		}

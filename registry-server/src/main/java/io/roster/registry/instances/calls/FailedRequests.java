@@ -3,35 +3,52 @@ package io.roster.registry.instances.calls;
 import java.time.Instant;
 
 /**
- * The share of failed requests that some instances report for one service. Each instance
- * has the same weight, because a rate of requests would cost a write at each change of
- * load.
+ * The share of failed requests that a group of instances reports for one service. All
+ * instances have the same weight, because reporting request rates would require a write
+ * whenever the load changes.
  *
  * @param instances the number of reporting instances
- * @param sumOfPercents the sum of their shares
- * @param worst the report with the highest share
+ * @param sumOfPercents the sum of the reported percentages
+ * @param worst the report with the highest percentage
  */
 record FailedRequests(int instances, int sumOfPercents, Figure worst) {
 
-	/** The value for a caller that cannot judge the service. */
+	/**
+	 * The value for a caller that cannot assess the service. Does not affect the average.
+	 */
 	static final FailedRequests UNKNOWN = new FailedRequests(0, 0, new Figure(0, "", Instant.EPOCH));
 
+	/**
+	 * The value for a caller without failed requests.
+	 */
 	private static final FailedRequests NONE = new FailedRequests(1, 0, UNKNOWN.worst);
 
+	/**
+	 * Creates the value for one instance, limiting the percentage to the range 0 to 100.
+	 */
 	static FailedRequests of(int percent, String reason, Instant since) {
 		int bounded = Math.min(percent, 100);
 		return (bounded > 0) ? new FailedRequests(1, bounded, new Figure(bounded, reason, since)) : NONE;
 	}
 
+	/**
+	 * Combines two groups of instances, keeping the report with the higher percentage.
+	 */
 	FailedRequests plus(FailedRequests other) {
 		return new FailedRequests(this.instances + other.instances, this.sumOfPercents + other.sumOfPercents,
 				(this.worst.percent() >= other.worst.percent()) ? this.worst : other.worst);
 	}
 
+	/**
+	 * Returns the average percentage of failed requests, or 0 if no instance reports.
+	 */
 	int percent() {
 		return (this.instances > 0) ? this.sumOfPercents / this.instances : 0;
 	}
 
+	/**
+	 * The failures that a single instance reports.
+	 */
 	record Figure(int percent, String reason, Instant since) {
 	}
 

@@ -23,7 +23,15 @@ import io.roster.registry.instances.calls.CallsView.FailureView;
 import io.roster.registry.instances.calls.CallsView.State;
 
 /**
- * Decides which services fail, which instances are sick, and which callers are cut off.
+ * Evaluates call reports to find failing services, sick instances and cut-off callers.
+ * <ul>
+ * <li>A service is <em>failing</em> if the failed requests of an application reach the
+ * threshold.</li>
+ * <li>An instance is <em>sick</em> if it is up, but most of its callers have ejected it.
+ * Each ejection counts as one vote.</li>
+ * <li>A caller is <em>cut off</em> if it appears to have lost its own connectivity. Its
+ * votes do not count.</li>
+ * </ul>
  */
 final class Verdicts {
 
@@ -35,13 +43,19 @@ final class Verdicts {
 
 	private final Map<Target, Set<Ejected>> ejections = new HashMap<>();
 
-	/** By service, how many instances call it and are not idle. */
+	/**
+	 * The number of instances that actively call each service. Idle callers do not count.
+	 */
 	private final Map<String, Integer> callers = new HashMap<>();
 
-	/** The same without the instances in lanes. */
+	/**
+	 * The number of active callers of each service, excluding the instances in lanes.
+	 */
 	private final Map<String, Integer> voters = new HashMap<>();
 
-	/** The percentage of failed requests from which a service is failing. */
+	/**
+	 * The percentage of failed requests at or above which a service is failing.
+	 */
 	private final int threshold;
 
 	Verdicts(Collection<Application> all, int threshold) {
@@ -58,6 +72,10 @@ final class Verdicts {
 		this.ejections.values().removeIf(Set::isEmpty);
 	}
 
+	/**
+	 * Adds a number of instances, which may be negative, to the callers of a service. The
+	 * instances also count as voters, unless the application is in a lane.
+	 */
 	private void count(String application, String service, int instances) {
 		this.callers.merge(service, instances, Integer::sum);
 		this.voters.merge(service, isInLane(application) ? 0 : instances, Integer::sum);
@@ -67,18 +85,24 @@ final class Verdicts {
 		this.ejections.computeIfAbsent(target, (key) -> new HashSet<>()).add(ejected);
 	}
 
+	/**
+	 * Returns the mutable set of ejections of an instance, which must have been ejected.
+	 */
 	private Set<Ejected> votes(Target target) {
 		return Objects.requireNonNull(this.ejections.get(target));
 	}
 
+	/**
+	 * Returns the number of active callers of the target's service.
+	 */
 	private int callers(Target target) {
 		return this.callers.getOrDefault(target.service(), 0);
 	}
 
 	/**
-	 * Returns whether a caller reaches none of several services, and other callers do not
-	 * confirm that. One service is no evidence: its other callers may just have gone
-	 * quiet.
+	 * Returns whether a caller can reach none of the services that it calls, and other
+	 * callers do not confirm these failures. At least two services must be affected: a
+	 * single service is no evidence, because its other callers may just have become idle.
 	 */
 	private boolean isCutOff(CallReport report) {
 		if (report.truncated() || !report.active().stream().allMatch(Call::reachesNobody)) {
@@ -92,6 +116,11 @@ final class Verdicts {
 		return isAlone || targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target));
 	}
 
+	/**
+	 * Returns an entry for each application and each service that it calls, with the
+	 * worst state first. Calls whose failures reach the threshold are at least
+	 * {@code FAILING}.
+	 */
 	private List<CallView> calls() {
 		Comparator<CallView> troubleFirst = Comparator.comparing(CallView::state)
 			.thenComparing(CallView::caller)
@@ -107,7 +136,11 @@ final class Verdicts {
 		return calls;
 	}
 
-	/** Judges each application alone, so that callers of working routes hide nothing. */
+	/**
+	 * Returns the failing services, worst first, ignoring lanes. The threshold applies to
+	 * each application separately, so that callers of working routes do not hide the
+	 * failures of other callers.
+	 */
 	private List<FailureView> failures() {
 		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();
 		for (Application application : this.applications) {
@@ -128,17 +161,29 @@ final class Verdicts {
 		return failed.percent() >= this.threshold;
 	}
 
+	/**
+	 * Combines the failed requests of several applications into one entry for the
+	 * service.
+	 */
 	private static FailureView failure(String service, Map<String, FailedRequests> byApplication) {
 		FailedRequests all = byApplication.values().stream().reduce(FailedRequests.UNKNOWN, FailedRequests::plus);
 		List<String> names = byApplication.keySet().stream().sorted().limit(MOST_APPLICATIONS).toList();
 		return new FailureView(service, all.percent(), names, all.worst().reason(), all.worst().since());
 	}
 
+	/**
+	 * Creates the entry for a cut-off caller, with the time of its latest ejection.
+	 */
 	private static CutOffView cutOff(CallReport report) {
 		return new CutOffView(report.caller().application(), report.caller().instance(),
 				Collections.max(report.ejected().values().stream().map(Ejected::since).toList()));
 	}
 
+	/**
+	 * Creates the sorted and untruncated view of all results.
+	 * @param isUp tests whether an instance is registered and receives requests
+	 * @param stale whether to mark the view as possibly outdated
+	 */
 	CallsView view(Predicate<Target> isUp, boolean stale) {
 		List<EjectionView> ejected = this.ejections.keySet()
 			.stream()
@@ -156,6 +201,11 @@ final class Verdicts {
 		return new CallsView(calls(), failures(), ejected, lost, unknown, truncated, stale);
 	}
 
+	/**
+	 * Creates the entry for an ejected instance, with the reason and time of its earliest
+	 * ejection. The instance is sick if it is up, is not in a lane, and has been ejected
+	 * by more than half of the callers outside the lanes.
+	 */
 	private EjectionView ejection(Target target, Predicate<Target> isUp) {
 		Ejected first = Collections.min(votes(target), Comparator.comparing(Ejected::since));
 		List<String> names = votes(target).stream().map((each) -> each.caller().application()).toList();
@@ -167,7 +217,10 @@ final class Verdicts {
 				sick);
 	}
 
-	/** An experiment neither raises nor prevents an alert. */
+	/**
+	 * Returns whether an application or service is in a lane. Lanes are experiments,
+	 * which must neither raise nor suppress an alert.
+	 */
 	private static boolean isInLane(String name) {
 		return Lanes.laneOf(name) != null;
 	}

@@ -1,6 +1,7 @@
 /**
- * Who calls whom, and which instances the callers have ejected. {@code Verdicts} decides
- * who is sick. A report is a hint: nothing here changes the routing. Begin with
+ * Evaluates the reports in which applications list the services that they call and the
+ * instances that they have ejected. {@code Verdicts} determines which instances are sick.
+ * Reports are informational: this package never changes the routing. Begin with
  * {@code Calls}.
  */
 @NullMarked

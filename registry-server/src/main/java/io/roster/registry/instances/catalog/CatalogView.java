@@ -5,11 +5,11 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * All services as the API shows them.
+ * The API representation of all services.
  *
- * @param revision names the content of the whole directory
- * @param stale whether it may be behind, because the ensemble is away
- * @param ageMs how long ago the ensemble was last heard of, in milliseconds
+ * @param revision identifies the content of the whole directory
+ * @param stale whether the catalog may be outdated because ZooKeeper is unreachable
+ * @param ageMs the time since the last contact with ZooKeeper, in milliseconds
  * @param services the services that have instances, ordered by name
  */
 @Schema(example = """
@@ -17,11 +17,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 record CatalogView(String revision, boolean stale, long ageMs, List<Entry> services) {
 
 	/**
-	 * One service.
+	 * A service in the catalog.
 	 *
-	 * @param name its name
-	 * @param instances how many instances it has
-	 * @param up how many of them get requests
+	 * @param name the name of the service
+	 * @param instances the total number of instances
+	 * @param up the number of instances that receive requests
 	 */
 	record Entry(String name, int instances, int up) {
 	}

@@ -8,9 +8,11 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Whether there is anything to serve: the directory has been read once. An ensemble that
- * goes away later changes nothing, because old lists, marked as stale, are better than
- * none, and all replicas would leave their service at once.
+ * A {@link HealthIndicator} that reports {@code UP} once the directory has been loaded,
+ * and {@code OUT_OF_SERVICE} until then.
+ * <p>
+ * A later ZooKeeper outage does not change the status. Outdated lists that are marked as
+ * stale are better than none, and all replicas would go out of service at the same time.
  */
 @Component("directory")
 @RequiredArgsConstructor

@@ -8,8 +8,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Whether ZooKeeper's event thread runs. A part of liveness, because only a restart helps
- * if a listener blocks this thread.
+ * A {@link HealthIndicator} that reports whether ZooKeeper's event thread is responsive.
+ * The indicator belongs to the liveness group, because only a restart helps if a listener
+ * blocks this thread.
  */
 @Component("eventThread")
 @RequiredArgsConstructor

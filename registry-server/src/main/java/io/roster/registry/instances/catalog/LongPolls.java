@@ -22,15 +22,19 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.async.DeferredResult;
 
 /**
- * Answers requests that wait for a change. No thread waits. The wait ends early when the
- * client has closed its connection, so that the request counts as open no longer, and
- * when the server stops, because the web server waits for the end of all requests.
+ * Handles requests that wait for a change, without blocking a thread.
+ * <p>
+ * The wait ends early if the client closes its connection, so that the request no longer
+ * counts as open. The wait also ends when the server stops, because the web server waits
+ * for all requests to complete.
  */
 @Component
 @RequiredArgsConstructor
 public class LongPolls extends GracefulLifecycle {
 
-	/** For the answer to be written after the wait. */
+	/**
+	 * The time allowed for writing the response after the wait has ended.
+	 */
 	private static final Duration BOUND = Duration.ofSeconds(10);
 
 	private final WaitingConnections connections;
@@ -39,17 +43,22 @@ public class LongPolls extends GracefulLifecycle {
 
 	private final WriterThreads threads;
 
+	/**
+	 * One callback for each waiting request, which ends the wait.
+	 */
 	private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Answers a request after a change, and at the latest after a time.
-	 * @param <T> the type of the answer
-	 * @param request the request
-	 * @param wait how long to wait at most
-	 * @param follow calls its argument at the change, also if that has been before; the
-	 * subscription ends then
-	 * @param read makes the answer
-	 * @return the answer
+	 * Responds to a request when a change occurs or the wait times out. Rejects the
+	 * request if too many requests are open.
+	 * @param <T> the type of the response
+	 * @param request the current request
+	 * @param wait the maximum time to wait
+	 * @param follow subscribes a callback to the change. The callback must also be
+	 * invoked if the change has already occurred. The subscription is closed when the
+	 * wait ends
+	 * @param read creates the response after the wait
+	 * @return the deferred response
 	 */
 	public <T> DeferredResult<T> answer(HttpServletRequest request, Duration wait,
 			Function<Runnable, Subscription> follow, Supplier<T> read) {
@@ -75,6 +84,9 @@ public class LongPolls extends GracefulLifecycle {
 		return result;
 	}
 
+	/**
+	 * Completes the result with the supplied value, or with the supplier's exception.
+	 */
 	static <T> void complete(DeferredResult<T> result, Supplier<T> read) {
 		try {
 			result.setResult(read.get());
@@ -84,7 +96,10 @@ public class LongPolls extends GracefulLifecycle {
 		}
 	}
 
-	/** The web server waits until the answers are written. */
+	/**
+	 * Ends the wait of all open requests. Returns no futures, because the web server
+	 * itself waits until the responses are written.
+	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		this.open.forEach(Runnable::run);

@@ -10,10 +10,10 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceList;
 
 /**
- * A value for each service, which is made of its instances when somebody asks, and kept
- * until they change. Thread-safe.
+ * A thread-safe cache with one value for each service. A value is computed on demand from
+ * the instances of the service, and is evicted when they change.
  *
- * @param <T> the values
+ * @param <T> the type of the cached values
  */
 public final class ServiceCache<T> {
 
@@ -29,12 +29,16 @@ public final class ServiceCache<T> {
 		directory.subscribe((event) -> this.values.remove(event.service()));
 	}
 
+	/**
+	 * Returns the value for the given revision of a service's list, computing it if
+	 * necessary. The value of an empty or outdated list is not retained.
+	 */
 	public T of(ServiceList list) {
 		Cached<T> cached = this.values.get(list.name());
 		if (cached == null || !cached.revision().equals(list.revision())) {
 			cached = new Cached<>(list.revision(), this.make.apply(list.instances()));
 			this.values.put(list.name(), cached);
-			// The event of a change may have come before the put.
+			// The eviction for a concurrent change may have run before the put.
 			boolean hasChanged = !this.directory.instances(list.name()).revision().equals(list.revision());
 			if (hasChanged || list.instances().isEmpty()) {
 				this.values.remove(list.name(), cached);

@@ -17,7 +17,8 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what happens to one service, or to all.
+ * A {@link StreamSource} that publishes the snapshots and instance changes of one
+ * service, or of all services, to one client.
  */
 @RequiredArgsConstructor
 class ServiceStream implements StreamSource {
@@ -26,31 +27,44 @@ class ServiceStream implements StreamSource {
 
 	private final ServiceViewCache views;
 
-	/** The service, {@code null} for all. */
+	/**
+	 * The name of the service, or {@code null} for all services.
+	 */
 	private final @Nullable String service;
 
-	/** The revision that the reader has, if it has one. */
+	/**
+	 * The revision that the client already has, or {@code null} if it has none.
+	 */
 	private final @Nullable String lastEventId;
 
 	/** The services that were sent before the stream was complete. */
 	private final Set<String> sent = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Whether the stream of all services has sent every service at least once.
+	 */
 	private volatile boolean complete;
 
 	/**
-	 * An import of 0.1.0-preview.3 takes any heartbeat that is not stale for the end of
-	 * the snapshots.
+	 * Returns {@code true} only for the stream of a single service. An importing server
+	 * of version 0.1.0-preview.3 treats any heartbeat that is not stale as the end of the
+	 * snapshots.
 	 */
 	@Override
 	public boolean beginsWithHeartbeat() {
 		return this.service != null;
 	}
 
+	/**
+	 * Forwards the events of the directory to the consumer, skipping the initial snapshot
+	 * if the client already has that revision. The stream of all services sends a
+	 * heartbeat after subscribing.
+	 * @return a callback that cancels the subscription
+	 */
 	@Override
 	public Runnable subscribe(Consumer<StreamEvent> events) {
 		AtomicBoolean first = new AtomicBoolean(true);
 		ServiceListener listener = (event) -> {
-			// A reader that has this list already needs no snapshot of it.
 			if (!first.getAndSet(false) || !event.revision().equals(this.lastEventId)) {
 				events.accept(toStreamEvent(event));
 			}
@@ -66,11 +80,15 @@ class ServiceStream implements StreamSource {
 		return subscription::close;
 	}
 
+	/**
+	 * Creates a heartbeat event. The stream of all services first checks whether every
+	 * service has been sent, and is reported as stale and incomplete until then.
+	 */
 	@Override
 	public StreamEvent heartbeat() {
 		boolean stale = this.directory.stale();
 		boolean all = this.service == null;
-		// The directory may still load, or deliver the snapshots on another thread.
+		// The directory may still be loading, or delivering snapshots on another thread.
 		if (all && !this.complete && this.directory.loaded() && !stale) {
 			this.complete = this.directory.services()
 				.services()

@@ -17,8 +17,8 @@ import tools.jackson.databind.util.RawValue;
 import org.springframework.stereotype.Component;
 
 /**
- * Shows lists of instances, each written as JSON once, however many ask for it: with a
- * thousand instances that is nearly all the work of an answer.
+ * Creates the API views of services, and caches each list of instances as serialized
+ * JSON. With a thousand instances, serialization is nearly all the work of a response.
  */
 @Component
 class ServiceViewCache {
@@ -29,7 +29,9 @@ class ServiceViewCache {
 
 	private final ServiceCache<Instances> written;
 
-	/** How many instances get requests. */
+	/**
+	 * The number of instances of each service that receive requests.
+	 */
 	private final ServiceCache<Long> up;
 
 	ServiceViewCache(JsonMapper json, Directory directory) {
@@ -55,13 +57,19 @@ class ServiceViewCache {
 		return new ServiceView(list.revision(), list.stale(), list.age().toMillis(), list.name(), instances);
 	}
 
-	/** In bytes. */
+	/**
+	 * Returns the length of the view's JSON in bytes, without serializing the instances
+	 * again.
+	 */
 	int length(ServiceView view) {
 		ServiceView empty = new ServiceView(view.revision(), view.stale(), view.ageMs(), view.name(), Instances.NONE);
 		return this.json.writeValueAsBytes(empty).length - Instances.NONE.length + view.instances().length;
 	}
 
-	/** In one line, because events of streams have them too. */
+	/**
+	 * Serializes the instances as a single line of JSON, because server-sent events use
+	 * the same text.
+	 */
 	private Instances write(List<Instance> instances) {
 		return new Instances(new SerializedString(this.json.writer()
 			.without(SerializationFeature.INDENT_OUTPUT)
@@ -69,13 +77,13 @@ class ServiceViewCache {
 	}
 
 	/**
-	 * The instances of a service as the API shows them.
+	 * The API representation of a service and its instances.
 	 *
-	 * @param revision names the content of the list
-	 * @param stale whether the list may be behind, because the ensemble is away
-	 * @param ageMs how long ago the ensemble was last heard of, in milliseconds
-	 * @param name the service
-	 * @param instances its instances, ordered by id
+	 * @param revision identifies the content of the list
+	 * @param stale whether the list may be outdated because ZooKeeper is unreachable
+	 * @param ageMs the time since the last contact with ZooKeeper, in milliseconds
+	 * @param name the name of the service
+	 * @param instances the instances, ordered by id
 	 */
 	@Schema(example = """
 			{"revision":"12379813738877118345","stale":false,"ageMs":12,"name":"bikesvc","instances":[{"id":"bikesvc0000000010","name":"bikesvc","sequence":10,"path":"/servers/bikesvc0000000010","address":"127.0.0.1",
@@ -88,13 +96,16 @@ class ServiceViewCache {
 	}
 
 	/**
-	 * Instances that have been written as JSON before: copied as bytes from then on.
+	 * A list of instances that is already serialized as JSON, and is copied into each
+	 * response as bytes.
 	 */
 	static final class Instances extends RawValue {
 
 		static final Instances NONE = new Instances(new SerializedString("[]"));
 
-		/** In bytes. */
+		/**
+		 * The length of the JSON in UTF-8 bytes.
+		 */
 		private final int length;
 
 		Instances(SerializedString json) {

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * The services and their instances.
+ * REST controller that lists services and their instances, and streams their changes.
  */
 @Tag(name = "Services")
 @RestController
@@ -59,16 +59,18 @@ class ServicesController {
 	}
 
 	/**
-	 * The ETag is weak, because {@code ageMs} differs each time. It has {@code -stale},
-	 * so that a client sees an outage begin and end.
+	 * Starts a 200 response with {@code Cache-Control: no-cache} and an ETag for the
+	 * revision. The ETag is weak, because {@code ageMs} differs in each response. Stale
+	 * data adds the suffix {@code -stale}, so that a client notices when an outage begins
+	 * and ends.
 	 */
 	private static ResponseEntity.BodyBuilder ok(String revision, boolean stale) {
 		String etag = "W/\"" + revision + (stale ? "-stale" : "") + "\"";
 		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(etag);
 	}
 
-	// Returns a ResponseEntity, or with wait a DeferredResult. One method, because Spring
-	// chooses more slowly between two methods with the same path.
+	// Returns a ResponseEntity, or a DeferredResult if the request waits. One method
+	// handles both cases, because Spring dispatches more slowly if two share a path.
 	@Operation(summary = "List the instances of a service",
 			description = "An unknown service has an empty list. With revision and wait, the call returns when "
 					+ "the list differs from that revision, or when the wait has passed.")
@@ -92,7 +94,7 @@ class ServicesController {
 		if (longest.toMillis() == 0 || !this.directory.instances(name).loaded()) {
 			return list(name);
 		}
-		// The first event is the present list, which may differ already.
+		// The first event carries the current list, which may already differ.
 		return this.longPolls.answer(request, longest, (changed) -> this.directory.subscribe(name, (event) -> {
 			if (!event.revision().equals(revision)) {
 				changed.run();
@@ -100,13 +102,17 @@ class ServicesController {
 		}), () -> list(name));
 	}
 
+	/**
+	 * Returns a response with the current instances of a service. Fails with status 503
+	 * if the list has not been loaded yet.
+	 */
 	private ResponseEntity<ServiceView> list(String name) {
 		ServiceList list = this.directory.instances(name);
 		Problem.requireLoaded(list.loaded(), this.directory::refusal);
 		ServiceView view = this.views.of(list);
-		// With its length, a short answer is one write to the connection, not two.
+		// With a Content-Length, a short response takes one socket write instead of two.
 		return ok(list.revision(), list.stale())
-			// Whatever charset the client accepts: the length is that of UTF-8.
+			// Ignore the charset that the client accepts: the length assumes UTF-8.
 			.contentType(MediaType.APPLICATION_JSON)
 			.contentLength(this.views.length(view))
 			.body(view);
@@ -133,7 +139,8 @@ class ServicesController {
 	}
 
 	/**
-	 * Any program may have registered the service, under any name that a znode can have.
+	 * Rejects a service name that no znode can have. The check is no stricter, because
+	 * any program may have registered the service.
 	 */
 	private static void checkName(String name) {
 		InvalidRequestException.checked("name", () -> {
@@ -142,6 +149,9 @@ class ServicesController {
 		});
 	}
 
+	/**
+	 * Parses the {@code wait} parameter, and rejects values outside 0 to 5 minutes.
+	 */
 	private static Duration parseWait(String text) {
 		Duration wait = DurationText.parse("wait", text);
 		if (wait.isNegative() || wait.compareTo(LONGEST_WAIT) > 0) {

@@ -17,9 +17,12 @@ import java.util.concurrent.TimeUnit;
 import lombok.extern.slf4j.Slf4j;
 
 /**
- * A bounded number of threads for calls that take their time. A principal gets another
- * thread only while it has less than twice as many as are free. So one principal leaves a
- * third of the threads to others, and two principals leave a fifth. Thread-safe.
+ * A thread-safe executor that shares a bounded number of threads fairly among principals,
+ * for blocking calls.
+ * <p>
+ * A principal gets another thread only while it uses fewer than twice the number of free
+ * threads. One principal therefore leaves a third of the threads to others, and two
+ * principals leave a fifth.
  */
 @Slf4j
 final class CallThreads implements AutoCloseable {
@@ -32,32 +35,43 @@ final class CallThreads implements AutoCloseable {
 
 	private final ScheduledExecutorService timer;
 
-	/** By principal, the calls that wait. Guarded by this object. */
+	/**
+	 * The queued calls of each principal. Guarded by {@code this}.
+	 */
 	private final Map<String, Queue<Runnable>> waiting = new LinkedHashMap<>();
 
-	/** By principal, the number of calls that run. Guarded by this object. */
+	/**
+	 * The number of running calls of each principal. Guarded by {@code this}.
+	 */
 	private final Map<String, Integer> running = new HashMap<>();
 
-	/** Guarded by this object. */
+	/**
+	 * The number of free threads. Guarded by {@code this}.
+	 */
 	private int free = THREADS;
 
 	CallThreads(ThreadFactory factory, ScheduledExecutorService timer) {
-		// A thread that has made its call is free a moment before its executor knows it.
+		// The pool itself is unbounded, because a thread counts as free here shortly
+		// before it returns to the pool.
 		this.threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
 				factory);
 		this.timer = timer;
 	}
 
 	/**
-	 * Makes a call as soon as its principal may have a thread.
-	 * @param principal for whom
-	 * @param call what to do
+	 * Queues a call, and runs it as soon as the principal is entitled to a thread.
+	 * @param principal the principal on whose behalf the call is made
+	 * @param call the task to run
 	 */
 	synchronized void execute(String principal, Runnable call) {
 		this.waiting.computeIfAbsent(principal, (none) -> new ArrayDeque<>()).add(call);
 		startCalls();
 	}
 
+	/**
+	 * Starts the queued calls of all principals, as far as their shares allow. Retries
+	 * after a second if a thread cannot be created.
+	 */
 	private synchronized void startCalls() {
 		try {
 			this.waiting.forEach(this::startCalls);
@@ -72,6 +86,9 @@ final class CallThreads implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Starts queued calls of one principal until its share of the threads is used up.
+	 */
 	private void startCalls(String principal, Queue<Runnable> calls) {
 		while (!calls.isEmpty() && this.running.getOrDefault(principal, 0) < SHARE * this.free) {
 			Runnable call = calls.element();
@@ -82,6 +99,9 @@ final class CallThreads implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Runs a call on the current thread and then releases the thread, even on failure.
+	 */
 	private void run(String principal, Runnable call) {
 		try {
 			call.run();
@@ -91,6 +111,9 @@ final class CallThreads implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Counts one of the principal's threads as free again, and starts queued calls.
+	 */
 	private synchronized void ended(String principal) {
 		this.free++;
 		this.running.computeIfPresent(principal, (same, calls) -> (calls > 1) ? calls - 1 : null);

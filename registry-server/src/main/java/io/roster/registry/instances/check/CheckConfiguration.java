@@ -11,12 +11,15 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * The checks of this replica.
+ * Configuration for the health checks that this replica performs.
  */
 @Configuration(proxyBeanMethods = false)
 class CheckConfiguration {
 
-	/** The first two are known when the web servers run. */
+	/**
+	 * The properties that hold the ports of this server. The first two are set only after
+	 * the web servers have started.
+	 */
 	private static final List<String> OWN_PORTS = List.of("local.server.port", "local.management.port",
 			"roster.access.plain-port", "roster.consul.port", "roster.dns.port");
 

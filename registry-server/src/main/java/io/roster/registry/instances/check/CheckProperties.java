@@ -4,7 +4,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings of the checks that registry-server makes.
+ * Configuration properties for the health checks that registry-server performs.
  *
  * @param allowLoopback whether registry-server also checks instances at loopback
  * addresses, such as 127.0.0.1, if credentials are configured. Everybody who can register

@@ -28,33 +28,41 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Makes the checks of this replica, each at its interval. Whatever changes a result is
- * written, and nothing else.
+ * Runs the health checks assigned to this replica, each at its own interval. A result is
+ * stored only if it is the first result or changes the state of the check.
  * <p>
- * Each call takes a thread and a connection for as long as it lasts. Slow instances have
- * threads of their own: a call that takes longer than a second is made again there, so
- * that others wait a second at most. One that is slow and fails is called less and less
- * often, until its client registers it again. {@link CallThreads} divides the threads
- * among the principals, and between two calls of a check is at least as much time as the
- * first one took.
+ * Each call occupies a thread and a connection until it ends. Slow instances use a
+ * separate thread pool: a call that takes longer than a second is repeated in that pool,
+ * so that other checks wait for at most a second. An instance that is both slow and
+ * failing is called less and less often, until its client registers it again.
+ * {@link CallThreads} divides the threads among the principals. The pause after a call is
+ * at least as long as the call itself.
  * <p>
- * <b>Mass failure is written late.</b> If more than a quarter of the healthy instances
- * fail within the grace period, and more than two, the cause may be this replica, its
- * network, or something that all instances ask for their health, such as another replica
- * of registry-server. Each further one is written when it has failed for the grace
- * period.
+ * <b>Mass failures are stored with a delay.</b> If more than two instances, and more than
+ * a quarter of the healthy instances, fail within the grace period, the cause may be this
+ * replica, its network, or a dependency of all health endpoints, such as another replica
+ * of registry-server. Each further failure is stored only after it has lasted for the
+ * grace period.
  */
 @Slf4j
 final class CheckRounds implements SmartLifecycle {
 
+	/**
+	 * The duration above which a call counts as slow.
+	 */
 	private static final Duration QUICK = Duration.ofSeconds(1);
 
-	/** So long an instance that has just registered is called more often. */
+	/**
+	 * The period after registration in which a failing instance is called more often.
+	 */
 	private static final Duration START = Duration.ofMinutes(1);
 
 	private static final Duration LONGEST_REST = Duration.ofMinutes(5);
 
-	/** The rest of a slow instance is such a part of the time for which it has failed. */
+	/**
+	 * The backoff of a slow instance is the duration of its failure divided by this
+	 * value.
+	 */
 	private static final int REST_PART = 4;
 
 	private final ClientStates states;
@@ -71,7 +79,10 @@ final class CheckRounds implements SmartLifecycle {
 
 	private final ProbeCalls calls;
 
-	/** By registration and check. Confined to the timer's thread. */
+	/**
+	 * The scheduled checks, keyed by registration id and check id. Confined to the timer
+	 * thread.
+	 */
 	private final Map<String, Map<String, Round>> rounds = new HashMap<>();
 
 	private final MassFailure<Round> massFailure = new MassFailure<>(System::nanoTime);
@@ -93,14 +104,19 @@ final class CheckRounds implements SmartLifecycle {
 	}
 
 	/**
-	 * In the last phase, when the web server answers: the health of an instance may
-	 * depend on that. For the same reason it ends first.
+	 * Subscribes to the registrations, and thereby starts their checks. Runs in the last
+	 * lifecycle phase, when the web server already responds, because the health of an
+	 * instance may depend on this server. For the same reason, the checks stop first.
 	 */
 	@Override
 	public void start() {
 		this.subscription = this.states.subscribe((id, state) -> inTurn(() -> changed(id, state)));
 	}
 
+	/**
+	 * Aligns the scheduled checks with the current state of a registration. Keeps the
+	 * checks whose probe is unchanged, schedules new checks, and cancels all others.
+	 */
 	private void changed(String id, Supplier<@Nullable ClientState> read) {
 		ClientState state = read.get();
 		Map<String, Round> before = this.rounds.getOrDefault(id, Map.of());
@@ -118,7 +134,10 @@ final class CheckRounds implements SmartLifecycle {
 		this.rounds.compute(id, (key, old) -> after.isEmpty() ? null : after);
 	}
 
-	/** After the end, nothing runs any more. */
+	/**
+	 * Runs a task on the timer thread, and logs any failure. After {@link #close()}, the
+	 * task is discarded.
+	 */
 	private void inTurn(Runnable task) {
 		try {
 			this.timer.execute(() -> {
@@ -136,10 +155,11 @@ final class CheckRounds implements SmartLifecycle {
 	}
 
 	/**
-	 * How long an instance is not called that is slow and fails, as one does whose host
-	 * is gone. Each call takes a thread until its time limit.
-	 * @param failing for how long it has failed
-	 * @return the time from the end of one call to the next one
+	 * Returns the backoff for an instance that is slow and failing, for example because
+	 * its host is gone. Each call to such an instance occupies a thread until the
+	 * timeout.
+	 * @param failing how long the instance has been failing
+	 * @return the pause between two calls: a quarter of that time, up to five minutes
 	 */
 	static Duration rest(Duration failing) {
 		Duration rest = failing.dividedBy(REST_PART);
@@ -151,6 +171,9 @@ final class CheckRounds implements SmartLifecycle {
 		return this.subscription != null;
 	}
 
+	/**
+	 * Unsubscribes from the registrations and cancels all checks, but keeps the threads.
+	 */
 	@Override
 	public void stop() {
 		Subscription ended = this.subscription;
@@ -164,7 +187,9 @@ final class CheckRounds implements SmartLifecycle {
 		});
 	}
 
-	/** Ends the threads. */
+	/**
+	 * Shuts down the timer and both thread pools.
+	 */
 	void close() {
 		this.timer.shutdownNow();
 		this.quick.close();
@@ -172,8 +197,8 @@ final class CheckRounds implements SmartLifecycle {
 	}
 
 	/**
-	 * The calls of one check. Confined to the timer's thread, but for the calls
-	 * themselves.
+	 * A health check that schedules itself repeatedly, starting when it is created.
+	 * Confined to the timer thread, except for the network calls.
 	 */
 	private final class Round {
 
@@ -185,17 +210,31 @@ final class CheckRounds implements SmartLifecycle {
 
 		private final long begun = System.nanoTime();
 
+		/**
+		 * The check as it is stored in the registration.
+		 */
 		private HealthCheck check;
 
 		private HealthCheck.@Nullable State last;
 
-		/** How often the last result was found in a row. */
+		/**
+		 * The number of consecutive calls with the latest result.
+		 */
 		private int row;
 
+		/**
+		 * The {@link System#nanoTime()} of the first of these consecutive results.
+		 */
 		private long since;
 
+		/**
+		 * Whether the latest call was slow, so that the next call uses the slow pool.
+		 */
 		private boolean late;
 
+		/**
+		 * Whether the next call is delayed by a backoff.
+		 */
 		private boolean rests;
 
 		private volatile boolean ended;
@@ -207,10 +246,14 @@ final class CheckRounds implements SmartLifecycle {
 			this.principal = principal;
 			this.check = check;
 			this.probe = probe;
-			// Somebody waits for the first result. Afterwards the checks are spread.
+			// A client waits for the first result, so a new check runs immediately.
+			// Other checks are spread over their interval.
 			this.next = schedule((check.reports() == 0) ? 0 : ThreadLocalRandom.current().nextLong(probe.intervalMs()));
 		}
 
+		/**
+		 * Schedules one run of this check after the given delay.
+		 */
 		private ScheduledFuture<?> schedule(long millis) {
 			return CheckRounds.this.timer.schedule(() -> {
 				try {
@@ -223,7 +266,9 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * What fails here says nothing of the instance, and must not be the last call.
+		 * Logs an internal error and schedules the next run, unless the check is
+		 * cancelled. Such an error does not indicate the health of the instance, and must
+		 * not stop the check.
 		 */
 		private void failed(Throwable ex) {
 			log.error("The check {} could not be made", this.probe, ex);
@@ -232,9 +277,14 @@ final class CheckRounds implements SmartLifecycle {
 			}
 		}
 
+		/**
+		 * Replaces the stored state of the check. If a backoff is in progress, ends it
+		 * and runs the check immediately.
+		 * @return this object
+		 */
 		Round knowing(HealthCheck check) {
 			this.check = check;
-			// Somebody has written the record, as a client does that has started again.
+			// The registration was rewritten, for example by a client that restarted.
 			if (this.rests && this.next.cancel(false)) {
 				this.rests = false;
 				this.next = schedule(0);
@@ -242,12 +292,20 @@ final class CheckRounds implements SmartLifecycle {
 			return this;
 		}
 
+		/**
+		 * Cancels this check permanently, and removes it from the mass failure detection.
+		 */
 		void end() {
 			this.ended = true;
 			CheckRounds.this.massFailure.forget(this);
 			this.next.cancel(false);
 		}
 
+		/**
+		 * Starts a call if this replica is responsible for the registration. Otherwise,
+		 * discards the latest result and tries again after the interval. The call is
+		 * limited to a second, unless the previous call was slow.
+		 */
 		private void begin() {
 			if (!CheckRounds.this.replicas.hold(this.registrationId)) {
 				this.last = null;
@@ -259,13 +317,19 @@ final class CheckRounds implements SmartLifecycle {
 			call(this.late, (this.late || limit.compareTo(QUICK) < 0) ? limit : QUICK, System.nanoTime());
 		}
 
+		/**
+		 * Calls the instance on a pool thread, and passes the result to the timer thread.
+		 * @param slow whether to use the pool for slow instances
+		 * @param limit the timeout of this call
+		 * @param due the {@link System#nanoTime()} at which this run began
+		 */
 		private void call(boolean slow, Duration limit, long due) {
 			(slow ? CheckRounds.this.slow : CheckRounds.this.quick).execute(this.principal, () -> {
 				if (this.ended) {
 					return;
 				}
 				try {
-					// Not since the call was due: who waits for others is not slow.
+					// Time spent in the queue must not make the instance count as slow.
 					long begin = System.nanoTime();
 					ProbeResult result = CheckRounds.this.calls.call(this.probe, limit);
 					Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -277,6 +341,12 @@ final class CheckRounds implements SmartLifecycle {
 			});
 		}
 
+		/**
+		 * Processes the result of a call. A call that exceeded a shortened timeout is
+		 * repeated in the slow pool. Otherwise, schedules the next run, and stores the
+		 * result if it is new, has occurred often enough in a row, and is not part of a
+		 * mass failure.
+		 */
 		private void found(ProbeResult result, Duration took, Duration limit, long due) {
 			if (this.ended) {
 				return;
@@ -310,6 +380,10 @@ final class CheckRounds implements SmartLifecycle {
 			}
 		}
 
+		/**
+		 * Reports a changed result to the mass failure detection. A failure that is
+		 * already stored counts neither as passing nor as a new failure.
+		 */
 		private void count(boolean critical) {
 			if (!critical) {
 				CheckRounds.this.massFailure.passes(this);
@@ -322,7 +396,10 @@ final class CheckRounds implements SmartLifecycle {
 			}
 		}
 
-		/** What cannot be written now is found again. */
+		/**
+		 * Stores the result in the registration asynchronously. A failed write is only
+		 * logged, because the next run detects the difference again.
+		 */
 		private void write(ProbeResult result) {
 			String id = this.check.id();
 			Predicate<HealthCheck> isThis = (each) -> each.id().equals(id) && this.probe.equals(each.probe());

@@ -26,16 +26,20 @@ import org.apache.zookeeper.CreateMode;
 import org.springframework.stereotype.Component;
 
 /**
- * Divides the checks among the replicas. Each replica has an ephemeral znode, and each
- * registration belongs to the replica whose name wins together with the id of the
- * registration. So a replica that stops leaves its part to the others, and nobody else's
- * part changes. Thread-safe.
+ * Distributes the health checks among the replicas by rendezvous hashing. This class is
+ * thread-safe.
+ * <p>
+ * Each replica has an ephemeral znode. A registration is assigned to the replica whose
+ * znode name yields the highest hash in combination with the registration id. When a
+ * replica stops, the others take over its registrations, and no other assignment changes.
  */
 @Slf4j
 @Component
 public final class CheckingReplicas implements AutoCloseable {
 
-	/** Below it the replicas stand. */
+	/**
+	 * The parent of the replicas' znodes.
+	 */
 	static final String ROOT = "/roster/replicas";
 
 	private static final int HALF = 16;
@@ -44,12 +48,20 @@ public final class CheckingReplicas implements AutoCloseable {
 
 	private final Mirror replicas;
 
-	/** The names of this process, also of a session that has not expired yet. */
+	/**
+	 * The znode names of this process, including those of earlier sessions that have not
+	 * expired yet.
+	 */
 	private final Set<String> own = ConcurrentHashMap.newKeySet();
 
-	/** The last name, and its session. */
+	/**
+	 * The most recent znode name of this process.
+	 */
 	private volatile String name = "";
 
+	/**
+	 * The session in which this replica last joined, or 0 if it must join again.
+	 */
 	private final AtomicLong session = new AtomicLong();
 
 	private final AtomicBoolean waitsForRoom = new AtomicBoolean();
@@ -59,6 +71,10 @@ public final class CheckingReplicas implements AutoCloseable {
 		this.replicas.subscribe(this::take);
 	}
 
+	/**
+	 * Handles an event of the replicas' mirror. Joins again if the session is new, or if
+	 * the znode of this replica was deleted.
+	 */
 	private void take(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted
 				&& this.own.remove(deleted.node().name()) && deleted.node().name().equals(this.name)) {
@@ -68,6 +84,9 @@ public final class CheckingReplicas implements AutoCloseable {
 		joinIfAbsent();
 	}
 
+	/**
+	 * Joins if this replica is connected and has not yet joined in the current session.
+	 */
 	private void joinIfAbsent() {
 		Znodes znodes = Znodes.inStepWith(this.replicas);
 		long current = znodes.session();
@@ -76,6 +95,9 @@ public final class CheckingReplicas implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Creates the ephemeral znode of this replica asynchronously, with a new random name.
+	 */
 	private void join(Znodes znodes) {
 		String chosen = UUID.randomUUID().toString();
 		this.name = chosen;
@@ -86,6 +108,10 @@ public final class CheckingReplicas implements AutoCloseable {
 			.thenAccept((reply) -> afterJoin(chosen, reply));
 	}
 
+	/**
+	 * Handles the result of creating the znode. A failure is retried at the next mirror
+	 * event, and also after a delay if the ZooKeeper quota is full.
+	 */
 	private void afterJoin(String chosen, Reply reply) {
 		if (reply.isDone()) {
 			if (this.waitsForRoom.getAndSet(false)) {
@@ -93,7 +119,7 @@ public final class CheckingReplicas implements AutoCloseable {
 			}
 			return;
 		}
-		// The next connection tries again.
+		// Retry at the next connection.
 		this.session.set(0);
 		log.debug("{} was not created", chosen, reply.failure());
 		if (reply.isOverQuota()) {
@@ -102,17 +128,18 @@ public final class CheckingReplicas implements AutoCloseable {
 				log.warn("This replica neither checks nor imports instances: the ZooKeeper quota is full. "
 						+ "Trying again until there is room. An operator of the ensemble can raise the quota");
 			}
-			// No event tells that there is room.
+			// Poll, because no event signals that the quota has room again.
 			CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS).execute(this::joinIfAbsent);
 		}
 	}
 
 	/**
-	 * Whether this replica makes the checks of a registration. None does while it has no
-	 * connection to ZooKeeper: it could not write what it finds.
-	 * @param registrationId the registration, or another name of something that one
-	 * replica does for all
-	 * @return whether it is this replica's
+	 * Returns whether this replica is responsible for the checks of a registration. A
+	 * replica without a connection to ZooKeeper is never responsible, because it could
+	 * not store the results.
+	 * @param registrationId the id of the registration, or the name of any other task
+	 * that only one replica should perform
+	 * @return {@code true} if the registration or task is assigned to this replica
 	 */
 	public boolean hold(String registrationId) {
 		return Znodes.inStepWith(this.replicas).session() != 0 && this.replicas.snapshot()
@@ -124,7 +151,9 @@ public final class CheckingReplicas implements AutoCloseable {
 			.isPresent();
 	}
 
-	/** Every bit of the result depends on every bit of the number. */
+	/**
+	 * Hashes a number so that every bit of the result depends on every bit of the input.
+	 */
 	private static int mixed(int number) {
 		int mixed = (number ^ (number >>> HALF)) * 0x7feb352d;
 		mixed = (mixed ^ (mixed >>> (HALF - 1))) * 0x846ca68b;

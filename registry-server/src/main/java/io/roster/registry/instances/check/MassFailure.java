@@ -11,27 +11,38 @@ import java.util.function.LongSupplier;
 import lombok.RequiredArgsConstructor;
 
 /**
- * Knows whether too many checks fail at once. Each failing check asks, so an answer does
- * not visit the other checks. Not thread-safe.
+ * Detects that too many checks have begun to fail at the same time. Every failing check
+ * queries the detector, so a query does not iterate over all checks. This class is not
+ * thread-safe.
  *
- * @param <C> a check
+ * @param <C> the type of the checks
  */
 @RequiredArgsConstructor
 final class MassFailure<C> {
 
-	/** As long as lost instances stay suspects, by default. */
+	/**
+	 * The grace period, which equals the default time that lost instances stay suspect.
+	 */
 	private static final Duration GRACE = Duration.ofSeconds(30);
 
-	/** So many may fail at once, and such a part of the healthy ones. */
+	/**
+	 * The number of simultaneous failures that is always tolerated.
+	 */
 	private static final int MOST_FAILURES = 2;
 
+	/**
+	 * Failures are also tolerated up to the number of healthy checks divided by this
+	 * value.
+	 */
 	private static final int MOST_PART = 4;
 
 	private final LongSupplier ticker;
 
 	private final Set<C> passing = new HashSet<>();
 
-	/** When the checks began to fail, the earliest first. */
+	/**
+	 * The time in nanoseconds at which each check began to fail, earliest first.
+	 */
 	private final Map<C, Long> failing = new LinkedHashMap<>();
 
 	void passes(C check) {
@@ -49,7 +60,10 @@ final class MassFailure<C> {
 		this.failing.remove(check);
 	}
 
-	/** Whether a check is one of too many that began to fail within the grace period. */
+	/**
+	 * Returns whether the check began to fail within the grace period, together with more
+	 * checks than are tolerated. Discards older failures first.
+	 */
 	boolean includes(C check) {
 		Iterator<Long> begins = this.failing.values().iterator();
 		while (begins.hasNext() && this.ticker.getAsLong() - begins.next() >= GRACE.toNanos()) {

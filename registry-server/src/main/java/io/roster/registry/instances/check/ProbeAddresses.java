@@ -7,30 +7,32 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Which addresses may be called. Whoever can register an instance chooses its address: no
- * call may reach what only this machine can reach, such as the services of its cloud at a
- * link-local address.
+ * The policy that determines which addresses a health check may call. A client that
+ * registers an instance chooses its address, so a check must not reach endpoints that
+ * only this machine can reach, such as cloud services at a link-local address.
  *
- * @param loopback whether this machine itself may be called: only if all clients are on
- * this machine, too
- * @param own whether registry-server itself listens on a port. Other programs on this
- * machine may be instances, by an address that others can reach
+ * @param loopback whether this machine itself may be called, which is safe only if all
+ * clients also run on this machine
+ * @param own tests whether registry-server itself listens on a port. Other programs on
+ * this machine may be checked at an externally reachable address
  */
 record ProbeAddresses(boolean loopback, IntPredicate own) {
 
 	/**
-	 * Where clouds tell a machine its credentials, besides link-local addresses: AWS and
-	 * Google Cloud over IPv6, Alibaba Cloud, and Azure.
+	 * The addresses outside the link-local range at which clouds provide a machine's
+	 * credentials: AWS and Google Cloud over IPv6, Alibaba Cloud, and Azure.
 	 */
 	private static final Set<String> METADATA = Set.of("fd00:ec2:0:0:0:0:0:254", "fd20:ce:0:0:0:0:0:254",
 			"100.100.100.200", "168.63.129.16");
 
 	/**
-	 * Whether an address may be called.
-	 * @param resolved the address. An IPv6 address that contains an IPv4 address leads to
-	 * the IPv4 address
+	 * Returns whether a check may call an address. Wildcard, link-local, multicast and
+	 * cloud metadata addresses are always rejected. Loopback addresses and this server's
+	 * own ports are rejected unless loopback is allowed.
+	 * @param resolved the address. An IPv4-mapped IPv6 address is treated as its IPv4
+	 * address
 	 * @param port the port
-	 * @return whether it may be called
+	 * @return {@code true} if the call is allowed
 	 * @throws IOException if the addresses of this machine cannot be read
 	 */
 	boolean allow(InetAddress resolved, int port) throws IOException {

@@ -31,9 +31,11 @@ import lombok.RequiredArgsConstructor;
 import org.springframework.http.HttpStatus;
 
 /**
- * Calls an instance once. A host name is resolved once, and the address that it has then
- * is the one that is checked and called. No redirect is followed. Each call has a
- * connection of its own, which is closed at the time limit, whatever the instance sends.
+ * Performs the TCP or HTTP call of a health check.
+ * <p>
+ * The host name is resolved only once, so the address that is validated is also the
+ * address that is called. Redirects are not followed. Each call has its own connection,
+ * which is closed at the timeout, regardless of what the instance sends.
  */
 @RequiredArgsConstructor
 final class ProbeCalls {
@@ -45,7 +47,10 @@ final class ProbeCalls {
 
 	private static final int LONGEST_LINE = 1_000;
 
-	/** As much of an answer is read, so that the instance can finish it. */
+	/**
+	 * The maximum number of bytes to read after the status line, so that the instance can
+	 * finish its response.
+	 */
 	private static final int LONGEST_ANSWER = 4_096;
 
 	private static final int LONGEST_REST_MILLIS = 500;
@@ -57,10 +62,11 @@ final class ProbeCalls {
 	private final SSLSocketFactory tls = trusting();
 
 	/**
-	 * Calls an instance, and blocks until the result is there.
-	 * @param probe the call
-	 * @param limit the time limit. The resolution of a host name is not part of it
-	 * @return the result
+	 * Calls an instance, and blocks until the result is available.
+	 * @param probe the description of the call
+	 * @param limit the timeout, which excludes the resolution of the host name
+	 * @return the result, which is critical if the address is not allowed or the call
+	 * fails
 	 */
 	ProbeResult call(Probe probe, Duration limit) {
 		AtomicBoolean late = new AtomicBoolean();
@@ -92,6 +98,11 @@ final class ProbeCalls {
 		}
 	}
 
+	/**
+	 * Runs a probe on a connected socket, after a TLS handshake if the probe is secure. A
+	 * probe without a path passes at that point. Any other probe sends an HTTP request,
+	 * and the response status determines the result.
+	 */
 	private ProbeResult talk(Probe probe, Socket plain) throws IOException {
 		Socket socket = plain;
 		if (probe.secure()) {
@@ -119,6 +130,10 @@ final class ProbeCalls {
 		return new ProbeResult(state, probe + ": " + code, false);
 	}
 
+	/**
+	 * Builds the text of the HTTP/1.1 request. The probe's headers override the defaults
+	 * for {@code Host}, {@code User-Agent} and {@code Accept}.
+	 */
 	private static String request(Probe probe) {
 		StringBuilder request = new StringBuilder(probe.method() + " " + probe.path() + " HTTP/1.1\r\n");
 		request.append("Host: ").append(header(probe, "Host").orElseGet(probe::authority)).append("\r\n");
@@ -133,6 +148,9 @@ final class ProbeCalls {
 		return request.append("\r\n").toString();
 	}
 
+	/**
+	 * Returns the probe's non-blank value for a header, ignoring the case of the name.
+	 */
 	private static Optional<String> header(Probe probe, String name) {
 		return probe.headers()
 			.entrySet()
@@ -142,6 +160,10 @@ final class ProbeCalls {
 			.findFirst();
 	}
 
+	/**
+	 * Reads one line of at most {@link #LONGEST_LINE} characters, and strips trailing
+	 * whitespace.
+	 */
 	private static String line(InputStream answer) throws IOException {
 		StringBuilder line = new StringBuilder();
 		int next = answer.read();
@@ -152,20 +174,24 @@ final class ProbeCalls {
 		return line.toString().stripTrailing();
 	}
 
-	/** Not every server closes the connection, and the status is known by now. */
+	/**
+	 * Reads and discards a limited part of the remaining response. Uses a short timeout,
+	 * because not every server closes the connection, and ignores errors, because the
+	 * status is already known.
+	 */
 	private static void rest(Socket socket, InputStream answer) {
 		try {
 			socket.setSoTimeout(LONGEST_REST_MILLIS);
 			answer.readNBytes(LONGEST_ANSWER);
 		}
 		catch (IOException ex) {
-			// The instance had its time.
+			// The rest of the response does not affect the result.
 		}
 	}
 
 	/**
-	 * Accepts every certificate, because instances have their own authorities. Nothing
-	 * secret depends on the answer.
+	 * Creates a socket factory that accepts every certificate, because instances use
+	 * their own certificate authorities. Nothing confidential depends on the response.
 	 */
 	private static SSLSocketFactory trusting() {
 		try {

@@ -3,12 +3,12 @@ package io.roster.registry.instances.check;
 import io.roster.registry.instances.registration.HealthCheck.State;
 
 /**
- * What came of one call.
+ * The result of one health check call.
  *
- * @param state the result
- * @param output the reason for people. Nothing of what the instance has answered but the
- * status
- * @param late whether the call has reached its time limit
+ * @param state the resulting state of the check
+ * @param output a human-readable reason, which contains nothing from the instance's
+ * response except the status code
+ * @param late whether the call timed out
  */
 record ProbeResult(State state, String output, boolean late) {
 }

@@ -1,7 +1,8 @@
 /**
- * Checks instances that cannot send heartbeats: registry-server calls them by HTTP or
- * opens a connection. Each instance is checked by one replica, at its own address. Begin
- * with {@code CheckRounds} and {@code ProbeCalls}.
+ * Checks the health of instances that cannot send heartbeats: registry-server sends them
+ * an HTTP request or opens a TCP connection. Each instance is checked by one replica, at
+ * the instance's registered address. Begin with {@code CheckRounds} and
+ * {@code ProbeCalls}.
  */
 @NullMarked
 package io.roster.registry.instances.check;

@@ -17,7 +17,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How events, and what stands, are written down: JSON, compressed.
+ * Reads and writes the znodes of the history, which contain events or known instances as
+ * gzip-compressed JSON.
  */
 @Slf4j
 final class EventFormat {
@@ -29,8 +30,9 @@ final class EventFormat {
 	}
 
 	/**
-	 * Reads events. One that nobody saw happen has the transaction that wrote it down: it
-	 * is later than all that was told before, and the same for all replicas.
+	 * Reads the events in a znode. An event without a zxid, which no replica observed
+	 * directly, gets the zxid that created the znode. That zxid is later than all
+	 * previously published events, and is the same on all replicas.
 	 */
 	static List<EventRecord> events(Node node) {
 		return Arrays.stream(read(node, EventRecord[].class, new EventRecord[0]))
@@ -38,6 +40,9 @@ final class EventFormat {
 			.toList();
 	}
 
+	/**
+	 * Reads the instances that were registered when the given state znode was written.
+	 */
 	static List<Standing> standing(Node node) {
 		return List.of(read(node, Standing[].class, new Standing[0]));
 	}
@@ -53,6 +58,10 @@ final class EventFormat {
 		return bytes.toByteArray();
 	}
 
+	/**
+	 * Decompresses and parses the data of a znode. Returns the fallback if the data is
+	 * missing or malformed, and logs a warning if it is malformed.
+	 */
 	private static <T> T read(Node node, Class<T> type, T none) {
 		byte[] data = node.data();
 		if (data == null) {

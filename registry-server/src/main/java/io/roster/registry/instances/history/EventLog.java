@@ -14,8 +14,8 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that are kept in memory, each once, in the order of their transactions. Safe
- * for use by many threads.
+ * A bounded in-memory log of events, without duplicates and ordered by zxid. This class
+ * is thread-safe.
  */
 @RequiredArgsConstructor
 final class EventLog {
@@ -26,24 +26,30 @@ final class EventLog {
 
 	private final Map<EventRecord.Key, EventRecord> byKey = new HashMap<>();
 
-	/** Of those, what is as all replicas have it. */
+	/**
+	 * The keys of the events that were read from ZooKeeper, and are therefore identical
+	 * on all replicas.
+	 */
 	private final Set<EventRecord.Key> written = new HashSet<>();
 
-	/** The newest transaction of which something is no longer kept. */
+	/**
+	 * The highest zxid of any event that has been discarded.
+	 */
 	private long forgotten;
 
 	/**
-	 * Adds an event as it is written down for all replicas, in place of what this one has
-	 * made of it. Where it is written twice, the first one counts.
-	 * @return whether the event is new, and is kept
+	 * Adds an event that was read from ZooKeeper, replacing the version that this replica
+	 * observed itself. If an event was stored twice, the first copy wins.
+	 * @return whether the event is new and was retained
 	 */
 	synchronized boolean replace(EventRecord eventRecord) {
 		return this.written.add(eventRecord.key()) && add(eventRecord);
 	}
 
 	/**
-	 * Adds an event, in place of an event with the same key.
-	 * @return whether the event is new, and is kept
+	 * Adds an event, replacing any event with the same key. Evicts the oldest events if
+	 * the log is full.
+	 * @return whether the event is new and was retained
 	 */
 	synchronized boolean add(EventRecord eventRecord) {
 		EventRecord before = this.byKey.put(eventRecord.key(), eventRecord);
@@ -57,6 +63,9 @@ final class EventLog {
 		return before == null && contains(eventRecord.key());
 	}
 
+	/**
+	 * Removes the oldest event, and records its zxid as discarded.
+	 */
 	private void forgetFirst() {
 		EventRecord first = Objects.requireNonNull(this.ordered.pollFirst());
 		this.byKey.remove(first.key());
@@ -64,7 +73,10 @@ final class EventLog {
 		forgotten(first.zxid());
 	}
 
-	/** Something that happened in a transaction is not kept. */
+	/**
+	 * Records that an event with the given zxid was discarded, so that queries from an
+	 * earlier revision report a gap.
+	 */
 	synchronized void forgotten(long zxid) {
 		this.forgotten = Math.max(this.forgotten, zxid);
 	}
@@ -73,6 +85,9 @@ final class EventLog {
 		return this.byKey.containsKey(key);
 	}
 
+	/**
+	 * Removes events from the start of the log while they are older than the given time.
+	 */
 	synchronized void forgetBefore(Instant oldest) {
 		while (!this.ordered.isEmpty() && this.ordered.first().at().isBefore(oldest)) {
 			forgetFirst();
@@ -87,11 +102,12 @@ final class EventLog {
 	}
 
 	/**
-	 * What happened later than a transaction. All events of a transaction come together.
-	 * @param after the transaction
-	 * @param limit how many
-	 * @param service whose events; {@code null} for all services
-	 * @return the oldest of them
+	 * Returns a page of the events that follow a transaction. The events of one
+	 * transaction are never split, so the page may exceed the limit.
+	 * @param after the zxid after which the page starts
+	 * @param limit the number of events to return
+	 * @param service the service to filter by, or {@code null} for all services
+	 * @return the oldest matching events
 	 */
 	synchronized EventsView after(long after, int limit, @Nullable String service) {
 		List<HistoryEvent> events = new ArrayList<>();
@@ -110,6 +126,9 @@ final class EventLog {
 		return new EventsView(events, false, hasGap);
 	}
 
+	/**
+	 * Returns the most recent events, newest first.
+	 */
 	synchronized List<HistoryEvent> recent(int limit) {
 		return this.ordered.descendingSet().stream().limit(limit).map(EventRecord::event).toList();
 	}

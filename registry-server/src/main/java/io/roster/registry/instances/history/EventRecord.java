@@ -8,24 +8,26 @@ import io.roster.registry.instances.history.HistoryEvent.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event with what tells it from all others: every replica sees the same change as the
- * same event, even where it cannot tell the transaction or the cause.
+ * The stored form of a history event. All replicas derive the same {@link Key} from the
+ * same change, even if they cannot determine its transaction or its cause.
  *
- * @param zxid the transaction
- * @param at when
- * @param path the znode of the instance
- * @param czxid the transaction that created it
- * @param service the service
- * @param change what happened
- * @param cause why
- * @param status the status, if known
+ * @param zxid the transaction that made the change
+ * @param at the time of the change
+ * @param path the path of the instance's znode
+ * @param czxid the transaction that created the znode
+ * @param service the name of the service
+ * @param change the kind of change
+ * @param cause the cause of the change
+ * @param status the status of the instance, if known
  * @param address the address of the instance, if known
- * @param port its port, if known
+ * @param port the port of the instance, if known
  */
 record EventRecord(long zxid, Instant at, String path, long czxid, String service, Change change, Cause cause,
 		@Nullable String status, @Nullable String address, @Nullable Integer port) {
 
-	/** The order in which it is told. */
+	/**
+	 * The order in which events are published.
+	 */
 	static final Comparator<EventRecord> ORDER = Comparator.comparingLong(EventRecord::zxid)
 		.thenComparing(EventRecord::path)
 		.thenComparing(EventRecord::change)
@@ -52,11 +54,12 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 	}
 
 	/**
-	 * An instance joins once and leaves once.
+	 * The identity of an event. An instance joins and leaves only once, so only updates
+	 * need a zxid to be distinguished.
 	 *
-	 * @param path its znode
-	 * @param czxid the transaction that created it
-	 * @param change what happened
+	 * @param path the path of the instance's znode
+	 * @param czxid the transaction that created the znode
+	 * @param change the kind of change
 	 * @param zxid the transaction of an update, otherwise zero
 	 */
 	record Key(String path, long czxid, Change change, long zxid) {

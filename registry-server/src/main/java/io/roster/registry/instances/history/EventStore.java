@@ -34,45 +34,68 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * The events as all replicas have them: written down in batches, each a znode, by
- * whichever replica comes first. The others, which have seen the same, find theirs
- * written and let them go; where two write the same event, the first one counts. When the
- * oldest batches are deleted, what stands is written in the same transaction, so that it
- * is noticed when something leaves, while no replica looks, whose joining is forgotten.
+ * Stores the history in ZooKeeper for all replicas, with one znode for each batch of
+ * events.
  * <p>
- * Confined to the history's thread.
+ * All replicas observe the same events, and the fastest replica writes them. The others
+ * drop their pending copies when they read the batch. If two replicas write the same
+ * event, the first copy wins.
+ * <p>
+ * The transaction that deletes the oldest batches also stores the currently registered
+ * instances. This makes it possible to detect that an instance has left while no replica
+ * was watching, even if its join event has been deleted.
+ * <p>
+ * Confined to the history thread.
  */
 @Slf4j
 final class EventStore {
 
 	static final String ROOT = "/roster/events";
 
+	/**
+	 * The znode with the instances that were registered when batches were last deleted.
+	 */
 	private static final String STATE = ROOT + "/state";
 
-	/** The latest of the events that were deleted. */
+	/**
+	 * The znode with the most recent of the deleted events.
+	 */
 	private static final String DELETED = ROOT + "/deleted";
 
 	private static final String BATCH = "batch-";
 
 	private static final int BATCH_SIZE = 500;
 
-	/** Leaves room in ZooKeeper's megabyte. */
+	/**
+	 * The maximum size of the state znode in bytes, safely below ZooKeeper's 1 MB limit.
+	 */
 	private static final int LARGEST = 900_000;
 
+	/**
+	 * The maximum number of batches to delete at once, and the minimum number to merge.
+	 */
 	private static final int TRIMMED_TOGETHER = 50;
 
 	/**
-	 * A quiet service fills no batch, and the names of all must fit into one answer of
-	 * ZooKeeper.
+	 * The number of batches above which small batches are merged. Infrequent changes
+	 * produce many small batches, and all their names must fit into one ZooKeeper
+	 * response.
 	 */
 	private static final int MANY_BATCHES = 1_000;
 
 	private static final long SOON_MILLIS = 200;
 
-	/** So that seldom two replicas write the same. */
+	/**
+	 * The maximum random delay, which makes it unlikely that two replicas write the same
+	 * event.
+	 */
 	private static final long SPREAD_MILLIS = 800;
 
-	/** For a replica that has seen it happen to write it down. */
+	/**
+	 * The delay for an event that this replica did not observe directly, so that a
+	 * replica that did can write it first. Also the delay before a failed write is
+	 * retried.
+	 */
 	private static final long UNSEEN_MILLIS = 3_000;
 
 	private final Journal journal;
@@ -83,7 +106,9 @@ final class EventStore {
 
 	private final Map<EventRecord.Key, Pending> pending = new LinkedHashMap<>();
 
-	/** By path, how many events and when the newest was. */
+	/**
+	 * The summaries of the stored batches, keyed by znode path.
+	 */
 	private final Map<String, Batch> batches = new HashMap<>();
 
 	private final Executor thread;
@@ -92,7 +117,10 @@ final class EventStore {
 
 	private boolean failing;
 
-	/** More instances did not fit into a znode, so they are not compressed again. */
+	/**
+	 * The estimated number of instances that fit into the state znode. Lowered when the
+	 * state turns out too large, so that it is not compressed again in vain.
+	 */
 	private long mostStanding = Long.MAX_VALUE;
 
 	EventStore(Coordination coordination, HistoryProperties properties, Executor thread) {
@@ -103,8 +131,8 @@ final class EventStore {
 	}
 
 	/**
-	 * Takes the next event of the {@link #mirror}.
-	 * @param reader gets the events of each new batch
+	 * Updates the known batches from an event of the {@link #mirror()}.
+	 * @param reader receives the events of each new batch
 	 */
 	void take(MirrorEvent event, Consumer<EventRecord> reader) {
 		if (event instanceof MirrorEvent.Synced synced) {
@@ -119,6 +147,10 @@ final class EventStore {
 		}
 	}
 
+	/**
+	 * Records a new batch, removes its events from the pending writes, and passes them to
+	 * the reader. Ignores known batches and other znodes.
+	 */
 	private void batch(Node node, Consumer<EventRecord> reader) {
 		if (!node.name().startsWith(BATCH) || this.batches.containsKey(node.path())) {
 			return;
@@ -133,8 +165,10 @@ final class EventStore {
 	}
 
 	/**
-	 * The newest transaction of which an event was deleted. Roster 0.1.0 writes down what
-	 * stands when it deletes events, but not which: these may be all before the oldest.
+	 * Returns the highest zxid of any deleted event, or 0 if none was deleted. Roster
+	 * 0.1.0 stores the registered instances when it deletes events, but not the last
+	 * deleted event. In that case, everything before the oldest stored event is
+	 * considered deleted.
 	 */
 	static long deleted(Snapshot snapshot) {
 		long trimmed = writtenIn(snapshot, STATE);
@@ -144,6 +178,9 @@ final class EventStore {
 		return events(batches(snapshot)).mapToLong(EventRecord::zxid).min().orElse(trimmed) - 1;
 	}
 
+	/**
+	 * Returns the zxid that last modified a znode, or 0 if the znode does not exist.
+	 */
 	private static long writtenIn(Snapshot snapshot, String path) {
 		return snapshot.node(path).map(Node::stat).map(Stat::getMzxid).orElse(0L);
 	}
@@ -156,13 +193,19 @@ final class EventStore {
 		return nodes.flatMap((node) -> EventFormat.events(node).stream());
 	}
 
-	/** Restores which instances were registered at the last stored event. */
+	/**
+	 * Restores the instances that were registered at the time of the last stored event,
+	 * by loading the state znode and replaying all stored events.
+	 */
 	static void remember(Snapshot snapshot, InstanceEvents memory) {
 		snapshot.node(STATE).ifPresent((node) -> EventFormat.standing(node).forEach(memory::remember));
 		events(batches(snapshot)).sorted(EventRecord.ORDER).forEachOrdered(memory::replay);
 	}
 
-	/** Writes an event down soon, unless another replica does. */
+	/**
+	 * Queues an event to be written after a short random delay, unless another replica
+	 * writes it first.
+	 */
 	void add(EventRecord eventRecord) {
 		boolean unseen = eventRecord.zxid() == Node.UNKNOWN;
 		long delay = (unseen ? UNSEEN_MILLIS : SOON_MILLIS) + ThreadLocalRandom.current().nextLong(SPREAD_MILLIS);
@@ -170,7 +213,11 @@ final class EventStore {
 				new Pending(eventRecord, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay)));
 	}
 
-	/** Writes what is due, deletes what is too old, and joins small batches. */
+	/**
+	 * Starts the first of these tasks that is needed: writing due events, deleting
+	 * expired batches, or merging small batches. Does nothing while disconnected or while
+	 * a transaction is in progress.
+	 */
 	void tick(Supplier<Collection<Standing>> standing) {
 		Znodes znodes = Znodes.inStepWith(this.written);
 		if (znodes.session() == 0 || this.busy) {
@@ -190,6 +237,10 @@ final class EventStore {
 		}
 	}
 
+	/**
+	 * Writes one batch of pending events, and removes them from the queue on success.
+	 * Events without a zxid are included only if they are due.
+	 */
 	private void write(Znodes znodes, long now) {
 		List<EventRecord> batch = this.pending.values()
 			.stream()
@@ -203,6 +254,10 @@ final class EventStore {
 		});
 	}
 
+	/**
+	 * Postpones all pending events after a failed transaction. Logs only the first
+	 * failure since the last successful write of events.
+	 */
 	private void later(String what, Reply reply) {
 		long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(UNSEEN_MILLIS);
 		this.pending.replaceAll((key, each) -> new Pending(each.eventRecord(), at));
@@ -212,6 +267,10 @@ final class EventStore {
 		}
 	}
 
+	/**
+	 * Returns the paths of the oldest batches that exceed the retention period or the
+	 * maximum number of events, up to {@link #TRIMMED_TOGETHER} batches.
+	 */
 	private List<String> tooOld() {
 		int total = this.batches.values().stream().mapToInt(Batch::events).sum();
 		Instant oldest = Instant.now().minus(this.properties.retention());
@@ -221,7 +280,7 @@ final class EventStore {
 		}
 		List<String> old = new ArrayList<>();
 		for (Map.Entry<String, Batch> batch : oldestFirst()) {
-			// One batch more than the bound: half of it may still count.
+			// Keep the batch that crosses the limit: some of its events are still needed.
 			boolean over = total - batch.getValue().events() >= most;
 			if ((!over && !batch.getValue().newest().isBefore(oldest)) || old.size() == TRIMMED_TOGETHER) {
 				break;
@@ -232,7 +291,10 @@ final class EventStore {
 		return old;
 	}
 
-	/** Joined batches have late names and old events. */
+	/**
+	 * Returns the batches ordered by the time of their newest event. Names cannot be used
+	 * for ordering, because a merged batch has a recent name but old events.
+	 */
 	private List<Map.Entry<String, Batch>> oldestFirst() {
 		return this.batches.entrySet()
 			.stream()
@@ -240,7 +302,10 @@ final class EventStore {
 			.toList();
 	}
 
-	/** Writes small batches as one, the oldest first, if there are enough of them. */
+	/**
+	 * Replaces small batches, oldest first, with a single batch in one transaction. Does
+	 * nothing unless at least {@link #TRIMMED_TOGETHER} batches fit.
+	 */
 	private void join(Znodes znodes) {
 		List<Node> joined = new ArrayList<>();
 		int size = 0;
@@ -262,6 +327,10 @@ final class EventStore {
 		commit(znodes, ops, "join the batches of the history", () -> paths.forEach(this.batches::remove));
 	}
 
+	/**
+	 * Deletes the given batches. The same transaction stores the most recent deleted
+	 * event and, if they fit into a znode, the registered instances.
+	 */
 	private void trim(Znodes znodes, List<String> old, Collection<Standing> standing) {
 		List<Op> ops = new ArrayList<>();
 		if (standing.size() <= this.mostStanding) {
@@ -281,14 +350,24 @@ final class EventStore {
 		commit(znodes, ops, "delete the oldest of the history", () -> old.forEach(this.batches::remove));
 	}
 
+	/**
+	 * Returns an operation that sets the data of a znode, or creates the znode if it is
+	 * missing.
+	 */
 	private Op write(String path, byte[] data) {
 		return this.written.snapshot().node(path).isPresent() ? Op.setData(path, data, -1)
 				: Znodes.inStepWith(this.written).creation(path, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 	}
 
+	/**
+	 * Commits a transaction asynchronously, and marks the store as busy until it ends. A
+	 * failure postpones the pending events, unless it is a conflict with another replica.
+	 * @param what a description of the transaction for the log
+	 * @param done runs on the history thread if the transaction succeeds
+	 */
 	private void commit(Znodes znodes, List<Op> ops, String what, Runnable done) {
 		this.busy = true;
-		// If the root is missing, the reply says why it cannot be made.
+		// If the root is missing and cannot be created, the reply contains the reason.
 		CompletableFuture<Void> unused = znodes.commit(ops, Map.of(ROOT, ZnodeGrant.PRIVATE))
 			.thenAccept((reply) -> this.thread.execute(() -> {
 				this.busy = false;
@@ -296,18 +375,22 @@ final class EventStore {
 					done.run();
 				}
 				else if (reply.outcome() != Outcome.NO_NODE && reply.outcome() != Outcome.EXISTS) {
-					// Those two mean that another replica does it just now.
+					// These two outcomes mean that another replica does the same work.
 					later(what, reply);
 				}
 			}));
 	}
 
-	/** What is written down, as the ensemble has it. */
+	/**
+	 * Returns the mirror of the history's znodes.
+	 */
 	Mirror mirror() {
 		return this.written;
 	}
 
-	/** Forgets everything, to be started again. */
+	/**
+	 * Clears the known batches and the pending events, without changing ZooKeeper.
+	 */
 	void reset() {
 		this.batches.clear();
 		this.pending.clear();
@@ -318,19 +401,19 @@ final class EventStore {
 	}
 
 	/**
-	 * Events that were written together.
+	 * A summary of the events stored in one znode.
 	 *
-	 * @param events how many
-	 * @param newest when the newest happened
+	 * @param events the number of events
+	 * @param newest the time of the newest event
 	 */
 	private record Batch(int events, Instant newest) {
 	}
 
 	/**
-	 * An event that is not written down yet.
+	 * An event that has not been stored yet.
 	 *
 	 * @param eventRecord the event
-	 * @param due when it may be written, by the monotonic clock
+	 * @param due the {@link System#nanoTime()} at which the event is due to be written
 	 */
 	private record Pending(EventRecord eventRecord, long due) {
 	}

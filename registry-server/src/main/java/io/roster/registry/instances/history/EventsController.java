@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The history.
+ * REST controller that lists the history of instances.
  */
 @Tag(name = "Services")
 @RestController
@@ -44,6 +44,10 @@ class EventsController {
 		return this.history.after(revision, most, service);
 	}
 
+	/**
+	 * Parses the {@code after} parameter, which defaults to 0. Rejects anything but a
+	 * non-negative number.
+	 */
 	private static long revision(@Nullable String after) {
 		try {
 			long revision = (after != null) ? Long.parseLong(after) : 0;
@@ -52,12 +56,16 @@ class EventsController {
 			}
 		}
 		catch (NumberFormatException ex) {
-			// The same answer as for a negative number.
+			// Rejected below, like a negative number.
 		}
 		throw new InvalidRequestException("after",
 				"after is the revision of an event, such as 4294967311, and not '" + after + "'.");
 	}
 
+	/**
+	 * Parses the {@code limit} parameter, which defaults to 100. Rejects anything but a
+	 * number from 1 to 1000.
+	 */
 	private static int limit(@Nullable String limit) {
 		if (limit == null) {
 			return USUAL;

@@ -5,12 +5,12 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * A part of the history as the API shows it.
+ * The API representation of one page of the history.
  *
- * @param events the events
- * @param more whether there are more: ask again after the last revision
- * @param gap whether events between the asked revision and the first of these are no
- * longer kept, or ZooKeeper has lost its data since that revision
+ * @param events the events, oldest first
+ * @param more whether more events follow the last revision of this page
+ * @param gap whether events between the requested revision and this page have been
+ * discarded, or ZooKeeper has lost its data since that revision
  */
 @Schema(name = "Events", description = "A part of the history, oldest first.")
 record EventsView(@Schema(description = "What happened") List<HistoryEvent> events,

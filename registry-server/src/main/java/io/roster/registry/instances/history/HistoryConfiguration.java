@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The history of this replica.
+ * Configuration for the {@link InstanceHistory} of this replica.
  */
 @Configuration(proxyBeanMethods = false)
 class HistoryConfiguration {

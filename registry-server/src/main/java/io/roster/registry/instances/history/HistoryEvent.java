@@ -6,22 +6,22 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened to an instance.
+ * An event in the history of an instance: the instance joined, changed or left.
  *
- * @param revision the transaction that did it, a zxid as a decimal string; events are
- * ordered by it
- * @param at when: of what joined or changed by the ensemble's clock, of what left by that
- * of the replica that wrote it down
- * @param service the service
- * @param instance the id of the instance, the name of its znode
- * @param path its znode
- * @param change what happened
- * @param cause why
- * @param status the status from then on, or the last one of what left; {@code null} where
- * it is not known
- * @param address the host name or IP address that it had; {@code null} where it is not
- * known
- * @param port the port that it had; {@code null} exactly when the address is
+ * @param revision the zxid of the transaction as a decimal string, by which events are
+ * ordered
+ * @param at the time of the event. Joins and updates use ZooKeeper's clock, and
+ * departures use the clock of the replica that stored the event
+ * @param service the name of the service
+ * @param instance the id of the instance, which is the name of its znode
+ * @param path the path of the instance's znode
+ * @param change the kind of change
+ * @param cause the cause of the change
+ * @param status the new status, or the last status of an instance that left; {@code null}
+ * if unknown
+ * @param address the host name or IP address of the instance; {@code null} if unknown
+ * @param port the port of the instance; {@code null} if and only if the address is
+ * {@code null}
  */
 @Schema(name = "Event", description = "Something that happened to an instance.")
 public record HistoryEvent(
@@ -38,62 +38,84 @@ public record HistoryEvent(
 		@Schema(description = "Its port", example = "8790") @Nullable Integer port) {
 
 	/**
-	 * Where the instance is found, however often it restarts.
-	 * @return its address and port, or its id where they are not known
+	 * Returns the endpoint of the instance, which identifies it across restarts.
+	 * @return {@code address:port}, or the id of the instance if the address is unknown
 	 */
 	public String endpoint() {
 		return (this.address != null) ? this.address + ":" + this.port : this.instance;
 	}
 
-	/** What happened. */
+	/**
+	 * The kind of change.
+	 */
 	public enum Change {
 
-		/** It was not there before. */
+		/**
+		 * The instance was added to the registry.
+		 */
 		JOINED,
 
-		/** It says something else about itself, its status for example. */
+		/**
+		 * The data of the instance changed, for example its status.
+		 */
 		UPDATED,
 
-		/** It is gone. */
+		/**
+		 * The instance is no longer in the registry.
+		 */
 		LEFT
 
 	}
 
 	/**
-	 * Why it happened. ZooKeeper tells nobody why a znode is gone, so what left is
-	 * explained by a rule, the first of these that holds:
+	 * The cause of a change. ZooKeeper does not report why a znode was deleted, so the
+	 * cause of a departure is inferred from the first rule that applies:
 	 * <ol>
-	 * <li>{@link #UNSEEN}: no replica saw it go: all were away or without a connection;
-	 * <li>{@link #CLOSED}: its znode was deleted with a
-	 * {@link io.roster.discovery.DeregistrationMarker}, as by applications with Roster's
-	 * starter and by the DELETE of a registration over REST, or its status was DRAINING
-	 * before;
-	 * <li>{@link #EXPIRED}: it was registered over REST, and its record went with it;
-	 * <li>{@link #REMOVED}: it was persistent, or a second later something else of its
-	 * session stands among the instances, such as the node that replaces it: so its
-	 * session was alive, and somebody deleted the znode;
-	 * <li>{@link #EXPIRED}: nothing else of its session is left. The session has expired,
-	 * or a program without a final write has closed it: these two look the same.
+	 * <li>{@link #UNSEEN}: no replica observed the deletion, because all were stopped or
+	 * disconnected.
+	 * <li>{@link #CLOSED}: the status was DRAINING, or the znode was deleted with a
+	 * {@link io.roster.discovery.DeregistrationMarker}. Roster's starter and the DELETE
+	 * of a REST registration write this marker.
+	 * <li>{@link #EXPIRED}: the instance was registered over REST, and its registration
+	 * record was deleted with it.
+	 * <li>{@link #REMOVED}: the znode was persistent, or its session still owns another
+	 * instance a second later, such as a replacement. The session was therefore alive,
+	 * and the znode was deleted explicitly.
+	 * <li>{@link #EXPIRED}: the session owns no other instance. Either the session has
+	 * expired, or a program has closed it without writing the marker. These two cases are
+	 * indistinguishable.
 	 * </ol>
 	 */
 	public enum Cause {
 
-		/** It registered. */
+		/**
+		 * The instance registered.
+		 */
 		REGISTERED,
 
-		/** Somebody wrote into its znode: it itself, or an operator. */
+		/**
+		 * The instance itself or an operator modified the znode.
+		 */
 		CHANGED,
 
-		/** It stopped normally. */
+		/**
+		 * The instance stopped normally.
+		 */
 		CLOSED,
 
-		/** It was not heard of for too long: its session, or its TTL, has run out. */
+		/**
+		 * The session or the TTL of the instance expired.
+		 */
 		EXPIRED,
 
-		/** Somebody deleted its znode. */
+		/**
+		 * The znode of the instance was deleted explicitly.
+		 */
 		REMOVED,
 
-		/** It was gone when a replica looked again. */
+		/**
+		 * The instance left while no replica was watching.
+		 */
 		UNSEEN
 
 	}

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 
 /**
- * How many events the history of instances keeps.
+ * Configuration properties that limit the history of instances.
  *
  * @param maxEvents the maximum number of events in the history, from 1 to 1000000
  * @param retention the maximum age of an event in the history
@@ -18,7 +18,7 @@ public record HistoryProperties(@DefaultValue("10000") int maxEvents, @DefaultVa
 	private static final int MOST = 1_000_000;
 
 	/**
-	 * Checks the values.
+	 * Validates that the number of events is in range and that the retention is positive.
 	 */
 	public HistoryProperties {
 		Assert.isTrue(maxEvents >= 1 && maxEvents <= MOST,

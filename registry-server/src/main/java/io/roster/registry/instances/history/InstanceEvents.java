@@ -27,23 +27,33 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes events of what the mirrors of the instances tell. Confined to the history's
- * thread.
+ * Tracks the registered instances, and derives history events from the changes of their
+ * znodes. Confined to the history thread.
  */
 @RequiredArgsConstructor
 final class InstanceEvents {
 
 	private final InstanceParser instanceParser;
 
-	/** Whether a registration over HTTP has its record: by its id and its czxid. */
+	/**
+	 * Tests whether the record of an HTTP registration still exists, given the
+	 * registration id and the czxid.
+	 */
 	private final BiPredicate<String, Long> recorded;
 
+	/**
+	 * The registered instances, keyed by znode path.
+	 */
 	private final Map<String, Standing> standing = new HashMap<>();
 
-	/** How many instances stand by the session that owns them. */
+	/**
+	 * The number of registered instances that each session owns.
+	 */
 	private final Map<Long, Integer> sessions = new HashMap<>();
 
-	/** What stands as far as is known, as the events tell it. */
+	/**
+	 * Returns the instances that are registered according to the events processed so far.
+	 */
 	Collection<Standing> standing() {
 		return this.standing.values();
 	}
@@ -53,14 +63,21 @@ final class InstanceEvents {
 		this.sessions.clear();
 	}
 
-	/** Takes in what was written down, perhaps of a time when nobody looked here. */
+	/**
+	 * Adds an instance from the stored state, unless its path is already known. The state
+	 * may date from a time when this replica was not watching.
+	 */
 	void remember(Standing instance) {
 		if (!this.standing.containsKey(instance.path())) {
 			put(instance);
 		}
 	}
 
-	/** Brings what is remembered up to an event that was written down later. */
+	/**
+	 * Applies a stored event to the known instances. A departure removes the instance.
+	 * Any other event adds or replaces the instance, unless the known version is at least
+	 * as recent.
+	 */
 	void replay(EventRecord eventRecord) {
 		Standing known = this.standing.get(eventRecord.path());
 		if (eventRecord.change() == Change.LEFT) {
@@ -78,11 +95,11 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Takes the next event of a mirror.
-	 * @param root the root of the mirror
-	 * @param event the event
-	 * @param now the time of day
-	 * @return what it tells
+	 * Applies a mirror event to the known instances.
+	 * @param root the root path of the mirror
+	 * @param event the mirror event
+	 * @param now the current wall-clock time
+	 * @return the resulting joins, updates and departures
 	 */
 	List<Observation> take(String root, MirrorEvent event, Instant now) {
 		List<Observation> seen = new ArrayList<>();
@@ -100,7 +117,10 @@ final class InstanceEvents {
 		return seen;
 	}
 
-	/** What was there before and is not, nobody saw why. */
+	/**
+	 * Removes the known instances below the root that are missing from the snapshot, and
+	 * adds an {@code UNSEEN} departure to the list for each.
+	 */
 	private void lost(String root, Snapshot snapshot, Instant now, List<Observation> seen) {
 		List<Standing> gone = this.standing.values()
 			.stream()
@@ -110,6 +130,11 @@ final class InstanceEvents {
 		gone.forEach((known) -> seen.add(leftUnseen(known, now)));
 	}
 
+	/**
+	 * Records a created or modified instance znode, and adds the join or update to the
+	 * list. If the znode replaces an earlier znode at the same path, first adds an
+	 * {@code UNSEEN} departure.
+	 */
 	private void stands(Node node, Instant now, List<Observation> seen) {
 		Standing after = read(node);
 		if (after == null) {
@@ -129,6 +154,10 @@ final class InstanceEvents {
 		}
 	}
 
+	/**
+	 * Removes the instance of a deleted znode, if it is known, and adds its departure to
+	 * the list. The cause {@code EXPIRED} is provisional until {@link #cause} is called.
+	 */
 	private void gone(NodeChange.Deleted deleted, Instant now, List<Observation> seen) {
 		Standing known = this.standing.get(deleted.node().path());
 		if (known == null || known.czxid() != deleted.node().czxid()) {
@@ -143,7 +172,9 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * The rule of {@link Cause} for what went without a final write, a second later.
+	 * Determines whether an instance that left without a deregistration marker was
+	 * {@code REMOVED} or has {@code EXPIRED}, by the rules of {@link Cause}. Called a
+	 * second after the departure.
 	 */
 	Cause cause(Standing gone) {
 		boolean removed = (gone.session() != 0) ? this.sessions.containsKey(gone.session())
@@ -152,10 +183,14 @@ final class InstanceEvents {
 		return removed ? Cause.REMOVED : Cause.EXPIRED;
 	}
 
+	/**
+	 * Parses the instance in a znode. Returns {@code null} if the znode is not an
+	 * instance, or is a copy from the reserve of another data centre.
+	 */
 	private @Nullable Standing read(Node node) {
 		Stat stat = node.stat();
 		Instance instance = (stat != null) ? this.instanceParser.parse(node).orElse(null) : null;
-		// The copies of a reserve come and go with the instances at home.
+		// Reserve copies only reflect whether local instances are available.
 		if (stat == null || instance == null || instance.metadata().containsKey(ReserveFormat.CENTRE_KEY)) {
 			return null;
 		}
@@ -167,6 +202,9 @@ final class InstanceEvents {
 				instance.port());
 	}
 
+	/**
+	 * Adds or replaces a known instance, and updates the session counts.
+	 */
 	private void put(Standing instance) {
 		Standing before = this.standing.put(instance.path(), instance);
 		if (before != null) {
@@ -175,34 +213,44 @@ final class InstanceEvents {
 		count(instance.session(), 1);
 	}
 
+	/**
+	 * Removes a known instance, and returns its {@code UNSEEN} departure without a zxid.
+	 */
 	private Observation leftUnseen(Standing known, Instant now) {
 		drop(known);
 		return new Observation(known.entry(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), null);
 	}
 
+	/**
+	 * Removes a known instance, and decrements the count of its session.
+	 */
 	private void drop(Standing instance) {
 		this.standing.remove(instance.path());
 		count(instance.session(), -1);
 	}
 
+	/**
+	 * Adjusts the number of instances of a session, and removes the entry at zero.
+	 */
 	private void count(long session, int by) {
 		this.sessions.merge(session, by, (old, change) -> (old + change > 0) ? Integer.valueOf(old + change) : null);
 	}
 
 	/**
-	 * An instance that stands, or stood.
+	 * The last known state of an instance.
 	 *
-	 * @param path its znode
-	 * @param czxid the transaction that created it
-	 * @param mzxid the transaction that wrote it last
-	 * @param ctime when it was created, in milliseconds
-	 * @param mtime when it was written last, in milliseconds
-	 * @param service the service
-	 * @param status its status
-	 * @param session the session that owns it, 0 for none
-	 * @param registrationId the id in the data of a persistent one, else empty
-	 * @param address its address, if known
-	 * @param port its port, if known
+	 * @param path the path of the instance's znode
+	 * @param czxid the transaction that created the znode
+	 * @param mzxid the transaction that last modified the znode
+	 * @param ctime the creation time, in epoch milliseconds
+	 * @param mtime the time of the last modification, in epoch milliseconds
+	 * @param service the name of the service
+	 * @param status the status of the instance
+	 * @param session the session that owns the znode, or 0 if there is none
+	 * @param registrationId the registration id stored in a persistent znode, otherwise
+	 * empty
+	 * @param address the address of the instance, if known
+	 * @param port the port of the instance, if known
 	 */
 	record Standing(String path, long czxid, long mzxid, long ctime, long mtime, String service, String status,
 			long session, String registrationId, @Nullable String address, @Nullable Integer port) {
@@ -214,6 +262,9 @@ final class InstanceEvents {
 			Objects.requireNonNull(registrationId);
 		}
 
+		/**
+		 * Creates an observation of this instance whose cause is final.
+		 */
 		Observation observed(long zxid, long millis, Change change, Cause cause) {
 			return new Observation(entry(zxid, Instant.ofEpochMilli(millis), change, cause), null);
 		}
@@ -226,11 +277,11 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * An event before its cause is known for sure.
+	 * An observed event whose cause may still be provisional.
 	 *
 	 * @param eventRecord the event
-	 * @param unexplained the instance that left without a final write, whose cause is
-	 * asked for later; else {@code null}
+	 * @param unexplained the instance that left without a deregistration marker, for
+	 * which the cause is determined later; {@code null} if the cause is final
 	 */
 	record Observation(EventRecord eventRecord, @Nullable Standing unexplained) {
 	}

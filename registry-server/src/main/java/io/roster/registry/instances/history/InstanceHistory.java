@@ -24,20 +24,28 @@ import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to the instances lately, the same at every replica once it is written
- * down, within a second or two. All that changes runs on one thread of its own; what is
- * read may be read by any, and neither blocks nor asks the ensemble.
+ * The recent history of all instances. Events are stored within a second or two, and are
+ * then identical on every replica.
  * <p>
- * An event is told when nothing older can come any more: the mirrors of two layouts may
- * show theirs in another order, and what left without a word is explained a second later.
+ * All changes run on a dedicated thread. Any thread may read the history, without
+ * blocking or calling ZooKeeper.
+ * <p>
+ * An event is published only when no older event can still arrive. The mirrors of the two
+ * znode layouts may deliver their events out of order, and the cause of a departure
+ * without a deregistration marker is determined a second later.
  */
 @Slf4j
 public final class InstanceHistory implements AutoCloseable {
 
-	/** For the mirrors to have shown what is older. */
+	/**
+	 * The delay before an event is published, in which the mirrors deliver older events.
+	 */
 	private static final long SETTLED = TimeUnit.MILLISECONDS.toNanos(200);
 
-	/** For the session of what left without a word to show that it is alive. */
+	/**
+	 * The delay for a departure without a deregistration marker, in which the session of
+	 * the instance can prove to be alive.
+	 */
 	private static final long EXPLAINED = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Duration TICK = Duration.ofMillis(100);
@@ -57,6 +65,9 @@ public final class InstanceHistory implements AutoCloseable {
 
 	private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
+	/**
+	 * The instance mirrors that have not delivered their first snapshot yet.
+	 */
 	private final Set<Mirror> unread = ConcurrentHashMap.newKeySet();
 
 	private final TaskThread thread = new TaskThread("roster-history");
@@ -66,12 +77,17 @@ public final class InstanceHistory implements AutoCloseable {
 	/** Whether the stored history has been read since the last start. */
 	private boolean isRestored;
 
-	/** What belongs to an earlier start counts no more. */
+	/**
+	 * The number of starts so far, used to ignore the events of earlier subscriptions.
+	 */
 	private int starts;
 
 	private volatile boolean loaded;
 
-	/** Reads the stored history, and then follows the mirrors of the instances. */
+	/**
+	 * Creates the history, which loads the stored events in the background and then
+	 * subscribes to the instance mirrors.
+	 */
 	InstanceHistory(HistoryProperties properties, Coordination coordination, InstanceEvents watch,
 			List<Mirror> mirrors) {
 		this.events = new EventLog(properties.maxEvents());
@@ -83,6 +99,9 @@ public final class InstanceHistory implements AutoCloseable {
 		this.thread.repeat(this::tick, TICK);
 	}
 
+	/**
+	 * Starts loading the stored history, and invalidates all earlier subscriptions.
+	 */
 	private void begin() {
 		this.unread.addAll(this.sources);
 		this.starts++;
@@ -91,9 +110,10 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * The ensemble has lost its data: what happened before belongs to another one. The
-	 * mirrors find out one after the other, and until the last has, one of them may still
-	 * show what stood before; so it begins anew with each.
+	 * Discards the in-memory history and starts again after the ensemble has lost its
+	 * data, because the earlier events belong to a different ensemble. The mirrors detect
+	 * the loss one after another, and may show old instances until then, so each mirror
+	 * triggers a restart.
 	 */
 	private void beginAnew() {
 		log.warn("the ensemble was rebuilt: the history begins anew");
@@ -106,51 +126,65 @@ public final class InstanceHistory implements AutoCloseable {
 		begin();
 	}
 
+	/**
+	 * Returns whether the stored history and all instance mirrors have been read once.
+	 */
 	boolean loaded() {
 		return this.loaded;
 	}
 
+	/**
+	 * Returns a page of the events after a revision, optionally for one service only. The
+	 * page also reports a gap if the revision is ahead of the ensemble.
+	 */
 	EventsView after(long revision, int limit, @Nullable String service) {
 		EventsView page = this.events.after(revision, limit, service);
 		return isAhead(revision) ? new EventsView(page.events(), page.more(), true) : page;
 	}
 
 	/**
-	 * Whether the ensemble has not come as far as a revision: then it has lost its data
-	 * since it told that revision.
+	 * Returns whether all mirrors are current and yet behind the given revision. In that
+	 * case, the ensemble has lost its data since it issued the revision.
 	 */
 	private boolean isAhead(long revision) {
 		return mirrors().allMatch((mirror) -> !mirror.stale() && mirror.snapshot().revision() >= 0
 				&& mirror.snapshot().revision() < revision);
 	}
 
+	/**
+	 * Returns the instance mirrors and the mirror of the stored history.
+	 */
 	private Stream<Mirror> mirrors() {
 		return Stream.concat(this.sources.stream(), Stream.of(this.store.mirror()));
 	}
 
 	/**
-	 * The newest events.
-	 * @param limit how many at most
-	 * @return the newest first
+	 * Returns the most recent events.
+	 * @param limit the maximum number of events
+	 * @return the events, newest first
 	 */
 	public List<HistoryEvent> recent(int limit) {
 		return this.events.recent(limit);
 	}
 
 	/**
-	 * Follows the history: each event that becomes known from now on is told once. They
-	 * come in the order of their revisions, but for one that only another replica has
-	 * seen.
-	 * @param listener called on the history's thread; it must not block
-	 * @return ends the subscription when it is closed
+	 * Registers a listener that receives each new event once. Events arrive in the order
+	 * of their revisions, except for events that only another replica has observed.
+	 * @param listener the listener, which is called on the history thread and must not
+	 * block
+	 * @return the subscription, which removes the listener when it is closed
 	 */
 	public Subscription subscribe(Consumer<HistoryEvent> listener) {
-		// Another object for each subscription, whatever the listener is.
+		// Wrap the listener, so that each subscription has its own identity.
 		Consumer<HistoryEvent> subscriber = (event) -> listener.accept(event);
 		this.listeners.add(subscriber);
 		return () -> this.listeners.remove(subscriber);
 	}
 
+	/**
+	 * Passes the events of a mirror to the listener on the history thread, until the next
+	 * restart. An event that signals a rebuilt ensemble restarts the history instead.
+	 */
 	private void follow(Mirror mirror, Consumer<MirrorEvent> listener) {
 		int start = this.starts;
 		this.subscriptions.add(mirror.subscribe((event) -> this.thread.execute(() -> {
@@ -166,6 +200,11 @@ public final class InstanceHistory implements AutoCloseable {
 		})));
 	}
 
+	/**
+	 * Handles a mirror event of the stored history by loading its new batches. At the
+	 * first snapshot, also restores the known instances and subscribes to the instance
+	 * mirrors.
+	 */
 	private void takeStored(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			this.events.forgotten(EventStore.deleted(event.snapshot()));
@@ -178,7 +217,11 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
-	/** Takes an event that this or another replica has written. */
+	/**
+	 * Adds an event that any replica has stored to the in-memory log, and notifies the
+	 * listeners if it is new. An event beyond the retention period is only recorded as
+	 * discarded.
+	 */
 	private void stored(EventRecord eventRecord) {
 		if (isTooOld(eventRecord)) {
 			this.events.forgotten(eventRecord.zxid());
@@ -188,6 +231,11 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Derives history events from an event of an instance mirror, and queues those that
+	 * are neither known nor too old. Marks the history as loaded once every mirror has
+	 * delivered a snapshot.
+	 */
 	private void take(Mirror mirror, MirrorEvent event) {
 		long now = System.nanoTime();
 		for (Observation seen : this.watch.take(mirror.root(), event, Instant.now())) {
@@ -204,9 +252,13 @@ public final class InstanceHistory implements AutoCloseable {
 		return eventRecord.at().isBefore(Instant.now().minus(this.retention));
 	}
 
+	/**
+	 * Publishes the queued events that are due, evicts expired events, and lets the store
+	 * do its periodic work. Does nothing while any mirror is disconnected.
+	 */
 	private void tick() {
 		if (mirrors().anyMatch((mirror) -> mirror.handle() == null)) {
-			// Nothing is explained by what may be behind.
+			// Causes must not be inferred from data that may be outdated.
 			return;
 		}
 		long now = System.nanoTime();
@@ -218,6 +270,11 @@ public final class InstanceHistory implements AutoCloseable {
 		this.store.tick(this.watch::standing);
 	}
 
+	/**
+	 * Determines the final cause of an observed event and, unless the event is already
+	 * known, queues it for storage. An event with a zxid is also added to the log and
+	 * passed to the listeners immediately.
+	 */
 	private void settled(Observation seen) {
 		EventRecord eventRecord = seen.eventRecord();
 		Standing unexplained = seen.unexplained();
@@ -233,6 +290,9 @@ public final class InstanceHistory implements AutoCloseable {
 		this.store.add(eventRecord);
 	}
 
+	/**
+	 * Passes an event to all listeners, and logs their failures.
+	 */
 	private void tell(EventRecord eventRecord) {
 		HistoryEvent event = eventRecord.event();
 		for (Consumer<HistoryEvent> listener : this.listeners) {
@@ -253,11 +313,11 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * An event that is not told yet. What has no transaction is told when it is written
-	 * down, and waits behind nothing.
+	 * An event that has not been published yet. An event without a zxid sorts ahead of
+	 * all others in the queue, and is published only after it has been stored.
 	 *
-	 * @param seen the event
-	 * @param due when, by the monotonic clock
+	 * @param seen the observed event
+	 * @param due the {@link System#nanoTime()} at which the event may leave the queue
 	 */
 	private record Waiting(Observation seen, long due) {
 

@@ -1,7 +1,8 @@
 /**
- * What joined, changed and left, when and why: seen in the mirrors of the instances, kept
- * in memory within a bound and below {@code /roster/events} for a time, so that a restart
- * forgets nothing and all replicas answer alike. Begin with {@code InstanceHistory}.
+ * Records when and why instances joined, changed and left. Events are derived from the
+ * instance mirrors and kept in a bounded in-memory log. They are also stored below
+ * {@code /roster/events} for a limited time, so that they survive a restart and all
+ * replicas return the same history. Begin with {@code InstanceHistory}.
  */
 @NullMarked
 package io.roster.registry.instances.history;

@@ -63,6 +63,9 @@ final class ImportBatch {
 		return accepted.stream().anyMatch((key) -> isWritten(key, there.get(key)));
 	}
 
+	/**
+	 * Queues a registration, or a removal if the registration is {@code null}.
+	 */
 	private void addChange(RegistrationKey key, @Nullable ClientRegistration registration) {
 		if (registration != null) {
 			this.registrations.put(key, registration);
@@ -72,17 +75,27 @@ final class ImportBatch {
 		}
 	}
 
+	/**
+	 * Returns whether this replica has already registered the instance with the same
+	 * data. Returns {@code false} for a {@code null} registration.
+	 */
 	private boolean isWritten(RegistrationKey key, @Nullable ClientRegistration registration) {
 		return registration != null && this.instances.has(key, registration.data());
 	}
 
+	/**
+	 * Writes the queued changes and empties the batch. Blocks until the writes have
+	 * ended.
+	 */
 	private void write() {
 		this.instances.takePart(this.registrations, this.removals);
 		this.registrations.clear();
 		this.removals.clear();
 	}
 
-	/** Writes the last batch, and publishes the refusals of the round. */
+	/**
+	 * Writes the last batch, and publishes which instances were rejected in this round.
+	 */
 	void endRound() {
 		this.instances.take(this.registrations, this.removals);
 	}

@@ -16,7 +16,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Services of other registries.
+ * Configuration properties for importing services from other registries.
  *
  * @param imports the registries, each with url, token, services, ssl-bundle and reserve.
  * Their instances are also listed here
@@ -24,6 +24,9 @@ import org.springframework.http.HttpHeaders;
 @ConfigurationProperties("roster")
 record ImportProperties(@DefaultValue List<Registry> imports) {
 
+	/**
+	 * Validates that no two reserves have the same name.
+	 */
 	ImportProperties {
 		List<String> centres = imports.stream().filter(Registry::isReserve).map(Registry::reserve).toList();
 		if (Set.copyOf(centres).size() < centres.size()) {
@@ -33,7 +36,7 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 	}
 
 	/**
-	 * Another registry.
+	 * A remote registry from which services are imported.
 	 *
 	 * @param url the URL of a registry-server, or of a load balancer in front of several
 	 * @param token an API key of that registry, with the role viewer
@@ -41,11 +44,15 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 	 * @param sslBundle the name of the SSL bundle for an https URL. By default, the
 	 * certificates of the JVM are trusted
 	 * @param reserve a name for the data centre of that registry. Callers then use its
-	 * instances only while none at home is usable
+	 * instances only while no local instance is usable
 	 */
 	record Registry(@DefaultValue("") URI url, @Nullable String token, @DefaultValue List<String> services,
 			@DefaultValue("") String sslBundle, @DefaultValue("") String reserve) {
 
+		/**
+		 * Validates the settings, trims the name of the reserve, and removes trailing
+		 * slashes from the URL.
+		 */
 		Registry {
 			if (!url.toString().matches("https?://[^/?#@]+(/[^?#]*)?")) {
 				throw new IllegalArgumentException(
@@ -71,15 +78,26 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 			return !this.reserve.isEmpty();
 		}
 
+		/**
+		 * Returns whether the services include the wildcard {@code *}.
+		 */
 		boolean hasAll() {
 			return this.services.contains("*");
 		}
 
-		/** A laptop or a canary of the other registry stays there. */
+		/**
+		 * Returns whether a service is imported, by name or by the wildcard. The wildcard
+		 * excludes lanes, so that laptops and canaries of the remote registry are not
+		 * imported.
+		 */
 		boolean has(String service) {
 			return this.services.contains(service) || (hasAll() && Lanes.laneOf(service) == null);
 		}
 
+		/**
+		 * Starts a request to a path below {@code /api/v1}, with the bearer token if one
+		 * is set.
+		 */
 		HttpRequest.Builder request(String path) {
 			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.url + "/api/v1" + path));
 			return (this.token != null) ? request.header(HttpHeaders.AUTHORIZATION, "Bearer " + this.token) : request;
@@ -90,7 +108,9 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 					Duration.ofSeconds(5));
 		}
 
-		/** Without the token. */
+		/**
+		 * Returns the URL and the services, omitting the secret token.
+		 */
 		@Override
 		public String toString() {
 			return "Registry[url=" + this.url + ", services=" + this.services + "]";

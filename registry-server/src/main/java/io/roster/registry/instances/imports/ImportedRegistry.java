@@ -33,8 +33,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The services of one other registry. One replica imports a service. While the registry
- * is away, its last instances stay.
+ * Imports the services of one remote registry in periodic rounds. Each service is
+ * imported by one replica. While the remote registry is unreachable, its last known
+ * instances stay registered.
+ * <p>
+ * If the remote registry is a reserve, its instances are kept in the
+ * {@link ReserveStore}. They are registered, as <em>copies</em>, only while a service has
+ * no usable local instance.
  */
 @Slf4j
 final class ImportedRegistry implements AutoCloseable {
@@ -54,13 +59,15 @@ final class ImportedRegistry implements AutoCloseable {
 	private final Home home;
 
 	/**
-	 * How many instances are written together. A round imports about one batch of new
-	 * services, and writes one batch of each large service, so that changes of the other
-	 * services do not wait for a whole import.
+	 * The number of instances that are written together. A round imports about one batch
+	 * of new services, and writes one batch of each large service, so that changes of the
+	 * other services do not wait for a whole import.
 	 */
 	private final int batchSize;
 
-	/** How long instances stay if no replica renews them. */
+	/**
+	 * The time for which imported instances stay registered if no replica renews them.
+	 */
 	private final Duration ttl;
 
 	private final TaskThread thread = new TaskThread("roster-import");
@@ -68,7 +75,10 @@ final class ImportedRegistry implements AutoCloseable {
 	/** The services that this replica has brought up to date before. */
 	private final Set<String> followed = new HashSet<>();
 
-	/** What * leaves out. A service stays here while its instances restart. */
+	/**
+	 * The services that the wildcard excludes because they run locally. A service stays
+	 * in this set while its instances restart.
+	 */
 	private final Set<String> own = new HashSet<>();
 
 	private long renewed;
@@ -80,11 +90,16 @@ final class ImportedRegistry implements AutoCloseable {
 		this.instances = new ImportedInstances(home.registrations(), home.registrations()::withdraw);
 		this.home = home;
 		this.batchSize = batchSize;
-		// A centre may live on thousands of instances of its reserve.
+		// A data centre may depend on thousands of instances from its reserve.
 		this.ttl = Duration.ofMinutes(registry.isReserve() ? 10 : 2);
 		this.renewed = System.nanoTime() - this.ttl.toNanos();
 	}
 
+	/**
+	 * Starts the periodic import rounds on a background thread.
+	 * @param loaded returns whether the local state is loaded; rounds are skipped until
+	 * then
+	 */
 	void start(BooleanSupplier loaded) {
 		this.thread.repeat(() -> {
 			boolean hasWork = loaded.getAsBoolean();
@@ -94,7 +109,12 @@ final class ImportedRegistry implements AutoCloseable {
 		}, Duration.ofMillis((this.remote instanceof StreamedRegistry) ? 200 : 1_000));
 	}
 
-	/** Returns whether the next round should follow without a pause. */
+	/**
+	 * Runs one import round. Reads the remote instances, and renews, registers or removes
+	 * the imported instances of the services assigned to this replica. For a reserve,
+	 * also updates the {@link ReserveStore}.
+	 * @return whether work remains, so that the next round should follow without a pause
+	 */
 	boolean round() {
 		Map<String, Set<RegistrationKey>> here = byService(this.home.imported());
 		Set<String> services = new TreeSet<>(this.remote.services());
@@ -105,9 +125,10 @@ final class ImportedRegistry implements AutoCloseable {
 		this.followed.retainAll(services);
 		Map<String, Map<String, InstanceData>> lists = new HashMap<>();
 		for (String service : services) {
-			// Also between two services that answer slowly.
+			// Renew between services too, because each response may be slow.
 			renewIfDue(services, here);
-			// Each replica asks, so that each can report a failure.
+			// Every replica reads the service, so that every replica can report a
+			// failure.
 			Map<String, InstanceData> there = isOwn(service) ? Map.of() : this.remote.instances(service);
 			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
 			if (!holds(service)) {
@@ -129,12 +150,17 @@ final class ImportedRegistry implements AutoCloseable {
 		return register(services, (service) -> copies(service, here.getOrDefault(service, Set.of())), here);
 	}
 
-	/** The key of an imported instance, whose record has these fields. */
+	/**
+	 * Returns the key of an imported instance, given the fields of its registration
+	 * record.
+	 */
 	static RegistrationKey key(JsonNode fields) {
 		return new RegistrationKey(RemoteRegistry.CLIENT, fields.path(FROM).asString(""), fields.path(ID).asString(""));
 	}
 
-	/** Leaves out the instances of other imports. */
+	/**
+	 * Groups the keys by service name, omitting the keys that belong to other imports.
+	 */
 	private Map<String, Set<RegistrationKey>> byService(Collection<RegistrationKey> keys) {
 		String prefix = from("");
 		return keys.stream()
@@ -142,15 +168,26 @@ final class ImportedRegistry implements AutoCloseable {
 			.collect(Collectors.groupingBy((key) -> key.scope().substring(prefix.length()), Collectors.toSet()));
 	}
 
-	/** The registry and the service, as a text that no other import has. */
+	/**
+	 * Returns the scope of a service's registration keys. The scope consists of the
+	 * registry's URL, the name of the reserve if any, and the service, and is unique to
+	 * this import.
+	 */
 	private String from(String service) {
 		return this.registry.url() + (this.registry.isReserve() ? "#" + this.registry.reserve() : "") + " " + service;
 	}
 
+	/**
+	 * Returns whether this replica is responsible for importing the service.
+	 */
 	private boolean holds(String service) {
 		return this.home.holds().test("import " + from(service));
 	}
 
+	/**
+	 * Renews the imported instances of the services assigned to this replica, if a sixth
+	 * of the TTL has passed since the last renewal.
+	 */
 	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> here) {
 		if (System.nanoTime() - this.renewed >= this.ttl.toNanos() / 6) {
 			this.renewed = System.nanoTime();
@@ -161,6 +198,15 @@ final class ImportedRegistry implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Registers and removes instances in batches, so that the services assigned to this
+	 * replica match the desired lists. After about one batch of first-time imports,
+	 * defers further new services to the next round.
+	 * @param services the services to consider
+	 * @param lists returns the desired instances of a service, keyed by id
+	 * @param here the keys of the instances already imported, by service
+	 * @return whether work remains for an immediate next round
+	 */
 	private boolean register(Set<String> services, Function<String, Map<String, InstanceData>> lists,
 			Map<String, Set<RegistrationKey>> here) {
 		ImportBatch batch = new ImportBatch(this.instances, this.batchSize);
@@ -177,7 +223,7 @@ final class ImportedRegistry implements AutoCloseable {
 				continue;
 			}
 			if (this.home.registrations().isCrowded()) {
-				// Written at once, so that no more services lose copies than must.
+				// Write immediately, so that as few services as possible lose copies.
 				this.instances.takePart(registrations(service, there), keys);
 			}
 			else {
@@ -188,15 +234,20 @@ final class ImportedRegistry implements AutoCloseable {
 		return hasMore || firstImports >= this.batchSize;
 	}
 
-	/** Most rounds change nothing, so they build no registrations. */
+	/**
+	 * Returns whether this replica has registered exactly the desired instances, with
+	 * their current data. Most rounds change nothing, and this check saves them from
+	 * building registrations.
+	 */
 	private boolean isCurrent(Set<RegistrationKey> here, Map<String, InstanceData> there) {
 		return here.size() == there.size()
 				&& here.stream().allMatch((key) -> this.instances.has(key, there.get(key.id())));
 	}
 
 	/**
-	 * Returns this replica's services, the smallest first. In a crowded list, the
-	 * services with the most copies come first, because they must make room.
+	 * Returns the services assigned to this replica, smallest first. If a list of znodes
+	 * in ZooKeeper is nearly full, the services with the most copies come first instead,
+	 * because they must make room.
 	 */
 	private List<String> heldInOrder(Set<String> services, Function<String, Map<String, InstanceData>> lists,
 			Map<String, Set<RegistrationKey>> here) {
@@ -210,18 +261,29 @@ final class ImportedRegistry implements AutoCloseable {
 		return held.stream().sorted(Comparator.comparingInt((service) -> ranks.getOrDefault(service, 0))).toList();
 	}
 
-	/** While a list is crowded, each round halves the copies of a service. */
+	/**
+	 * Returns the reserve instances that should be registered for a service, which are
+	 * none while it has a usable local instance. If a list of znodes in ZooKeeper is
+	 * nearly full, omits half of the currently registered copies, so that each round
+	 * halves them.
+	 */
 	private Map<String, InstanceData> copies(String service, Set<RegistrationKey> here) {
 		Map<String, InstanceData> copies = isAtHome(service) ? Map.of()
 				: this.home.reserves().read(service, this.registry.reserve());
 		if (this.home.registrations().isCrowded()) {
-			// The next round asks for them again, and logs the refusal.
+			// The next round tries to register the omitted copies, and logs the
+			// rejection.
 			copies = new HashMap<>(copies);
 			here.stream().skip(here.size() / 2).map(RegistrationKey::id).forEach(copies::remove);
 		}
 		return copies;
 	}
 
+	/**
+	 * Returns whether the wildcard excludes a service because it has, or once had, local
+	 * instances. Remembers and logs a new exclusion. Reserves and explicitly named
+	 * services are never excluded.
+	 */
 	private boolean isOwn(String service) {
 		if (this.registry.isReserve() || this.registry.services().contains(service)) {
 			return false;
@@ -236,7 +298,9 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	/**
-	 * Viewers get only Roster's own words: the text of an exception may have the token.
+	 * Returns the services that cannot be read, registered or completely stored as a
+	 * reserve, each with a reason. Exception messages are replaced with a reference to
+	 * the log, because viewers can read the result and a message may contain the token.
 	 */
 	Stream<FailingImport> failures() {
 		Map<String, String> reasons = new TreeMap<>();
@@ -254,15 +318,26 @@ final class ImportedRegistry implements AutoCloseable {
 		return reasons.entrySet().stream().map((each) -> new FailingImport(url, each.getKey(), each.getValue()));
 	}
 
+	/**
+	 * Returns the instances of a service in the local directory, including imported ones.
+	 */
 	private Stream<Instance> listed(String service) {
 		return this.home.directory().instances(service).instances().stream();
 	}
 
+	/**
+	 * Returns whether the service has a routable instance that is neither suspect nor a
+	 * copy from a reserve.
+	 */
 	private boolean isAtHome(String service) {
 		return listed(service).anyMatch((instance) -> instance.routable() && !instance.suspect()
 				&& !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY));
 	}
 
+	/**
+	 * Converts the remote instances of a service into registrations, without writing
+	 * them.
+	 */
 	private Map<RegistrationKey, ClientRegistration> registrations(String service, Map<String, InstanceData> there) {
 		String from = from(service);
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
@@ -272,7 +347,10 @@ final class ImportedRegistry implements AutoCloseable {
 		return all;
 	}
 
-	/** Empty for an import that is no reserve. */
+	/**
+	 * Returns the API view of the remote data centre and its services, or an empty result
+	 * if this import is not a reserve.
+	 */
 	Optional<ReservesView.Centre> view() {
 		if (!this.registry.isReserve() || !(this.remote instanceof StreamedRegistry stream)) {
 			return Optional.empty();
@@ -294,13 +372,13 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	/**
-	 * This registry.
+	 * The parts of the local registry that an import uses.
 	 *
-	 * @param directory its lists
-	 * @param registrations registers instances
-	 * @param imported what any replica has imported
-	 * @param reserves keeps the reserves
-	 * @param holds whether a task with this name is this replica's
+	 * @param directory the local lists of instances
+	 * @param registrations registers the imported instances
+	 * @param imported the keys of the instances that any replica has imported
+	 * @param reserves the store of the reserves
+	 * @param holds tests whether the task with a given name is assigned to this replica
 	 */
 	record Home(Directory directory, Registrations registrations, Collection<RegistrationKey> imported,
 			ReserveStore reserves, Predicate<String> holds) {

@@ -30,18 +30,24 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Registers the instances of other registries here. Each registry has a thread, so that a
- * slow one does not delay the others.
+ * Imports the instances of all configured remote registries, and reports the state of the
+ * reserves. Each registry has its own thread, so that a slow registry does not delay the
+ * others.
  */
 @Component
 public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
-	/** Until then, a replica with the settings before may write a reserve again. */
+	/**
+	 * The delay before obsolete reserves are deleted. During a rolling update, a replica
+	 * with the previous settings may still write them again.
+	 */
 	private static final Duration ROLLING_UPDATE = Duration.ofMinutes(2);
 
 	private static final int BATCH_SIZE = 1_000;
 
-	/** What was imported, by any replica. */
+	/**
+	 * The keys of the instances that any replica has imported, by registration id.
+	 */
 	private final Map<String, RegistrationKey> imported = new ConcurrentHashMap<>();
 
 	private final List<ImportedRegistry> registries;
@@ -62,7 +68,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
 	private final MultiGauge meter;
 
-	/** For each service with a reserve, 1 while the service lives on it. */
+	/**
+	 * The gauge value of each service with a reserve: 1 while the reserve is in use,
+	 * otherwise 0.
+	 */
 	private volatile Map<String, Integer> used = Map.of();
 
 	private volatile boolean loaded;
@@ -87,6 +96,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		} : states.subscribe(this);
 	}
 
+	/**
+	 * Records or removes the key of an imported registration. Ignores other
+	 * registrations.
+	 */
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (RegistrationKey.clientOf(registrationId).equals(RemoteRegistry.CLIENT)) {
@@ -101,10 +114,17 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		this.loaded = true;
 	}
 
+	/**
+	 * Returns whether the registrations, the reserves and the directory are all loaded.
+	 */
 	boolean isLoaded() {
 		return this.loaded && this.store.isLoaded() && this.directory.loaded();
 	}
 
+	/**
+	 * Starts the imports, and schedules the deletion of obsolete reserves and the
+	 * periodic check for changes.
+	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
 		this.registries.forEach((registry) -> registry.start(this::isLoaded));
@@ -112,6 +132,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		this.thread.repeat(this::tell, Duration.ofSeconds(1));
 	}
 
+	/**
+	 * Deletes the reserves of data centres that are no longer configured, and retries
+	 * later if any remain.
+	 */
 	private void deleteFormerReserves() {
 		if (!this.store.keepOnly(this.centres)) {
 			this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
@@ -119,8 +143,8 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	}
 
 	/**
-	 * The reserves as this replica knows them.
-	 * @return a view
+	 * Returns the reserves and the failing imports.
+	 * @return the current state on this replica
 	 */
 	public ReservesView reserves() {
 		return new ReservesView(this.registries.stream().flatMap((registry) -> registry.view().stream()).toList(),
@@ -128,15 +152,20 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	}
 
 	/**
-	 * Follows the reserves.
-	 * @param listener runs within a second of a change; it must not block
-	 * @return ends it
+	 * Registers a listener for changes of the reserves and of the failing imports.
+	 * @param listener the listener, which runs within a second of a change and must not
+	 * block
+	 * @return the subscription, which removes the listener when it is closed
 	 */
 	public Subscription onChange(Runnable listener) {
 		this.listeners.add(listener);
 		return () -> this.listeners.remove(listener);
 	}
 
+	/**
+	 * Updates the gauge if the data is loaded, and notifies the listeners if the reserves
+	 * have changed since the last notification.
+	 */
 	private void tell() {
 		boolean isKnown = isLoaded();
 		ReservesView now = reserves();
@@ -149,6 +178,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Updates the gauge values, and registers the rows again if the set of services has
+	 * changed.
+	 */
 	private void measure(ReservesView reserves) {
 		Set<String> before = this.used.keySet();
 		this.used = reserves.centres()

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * Asks for named services, one by one. A proxy in front of a team's registry may pass no
- * other call.
+ * A {@link RemoteRegistry} that polls each configured service with a separate request. A
+ * proxy in front of a team's registry might allow no other requests.
  */
 @Slf4j
 @RequiredArgsConstructor
@@ -45,6 +45,10 @@ final class PolledRegistry implements RemoteRegistry {
 		return Set.copyOf(this.registry.services());
 	}
 
+	/**
+	 * Fetches the instances of a service. On failure, records the reason and returns
+	 * {@code null}. Logs only the first failure and the recovery.
+	 */
 	@Override
 	public @Nullable Map<String, InstanceData> instances(String service) {
 		try {
@@ -66,6 +70,11 @@ final class PolledRegistry implements RemoteRegistry {
 		return null;
 	}
 
+	/**
+	 * Requests the instances of a service over HTTP, and returns the importable instances
+	 * by id.
+	 * @throws IOException if the request fails or the status is not 200
+	 */
 	private Map<String, InstanceData> read(String service) throws IOException, InterruptedException {
 		String path = "/services/" + URLEncoder.encode(service, StandardCharsets.UTF_8).replace("+", "%20");
 		HttpResponse<byte[]> answer = BoundedCall.send(this.http.get(),

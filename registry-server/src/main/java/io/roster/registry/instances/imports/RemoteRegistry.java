@@ -10,24 +10,34 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What another registry-server lists. */
+/**
+ * Read access to the services and instances of another registry-server.
+ */
 interface RemoteRegistry extends AutoCloseable {
 
-	/** How imported instances are registered. */
+	/**
+	 * The client name under which imported instances are registered.
+	 */
 	String CLIENT = "import";
 
 	JsonMapper JSON = JsonMapper.builder().build();
 
-	/** Begins a round, and names the services that may have instances. */
+	/**
+	 * Returns the names of the services that may have instances. Called at the start of
+	 * each import round.
+	 */
 	Set<String> services();
 
 	/**
-	 * The instances of a service. May block.
-	 * @return by their ids; {@code null} while they are unknown
+	 * Returns the instances of a service. May block.
+	 * @return the instances by id, or {@code null} if they are currently unknown
 	 */
 	@Nullable Map<String, InstanceData> instances(String service);
 
-	/** Why services cannot be read, by their names; * for all. Thread-safe. */
+	/**
+	 * Returns the reasons why services cannot be read, keyed by service name, or by
+	 * {@code *} for all services. This method is thread-safe.
+	 */
 	Map<String, String> failures();
 
 	@Override
@@ -35,8 +45,9 @@ interface RemoteRegistry extends AutoCloseable {
 	}
 
 	/**
-	 * Adds an instance that can be called. One that the other registry has imported
-	 * itself is left out, or two registries would keep it for each other.
+	 * Parses an instance and adds it to the map under its id. Skips an instance without
+	 * an address. Also skips an instance that the remote registry has itself imported,
+	 * because two registries would otherwise keep it alive for each other.
 	 */
 	static void add(JsonNode instance, Map<String, InstanceData> instances) {
 		if (instance.path("address").isString() && !instance.path("registeredBy").asString("").equals(CLIENT)) {

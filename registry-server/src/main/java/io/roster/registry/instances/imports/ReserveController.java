@@ -8,7 +8,9 @@ import lombok.RequiredArgsConstructor;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The reserves of this registry. */
+/**
+ * REST controller that lists the reserves in other data centres and the failing imports.
+ */
 @Tag(name = "Services")
 @RestController
 @RequiredArgsConstructor

@@ -27,17 +27,25 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
- * The znodes of all reserves. They are persistent, and need no heartbeat. So neither a
- * cut nor a restart writes anything, or reaches a caller.
+ * Stores the reserves, which are the fallback instances in other data centres, in one
+ * znode for each service and data centre.
+ * <p>
+ * The znodes are persistent and need no heartbeat, so neither a network partition nor a
+ * restart causes a write or affects a caller.
  */
 @Slf4j
 final class ReserveStore implements AutoCloseable {
 
 	private final Mirror mirror;
 
-	/** By path, what was parsed or formatted last. */
+	/**
+	 * The most recently parsed content of each znode, keyed by path.
+	 */
 	private final Map<String, Stored> stored = new ConcurrentHashMap<>();
 
+	/**
+	 * The most recently serialized content of each znode, keyed by path.
+	 */
 	private final Map<String, Formatted> formatted = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean failing = new AtomicBoolean();
@@ -50,6 +58,9 @@ final class ReserveStore implements AutoCloseable {
 		return this.mirror.snapshot().loaded();
 	}
 
+	/**
+	 * Returns the reserve znodes of all services and data centres.
+	 */
 	private Stream<Node> nodes() {
 		Snapshot snapshot = this.mirror.snapshot();
 		return snapshot.children(ReserveFormat.ROOT)
@@ -57,11 +68,16 @@ final class ReserveStore implements AutoCloseable {
 			.flatMap((service) -> snapshot.children(service.path()).stream());
 	}
 
-	/** The services that have a reserve in a centre, in order. */
+	/**
+	 * Returns the sorted names of the services that have a reserve in the data centre.
+	 */
 	List<String> services(String centre) {
 		return nodes().filter((node) -> node.name().equals(centre)).map(ReserveStore::service).toList();
 	}
 
+	/**
+	 * Extracts the service name from the path of a reserve znode.
+	 */
 	private static String service(Node centre) {
 		return centre.path().substring(ReserveFormat.ROOT.length() + 1, centre.path().lastIndexOf('/'));
 	}
@@ -70,7 +86,10 @@ final class ReserveStore implements AutoCloseable {
 		return ReserveFormat.ROOT + "/" + service + "/" + centre;
 	}
 
-	/** The instances by their ids: the same map until they change. */
+	/**
+	 * Returns the instances of a reserve by id, or an empty map if there is no reserve.
+	 * Returns the same cached map until the znode changes.
+	 */
 	Map<String, InstanceData> read(String service, String centre) {
 		String path = path(service, centre);
 		Node node = this.mirror.snapshot().node(path).orElse(null);
@@ -80,7 +99,9 @@ final class ReserveStore implements AutoCloseable {
 	}
 
 	/**
-	 * Writes what differs, and blocks for that. What fails is written by the next call.
+	 * Writes those of the given reserves that have changed, and blocks until the writes
+	 * have ended. A failure is logged rather than thrown, and the next call retries the
+	 * write.
 	 */
 	void write(String centre, Map<String, Map<String, InstanceData>> services) {
 		ImportedInstances.writeAll(services.entrySet(), (each) -> write(each.getKey(), centre, each.getValue()),
@@ -91,6 +112,11 @@ final class ReserveStore implements AutoCloseable {
 				});
 	}
 
+	/**
+	 * Writes the reserve of one service if it differs from the znode, or deletes the
+	 * znode if there are no instances to store. The future completes when the mirror
+	 * shows the change.
+	 */
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private CompletableFuture<?> write(String service, String centre, Map<String, InstanceData> instances) {
 		String path = path(service, centre);
@@ -107,18 +133,25 @@ final class ReserveStore implements AutoCloseable {
 			.thenRun(() -> this.failing.set(false)));
 	}
 
-	/** How many instances did not fit when this replica last wrote a reserve. */
+	/**
+	 * Returns the number of instances that did not fit into the znode when this replica
+	 * last wrote the reserve.
+	 */
 	int missing(String service, String centre) {
 		Formatted last = this.formatted.get(path(service, centre));
 		return (last != null) ? last.written().missing() : 0;
 	}
 
+	/**
+	 * Creates a missing reserve znode with its parents, or updates an existing znode.
+	 * Empty data deletes an existing znode, and also its parent if that becomes empty.
+	 */
 	private CompletableFuture<Reply> change(String path, boolean exists, byte[] data) {
 		Znodes znodes = Znodes.inStepWith(this.mirror);
 		String parent = path.substring(0, path.lastIndexOf('/'));
 		if (!exists) {
-			// Usually just these two znodes are missing. Each step of ensure is a
-			// transaction.
+			// Usually only these two znodes are missing. Try them in one transaction
+			// first, because ensure needs a transaction for each level.
 			Op service = znodes.creation(parent, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 			Op centre = znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 			return znodes.commit(List.of(service, centre))
@@ -129,13 +162,13 @@ final class ReserveStore implements AutoCloseable {
 		if (data.length > 0) {
 			return znodes.commit(List.of(Op.setData(path, data, Znodes.ANY)));
 		}
-		// The service's own znode stays while another centre is below it.
+		// Deleting the parent fails harmlessly if it contains another data centre.
 		return znodes.delete(path).thenCompose((reply) -> znodes.delete(parent).thenApply((ignored) -> reply));
 	}
 
 	/**
-	 * Deletes the reserves of centres that are no longer imported.
-	 * @return whether none is left
+	 * Deletes the reserves of all data centres except the given ones.
+	 * @return whether the store is loaded and no other reserves remain
 	 */
 	boolean keepOnly(Set<String> centres) {
 		nodes().filter((node) -> !centres.contains(node.name()))

@@ -26,8 +26,9 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 
 /**
- * Follows the stream of all services. Its lists are unknown while the stream is broken or
- * silent, and while the other registry has lost its ZooKeeper. Nothing blocks.
+ * A non-blocking {@link RemoteRegistry} that subscribes to the event stream of all
+ * services. The instances are unknown while the stream is broken or silent, and while the
+ * remote registry is disconnected from its ZooKeeper.
  */
 @Slf4j
 @RequiredArgsConstructor
@@ -37,14 +38,18 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	private static final long USUAL_HEARTBEAT_MS = 5_000;
 
-	/** A stream is dead if so many heartbeats stay away. */
+	/**
+	 * The number of missed heartbeats after which a stream is considered dead.
+	 */
 	private static final int SILENT_HEARTBEATS = 3;
 
 	private final ImportProperties.Registry registry;
 
 	private final BundleHttpClient http;
 
-	/** The fields are guarded by this. */
+	/**
+	 * The current connection, if any. All mutable fields are guarded by {@code this}.
+	 */
 	private @Nullable Events events;
 
 	private long openedAt = System.nanoTime() - RETRY_NANOS;
@@ -53,6 +58,11 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	private @Nullable String problem;
 
+	/**
+	 * Returns the names of the services received on the current connection. First closes
+	 * a connection that has been silent for too long, and opens a connection if there is
+	 * none, at most once a second.
+	 */
 	@Override
 	public synchronized Set<String> services() {
 		if (this.events != null && System.nanoTime() - this.events.heardAt > this.events.patienceNanos) {
@@ -66,6 +76,10 @@ final class StreamedRegistry implements RemoteRegistry {
 		return (this.events != null) ? Set.copyOf(this.events.lists.keySet()) : Set.of();
 	}
 
+	/**
+	 * Returns the received instances of a service. Returns {@code null} if the stream is
+	 * disconnected or stale, or if the snapshot of the service may still arrive.
+	 */
 	@Override
 	public synchronized @Nullable Map<String, InstanceData> instances(String service) {
 		if (this.events == null || this.staleSince != null) {
@@ -79,11 +93,18 @@ final class StreamedRegistry implements RemoteRegistry {
 		return (this.problem != null) ? Map.of("*", this.problem) : Map.of();
 	}
 
-	/** Since when the lists may be outdated; {@code null} while they are current. */
+	/**
+	 * Returns the time since which the lists may be outdated, or {@code null} if they are
+	 * current.
+	 */
 	synchronized @Nullable Instant staleSince() {
 		return this.staleSince;
 	}
 
+	/**
+	 * Closes a failed connection and marks the lists as stale. Does nothing if the
+	 * connection is no longer the current one.
+	 */
 	private synchronized void fail(Events failed, String reason) {
 		if (failed.equals(this.events)) {
 			close();
@@ -91,6 +112,10 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 	}
 
+	/**
+	 * Marks the lists as stale for the given reason, or as current if the reason is
+	 * {@code null}. Logs the beginning and the end of a problem.
+	 */
 	private void setStale(@Nullable String reason) {
 		if (reason != null && this.problem == null) {
 			log.warn("The instances of all services cannot be read from {}, so the last ones stay: {}",
@@ -112,16 +137,25 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 	}
 
-	/** One connection. It begins with a snapshot of each service. */
+	/**
+	 * One connection to the event stream, which begins with a snapshot of each service.
+	 */
 	private final class Events implements Flow.Subscriber<String> {
 
-		/** A changed list is replaced, so that a reader sees a change at a glance. */
+		/**
+		 * The instances by service and id. The map of a service is replaced rather than
+		 * modified, so that readers can detect a change by identity.
+		 */
 		private final Map<String, Map<String, InstanceData>> lists = new HashMap<>();
 
-		/** Whether all snapshots have come: then other services have no instances. */
+		/**
+		 * Whether all snapshots have arrived, so that a missing service has no instances.
+		 */
 		private boolean complete;
 
-		/** How many heartbeats in a row were not stale. */
+		/**
+		 * The number of consecutive heartbeats that were not stale.
+		 */
 		private long currentHeartbeats;
 
 		private volatile long heardAt = System.nanoTime();
@@ -134,10 +168,18 @@ final class StreamedRegistry implements RemoteRegistry {
 
 		private String name = "";
 
+		/**
+		 * Returns the tolerated silence in nanoseconds: three heartbeat intervals of at
+		 * least a second each.
+		 */
 		private static long patience(long heartbeatMs) {
 			return TimeUnit.MILLISECONDS.toNanos(SILENT_HEARTBEATS * Math.max(heartbeatMs, 1_000));
 		}
 
+		/**
+		 * Requests the stream asynchronously, and adopts the heartbeat interval of the
+		 * response. Any end of the response counts as a failure of this connection.
+		 */
 		void open() {
 			HttpRequest request = StreamedRegistry.this.registry.request("/stream")
 				.header(HttpHeaders.ACCEPT, MediaType.TEXT_EVENT_STREAM_VALUE)
@@ -166,7 +208,11 @@ final class StreamedRegistry implements RemoteRegistry {
 			subscription.request(Long.MAX_VALUE);
 		}
 
-		/** Roster writes the data of an event in one line. */
+		/**
+		 * Processes one line of the stream, and fails the connection if the line is
+		 * malformed. A data line is handled immediately, because Roster writes the data
+		 * of an event on a single line.
+		 */
 		@Override
 		public void onNext(String line) {
 			this.heardAt = System.nanoTime();
@@ -183,6 +229,11 @@ final class StreamedRegistry implements RemoteRegistry {
 			}
 		}
 
+		/**
+		 * Applies the data of an event to the stale state, the completeness flag and, if
+		 * the service is imported, its instances. Ignores overflow events and the events
+		 * of a closed connection.
+		 */
 		private void take(JsonNode data) {
 			synchronized (StreamedRegistry.this) {
 				if (!equals(StreamedRegistry.this.events) || this.name.equals("overflow")) {
@@ -205,6 +256,10 @@ final class StreamedRegistry implements RemoteRegistry {
 			}
 		}
 
+		/**
+		 * Applies a snapshot, or an added, updated or removed instance, to the list of a
+		 * service. An empty list is dropped once all snapshots have arrived.
+		 */
 		private void change(String service, JsonNode data) {
 			Map<String, InstanceData> list = new HashMap<>();
 			if (this.name.equals("snapshot")) {
@@ -220,14 +275,18 @@ final class StreamedRegistry implements RemoteRegistry {
 			this.lists.compute(service, (key, before) -> (list.isEmpty() && this.complete) ? null : list);
 		}
 
+		/**
+		 * Does nothing, because {@link #open()} handles the failure of the response.
+		 */
 		@Override
 		public void onError(Throwable failure) {
-			// The answer ends with it.
 		}
 
+		/**
+		 * Does nothing, because {@link #open()} handles the end of the response.
+		 */
 		@Override
 		public void onComplete() {
-			// As above.
 		}
 
 	}

@@ -31,7 +31,10 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The lanes, with their instances and their shares. */
+/**
+ * REST controller that lists the lanes with their instances, and sets their shares of the
+ * traffic.
+ */
 @Tag(name = "Lanes", description = "Instances that get only the requests of their lane.")
 @RestController
 @RequestMapping("/api/v1/lanes")
@@ -70,6 +73,10 @@ class LaneController {
 			.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
 	}
 
+	/**
+	 * Returns the instances of each lane, sorted by lane name. Fails with status 503 if
+	 * the directory has not been loaded yet.
+	 */
 	private SortedMap<String, List<InstanceView>> instances() {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);

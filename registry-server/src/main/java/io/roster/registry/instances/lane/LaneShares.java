@@ -26,8 +26,9 @@ import org.apache.zookeeper.Op;
 import org.springframework.stereotype.Component;
 
 /**
- * The shares of all lanes. They are one znode, so that two operators at once cannot give
- * away more than 100%.
+ * Reads and writes the percentage of requests that each lane receives. All shares are
+ * stored in one znode, so that concurrent operators cannot assign more than 100% in
+ * total.
  */
 @Component
 public class LaneShares {
@@ -45,27 +46,35 @@ public class LaneShares {
 	}
 
 	/**
-	 * The shares that this replica knows.
-	 * @return none before they have been read
+	 * Returns the shares from the local mirror.
+	 * @return the shares, which are empty until they have been loaded
 	 */
 	public Shares get() {
 		return Shares.in(this.mirror.snapshot());
 	}
 
 	/**
-	 * Follows the shares.
-	 * @param change runs on ZooKeeper's event thread, which it must not block
-	 * @return ends it
+	 * Registers a listener for changes of the shares.
+	 * @param change the listener, which runs on ZooKeeper's event thread and must not
+	 * block
+	 * @return the subscription, which removes the listener when it is closed
 	 */
 	public Subscription onChange(Runnable change) {
 		return this.mirror.subscribe((event) -> change.run());
 	}
 
+	/**
+	 * Fails with status 503 if the shares have not been loaded yet.
+	 */
 	void requireLoaded() {
 		Problem.requireLoaded(this.mirror.snapshot().loaded(), this.mirror::refusal);
 	}
 
-	/** Writes a share, together with the record of the change. */
+	/**
+	 * Sets the share of a lane and records the change in the change log, creating the
+	 * znode if necessary. The future completes with all shares once the local mirror
+	 * shows the change.
+	 */
 	CompletableFuture<Shares> set(String lane, BigDecimal percent, boolean hasInstances, Author author) {
 		Znodes znodes = Znodes.of(this.coordination);
 		return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
@@ -75,6 +84,11 @@ public class LaneShares {
 			.thenCompose((shares) -> this.mirror.caughtUp().thenApply((done) -> shares));
 	}
 
+	/**
+	 * Reads the shares, and writes the new share and its change log entry in one
+	 * transaction. Retries after a concurrent modification. Rejects an invalid
+	 * percentage, and a share of 0 for an unknown lane while another lane has a share.
+	 */
 	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, boolean hasInstances,
 			Author author) {
 		return znodes.read(Shares.PATH).thenApply(Reply::node).thenCompose((node) -> {

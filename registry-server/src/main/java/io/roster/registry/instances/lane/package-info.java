@@ -1,6 +1,6 @@
 /**
- * Shows the lanes, and keeps their shares. Gateways read the shares from ZooKeeper
- * themselves. Begin with {@code LaneShares}.
+ * Lists the lanes, and stores their shares of the traffic. Gateways read the shares
+ * directly from ZooKeeper. Begin with {@code LaneShares}.
  */
 @NullMarked
 package io.roster.registry.instances.lane;
