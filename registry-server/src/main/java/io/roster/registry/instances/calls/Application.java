@@ -55,12 +55,16 @@ final class Application {
 	Application(String name, Stream<CallReport> reports, List<Instance> listed) {
 		// The znode of a lost session stays for a while. Only the newest report counts.
 		Map<String, CallReport> newest = new HashMap<>();
-		reports.sorted(Comparator.comparingLong(CallReport::created))
-			.forEach((report) -> newest.put(report.caller().instance(), report));
-		newest.values().stream().flatMap((report) -> report.calls().stream()).forEach((call) -> {
-			this.calls.merge(call.service(), new CallSum(1, call.state(), call.failed()), CallSum::plus);
-			this.callers.merge(call.service(), call.idle() ? 0 : 1, Integer::sum);
-		});
+		for (CallReport report : reports.sorted(Comparator.comparingLong(CallReport::created)).toList()) {
+			newest.put(report.caller().instance(), report);
+		}
+		for (CallReport report : newest.values()) {
+			for (CallReport.Call call : report.calls()) {
+				this.calls.merge(call.service(), new CallSum(1, call.state(), call.failed()), CallSum::plus);
+				int activeCallers = call.idle() ? 0 : 1;
+				this.callers.merge(call.service(), activeCallers, Integer::sum);
+			}
+		}
 		this.name = name;
 		this.withEjections = newest.values().stream().filter((report) -> !report.ejected().isEmpty()).toList();
 		this.truncated = newest.values().stream().anyMatch(CallReport::truncated);
@@ -80,7 +84,10 @@ final class Application {
 	 */
 	private static String address(Instance instance) {
 		String host = String.valueOf(instance.address());
-		return (host.contains(":") ? "[" + host + "]" : host) + ":" + instance.port();
+		if (host.contains(":")) {
+			host = "[" + host + "]";
+		}
+		return host + ":" + instance.port();
 	}
 
 	/** The calls of all instances to one service, with the worst of their states. */

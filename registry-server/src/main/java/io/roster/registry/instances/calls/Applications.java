@@ -88,7 +88,13 @@ final class Applications {
 			Stream<CallReport> reports = this.paths.get(name).map(this.byPath::get);
 			Application now = new Application(name, reports, this.instances.apply(name));
 			boolean isGone = now.instances.isEmpty() && this.paths.get(name).findAny().isEmpty();
-			Application before = isGone ? this.sums.remove(name) : this.sums.put(name, now);
+			Application before;
+			if (isGone) {
+				before = this.sums.remove(name);
+			}
+			else {
+				before = this.sums.put(name, now);
+			}
 			updateIndexes(before, now);
 		}
 		return this.sums;
@@ -108,7 +114,9 @@ final class Applications {
 		if (now.reportsTrouble()) {
 			this.reportingTrouble.add(now);
 		}
-		if (isRegistered(before) != isRegistered(now)) {
+		boolean gainedFirstInstance = !isRegistered(before) && isRegistered(now);
+		boolean lostLastInstance = isRegistered(before) && !isRegistered(now);
+		if (gainedFirstInstance || lostLastInstance) {
 			this.registered = null;
 		}
 	}
@@ -142,13 +150,15 @@ final class Applications {
 	 */
 	Set<Application> witnesses() {
 		Set<Application> witnesses = new HashSet<>(this.reportingTrouble);
-		this.reportingTrouble.stream()
+		List<String> servicesWithEjections = this.reportingTrouble.stream()
 			.flatMap((application) -> application.withEjections.stream())
 			.flatMap((report) -> report.ejected().keySet().stream())
 			.map(CallReport.Target::service)
 			.distinct()
-			.flatMap(this.callers::get)
-			.forEach(witnesses::add);
+			.toList();
+		for (String service : servicesWithEjections) {
+			witnesses.addAll(this.callers.get(service).toList());
+		}
 		return witnesses;
 	}
 

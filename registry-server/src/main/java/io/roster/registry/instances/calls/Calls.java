@@ -77,7 +77,10 @@ public class Calls {
 			Problem.requireLoaded(this.view != null, this.mirror::refusal);
 		}
 		CallsView all = Objects.requireNonNull(this.view).obtain();
-		return ((service != null) ? all.about(service) : all).bounded();
+		if (service == null) {
+			return all.bounded();
+		}
+		return all.about(service).bounded();
 	}
 
 	/**
@@ -102,7 +105,11 @@ public class Calls {
 		boolean stale = this.mirror.stale() || this.directory.stale();
 		this.reports.take((data) -> this.applications.put(data.path(), CallReport.of(data)));
 		SingletonSupplier<CallsView> before = this.view;
-		if (!isLoaded || (!this.applications.hasChanges() && before != null && this.stale == stale)) {
+		if (!isLoaded) {
+			return;
+		}
+		boolean hasSameStaleness = this.stale == stale;
+		if (!this.applications.hasChanges() && before != null && hasSameStaleness) {
 			return;
 		}
 		if (before == null) {
@@ -120,7 +127,11 @@ public class Calls {
 			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold).view(isUp, stale));
 		this.view = now;
 		this.stale = stale;
-		if (!this.listeners.isEmpty() && (before == null || !now.obtain().equals(before.obtain()))) {
+		if (this.listeners.isEmpty()) {
+			return;
+		}
+		boolean viewChanged = before == null || !now.obtain().equals(before.obtain());
+		if (viewChanged) {
 			this.listeners.forEach(Runnable::run);
 		}
 	}

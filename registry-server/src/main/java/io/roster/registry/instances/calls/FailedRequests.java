@@ -28,15 +28,18 @@ record FailedRequests(int instances, int sumOfPercents, Figure worst) {
 	 */
 	static FailedRequests of(int percent, String reason, Instant since) {
 		int bounded = Math.min(percent, 100);
-		return (bounded > 0) ? new FailedRequests(1, bounded, new Figure(bounded, reason, since)) : NONE;
+		if (bounded <= 0) {
+			return NONE;
+		}
+		return new FailedRequests(1, bounded, new Figure(bounded, reason, since));
 	}
 
 	/**
 	 * Combines two groups of instances, keeping the report with the higher percentage.
 	 */
 	FailedRequests plus(FailedRequests other) {
-		return new FailedRequests(this.instances + other.instances, this.sumOfPercents + other.sumOfPercents,
-				(this.worst.percent() >= other.worst.percent()) ? this.worst : other.worst);
+		Figure worse = (this.worst.percent() >= other.worst.percent()) ? this.worst : other.worst;
+		return new FailedRequests(this.instances + other.instances, this.sumOfPercents + other.sumOfPercents, worse);
 	}
 
 	/**

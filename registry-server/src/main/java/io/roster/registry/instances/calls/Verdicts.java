@@ -61,9 +61,13 @@ final class Verdicts {
 	Verdicts(Collection<Application> all, int threshold) {
 		this.threshold = threshold;
 		this.applications = all;
-		all.forEach((each) -> each.callers.forEach((service, instances) -> count(each.name, service, instances)));
+		for (Application application : all) {
+			application.callers.forEach((service, instances) -> count(application.name, service, instances));
+		}
 		List<CallReport> reports = all.stream().flatMap((each) -> each.withEjections.stream()).toList();
-		reports.forEach((report) -> report.ejected().forEach((target, ejected) -> addVote(target, ejected)));
+		for (CallReport report : reports) {
+			report.ejected().forEach(this::addVote);
+		}
 		this.cutOff = reports.stream().filter(this::isCutOff).toList();
 		for (CallReport report : this.cutOff) {
 			report.active().forEach((call) -> count(report.caller().application(), call.service(), -1));
@@ -78,7 +82,8 @@ final class Verdicts {
 	 */
 	private void count(String application, String service, int instances) {
 		this.callers.merge(service, instances, Integer::sum);
-		this.voters.merge(service, isInLane(application) ? 0 : instances, Integer::sum);
+		int votingInstances = isInLane(application) ? 0 : instances;
+		this.voters.merge(service, votingInstances, Integer::sum);
 	}
 
 	private void addVote(Target target, Ejected ejected) {
@@ -128,7 +133,10 @@ final class Verdicts {
 		List<CallView> calls = new ArrayList<>();
 		for (Application application : this.applications) {
 			application.calls.forEach((service, sum) -> {
-				State state = isFailing(sum.failed()) ? sum.state().orWorse(State.FAILING) : sum.state();
+				State state = sum.state();
+				if (isFailing(sum.failed())) {
+					state = state.orWorse(State.FAILING);
+				}
 				calls.add(new CallView(application.name, service, sum.instances(), state, sum.failed().percent()));
 			});
 		}

@@ -20,7 +20,10 @@ class EventThreadHealthIndicator implements HealthIndicator {
 
 	@Override
 	public Health health() {
-		return (this.coordination.checkEventThread() ? Health.up() : Health.down()).build();
+		if (this.coordination.checkEventThread()) {
+			return Health.up().build();
+		}
+		return Health.down().build();
 	}
 
 }

@@ -65,15 +65,21 @@ class ServiceStream implements StreamSource {
 	public Runnable subscribe(Consumer<StreamEvent> events) {
 		AtomicBoolean first = new AtomicBoolean(true);
 		ServiceListener listener = (event) -> {
-			if (!first.getAndSet(false) || !event.revision().equals(this.lastEventId)) {
+			boolean clientHasSnapshot = first.getAndSet(false) && event.revision().equals(this.lastEventId);
+			if (!clientHasSnapshot) {
 				events.accept(toStreamEvent(event));
 			}
 			if (!this.complete) {
 				this.sent.add(event.service());
 			}
 		};
-		Subscription subscription = (this.service != null) ? this.directory.subscribe(this.service, listener)
-				: this.directory.subscribe(listener);
+		Subscription subscription;
+		if (this.service != null) {
+			subscription = this.directory.subscribe(this.service, listener);
+		}
+		else {
+			subscription = this.directory.subscribe(listener);
+		}
 		if (!beginsWithHeartbeat()) {
 			events.accept(heartbeat());
 		}
@@ -95,8 +101,10 @@ class ServiceStream implements StreamSource {
 				.stream()
 				.allMatch((each) -> this.sent.contains(each.name()));
 		}
-		HeartbeatView view = new HeartbeatView(stale || (all && !this.complete), this.directory.age().toMillis(),
-				all ? this.complete : null);
+		boolean awaitsSnapshots = all && !this.complete;
+		long ageMs = this.directory.age().toMillis();
+		Boolean completeFlag = all ? this.complete : null;
+		HeartbeatView view = new HeartbeatView(stale || awaitsSnapshots, ageMs, completeFlag);
 		return new StreamEvent("heartbeat", null, () -> view);
 	}
 

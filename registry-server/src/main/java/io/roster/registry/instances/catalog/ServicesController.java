@@ -65,7 +65,8 @@ class ServicesController {
 	 * and ends.
 	 */
 	private static ResponseEntity.BodyBuilder ok(String revision, boolean stale) {
-		String etag = "W/\"" + revision + (stale ? "-stale" : "") + "\"";
+		String suffix = stale ? "-stale" : "";
+		String etag = "W/\"" + revision + suffix + "\"";
 		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(etag);
 	}
 
@@ -89,7 +90,7 @@ class ServicesController {
 		}
 		if (!revision.matches("\\d{1,20}")) {
 			throw new InvalidRequestException("revision",
-					"revision is that of a list that was read before, a decimal number, and not '" + revision + "'.");
+					"revision must be the decimal revision of a list that was read before, but is '" + revision + "'.");
 		}
 		if (longest.toMillis() == 0 || !this.directory.instances(name).loaded()) {
 			return list(name);

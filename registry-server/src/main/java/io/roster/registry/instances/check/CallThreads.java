@@ -78,7 +78,7 @@ final class CallThreads implements AutoCloseable {
 			this.waiting.values().removeIf(Queue::isEmpty);
 		}
 		catch (RejectedExecutionException ex) {
-			log.debug("nothing is called here any more: this replica stops", ex);
+			log.debug("No more checks are started, because this replica is stopping", ex);
 		}
 		catch (Error ex) {
 			log.error("No thread could be started for the check of an instance", ex);
@@ -116,7 +116,13 @@ final class CallThreads implements AutoCloseable {
 	 */
 	private synchronized void ended(String principal) {
 		this.free++;
-		this.running.computeIfPresent(principal, (same, calls) -> (calls > 1) ? calls - 1 : null);
+		int remaining = this.running.getOrDefault(principal, 0) - 1;
+		if (remaining > 0) {
+			this.running.put(principal, remaining);
+		}
+		else {
+			this.running.remove(principal);
+		}
 		startCalls();
 	}
 

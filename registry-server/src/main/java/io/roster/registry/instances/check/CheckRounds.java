@@ -2,7 +2,6 @@ package io.roster.registry.instances.check;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -121,17 +120,33 @@ final class CheckRounds implements SmartLifecycle {
 		ClientState state = read.get();
 		Map<String, Round> before = this.rounds.getOrDefault(id, Map.of());
 		Map<String, Round> after = new HashMap<>();
-		String principal = (state != null) ? Objects.requireNonNullElse(state.principal(), "") : "";
-		for (HealthCheck check : (state != null) ? state.checks() : List.<HealthCheck>of()) {
-			Probe probe = check.probe();
-			if (probe != null) {
+		if (state != null) {
+			String principal = Objects.requireNonNullElse(state.principal(), "");
+			for (HealthCheck check : state.checks()) {
+				Probe probe = check.probe();
+				if (probe == null) {
+					continue;
+				}
 				Round round = before.get(check.id());
-				after.put(check.id(), (round != null && round.probe.equals(probe)) ? round.knowing(check)
-						: new Round(id, principal, check, probe));
+				if (round != null && round.probe.equals(probe)) {
+					after.put(check.id(), round.knowing(check));
+				}
+				else {
+					after.put(check.id(), new Round(id, principal, check, probe));
+				}
 			}
 		}
-		before.values().stream().filter((round) -> !after.containsValue(round)).forEach(Round::end);
-		this.rounds.compute(id, (key, old) -> after.isEmpty() ? null : after);
+		for (Round round : before.values()) {
+			if (!after.containsValue(round)) {
+				round.end();
+			}
+		}
+		if (after.isEmpty()) {
+			this.rounds.remove(id);
+		}
+		else {
+			this.rounds.put(id, after);
+		}
 	}
 
 	/**
@@ -145,12 +160,12 @@ final class CheckRounds implements SmartLifecycle {
 					task.run();
 				}
 				catch (RuntimeException | Error ex) {
-					log.error("The result of a check could not be looked at", ex);
+					log.error("The result of a check could not be processed", ex);
 				}
 			});
 		}
 		catch (RejectedExecutionException ex) {
-			log.debug("nothing is checked here any more: this replica stops", ex);
+			log.debug("No more checks are processed, because this replica is stopping", ex);
 		}
 	}
 
@@ -248,7 +263,11 @@ final class CheckRounds implements SmartLifecycle {
 			this.probe = probe;
 			// A client waits for the first result, so a new check runs immediately.
 			// Other checks are spread over their interval.
-			this.next = schedule((check.reports() == 0) ? 0 : ThreadLocalRandom.current().nextLong(probe.intervalMs()));
+			long delayMillis = 0;
+			if (check.reports() != 0) {
+				delayMillis = ThreadLocalRandom.current().nextLong(probe.intervalMs());
+			}
+			this.next = schedule(delayMillis);
 		}
 
 		/**
@@ -314,7 +333,10 @@ final class CheckRounds implements SmartLifecycle {
 				return;
 			}
 			Duration limit = Duration.ofMillis(this.probe.timeoutMs());
-			call(this.late, (this.late || limit.compareTo(QUICK) < 0) ? limit : QUICK, System.nanoTime());
+			if (!this.late && limit.compareTo(QUICK) > 0) {
+				limit = QUICK;
+			}
+			call(this.late, limit, System.nanoTime());
 		}
 
 		/**
@@ -324,7 +346,8 @@ final class CheckRounds implements SmartLifecycle {
 		 * @param due the {@link System#nanoTime()} at which this run began
 		 */
 		private void call(boolean slow, Duration limit, long due) {
-			(slow ? CheckRounds.this.slow : CheckRounds.this.quick).execute(this.principal, () -> {
+			CallThreads pool = slow ? CheckRounds.this.slow : CheckRounds.this.quick;
+			pool.execute(this.principal, () -> {
 				if (this.ended) {
 					return;
 				}
@@ -366,18 +389,31 @@ final class CheckRounds implements SmartLifecycle {
 				count(critical);
 			}
 			this.last = result.state();
-			boolean fails = critical && this.check.fails();
-			boolean starts = fails && System.nanoTime() - this.begun < START.toNanos();
-			this.rests = fails && this.late && !starts;
-			long rest = this.rests ? rest(Duration.ofNanos(System.nanoTime() - this.since)).toMillis() : 0;
-			long interval = starts ? Probe.SHORTEST.toMillis() : this.probe.intervalMs();
-			long since = Duration.ofNanos(System.nanoTime() - due).toMillis();
-			this.next = schedule(Math.max(rest, Math.max(interval - since, took.toMillis())));
+			scheduleNextRun(critical, took, due);
 			int needed = critical ? this.probe.failures() : this.probe.successes();
 			boolean news = this.check.state() != result.state() || this.check.reports() == 0;
 			if (this.row >= needed && news && !CheckRounds.this.massFailure.includes(this)) {
 				write(result);
 			}
+		}
+
+		/**
+		 * Schedules the run that follows a completed call. A failing instance is called
+		 * more often just after its registration. Later, it is called less often if it is
+		 * also slow.
+		 */
+		private void scheduleNextRun(boolean critical, Duration took, long due) {
+			boolean stillFailing = critical && this.check.fails();
+			boolean startingUp = stillFailing && System.nanoTime() - this.begun < START.toNanos();
+			this.rests = stillFailing && this.late && !startingUp;
+			long backoffMillis = 0;
+			if (this.rests) {
+				backoffMillis = rest(Duration.ofNanos(System.nanoTime() - this.since)).toMillis();
+			}
+			long intervalMillis = startingUp ? Probe.SHORTEST.toMillis() : this.probe.intervalMs();
+			long elapsedMillis = Duration.ofNanos(System.nanoTime() - due).toMillis();
+			long pauseMillis = Math.max(intervalMillis - elapsedMillis, took.toMillis());
+			this.next = schedule(Math.max(backoffMillis, pauseMillis));
 		}
 
 		/**

@@ -3,6 +3,7 @@ package io.roster.registry.instances.check;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -76,10 +77,13 @@ public final class CheckingReplicas implements AutoCloseable {
 	 * the znode of this replica was deleted.
 	 */
 	private void take(MirrorEvent event) {
-		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted
-				&& this.own.remove(deleted.node().name()) && deleted.node().name().equals(this.name)) {
-			// Somebody has deleted it by hand.
-			this.session.set(0);
+		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted) {
+			String deletedName = deleted.node().name();
+			boolean wasOwn = this.own.remove(deletedName);
+			if (wasOwn && deletedName.equals(this.name)) {
+				// The znode was deleted manually.
+				this.session.set(0);
+			}
 		}
 		joinIfAbsent();
 	}
@@ -142,13 +146,15 @@ public final class CheckingReplicas implements AutoCloseable {
 	 * @return {@code true} if the registration or task is assigned to this replica
 	 */
 	public boolean hold(String registrationId) {
-		return Znodes.inStepWith(this.replicas).session() != 0 && this.replicas.snapshot()
+		if (Znodes.inStepWith(this.replicas).session() == 0) {
+			return false;
+		}
+		Optional<String> assignedReplica = this.replicas.snapshot()
 			.children(ROOT)
 			.stream()
 			.map(Node::name)
-			.max(Comparator.comparingInt((replica) -> mixed(replica.hashCode() ^ registrationId.hashCode())))
-			.filter(this.own::contains)
-			.isPresent();
+			.max(Comparator.comparingInt((replica) -> mixed(replica.hashCode() ^ registrationId.hashCode())));
+		return assignedReplica.isPresent() && this.own.contains(assignedReplica.get());
 	}
 
 	/**

@@ -37,9 +37,20 @@ record ProbeAddresses(boolean loopback, IntPredicate own) {
 	 */
 	boolean allow(InetAddress resolved, int port) throws IOException {
 		InetAddress address = InetAddress.getByAddress(resolved.getAddress());
-		return !address.isAnyLocalAddress() && !address.isLinkLocalAddress() && !address.isMulticastAddress()
-				&& !METADATA.contains(address.getHostAddress()) && (this.loopback || !(address.isLoopbackAddress()
-						|| (this.own.test(port) && NetworkInterface.getByInetAddress(address) != null)));
+		if (address.isAnyLocalAddress() || address.isLinkLocalAddress() || address.isMulticastAddress()) {
+			return false;
+		}
+		if (METADATA.contains(address.getHostAddress())) {
+			return false;
+		}
+		if (this.loopback) {
+			return true;
+		}
+		if (address.isLoopbackAddress()) {
+			return false;
+		}
+		boolean isThisServer = this.own.test(port) && NetworkInterface.getByInetAddress(address) != null;
+		return !isThisServer;
 	}
 
 }

@@ -92,9 +92,10 @@ final class ProbeCalls {
 			return new ProbeResult(State.CRITICAL, probe + ": the host name is not known to registry-server", false);
 		}
 		catch (IOException ex) {
-			return late.get()
-					? new ProbeResult(State.CRITICAL, probe + ": no answer after " + limit.toMillis() + " ms", true)
-					: new ProbeResult(State.CRITICAL, probe + ": " + ex.getMessage(), false);
+			if (late.get()) {
+				return new ProbeResult(State.CRITICAL, probe + ": no answer after " + limit.toMillis() + " ms", true);
+			}
+			return new ProbeResult(State.CRITICAL, probe + ": " + ex.getMessage(), false);
 		}
 	}
 
@@ -125,9 +126,18 @@ final class ProbeCalls {
 		}
 		rest(plain, answer);
 		int code = Integer.parseInt(status.group(1));
-		State state = (HttpStatus.Series.resolve(code) == HttpStatus.Series.SUCCESSFUL) ? State.PASSING
-				: (code == HttpStatus.TOO_MANY_REQUESTS.value()) ? State.WARNING : State.CRITICAL;
-		return new ProbeResult(state, probe + ": " + code, false);
+		return new ProbeResult(toState(code), probe + ": " + code, false);
+	}
+
+	/** Maps an HTTP status: 2xx is passing, 429 is a warning, and others are critical. */
+	private static State toState(int statusCode) {
+		if (HttpStatus.Series.resolve(statusCode) == HttpStatus.Series.SUCCESSFUL) {
+			return State.PASSING;
+		}
+		if (statusCode == HttpStatus.TOO_MANY_REQUESTS.value()) {
+			return State.WARNING;
+		}
+		return State.CRITICAL;
 	}
 
 	/**
@@ -200,7 +210,7 @@ final class ProbeCalls {
 			return context.getSocketFactory();
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("Every Java platform has TLS", ex);
+			throw new IllegalStateException("TLS is not available on this Java platform", ex);
 		}
 	}
 

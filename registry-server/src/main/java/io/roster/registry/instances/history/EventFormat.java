@@ -36,8 +36,15 @@ final class EventFormat {
 	 */
 	static List<EventRecord> events(Node node) {
 		return Arrays.stream(read(node, EventRecord[].class, new EventRecord[0]))
-			.map((event) -> (event.zxid() != Node.UNKNOWN) ? event : event.withZxid(node.czxid()))
+			.map((event) -> withDefaultZxid(event, node.czxid()))
 			.toList();
+	}
+
+	private static EventRecord withDefaultZxid(EventRecord event, long defaultZxid) {
+		if (event.zxid() == Node.UNKNOWN) {
+			return event.withZxid(defaultZxid);
+		}
+		return event;
 	}
 
 	/**
@@ -53,7 +60,7 @@ final class EventFormat {
 			packed.write(JSON.writeValueAsBytes(values));
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("memory cannot be written", ex);
+			throw new UncheckedIOException("Failed to compress the history in memory", ex);
 		}
 		return bytes.toByteArray();
 	}
@@ -72,7 +79,7 @@ final class EventFormat {
 			return (value != null) ? value : none;
 		}
 		catch (IOException | JacksonException ex) {
-			log.warn("{} is no record of the history, and is left out", node.path(), ex);
+			log.warn("Ignoring {}, which is not a valid history record", node.path(), ex);
 			return none;
 		}
 	}

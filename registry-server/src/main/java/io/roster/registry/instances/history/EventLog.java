@@ -114,7 +114,8 @@ final class EventLog {
 		boolean hasGap = after > 0 && this.forgotten > after;
 		long last = after;
 		for (EventRecord eventRecord : this.ordered) {
-			if (eventRecord.zxid() <= after || (service != null && !service.equals(eventRecord.service()))) {
+			boolean matchesService = service == null || service.equals(eventRecord.service());
+			if (eventRecord.zxid() <= after || !matchesService) {
 				continue;
 			}
 			if (events.size() >= limit && eventRecord.zxid() != last) {

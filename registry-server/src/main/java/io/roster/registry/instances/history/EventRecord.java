@@ -34,7 +34,8 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 		.thenComparingLong(EventRecord::czxid);
 
 	Key key() {
-		return new Key(this.path, this.czxid, this.change, (this.change == Change.UPDATED) ? this.zxid : 0);
+		long updateZxid = (this.change == Change.UPDATED) ? this.zxid : 0;
+		return new Key(this.path, this.czxid, this.change, updateZxid);
 	}
 
 	EventRecord withZxid(long known) {

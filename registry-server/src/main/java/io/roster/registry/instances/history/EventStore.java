@@ -158,10 +158,10 @@ final class EventStore {
 		List<EventRecord> events = EventFormat.events(node);
 		Instant newest = events.stream().map(EventRecord::at).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
 		this.batches.put(node.path(), new Batch(events.size(), newest));
-		events.forEach((eventRecord) -> {
+		for (EventRecord eventRecord : events) {
 			this.pending.remove(eventRecord.key());
 			reader.accept(eventRecord);
-		});
+		}
 	}
 
 	/**
@@ -199,7 +199,9 @@ final class EventStore {
 	 */
 	static void remember(Snapshot snapshot, InstanceEvents memory) {
 		snapshot.node(STATE).ifPresent((node) -> EventFormat.standing(node).forEach(memory::remember));
-		events(batches(snapshot)).sorted(EventRecord.ORDER).forEachOrdered(memory::replay);
+		for (EventRecord eventRecord : events(batches(snapshot)).sorted(EventRecord.ORDER).toList()) {
+			memory.replay(eventRecord);
+		}
 	}
 
 	/**
@@ -208,7 +210,8 @@ final class EventStore {
 	 */
 	void add(EventRecord eventRecord) {
 		boolean unseen = eventRecord.zxid() == Node.UNKNOWN;
-		long delay = (unseen ? UNSEEN_MILLIS : SOON_MILLIS) + ThreadLocalRandom.current().nextLong(SPREAD_MILLIS);
+		long baseDelay = unseen ? UNSEEN_MILLIS : SOON_MILLIS;
+		long delay = baseDelay + ThreadLocalRandom.current().nextLong(SPREAD_MILLIS);
 		this.pending.putIfAbsent(eventRecord.key(),
 				new Pending(eventRecord, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay)));
 	}
@@ -225,7 +228,7 @@ final class EventStore {
 		}
 		long now = System.nanoTime();
 		if (this.pending.values().stream().anyMatch((each) -> each.due() - now <= 0)) {
-			write(znodes, now);
+			writePendingEvents(znodes, now);
 			return;
 		}
 		List<String> old = tooOld();
@@ -241,14 +244,14 @@ final class EventStore {
 	 * Writes one batch of pending events, and removes them from the queue on success.
 	 * Events without a zxid are included only if they are due.
 	 */
-	private void write(Znodes znodes, long now) {
+	private void writePendingEvents(Znodes znodes, long now) {
 		List<EventRecord> batch = this.pending.values()
 			.stream()
 			.filter((each) -> each.eventRecord().zxid() != Node.UNKNOWN || each.due() - now <= 0)
 			.map(Pending::eventRecord)
 			.limit(BATCH_SIZE)
 			.toList();
-		commit(znodes, List.of(this.journal.append(BATCH, EventFormat.write(batch))), "write the history down", () -> {
+		commit(znodes, List.of(this.journal.append(BATCH, EventFormat.write(batch))), "store the history", () -> {
 			this.failing = false;
 			batch.forEach((eventRecord) -> this.pending.remove(eventRecord.key()));
 		});
@@ -263,7 +266,7 @@ final class EventStore {
 		this.pending.replaceAll((key, each) -> new Pending(each.eventRecord(), at));
 		if (!this.failing) {
 			this.failing = true;
-			log.warn("cannot {}; trying on", what, reply.failure());
+			log.warn("Cannot {}; retrying", what, reply.failure());
 		}
 	}
 
@@ -282,7 +285,8 @@ final class EventStore {
 		for (Map.Entry<String, Batch> batch : oldestFirst()) {
 			// Keep the batch that crosses the limit: some of its events are still needed.
 			boolean over = total - batch.getValue().events() >= most;
-			if ((!over && !batch.getValue().newest().isBefore(oldest)) || old.size() == TRIMMED_TOGETHER) {
+			boolean expendable = over || batch.getValue().newest().isBefore(oldest);
+			if (!expendable || old.size() == TRIMMED_TOGETHER) {
 				break;
 			}
 			total -= batch.getValue().events();
@@ -324,7 +328,7 @@ final class EventStore {
 		ops.add(this.journal.append(BATCH, events));
 		joined.forEach((node) -> ops.add(Op.delete(node.path(), -1)));
 		List<String> paths = joined.stream().map(Node::path).toList();
-		commit(znodes, ops, "join the batches of the history", () -> paths.forEach(this.batches::remove));
+		commit(znodes, ops, "merge the batches of the history", () -> paths.forEach(this.batches::remove));
 	}
 
 	/**
@@ -336,27 +340,32 @@ final class EventStore {
 		if (standing.size() <= this.mostStanding) {
 			byte[] state = EventFormat.write(standing);
 			if (state.length <= LARGEST) {
-				ops.add(write(STATE, state));
+				ops.add(createOrUpdateOp(STATE, state));
 			}
 			else {
 				this.mostStanding = (long) standing.size() * LARGEST / state.length;
 			}
 		}
 		Snapshot snapshot = this.written.snapshot();
-		events(Stream.concat(Stream.of(DELETED), old.stream()).flatMap((path) -> snapshot.node(path).stream()))
-			.max(EventRecord.ORDER)
-			.ifPresent((last) -> ops.add(write(DELETED, EventFormat.write(List.of(last)))));
+		Stream<Node> nodes = Stream.concat(Stream.of(DELETED), old.stream())
+			.flatMap((path) -> snapshot.node(path).stream());
+		EventRecord lastDeleted = events(nodes).max(EventRecord.ORDER).orElse(null);
+		if (lastDeleted != null) {
+			ops.add(createOrUpdateOp(DELETED, EventFormat.write(List.of(lastDeleted))));
+		}
 		old.forEach((path) -> ops.add(Op.delete(path, -1)));
-		commit(znodes, ops, "delete the oldest of the history", () -> old.forEach(this.batches::remove));
+		commit(znodes, ops, "delete the oldest events of the history", () -> old.forEach(this.batches::remove));
 	}
 
 	/**
 	 * Returns an operation that sets the data of a znode, or creates the znode if it is
 	 * missing.
 	 */
-	private Op write(String path, byte[] data) {
-		return this.written.snapshot().node(path).isPresent() ? Op.setData(path, data, -1)
-				: Znodes.inStepWith(this.written).creation(path, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+	private Op createOrUpdateOp(String path, byte[] data) {
+		if (this.written.snapshot().node(path).isPresent()) {
+			return Op.setData(path, data, -1);
+		}
+		return Znodes.inStepWith(this.written).creation(path, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 	}
 
 	/**

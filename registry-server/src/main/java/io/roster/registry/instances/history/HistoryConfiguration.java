@@ -25,7 +25,8 @@ class HistoryConfiguration {
 			ClientStates states, @Qualifier("rosterDiscoveryMirror") Mirror servers,
 			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
 		List<Mirror> mirrors = Stream.concat(Stream.of(servers), services.stream()).toList();
-		InstanceParser parser = new InstanceParser(roots.instances(), (mirrors.size() > 1) ? roots.services() : null);
+		String servicesRoot = (mirrors.size() > 1) ? roots.services() : null;
+		InstanceParser parser = new InstanceParser(roots.instances(), servicesRoot);
 		return new InstanceHistory(properties, coordination, new InstanceEvents(parser, states::isRecorded), mirrors);
 	}
 

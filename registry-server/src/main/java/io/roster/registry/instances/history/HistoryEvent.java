@@ -42,7 +42,10 @@ public record HistoryEvent(
 	 * @return {@code address:port}, or the id of the instance if the address is unknown
 	 */
 	public String endpoint() {
-		return (this.address != null) ? this.address + ":" + this.port : this.instance;
+		if (this.address == null) {
+			return this.instance;
+		}
+		return this.address + ":" + this.port;
 	}
 
 	/**

@@ -87,10 +87,9 @@ final class InstanceEvents {
 		}
 		else if (known == null || known.mzxid() < eventRecord.zxid()) {
 			long millis = eventRecord.at().toEpochMilli();
+			String status = Objects.requireNonNullElse(eventRecord.status(), InstanceStatus.UP.name());
 			put(new Standing(eventRecord.path(), eventRecord.czxid(), eventRecord.zxid(), millis, millis,
-					eventRecord.service(),
-					(eventRecord.status() != null) ? eventRecord.status() : InstanceStatus.UP.name(), 0, "",
-					eventRecord.address(), eventRecord.port()));
+					eventRecord.service(), status, 0, "", eventRecord.address(), eventRecord.port()));
 		}
 	}
 
@@ -164,11 +163,16 @@ final class InstanceEvents {
 			return;
 		}
 		drop(known);
-		boolean isClosed = deleted.finalWrite() || InstanceStatus.DRAINING.name().equals(known.status());
-		Cause ifSeen = isClosed ? Cause.CLOSED : Cause.EXPIRED;
-		Cause cause = (deleted.zxid() != Node.UNKNOWN) ? ifSeen : Cause.UNSEEN;
+		Cause cause = Cause.EXPIRED;
+		if (deleted.zxid() == Node.UNKNOWN) {
+			cause = Cause.UNSEEN;
+		}
+		else if (deleted.finalWrite() || InstanceStatus.DRAINING.name().equals(known.status())) {
+			cause = Cause.CLOSED;
+		}
 		EventRecord left = known.entry(deleted.zxid(), now, Change.LEFT, cause);
-		seen.add(new Observation(left, (cause == Cause.EXPIRED) ? known : null));
+		Standing unexplained = (cause == Cause.EXPIRED) ? known : null;
+		seen.add(new Observation(left, unexplained));
 	}
 
 	/**
@@ -177,10 +181,15 @@ final class InstanceEvents {
 	 * second after the departure.
 	 */
 	Cause cause(Standing gone) {
-		boolean removed = (gone.session() != 0) ? this.sessions.containsKey(gone.session())
-				: !RegistrationKey.isOverHttp(gone.registrationId())
-						|| this.recorded.test(gone.registrationId(), gone.czxid());
-		return removed ? Cause.REMOVED : Cause.EXPIRED;
+		if (gone.session() != 0) {
+			boolean sessionAlive = this.sessions.containsKey(gone.session());
+			return sessionAlive ? Cause.REMOVED : Cause.EXPIRED;
+		}
+		if (!RegistrationKey.isOverHttp(gone.registrationId())) {
+			return Cause.REMOVED;
+		}
+		boolean recordExists = this.recorded.test(gone.registrationId(), gone.czxid());
+		return recordExists ? Cause.REMOVED : Cause.EXPIRED;
 	}
 
 	/**
@@ -189,14 +198,20 @@ final class InstanceEvents {
 	 */
 	private @Nullable Standing read(Node node) {
 		Stat stat = node.stat();
-		Instance instance = (stat != null) ? this.instanceParser.parse(node).orElse(null) : null;
+		if (stat == null) {
+			return null;
+		}
+		Instance instance = this.instanceParser.parse(node).orElse(null);
 		// Reserve copies only reflect whether local instances are available.
-		if (stat == null || instance == null || instance.metadata().containsKey(ReserveFormat.CENTRE_KEY)) {
+		if (instance == null || instance.metadata().containsKey(ReserveFormat.CENTRE_KEY)) {
 			return null;
 		}
 		byte[] data = node.data();
 		boolean persistent = stat.getEphemeralOwner() == 0;
-		String id = (persistent && data != null) ? InstanceFormat.registrationId(data).orElse("") : "";
+		String id = "";
+		if (persistent && data != null) {
+			id = InstanceFormat.registrationId(data).orElse("");
+		}
 		return new Standing(instance.path(), node.czxid(), stat.getMzxid(), stat.getCtime(), stat.getMtime(),
 				instance.name(), instance.status().name(), stat.getEphemeralOwner(), id, instance.address(),
 				instance.port());
@@ -233,7 +248,10 @@ final class InstanceEvents {
 	 * Adjusts the number of instances of a session, and removes the entry at zero.
 	 */
 	private void count(long session, int by) {
-		this.sessions.merge(session, by, (old, change) -> (old + change > 0) ? Integer.valueOf(old + change) : null);
+		this.sessions.merge(session, by, (old, change) -> {
+			Integer sum = old + change;
+			return (sum > 0) ? sum : null;
+		});
 	}
 
 	/**

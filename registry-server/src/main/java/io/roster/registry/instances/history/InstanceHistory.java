@@ -116,7 +116,7 @@ public final class InstanceHistory implements AutoCloseable {
 	 * triggers a restart.
 	 */
 	private void beginAnew() {
-		log.warn("the ensemble was rebuilt: the history begins anew");
+		log.warn("The ensemble was rebuilt, so the history of instances starts again");
 		this.subscriptions.forEach(Subscription::close);
 		this.subscriptions.clear();
 		this.events.clear();
@@ -139,7 +139,10 @@ public final class InstanceHistory implements AutoCloseable {
 	 */
 	EventsView after(long revision, int limit, @Nullable String service) {
 		EventsView page = this.events.after(revision, limit, service);
-		return isAhead(revision) ? new EventsView(page.events(), page.more(), true) : page;
+		if (isAhead(revision)) {
+			return new EventsView(page.events(), page.more(), true);
+		}
+		return page;
 	}
 
 	/**
@@ -240,11 +243,15 @@ public final class InstanceHistory implements AutoCloseable {
 		long now = System.nanoTime();
 		for (Observation seen : this.watch.take(mirror.root(), event, Instant.now())) {
 			if (!this.events.contains(seen.eventRecord().key()) && !isTooOld(seen.eventRecord())) {
-				this.waiting.add(new Waiting(seen, now + ((seen.unexplained() != null) ? EXPLAINED : SETTLED)));
+				long delay = (seen.unexplained() != null) ? EXPLAINED : SETTLED;
+				this.waiting.add(new Waiting(seen, now + delay));
 			}
 		}
-		if (event instanceof MirrorEvent.Synced && this.unread.remove(mirror) && this.unread.isEmpty()) {
-			this.loaded = true;
+		if (event instanceof MirrorEvent.Synced) {
+			boolean isFirstSnapshot = this.unread.remove(mirror);
+			if (isFirstSnapshot && this.unread.isEmpty()) {
+				this.loaded = true;
+			}
 		}
 	}
 
@@ -300,7 +307,7 @@ public final class InstanceHistory implements AutoCloseable {
 				listener.accept(event);
 			}
 			catch (RuntimeException | Error ex) {
-				log.warn("somebody who follows the history failed at {}", event, ex);
+				log.warn("A history listener failed to handle {}", event, ex);
 			}
 		}
 	}

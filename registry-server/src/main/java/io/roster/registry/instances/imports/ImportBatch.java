@@ -48,8 +48,9 @@ final class ImportBatch {
 			}
 		});
 		// Removals come last, so that the service is not empty between two rounds.
-		here.stream().filter((key) -> !there.containsKey(key)).forEach(changes::add);
-		if (this.registrations.size() + this.removals.size() + changes.size() + retries.size() > this.capacity) {
+		changes.addAll(here.stream().filter((key) -> !there.containsKey(key)).toList());
+		int requiredCapacity = this.registrations.size() + this.removals.size() + changes.size() + retries.size();
+		if (requiredCapacity > this.capacity) {
 			write();
 		}
 		// Refused instances do not count, or they could fill the batch in every round.

@@ -100,7 +100,10 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 		 */
 		HttpRequest.Builder request(String path) {
 			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.url + "/api/v1" + path));
-			return (this.token != null) ? request.header(HttpHeaders.AUTHORIZATION, "Bearer " + this.token) : request;
+			if (this.token != null) {
+				request.header(HttpHeaders.AUTHORIZATION, "Bearer " + this.token);
+			}
+			return request;
 		}
 
 		BundleHttpClient client(SslBundles bundles) {

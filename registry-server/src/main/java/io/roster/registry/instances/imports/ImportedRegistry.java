@@ -1,6 +1,7 @@
 package io.roster.registry.instances.imports;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import io.roster.registry.instances.registration.Registrations;
 import lombok.extern.slf4j.Slf4j;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Imports the services of one remote registry in periodic rounds. Each service is
@@ -85,13 +87,18 @@ final class ImportedRegistry implements AutoCloseable {
 
 	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Home home, int batchSize) {
 		this.registry = registry;
-		this.remote = (registry.isReserve() || registry.hasAll()) ? new StreamedRegistry(registry, http)
-				: new PolledRegistry(registry, http);
+		if (registry.isReserve() || registry.hasAll()) {
+			this.remote = new StreamedRegistry(registry, http);
+		}
+		else {
+			this.remote = new PolledRegistry(registry, http);
+		}
 		this.instances = new ImportedInstances(home.registrations(), home.registrations()::withdraw);
 		this.home = home;
 		this.batchSize = batchSize;
 		// A data centre may depend on thousands of instances from its reserve.
-		this.ttl = Duration.ofMinutes(registry.isReserve() ? 10 : 2);
+		int ttlMinutes = registry.isReserve() ? 10 : 2;
+		this.ttl = Duration.ofMinutes(ttlMinutes);
 		this.renewed = System.nanoTime() - this.ttl.toNanos();
 	}
 
@@ -101,12 +108,13 @@ final class ImportedRegistry implements AutoCloseable {
 	 * then
 	 */
 	void start(BooleanSupplier loaded) {
+		long intervalMillis = (this.remote instanceof StreamedRegistry) ? 200 : 1_000;
 		this.thread.repeat(() -> {
 			boolean hasWork = loaded.getAsBoolean();
 			while (hasWork && !Thread.currentThread().isInterrupted()) {
 				hasWork = round();
 			}
-		}, Duration.ofMillis((this.remote instanceof StreamedRegistry) ? 200 : 1_000));
+		}, Duration.ofMillis(intervalMillis));
 	}
 
 	/**
@@ -129,18 +137,23 @@ final class ImportedRegistry implements AutoCloseable {
 			renewIfDue(services, here);
 			// Every replica reads the service, so that every replica can report a
 			// failure.
-			Map<String, InstanceData> there = isOwn(service) ? Map.of() : this.remote.instances(service);
+			Map<String, InstanceData> there = Map.of();
+			if (!isOwn(service)) {
+				there = this.remote.instances(service);
+			}
 			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
 			if (!holds(service)) {
 				this.instances.forget(keys);
 			}
-			else if (there != null && this.remote instanceof PolledRegistry
-					&& Math.max(there.size(), keys.size()) <= this.batchSize) {
-				// The next service may answer slowly.
-				this.instances.takePart(registrations(service, there), keys);
-			}
 			else if (there != null) {
-				lists.put(service, there);
+				boolean fitsInOneBatch = Math.max(there.size(), keys.size()) <= this.batchSize;
+				if (this.remote instanceof PolledRegistry && fitsInOneBatch) {
+					// Write now, because polling the next service may be slow.
+					this.instances.takePart(registrations(service, there), keys);
+				}
+				else {
+					lists.put(service, there);
+				}
 			}
 		}
 		if (!this.registry.isReserve()) {
@@ -174,7 +187,10 @@ final class ImportedRegistry implements AutoCloseable {
 	 * this import.
 	 */
 	private String from(String service) {
-		return this.registry.url() + (this.registry.isReserve() ? "#" + this.registry.reserve() : "") + " " + service;
+		if (this.registry.isReserve()) {
+			return this.registry.url() + "#" + this.registry.reserve() + " " + service;
+		}
+		return this.registry.url() + " " + service;
 	}
 
 	/**
@@ -215,10 +231,13 @@ final class ImportedRegistry implements AutoCloseable {
 		for (String service : heldInOrder(services, lists, here)) {
 			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
 			Map<String, InstanceData> there = lists.apply(service);
-			if (firstImports >= this.batchSize && !there.isEmpty() && !this.followed.contains(service)) {
-				continue;
+			if (!this.followed.contains(service)) {
+				if (firstImports >= this.batchSize && !there.isEmpty()) {
+					continue;
+				}
+				this.followed.add(service);
+				firstImports += there.size();
 			}
-			firstImports += this.followed.add(service) ? there.size() : 0;
 			if (isCurrent(keys, there)) {
 				continue;
 			}
@@ -256,7 +275,12 @@ final class ImportedRegistry implements AutoCloseable {
 		Map<String, Integer> ranks = new HashMap<>();
 		for (String service : held) {
 			int copies = here.getOrDefault(service, Set.of()).size();
-			ranks.put(service, isCrowded ? -copies : Math.max(copies, lists.apply(service).size()));
+			if (isCrowded) {
+				ranks.put(service, -copies);
+			}
+			else {
+				ranks.put(service, Math.max(copies, lists.apply(service).size()));
+			}
 		}
 		return held.stream().sorted(Comparator.comparingInt((service) -> ranks.getOrDefault(service, 0))).toList();
 	}
@@ -268,13 +292,18 @@ final class ImportedRegistry implements AutoCloseable {
 	 * halves them.
 	 */
 	private Map<String, InstanceData> copies(String service, Set<RegistrationKey> here) {
-		Map<String, InstanceData> copies = isAtHome(service) ? Map.of()
-				: this.home.reserves().read(service, this.registry.reserve());
+		Map<String, InstanceData> copies = Map.of();
+		if (!isAtHome(service)) {
+			copies = this.home.reserves().read(service, this.registry.reserve());
+		}
 		if (this.home.registrations().isCrowded()) {
 			// The next round tries to register the omitted copies, and logs the
 			// rejection.
 			copies = new HashMap<>(copies);
-			here.stream().skip(here.size() / 2).map(RegistrationKey::id).forEach(copies::remove);
+			List<RegistrationKey> surplus = here.stream().skip(here.size() / 2).toList();
+			for (RegistrationKey key : surplus) {
+				copies.remove(key.id());
+			}
 		}
 		return copies;
 	}
@@ -312,8 +341,11 @@ final class ImportedRegistry implements AutoCloseable {
 		}
 		byService(this.instances.refused()).forEach((service, keys) -> reasons.put(service,
 				keys.size() + " of its instances cannot be registered here, " + SEE_LOG));
-		this.remote.failures()
-			.forEach((service, why) -> reasons.put(service, why.matches("its? [\\w ]+") ? why : SEE_LOG));
+		this.remote.failures().forEach((service, message) -> {
+			boolean isOwnMessage = message.matches("its? [\\w ]+");
+			String reason = isOwnMessage ? message : SEE_LOG;
+			reasons.put(service, reason);
+		});
 		String url = this.registry.url().toString();
 		return reasons.entrySet().stream().map((each) -> new FailingImport(url, each.getKey(), each.getValue()));
 	}
@@ -341,9 +373,11 @@ final class ImportedRegistry implements AutoCloseable {
 	private Map<RegistrationKey, ClientRegistration> registrations(String service, Map<String, InstanceData> there) {
 		String from = from(service);
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
-		there
-			.forEach((id, data) -> all.put(new RegistrationKey(RemoteRegistry.CLIENT, from, id), new ClientRegistration(
-					service, data, this.ttl, JsonNodeFactory.instance.objectNode().put(FROM, from).put(ID, id))));
+		there.forEach((id, data) -> {
+			RegistrationKey key = new RegistrationKey(RemoteRegistry.CLIENT, from, id);
+			ObjectNode fields = JsonNodeFactory.instance.objectNode().put(FROM, from).put(ID, id);
+			all.put(key, new ClientRegistration(service, data, this.ttl, fields));
+		});
 		return all;
 	}
 
@@ -356,13 +390,13 @@ final class ImportedRegistry implements AutoCloseable {
 			return Optional.empty();
 		}
 		String centre = this.registry.reserve();
-		return Optional.of(new ReservesView.Centre(centre, stream.staleSince(),
-				this.home.reserves()
-					.services(centre)
-					.stream()
-					.map((service) -> new ReservesView.Service(service,
-							this.home.reserves().read(service, centre).size(), !isAtHome(service)))
-					.toList()));
+		Instant staleSince = stream.staleSince();
+		ReserveStore store = this.home.reserves();
+		List<ReservesView.Service> services = store.services(centre)
+			.stream()
+			.map((service) -> new ReservesView.Service(service, store.read(service, centre).size(), !isAtHome(service)))
+			.toList();
+		return Optional.of(new ReservesView.Centre(centre, staleSince, services));
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.roster.registry.instances.imports;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,8 +93,13 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 			.toList();
 		this.centres = properties.imports().stream().map(Registry::reserve).collect(Collectors.toSet());
 		this.loaded = this.registries.isEmpty();
-		this.subscription = this.registries.isEmpty() ? () -> {
-		} : states.subscribe(this);
+		if (this.registries.isEmpty()) {
+			this.subscription = () -> {
+			};
+		}
+		else {
+			this.subscription = states.subscribe(this);
+		}
 	}
 
 	/**
@@ -104,8 +110,12 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (RegistrationKey.clientOf(registrationId).equals(RemoteRegistry.CLIENT)) {
 			ClientState now = state.get();
-			this.imported.compute(registrationId,
-					(id, key) -> (now != null) ? ImportedRegistry.key(now.fields()) : null);
+			if (now != null) {
+				this.imported.put(registrationId, ImportedRegistry.key(now.fields()));
+			}
+			else {
+				this.imported.remove(registrationId);
+			}
 		}
 	}
 
@@ -184,10 +194,14 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 */
 	private void measure(ReservesView reserves) {
 		Set<String> before = this.used.keySet();
-		this.used = reserves.centres()
-			.stream()
-			.flatMap((centre) -> centre.services().stream())
-			.collect(Collectors.toMap(ReservesView.Service::name, (service) -> service.inUse() ? 1 : 0, Math::max));
+		Map<String, Integer> values = new HashMap<>();
+		for (ReservesView.Centre centre : reserves.centres()) {
+			for (ReservesView.Service service : centre.services()) {
+				int value = service.inUse() ? 1 : 0;
+				values.merge(service.name(), value, Math::max);
+			}
+		}
+		this.used = values;
 		if (!this.used.keySet().equals(before)) {
 			this.meter.register(this.used.keySet().stream().map(this::row).toList());
 		}

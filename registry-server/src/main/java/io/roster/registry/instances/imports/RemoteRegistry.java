@@ -50,16 +50,21 @@ interface RemoteRegistry extends AutoCloseable {
 	 * because two registries would otherwise keep it alive for each other.
 	 */
 	static void add(JsonNode instance, Map<String, InstanceData> instances) {
-		if (instance.path("address").isString() && !instance.path("registeredBy").asString("").equals(CLIENT)) {
-			Map<String, String> metadata = new HashMap<>();
-			instance.path("metadata")
-				.properties()
-				.forEach((entry) -> metadata.put(entry.getKey(), entry.getValue().asString()));
-			instances.put(instance.path("id").asString(),
-					new InstanceData(instance.path("address").asString(), instance.path("port").asInt(),
-							instance.path("secure").asBoolean(false),
-							InstanceStatus.read(instance.path("status").asString()), metadata));
+		if (!instance.path("address").isString()) {
+			return;
 		}
+		boolean isImported = instance.path("registeredBy").asString("").equals(CLIENT);
+		if (isImported) {
+			return;
+		}
+		Map<String, String> metadata = new HashMap<>();
+		for (Map.Entry<String, JsonNode> entry : instance.path("metadata").properties()) {
+			metadata.put(entry.getKey(), entry.getValue().asString());
+		}
+		instances.put(instance.path("id").asString(),
+				new InstanceData(instance.path("address").asString(), instance.path("port").asInt(),
+						instance.path("secure").asBoolean(false),
+						InstanceStatus.read(instance.path("status").asString()), metadata));
 	}
 
 }

@@ -25,6 +25,7 @@ import io.roster.registry.shared.ZnodeRoots;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the reserves, which are the fallback instances in other data centres, in one
@@ -93,8 +94,15 @@ final class ReserveStore implements AutoCloseable {
 	Map<String, InstanceData> read(String service, String centre) {
 		String path = path(service, centre);
 		Node node = this.mirror.snapshot().node(path).orElse(null);
-		Stored now = this.stored.compute(path, (key, before) -> (node == null) ? null
-				: (before != null && before.node().equals(node)) ? before : new Stored(node, ReserveFormat.read(node)));
+		Stored now = this.stored.compute(path, (key, before) -> {
+			if (node == null) {
+				return null;
+			}
+			if (before != null && before.node().equals(node)) {
+				return before;
+			}
+			return new Stored(node, ReserveFormat.read(node));
+		});
 		return (now != null) ? now.instances() : Map.of();
 	}
 
@@ -120,17 +128,34 @@ final class ReserveStore implements AutoCloseable {
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private CompletableFuture<?> write(String service, String centre, Map<String, InstanceData> instances) {
 		String path = path(service, centre);
-		Formatted now = this.formatted.compute(path,
-				(key, before) -> instances.isEmpty() ? null : (before != null && before.instances() == instances)
-						? before : new Formatted(instances, ReserveFormat.write(instances)));
+		Formatted now = this.formatted.compute(path, (key, before) -> {
+			if (instances.isEmpty()) {
+				return null;
+			}
+			if (before != null && before.instances() == instances) {
+				return before;
+			}
+			return new Formatted(instances, ReserveFormat.write(instances));
+		});
 		byte[] data = (now != null) ? now.written().data() : new byte[0];
 		Node node = this.mirror.snapshot().node(path).orElse(null);
-		if ((node == null) ? data.length == 0 : (data.length > 0 && Arrays.equals(node.data(), data))) {
+		if (isUpToDate(node, data)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return Tasks.bounded(change(path, node != null, data).thenApply(Reply::required)
 			.thenCompose((reply) -> this.mirror.caughtUp())
 			.thenRun(() -> this.failing.set(false)));
+	}
+
+	/**
+	 * Returns whether the znode has the given data. Empty data requires that there is no
+	 * znode.
+	 */
+	private static boolean isUpToDate(@Nullable Node node, byte[] data) {
+		if (node == null) {
+			return data.length == 0;
+		}
+		return data.length > 0 && Arrays.equals(node.data(), data);
 	}
 
 	/**
@@ -154,10 +179,13 @@ final class ReserveStore implements AutoCloseable {
 			// first, because ensure needs a transaction for each level.
 			Op service = znodes.creation(parent, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 			Op centre = znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
-			return znodes.commit(List.of(service, centre))
-				.thenCompose((reply) -> reply.isDone() ? CompletableFuture.completedFuture(reply)
-						: znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
-							.thenCompose((root) -> znodes.ensure(path, data, ZnodeGrant.READABLE)));
+			return znodes.commit(List.of(service, centre)).thenCompose((reply) -> {
+				if (reply.isDone()) {
+					return CompletableFuture.completedFuture(reply);
+				}
+				return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
+					.thenCompose((root) -> znodes.ensure(path, data, ZnodeGrant.READABLE));
+			});
 		}
 		if (data.length > 0) {
 			return znodes.commit(List.of(Op.setData(path, data, Znodes.ANY)));
@@ -171,8 +199,11 @@ final class ReserveStore implements AutoCloseable {
 	 * @return whether the store is loaded and no other reserves remain
 	 */
 	boolean keepOnly(Set<String> centres) {
-		nodes().filter((node) -> !centres.contains(node.name()))
-			.forEach((node) -> write(node.name(), Map.of(service(node), Map.of())));
+		for (Node node : nodes().toList()) {
+			if (!centres.contains(node.name())) {
+				write(node.name(), Map.of(service(node), Map.of()));
+			}
+		}
 		return isLoaded() && nodes().allMatch((node) -> centres.contains(node.name()));
 	}
 

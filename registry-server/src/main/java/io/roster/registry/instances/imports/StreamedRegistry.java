@@ -6,8 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -85,7 +83,11 @@ final class StreamedRegistry implements RemoteRegistry {
 		if (this.events == null || this.staleSince != null) {
 			return null;
 		}
-		return this.events.lists.getOrDefault(service, this.events.complete ? Map.of() : null);
+		Map<String, InstanceData> instances = this.events.lists.get(service);
+		if (instances == null && this.events.complete) {
+			return Map.of();
+		}
+		return instances;
 	}
 
 	@Override
@@ -125,7 +127,12 @@ final class StreamedRegistry implements RemoteRegistry {
 			log.info("The instances of all services can be read from {} again", this.registry.url());
 		}
 		this.problem = reason;
-		this.staleSince = (reason != null) ? Objects.requireNonNullElseGet(this.staleSince, Instant::now) : null;
+		if (reason == null) {
+			this.staleSince = null;
+		}
+		else if (this.staleSince == null) {
+			this.staleSince = Instant.now();
+		}
 	}
 
 	@Override
@@ -187,19 +194,33 @@ final class StreamedRegistry implements RemoteRegistry {
 			CompletableFuture<HttpResponse<Void>> sent = StreamedRegistry.this.http.get().sendAsync(request, (head) -> {
 				this.patienceNanos = patience(
 						head.headers().firstValueAsLong("Roster-Heartbeat-Ms").orElse(USUAL_HEARTBEAT_MS));
-				return (head.statusCode() == HttpStatus.OK.value())
-						? HttpResponse.BodySubscribers.fromLineSubscriber(this)
-						: HttpResponse.BodySubscribers.discarding();
+				if (head.statusCode() == HttpStatus.OK.value()) {
+					return HttpResponse.BodySubscribers.fromLineSubscriber(this);
+				}
+				return HttpResponse.BodySubscribers.discarding();
 			});
 			this.answer = sent;
-			CompletableFuture<?> unused = sent.whenComplete((ended, failure) -> fail(this,
-					(failure != null) ? failure.toString() : (ended.statusCode() == HttpStatus.OK.value())
-							? "its stream has ended" : "it answers " + ended.statusCode()));
+			CompletableFuture<?> unused = sent.whenComplete((response, failure) -> {
+				if (failure != null) {
+					fail(this, failure.toString());
+				}
+				else if (response.statusCode() == HttpStatus.OK.value()) {
+					fail(this, "its stream has ended");
+				}
+				else {
+					fail(this, "it answers " + response.statusCode());
+				}
+			});
 		}
 
 		void cancel() {
-			Optional.ofNullable(this.subscription).ifPresent(Flow.Subscription::cancel);
-			Optional.ofNullable(this.answer).ifPresent((sent) -> sent.cancel(true));
+			Flow.Subscription current = this.subscription;
+			if (current != null) {
+				current.cancel();
+			}
+			if (this.answer != null) {
+				this.answer.cancel(true);
+			}
 		}
 
 		@Override
@@ -241,7 +262,8 @@ final class StreamedRegistry implements RemoteRegistry {
 				}
 				boolean stale = data.path("stale").asBoolean(true);
 				if (data.has("stale")) {
-					setStale(stale ? "it has lost its ZooKeeper" : null);
+					String reason = stale ? "it has lost its ZooKeeper" : null;
+					setStale(reason);
 				}
 				if (this.name.equals("heartbeat")) {
 					this.currentHeartbeats = stale ? 0 : this.currentHeartbeats + 1;
@@ -272,7 +294,12 @@ final class StreamedRegistry implements RemoteRegistry {
 					RemoteRegistry.add(data, list);
 				}
 			}
-			this.lists.compute(service, (key, before) -> (list.isEmpty() && this.complete) ? null : list);
+			if (list.isEmpty() && this.complete) {
+				this.lists.remove(service);
+			}
+			else {
+				this.lists.put(service, list);
+			}
 		}
 
 		/**

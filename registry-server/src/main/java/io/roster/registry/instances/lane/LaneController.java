@@ -85,9 +85,8 @@ class LaneController {
 			String lane = Lanes.laneOf(service.name());
 			if (lane != null) {
 				List<InstanceView> listed = lanes.computeIfAbsent(lane, (name) -> new ArrayList<>());
-				this.directory.instances(service.name())
-					.instances()
-					.forEach((each) -> listed.add(InstanceView.of(each)));
+				listed.addAll(
+						this.directory.instances(service.name()).instances().stream().map(InstanceView::of).toList());
 			}
 		}
 		return lanes;

@@ -93,7 +93,8 @@ public class LaneShares {
 			Author author) {
 		return znodes.read(Shares.PATH).thenApply(Reply::node).thenCompose((node) -> {
 			Shares before = Shares.parse(node.data());
-			if (percent.signum() == 0 && !hasInstances && !before.lanes().isEmpty() && !before.lanes().contains(lane)) {
+			boolean isUnknownLane = !hasInstances && !before.lanes().contains(lane);
+			if (percent.signum() == 0 && isUnknownLane && !before.lanes().isEmpty()) {
 				List<String> others = before.lanes()
 					.stream()
 					.map((each) -> each + " (" + before.percent(each).toPlainString() + "%)")
@@ -105,10 +106,12 @@ public class LaneShares {
 			Shares after = InvalidRequestException.checked("percent", () -> before.with(lane, percent));
 			Op write = Op.setData(Shares.PATH, after.bytes(), Objects.requireNonNull(node.stat()).getVersion());
 			Op record = this.changeLog.toOperation(Change.ofShare(lane, before, after, author));
-			return znodes.commit(List.of(write, record))
-				.thenCompose((reply) -> (reply.failure() instanceof KeeperException.BadVersionException)
-						? write(znodes, lane, percent, hasInstances, author)
-						: CompletableFuture.completedFuture(reply.required()).thenApply((done) -> after));
+			return znodes.commit(List.of(write, record)).thenCompose((reply) -> {
+				if (reply.failure() instanceof KeeperException.BadVersionException) {
+					return write(znodes, lane, percent, hasInstances, author);
+				}
+				return CompletableFuture.completedFuture(reply.required()).thenApply((done) -> after);
+			});
 		});
 	}
 

@@ -158,7 +158,7 @@ class HistoryReplicasTests {
 		logger.addAppender(appender);
 		try (Replica replica = new Replica(1000)) {
 			replica.await("JOINED unwritten");
-			await().atMost(BOUND).until(() -> logged.contains("cannot write the history down; trying on"));
+			await().atMost(BOUND).until(() -> logged.contains("Cannot store the history; retrying"));
 		}
 		finally {
 			logger.detachAppender(appender);
