@@ -8,20 +8,22 @@ const SICKNESS_POLL_MS = 2_000;
 const MAX_EVENTS = 100;
 
 const $ = (id) => document.getElementById(id);
-const rows = new Map();      // instance id -> what is known of it and its row
-const history = [];          // [time, state] of the window
-let last = null;             // the state before
-let stale = null;
+/** The state and the table row of each instance, by instance id. */
+const rows = new Map();
+/** The states received within the window, as [time, state]. */
+const history = [];
+let previousState = null;
+let wasStale = null;
 let connected = false;
 
-function clock(time) {
+function formatTime(time) {
 	return time.toLocaleTimeString([], { hour12: false });
 }
 
-function event(text) {
+function logEvent(text) {
 	const item = document.createElement("li");
 	const time = document.createElement("time");
-	time.textContent = clock(new Date());
+	time.textContent = formatTime(new Date());
 	item.append(time, document.createTextNode(text));
 	$("events").prepend(item);
 	while ($("events").childElementCount > MAX_EVENTS) {
@@ -29,88 +31,95 @@ function event(text) {
 	}
 }
 
-function cell(className, content) {
+function createCell(className, content) {
 	const td = document.createElement("td");
 	td.className = className;
 	td.append(...content);
 	return td;
 }
 
-function div(className, ...content) {
+function createDiv(className, ...content) {
 	const element = document.createElement("div");
 	element.className = className;
 	element.append(...content);
 	return element;
 }
 
-function newRow(id) {
+function addRow(id) {
 	const row = { id, since: performance.now(), leftAt: null, sick: false, badge: document.createElement("span") };
 	row.tr = document.createElement("tr");
-	row.address = cell("address", []);
-	row.bar = div("bar");
-	row.failedBar = div("bar failed");
-	row.percent = div("percent");
-	const share = div("share", div("track", row.bar, row.failedBar), row.percent);
-	row.rate = cell("number", ["0"]);
-	row.served = cell("number", ["0"]);
-	row.failed = cell("number", ["0"]);
+	row.address = createCell("address", []);
+	row.bar = createDiv("bar");
+	row.failedBar = createDiv("bar failed");
+	row.percent = createDiv("percent");
+	const share = createDiv("share", createDiv("track", row.bar, row.failedBar), row.percent);
+	row.rate = createCell("number", ["0"]);
+	row.served = createCell("number", ["0"]);
+	row.failed = createCell("number", ["0"]);
 	row.button = document.createElement("button");
 	row.button.className = "quiet";
 	row.button.textContent = "Make sick";
-	row.button.addEventListener("click", () => changeSickness(row));
-	row.tr.append(cell("name", [id, row.badge]), row.address, cell("", [share]), row.rate, row.served, row.failed,
-		cell("number", [row.button]));
-	followSickness(row);
+	row.button.addEventListener("click", () => toggleSickness(row));
+	row.tr.append(createCell("name", [id, row.badge]), row.address, createCell("", [share]), row.rate, row.served, row.failed,
+		createCell("number", [row.button]));
+	pollSickness(row);
 	rows.set(id, row);
-	const after = [...rows.keys()].sort().find((other) => other > id);
-	$("instances").insertBefore(row.tr, after === undefined ? null : rows.get(after).tr);
+	const nextId = [...rows.keys()].sort().find((other) => other > id);
+	const nextRow = nextId === undefined ? null : rows.get(nextId).tr;
+	$("instances").insertBefore(row.tr, nextRow);
 	return row;
 }
 
 async function callSickness(row, request) {
-	const answer = await fetch(`servers/${encodeURIComponent(row.id)}/sickness`, request);
-	const { sick, detail } = await answer.json();
-	if (!answer.ok) {
+	const response = await fetch(`servers/${encodeURIComponent(row.id)}/sickness`, request);
+	const { sick, detail } = await response.json();
+	if (!response.ok) {
 		throw new Error(detail);
 	}
 	if (sick !== row.sick) {
 		row.sick = sick;
 		row.button.textContent = sick ? "Make well" : "Make sick";
-		event(`${row.id} ${sick ? "is sick: it stays UP and answers 500, for two minutes at most" : "is well again"}`);
+		if (sick) {
+			logEvent(`${row.id} is sick: it stays UP and answers 500, for two minutes at most`);
+		} else {
+			logEvent(`${row.id} is well again`);
+		}
 	}
 }
 
-function changeSickness(row) {
-	callSickness(row, put({ sick: !row.sick })).catch((error) => event(`${row.id} was not changed: ${error.message}`));
+function toggleSickness(row) {
+	callSickness(row, putRequest({ sick: !row.sick })).catch((error) => logEvent(`${row.id} was not changed: ${error.message}`));
 }
 
 // Only the instance knows: its sickness ends by itself, and another page may change it.
-async function followSickness(row) {
+async function pollSickness(row) {
 	do {
 		if (row.leftAt === null) {
-			await callSickness(row).catch(() => {}); // A dead instance keeps its last state until it leaves.
+			// A dead instance keeps its last state until it leaves.
+			await callSickness(row).catch(() => {});
 		}
 		await new Promise((resolve) => setTimeout(resolve, SICKNESS_POLL_MS));
 	} while (row.tr.isConnected);
 }
 
-function follow(state) {
+function updateRows(state) {
 	const now = performance.now();
 	const present = new Map(state.servers.instances.map((instance) => [instance.id, instance]));
 	for (const [id, instance] of present) {
-		const known = rows.get(id);
-		const row = known ?? newRow(id);
-		if (last !== null && (known === undefined || known.leftAt !== null)) {
-			event(`${id} joined`);
+		const existingRow = rows.get(id);
+		const row = existingRow ?? addRow(id);
+		const hasJoined = (existingRow === undefined || existingRow.leftAt !== null);
+		if (previousState !== null && hasJoined) {
+			logEvent(`${id} joined`);
 		}
-		if (known === undefined && last === null) {
+		if (existingRow === undefined && previousState === null) {
 			row.since = -Infinity;
 		}
-		if (known !== undefined && known.instance.status !== instance.status) {
-			event(`${id} is ${instance.status}`);
+		if (existingRow !== undefined && existingRow.instance.status !== instance.status) {
+			logEvent(`${id} is ${instance.status}`);
 		}
-		if (known !== undefined && !known.instance.suspect && instance.suspect) {
-			event(`${id} is a suspect: its node is gone with most of the others, and it stays in use for now`);
+		if (existingRow !== undefined && !existingRow.instance.suspect && instance.suspect) {
+			logEvent(`${id} is a suspect: its node is gone with most of the others, and it stays in use for now`);
 		}
 		row.leftAt = null;
 		row.instance = instance;
@@ -118,7 +127,7 @@ function follow(state) {
 	for (const row of rows.values()) {
 		if (!present.has(row.id) && row.leftAt === null) {
 			row.leftAt = now;
-			event(`${row.id} left`);
+			logEvent(`${row.id} left`);
 		}
 		if (row.leftAt !== null && now - row.leftAt > GONE_MS) {
 			row.tr.remove();
@@ -127,7 +136,7 @@ function follow(state) {
 	}
 }
 
-function badge(row) {
+function badgeOf(row) {
 	if (row.leftAt !== null) {
 		return ["left", "left"];
 	}
@@ -156,7 +165,7 @@ function draw(state) {
 	const sum = Object.keys({ ...state.served, ...state.failed }).reduce((total, id) => total + requests(id), 0);
 	const percent = (count) => sum === 0 ? 0 : 100 * count / sum;
 	for (const row of rows.values()) {
-		const [kind, text] = badge(row);
+		const [kind, text] = badgeOf(row);
 		row.badge.className = kind === "" ? "" : `badge ${kind}`;
 		row.badge.textContent = text;
 		row.tr.className = row.leftAt === null ? "" : "gone";
@@ -179,12 +188,15 @@ function draw(state) {
 	$("nobody").hidden = rows.size > 0;
 }
 
-function duration(ms) {
+function formatDuration(ms) {
 	const seconds = Math.floor(ms / 1000);
-	return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+	if (seconds < 60) {
+		return `${seconds} s`;
+	}
+	return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
-function freshness(state) {
+function showFreshness(state) {
 	const { servers } = state;
 	const pill = $("freshness");
 	pill.className = servers.stale ? "pill" : "pill fresh";
@@ -193,18 +205,18 @@ function freshness(state) {
 		const epoch = state.epoch >= 0 ? `, epoch ${state.epoch}` : "";
 		$("heard").textContent = `ensemble heard ${(servers.ageMs / 1000).toFixed(1)} s ago${epoch}`;
 	} else if (servers.staleSince === null) {
-		pill.textContent = `waiting for ${duration(servers.ageMs)}`;
+		pill.textContent = `waiting for ${formatDuration(servers.ageMs)}`;
 		$("heard").textContent = "no ensemble has answered yet";
 	} else {
-		pill.textContent = `stale for ${duration(servers.ageMs)}`;
-		$("heard").textContent = `since ${clock(new Date(servers.staleSince))}, the last list stays in use`;
+		pill.textContent = `stale for ${formatDuration(servers.ageMs)}`;
+		$("heard").textContent = `since ${formatTime(new Date(servers.staleSince))}, the last list stays in use`;
 	}
-	if (stale !== null && stale !== servers.stale) {
-		event(servers.stale ? "the ensemble is lost: the last list stays in use" : "the ensemble is back");
+	if (wasStale !== null && wasStale !== servers.stale) {
+		logEvent(servers.stale ? "the ensemble is lost: the last list stays in use" : "the ensemble is back");
 	}
-	stale = servers.stale;
-	if (last !== null && state.elections > last.elections) {
-		event(`a new leader was elected: epoch ${state.epoch} (was ${last.epoch})`);
+	wasStale = servers.stale;
+	if (previousState !== null && state.elections > previousState.elections) {
+		logEvent(`a new leader was elected: epoch ${state.epoch} (was ${previousState.epoch})`);
 	}
 }
 
@@ -222,12 +234,12 @@ function showLoad(perSecond) {
 	shownLoad = perSecond;
 }
 
-function put(body) {
+function putRequest(body) {
 	return { method: "PUT", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
 }
 
 async function changeLoad(perSecond) {
-	await fetch("load", put({ perSecond }));
+	await fetch("load", putRequest({ perSecond }));
 }
 
 $("speed").addEventListener("input", () => { $("speed-shown").textContent = $("speed").value; });
@@ -237,7 +249,8 @@ $("speed").addEventListener("change", () => {
 	}
 });
 $("switch").addEventListener("click", () => {
-	changeLoad($("switch").getAttribute("aria-pressed") === "true" ? 0 : Number($("speed").value));
+	const isRunning = $("switch").getAttribute("aria-pressed") === "true";
+	changeLoad(isRunning ? 0 : Number($("speed").value));
 });
 $("one").addEventListener("click", () => fetch("rides"));
 
@@ -245,18 +258,18 @@ const stream = new EventSource("live");
 stream.addEventListener("state", (message) => {
 	const state = JSON.parse(message.data);
 	connected = true;
-	follow(state);
+	updateRows(state);
 	draw(state);
-	freshness(state);
+	showFreshness(state);
 	showLoad(state.perSecond);
-	last = state;
+	previousState = state;
 });
 stream.addEventListener("error", () => {
 	$("freshness").className = "pill lost";
 	$("freshness").textContent = "demo-consumer does not answer";
 	$("heard").textContent = "";
 	if (connected) {
-		event("the connection to demo-consumer is lost; trying again");
+		logEvent("the connection to demo-consumer is lost; trying again");
 		connected = false;
 		history.length = 0;
 	}

@@ -3,12 +3,12 @@
 // and the views. A change that somebody makes here is shown when the stream brings it.
 
 import { html, nothing, render } from './lib.js';
-import { add, choose, current, span, t } from './i18n.js';
-import { drawWith, redraw, state } from './store.js';
-import { link, parse } from './router.js';
-import { badge, form, start } from './session.js';
-import { dialog } from './dialog.js';
-import { follow } from './live.js';
+import { addMessages, setLanguage, currentLanguage, formatDuration, t } from './i18n.js';
+import { setRenderer, redraw, state } from './store.js';
+import { link, parseRoute } from './router.js';
+import { renderCurrentUser, renderSignInForm, startSession } from './session.js';
+import { renderDialog } from './dialog.js';
+import { subscribe } from './live.js';
 import * as model from './model.js';
 import * as overview from './overview/overview.js';
 import * as services from './services/services.js';
@@ -18,7 +18,7 @@ import * as ensemble from './ensemble/ensemble.js';
 import * as tree from './tree/tree.js';
 import * as audit from './audit/audit.js';
 
-add({
+addMessages({
 	en: {
 		'app.name': 'Roster', 'app.views': 'Views', 'app.menu': 'Menu', 'app.language': '中文', 'app.theme': 'Light or dark', 'app.unknown': 'This page does not exist.', 'app.skip': 'Skip to the content',
 		'live.connecting': 'connecting', 'live.live': 'live', 'live.lost': 'no connection', 'live.for': 'for {span}',
@@ -40,89 +40,118 @@ add({
 // path of its address is a page of its own, which is looked at from its top.
 const views = { overview, services, locks, config, ensemble, tree, audit };
 
-const THEME = 'roster.theme';
-const TICK = 1_000;
+const THEME_KEY = 'roster.theme';
+const REDRAW_INTERVAL_MS = 1_000;
 
-let following = null;
-let shown = null;
+let closeStream = null;
+let currentView = null;
 
-function nav() {
+function renderNavigation() {
 	return html`<nav aria-label=${t('app.views')}>${Object.keys(views).map((view) => html`
 		<a href=${link(view)} aria-current=${state.route.view === view ? 'page' : nothing}>${t('view.' + view)}</a>`)}</nav>`;
 }
 
-function connection() {
+function renderConnectionStatus() {
 	const { status } = state.connection;
 	return html`<span class="pill ${status}" role="status">${t('live.' + status)}</span>`;
 }
 
 // Whoever hears the page is told it once, and not how long it lasts each second.
-function banner(text, since) {
-	return html`<p class="banner"><span role="alert">${text}</span> <span class="lasting">${t('live.for', { span: span(Date.now() - since) })}</span></p>`;
+function renderBanner(text, since) {
+	return html`<p class="banner"><span role="alert">${text}</span> <span class="lasting">${t('live.for', { span: formatDuration(Date.now() - since) })}</span></p>`;
 }
 
-function trouble() {
+function renderOutageBanner() {
 	const { status, since } = state.connection;
-	const { stale, ageMs, at } = model.known.freshness;
-	return (status === 'lost') ? banner(t('live.stale'), since) : stale ? banner(t('live.outage'), at - ageMs) : nothing;
+	const { stale, ageMs, at } = model.liveData.freshness;
+	if (status === 'lost') {
+		return renderBanner(t('live.stale'), since);
+	}
+	if (!stale) {
+		return nothing;
+	}
+	return renderBanner(t('live.outage'), at - ageMs);
 }
 
-function header() {
+function renderHeader() {
 	return html`<header class="top">
-		<a class="skip" href="#content" @click=${(e) => { e.preventDefault(); document.getElementById('content').focus(); }}>${t('app.skip')}</a>
+		<a class="skip" href="#content" @click=${skipToContent}>${t('app.skip')}</a>
 		<a class="brand" href=${link('overview')}><img src="assets/icon.svg" alt="" width="24" height="24">${t('app.name')}</a>
-		${connection()}
+		${renderConnectionStatus()}
 		<button class="quiet" popovertarget="menu">${t('app.menu')}</button>
-		<div id="menu" popover @click=${(e) => e.target.closest('a') && e.currentTarget.hidePopover()}>
-			${nav()}
-			<div class="tools">${badge()}
-			<button class="quiet" lang=${current() === 'zh' ? 'en' : 'zh-Hans'} @click=${() => { choose(current() === 'zh' ? 'en' : 'zh'); redraw(); }}>${t('app.language')}</button>
+		<div id="menu" popover @click=${closeMenuOnLinkClick}>
+			${renderNavigation()}
+			<div class="tools">${renderCurrentUser()}
+			<button class="quiet" lang=${currentLanguage() === 'zh' ? 'en' : 'zh-Hans'} @click=${switchLanguage}>${t('app.language')}</button>
 			<button class="quiet icon" aria-label=${t('app.theme')} title=${t('app.theme')} @click=${switchTheme}>◐</button></div>
 		</div>
 	</header>`;
 }
 
-function page() {
+function switchLanguage() { setLanguage(currentLanguage() === 'zh' ? 'en' : 'zh'); redraw(); }
+
+function closeMenuOnLinkClick(event) { if (event.target.closest('a')) {
+	event.currentTarget.hidePopover();
+} }
+
+function skipToContent(event) { event.preventDefault(); document.getElementById('content').focus(); }
+
+function renderPage() {
 	if (state.caller === null) {
-		return html`${form()}`;
+		return html`${renderSignInForm()}`;
 	}
 	const view = views[state.route.view];
-	document.title = [...state.route.parts.slice(-1), ...(view ? [t('view.' + state.route.view)] : []), t('app.name')].join(' · ');
-	return html`${header()}
-		${trouble()}
-		<main id="content" tabindex="-1">${view ? view.view(state.route) : html`<p class="empty">${t('app.unknown')}</p>`}</main>
-		${dialog()}`;
+	const titleParts = state.route.parts.slice(-1);
+	if (view) {
+		titleParts.push(t('view.' + state.route.view));
+	}
+	document.title = [...titleParts, t('app.name')].join(' · ');
+	return html`${renderHeader()}
+		${renderOutageBanner()}
+		<main id="content" tabindex="-1">${renderContent(view)}</main>
+		${renderDialog()}`;
+}
+
+function renderContent(view) {
+	if (view) {
+		return view.view(state.route);
+	}
+	return html`<p class="empty">${t('app.unknown')}</p>`;
 }
 
 function draw() {
 	const focused = document.activeElement;
-	render(page(), document.body);
+	render(renderPage(), document.body);
 	// The browser takes the focus from an element that moves, as a row does when its table is sorted again.
-	if (focused?.isConnected && focused !== document.body && document.activeElement === document.body) {
+	const lostFocus = focused?.isConnected && focused !== document.body && document.activeElement === document.body;
+	if (lostFocus) {
 		focused.focus({ preventScroll: true });
 	}
 }
 
 function navigate() {
-	const before = state.route;
-	state.route = parse(location.hash);
-	const other = before?.view !== state.route.view;
-	if (other) {
-		shown?.leave?.();
+	const previousRoute = state.route;
+	state.route = parseRoute(location.hash);
+	const viewChanged = previousRoute?.view !== state.route.view;
+	if (viewChanged) {
+		currentView?.leave?.();
 	}
-	shown = views[state.route.view];
-	if (other || (shown?.paged && String(before?.parts) !== String(state.route.parts))) {
+	currentView = views[state.route.view];
+	const pageChanged = (currentView?.paged && String(previousRoute?.parts) !== String(state.route.parts));
+	if (viewChanged || pageChanged) {
 		scrollTo(0, 0);
 	}
 	if (state.caller !== null) {
-		shown?.enter?.(state.route);
+		currentView?.enter?.(state.route);
 	}
 	redraw();
-	before && requestAnimationFrame(() => requestAnimationFrame(keepFocus));
+	if (previousRoute) {
+		requestAnimationFrame(() => requestAnimationFrame(restoreFocus));
+	}
 }
 
 // The link that was followed may have gone with its view: the keys go on from the content.
-function keepFocus() {
+function restoreFocus() {
 	if (document.activeElement === document.body) {
 		document.getElementById('content')?.focus({ preventScroll: true });
 	}
@@ -130,47 +159,55 @@ function keepFocus() {
 
 function switchTheme() {
 	const root = document.documentElement;
-	const dark = root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+	const dark = hasDarkTheme(root);
 	root.dataset.theme = dark ? 'light' : 'dark';
-	localStorage.setItem(THEME, root.dataset.theme);
+	localStorage.setItem(THEME_KEY, root.dataset.theme);
 }
 
-function connected(status) {
+function hasDarkTheme(root) {
+	if (root.dataset.theme) {
+		return root.dataset.theme === 'dark';
+	}
+	return matchMedia('(prefers-color-scheme: dark)').matches;
+}
+
+function onStreamStatus(status) {
 	if (status === 'live') {
-		model.begin();
+		model.onStreamStart();
 	}
 	// The time counts from the first failure, through all that follow.
-	if (state.connection.status !== status && !(state.connection.status === 'lost' && status === 'connecting')) {
+	const isRetry = state.connection.status === 'lost' && status === 'connecting';
+	if (state.connection.status !== status && !isRetry) {
 		state.connection = { status, since: Date.now() };
 		redraw();
 	}
 }
 
-function signedIn() {
-	following?.();
-	following = follow('console/stream', (name, data) => {
-		model.on(name, data);
-		Object.values(views).forEach((view) => view.on?.(name, data));
+function onSignedIn() {
+	closeStream?.();
+	closeStream = subscribe('console/stream', (name, data) => {
+		model.applyEvent(name, data);
+		Object.values(views).forEach((view) => view.onEvent?.(name, data));
 		redraw();
-	}, connected);
-	shown?.enter?.(state.route);
+	}, onStreamStatus);
+	currentView?.enter?.(state.route);
 }
 
 // Without credentials, each call of the stream and of the view would be refused.
-function signedOut() {
-	following?.();
-	following = null;
-	shown?.leave?.();
+function onSignedOut() {
+	closeStream?.();
+	closeStream = null;
+	currentView?.leave?.();
 }
 
-const theme = localStorage.getItem(THEME);
+const theme = localStorage.getItem(THEME_KEY);
 if (theme) {
 	document.documentElement.dataset.theme = theme;
 }
 document.getElementById('loading').remove();
-drawWith(draw);
+setRenderer(draw);
 addEventListener('hashchange', navigate);
 // Ages and leases run on while nothing happens.
-setInterval(redraw, TICK);
+setInterval(redraw, REDRAW_INTERVAL_MS);
 navigate();
-start(signedIn, signedOut);
+startSession(onSignedIn, onSignedOut);

@@ -2,18 +2,18 @@
 
 import { html, nothing } from './lib.js';
 import { ApiError } from './api.js';
-import { add, t } from './i18n.js';
+import { addMessages, t } from './i18n.js';
 import { redraw } from './store.js';
 
-add({
+addMessages({
 	en: { 'dialog.keep': 'Change nothing', 'dialog.reason': 'Reason (optional)', 'dialog.needed': 'Reason (required), for the audit trail', 'dialog.refused': 'The server refused', 'dialog.failed': 'The server did not answer. The change may have been made: look before you repeat it.' },
 	zh: { 'dialog.keep': '不做更改', 'dialog.reason': '原因（选填）', 'dialog.needed': '原因（必填，写入审计日志）', 'dialog.refused': '服务器拒绝了请求', 'dialog.failed': '服务器无响应，更改可能已经生效：重试前请先确认。' },
 });
 
 /** How long a dialog waits for the server, in milliseconds. */
-const LONGEST_WAIT = 30_000;
+const DEFAULT_TIMEOUT_MS = 30_000;
 
-let open = null;
+let currentQuestion = null;
 
 /**
  * Asks a question, and runs its action if the operator agrees. If the action fails, the question stays, with the error.
@@ -26,9 +26,9 @@ let open = null;
  * @param question.action (fields) => promise
  * @param question.wait how long it may take, in milliseconds, if that is longer than usual
  */
-export function ask(question) {
-	if (!open?.busy) {
-		open = { ...question, busy: false, error: null, from: document.activeElement };
+export function openDialog(question) {
+	if (!currentQuestion?.busy) {
+		currentQuestion = { ...question, busy: false, error: null, from: document.activeElement };
 	}
 	show();
 }
@@ -45,21 +45,25 @@ function show() {
 
 /** Not before the answer is there: one must see whether the change was made. */
 function close() {
-	if (open?.busy) {
+	if (currentQuestion?.busy) {
 		return;
 	}
 	document.querySelector('dialog.ask')?.close();
-	const from = open?.from;
-	open = null;
+	const from = currentQuestion?.from;
+	currentQuestion = null;
 	redraw();
-	from?.isConnected && from.focus();
+	if (from?.isConnected) {
+		from.focus();
+	}
 }
 
-const timeout = (wait = LONGEST_WAIT) => new Promise((_, reject) => setTimeout(() => reject(new ApiError(0, { title: 'No answer' })), wait));
+function rejectAfter(wait = DEFAULT_TIMEOUT_MS) {
+	return new Promise((_, reject) => setTimeout(() => reject(new ApiError(0, { title: 'No answer' })), wait));
+}
 
 async function submit(event) {
 	event.preventDefault();
-	const question = open;
+	const question = currentQuestion;
 	if (!question || question.busy) {
 		return;
 	}
@@ -67,7 +71,8 @@ async function submit(event) {
 	question.error = null;
 	redraw();
 	try {
-		await Promise.race([question.action(Object.fromEntries(new FormData(event.target))), timeout(question.wait)]);
+		const fields = Object.fromEntries(new FormData(event.target));
+		await Promise.race([question.action(fields), rejectAfter(question.wait)]);
 	}
 	catch (error) {
 		question.error = error;
@@ -83,30 +88,38 @@ async function submit(event) {
 }
 
 /** A field for the reason of a change, which is recorded with it. Who takes something away must give one, and blanks are none. */
-export function reasonField(required = false) {
+export function renderReasonField(required = false) {
 	const label = t(required ? 'dialog.needed' : 'dialog.reason');
 	return html`<label>${label} <input name="reason" ?required=${required} pattern=${required ? '.*\\S.*' : nothing} title=${required ? label : nothing} maxlength="200" autocomplete="off"></label>`;
 }
 
 /** What the server said when it refused, or what the console found before it asked. */
-export function refusal(error) {
+export function renderError(error) {
 	return html`<div class="note bad" role="alert">
-		${error.status === undefined ? nothing : html`<strong>${error.problem?.title ?? t('dialog.refused')}</strong>`}
+		${renderErrorTitle(error)}
 		<p>${error.status === 0 ? t('dialog.failed') : error.message}</p>
 	</div>`;
 }
 
-export function dialog() {
-	if (!open) {
+function renderErrorTitle(error) {
+	if (error.status === undefined) {
 		return nothing;
 	}
-	const { title, text, content, confirm, danger, busy, error } = open;
-	return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${(e) => { e.preventDefault(); close(); }}>
+	return html`<strong>${error.problem?.title ?? t('dialog.refused')}</strong>`;
+}
+
+export function renderDialog() {
+	if (!currentQuestion) {
+		return nothing;
+	}
+	const { title, text, content, confirm, danger, busy, error } = currentQuestion;
+	const fields = typeof content === 'function' ? content() : content ?? nothing;
+	return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${onCancel}>
 		<form @submit=${submit}>
 			<h2 id="ask-title">${title}</h2>
 			${text ? html`<p>${text}</p>` : nothing}
-			${typeof content === 'function' ? content() : content ?? nothing}
-			${error ? refusal(error) : nothing}
+			${fields}
+			${error ? renderError(error) : nothing}
 			<div class="buttons">
 				<button type="button" class="quiet" ?disabled=${busy} @click=${close}>${t('dialog.keep')}</button>
 				<button class=${danger ? 'danger' : ''} ?disabled=${busy}>${confirm}</button>
@@ -115,7 +128,13 @@ export function dialog() {
 	</dialog>`;
 }
 
+function onCancel(event) { event.preventDefault(); close(); }
+
 /** A text area has \n for every line end: gives the text the line ends that it had before. */
-export function withLineEnds(text, before) {
-	return (before?.includes('\r\n') && !/[^\r]\n/.test(before)) ? text.replaceAll('\n', '\r\n') : text;
+export function restoreLineEndings(text, original) {
+	const usedCrLf = (original?.includes('\r\n') && !/[^\r]\n/.test(original));
+	if (usedCrLf) {
+		return text.replaceAll('\n', '\r\n');
+	}
+	return text;
 }

@@ -1,16 +1,16 @@
 // Server-sent events, read with fetch() because EventSource cannot send credentials. Follows
 // https://html.spec.whatwg.org/multipage/server-sent-events.html, section 9.2.6.
 
-import { send } from './api.js';
+import { sendRequest } from './api.js';
 
 /** How often a stream of a server that does not say it is heard. */
-const HEARTBEAT = 5_000;
+const DEFAULT_HEARTBEAT_MS = 5_000;
 /** A browser has six connections to one server for all of its tabs: one that nobody sees gives its own up after this. */
-const UNSEEN = 30_000;
+const PAUSE_WHEN_HIDDEN_MS = 30_000;
 /** A stream that the server ends after this time goes on without a word: the token of a session lasts only minutes. */
-const LONG = 30_000;
-const FIRST_RETRY = 500;
-const LAST_RETRY = 5_000;
+const SILENT_RECONNECT_AFTER_MS = 30_000;
+const MIN_RETRY_MS = 500;
+const MAX_RETRY_MS = 5_000;
 
 /**
  * Follows a stream until it is closed, and connects again by itself. Rests while nobody sees the page.
@@ -19,30 +19,33 @@ const LAST_RETRY = 5_000;
  * @param onStatus takes 'connecting', 'live' or 'lost', and for 'lost' the error, if there is one
  * @returns what ends it
  */
-export function follow(where, onEvent, onStatus = () => {}) {
+export function subscribe(path, onEvent, onStatus = () => {}) {
 	let closed = false;
 	let running = false;
-	let resting = false;
-	let hiding = null;
+	let paused = false;
+	let pauseTimer = null;
 	let lastId = null;
-	let retry = FIRST_RETRY;
-	let abort = null;
+	let retryDelay = MIN_RETRY_MS;
+	let controller = null;
 	let timer = null;
-	let heartbeat = HEARTBEAT;
+	let heartbeat = DEFAULT_HEARTBEAT_MS;
 
 	async function connect() {
-		abort = new AbortController();
+		controller = new AbortController();
 		running = true;
-		const began = Date.now();
+		const startedAt = Date.now();
 		let error = null;
 		try {
-			const headers = { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) };
-			heard();
-			const response = await send('GET', where, { headers, signal: abort.signal });
-			heartbeat = Number(response.headers.get('Roster-Heartbeat-Ms')) || HEARTBEAT;
-			heard();
+			const headers = { Accept: 'text/event-stream' };
+			if (lastId) {
+				headers['Last-Event-ID'] = lastId;
+			}
+			resetHeartbeatTimeout();
+			const response = await sendRequest('GET', path, { headers, signal: controller.signal });
+			heartbeat = Number(response.headers.get('Roster-Heartbeat-Ms')) || DEFAULT_HEARTBEAT_MS;
+			resetHeartbeatTimeout();
 			onStatus('live');
-			await read(response.body.pipeThrough(new TextDecoderStream()).getReader());
+			await readEvents(response.body.pipeThrough(new TextDecoderStream()).getReader());
 		}
 		catch (failure) {
 			error = failure;
@@ -52,11 +55,11 @@ export function follow(where, onEvent, onStatus = () => {}) {
 		if (closed) {
 			return;
 		}
-		if (resting) {
+		if (paused) {
 			onStatus('connecting');
 			return;
 		}
-		if (error === null && Date.now() - began > LONG) {
+		if (error === null && Date.now() - startedAt > SILENT_RECONNECT_AFTER_MS) {
 			connect();
 			return;
 		}
@@ -65,36 +68,38 @@ export function follow(where, onEvent, onStatus = () => {}) {
 			// What this role may not see now it may not see in a second either.
 			return;
 		}
-		timer = setTimeout(connect, retry);
-		retry = Math.min(2 * retry, LAST_RETRY);
+		timer = setTimeout(connect, retryDelay);
+		retryDelay = Math.min(2 * retryDelay, MAX_RETRY_MS);
 	}
 
 	// A connection on which two of the server's heartbeats stay away is as good as none.
-	function heard() {
+	function resetHeartbeatTimeout() {
 		clearTimeout(timer);
-		const mine = abort;
-		timer = setTimeout(() => mine.abort(), 2 * heartbeat + 1_000);
+		const currentController = controller;
+		timer = setTimeout(() => currentController.abort(), 2 * heartbeat + 1_000);
 	}
 
-	function look() {
-		clearTimeout(hiding);
+	function onVisibilityChange() {
+		clearTimeout(pauseTimer);
 		if (document.hidden) {
-			hiding = setTimeout(rest, UNSEEN);
+			pauseTimer = setTimeout(pause, PAUSE_WHEN_HIDDEN_MS);
 		}
-		else if (resting) {
-			resting = false;
-			running || connect();
+		else if (paused) {
+			paused = false;
+			if (!running) {
+				connect();
+			}
 		}
 	}
 
-	function rest() {
-		resting = true;
+	function pause() {
+		paused = true;
 		clearTimeout(timer);
-		abort.abort();
+		controller.abort();
 		onStatus('connecting');
 	}
 
-	async function read(reader) {
+	async function readEvents(reader) {
 		// The event with all instances comes in many pieces: each is looked at once.
 		let pieces = [];
 		let lines = [];
@@ -103,12 +108,12 @@ export function follow(where, onEvent, onStatus = () => {}) {
 			if (done) {
 				return;
 			}
-			heard();
-			const [end, ...others] = value.split('\n');
-			pieces.push(end);
-			for (const begin of others) {
+			resetHeartbeatTimeout();
+			const [continuation, ...lineStarts] = value.split('\n');
+			pieces.push(continuation);
+			for (const lineStart of lineStarts) {
 				const line = pieces.join('').replace(/\r$/, '');
-				pieces = [begin];
+				pieces = [lineStart];
 				if (line) {
 					lines.push(line);
 				}
@@ -139,21 +144,21 @@ export function follow(where, onEvent, onStatus = () => {}) {
 			}
 		}
 		if (data !== null && !closed) {
-			retry = FIRST_RETRY;
+			retryDelay = MIN_RETRY_MS;
 			lastId = id ?? lastId;
 			onEvent(name, JSON.parse(data), id);
 		}
 	}
 
-	document.addEventListener('visibilitychange', look);
+	document.addEventListener('visibilitychange', onVisibilityChange);
 	onStatus('connecting');
 	connect();
-	look();
+	onVisibilityChange();
 	return () => {
 		closed = true;
-		document.removeEventListener('visibilitychange', look);
-		clearTimeout(hiding);
+		document.removeEventListener('visibilitychange', onVisibilityChange);
+		clearTimeout(pauseTimer);
 		clearTimeout(timer);
-		abort.abort();
+		controller.abort();
 	};
 }

@@ -2,12 +2,12 @@
 
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
-const FADING = 8_000;
+const HIGHLIGHT_MS = 8_000;
 /** An instance that was lost so often, and lately, comes and goes. */
-const FLAPPING = 3;
-const LATELY = 10 * MINUTE;
+const FLAPPING_THRESHOLD = 3;
+const FLAPPING_WINDOW_MS = 10 * MINUTE;
 
-export const known = {
+export const liveData = {
 	/** Whether the server has read the services, and told them. */
 	loaded: false,
 	/** By name, and of each the instances by id. */
@@ -42,51 +42,52 @@ export const known = {
 /** When instances came, by id, as far as it was seen. */
 const arrivals = new Map();
 /** The lines of the feed by id. */
-const lines = new Map();
+const activityById = new Map();
 /** Instances that have left lately, by service and address: {instance, at}. */
-const left = new Map();
+const departures = new Map();
 
 /** The stream begins anew, with all that is known. What is shown stays until then. */
-export function begin() {
-	lines.clear();
+export function onStreamStart() {
+	activityById.clear();
 }
 
-export function on(event, data) {
+export function applyEvent(event, data) {
 	handlers[event]?.(data);
 }
 
 const handlers = {
-	services(all) {
-		if (all.loaded) {
-			known.loaded = true;
-			known.services = new Map(all.services.map((service) => [service.name, new Map(service.instances.map((one) => [one.id, one]))]));
+	services(snapshot) {
+		if (snapshot.loaded) {
+			liveData.loaded = true;
+			liveData.services = new Map(snapshot.services.map((service) => [service.name, instancesById(service)]));
 		}
-		handlers.state(all);
+		handlers.state(snapshot);
 	},
-	refusals(all) {
-		known.refusals = all;
+	refusals(snapshot) {
+		liveData.refusals = snapshot;
 	},
-	shares(all) {
-		known.shares = new Map(Object.entries(all));
+	shares(snapshot) {
+		liveData.shares = new Map(Object.entries(snapshot));
 	},
 	calls({ calls, failures = [], ejections, cutOff, unknown, truncated }) {
-		const by = (all, field) => Map.groupBy(all, (one) => one[field]);
-		known.calls = { loaded: true, all: calls, from: by(calls, 'caller'), to: by(calls, 'service'), failures: new Map(failures.map((one) => [one.service, one])), ejections: by(ejections, 'service'), cutOff: by(cutOff, 'application'), unknown, truncated };
+		const groupBy = (reports, field) => Map.groupBy(reports, (report) => report[field]);
+		liveData.calls = { loaded: true, all: calls, from: groupBy(calls, 'caller'), to: groupBy(calls, 'service'), failures: new Map(failures.map((failure) => [failure.service, failure])), ejections: groupBy(ejections, 'service'), cutOff: groupBy(cutOff, 'application'), unknown, truncated };
 	},
 	reserves({ centres, failingImports = [] }) {
-		known.failingImports = failingImports;
-		known.centres = centres;
-		known.reserves = Map.groupBy(centres.flatMap(({ name: centre, staleSince, services: all }) => all.map((one) => ({ ...one, centre, staleSince }))), ({ name }) => name);
+		liveData.failingImports = failingImports;
+		liveData.centres = centres;
+		const reserves = centres.flatMap(({ name: centre, staleSince, services }) => services.map((service) => ({ ...service, centre, staleSince })));
+		liveData.reserves = Map.groupBy(reserves, ({ name }) => name);
 	},
 	state({ stale, ageMs }) {
-		known.freshness = { stale, ageMs, at: Date.now() };
+		liveData.freshness = { stale, ageMs, at: Date.now() };
 	},
 	instance({ change, instance }) {
 		const { name, id } = instance;
-		const instances = known.services.get(name) ?? new Map();
+		const instances = liveData.services.get(name) ?? new Map();
 		if (change === 'removed') {
 			instances.delete(id);
-			left.set(name + ' ' + endpoint(instance), { instance, at: Date.now() });
+			departures.set(name + ' ' + endpointOf(instance), { instance, at: Date.now() });
 		}
 		else {
 			if (!instances.has(id)) {
@@ -95,76 +96,95 @@ const handlers = {
 			instances.set(id, instance);
 		}
 		if (instances.size > 0) {
-			known.services.set(name, instances);
+			liveData.services.set(name, instances);
 		}
 		else {
-			known.services.delete(name);
+			liveData.services.delete(name);
 		}
-		forget(arrivals, FADING, (at) => at);
-		forget(left, LATELY, ({ at }) => at);
+		evictOlderThan(arrivals, HIGHLIGHT_MS, (at) => at);
+		evictOlderThan(departures, FLAPPING_WINDOW_MS, ({ at }) => at);
 	},
 	activity({ changed, gone }) {
-		gone.forEach((id) => lines.delete(id));
-		changed.forEach((line) => lines.set(line.id, { ...line, since: Date.parse(line.since), at: Date.parse(line.at) }));
-		sortLines();
+		gone.forEach((id) => activityById.delete(id));
+		for (const entry of changed) {
+			activityById.set(entry.id, { ...entry, since: Date.parse(entry.since), at: Date.parse(entry.at) });
+		}
+		rebuildActivity();
 	},
 	ensemble(view) {
-		known.ensemble = view;
+		liveData.ensemble = view;
 	},
 	elections(view) {
-		known.elections = view.elections;
+		liveData.elections = view.elections;
 	},
 	locks(view) {
-		known.locks = view;
+		liveData.locks = view;
 		if (!view.available) {
-			known.deadlocks = [];
+			liveData.deadlocks = [];
 		}
 	},
 	lock(queue) {
-		const locks = known.locks?.locks;
-		if (locks) {
-			const at = locks.findIndex((one) => one.name === queue.name);
-			locks.splice((at < 0) ? locks.length : at, (at < 0) ? 0 : 1, ...(queue.holders || queue.waiters ? [queue] : []));
+		const locks = liveData.locks?.locks;
+		if (!locks) {
+			return;
+		}
+		const index = locks.findIndex((lock) => lock.name === queue.name);
+		const isInUse = queue.holders || queue.waiters;
+		if (isInUse && index < 0) {
+			locks.push(queue);
+		} else if (isInUse) {
+			locks[index] = queue;
+		} else if (index >= 0) {
+			locks.splice(index, 1);
 		}
 	},
 	'lock-counts'(counts) {
-		if (known.locks) {
-			known.locks.counts = counts;
+		if (liveData.locks) {
+			liveData.locks.counts = counts;
 		}
 	},
 	deadlocks(view) {
-		known.deadlocks = view.deadlocks;
-		sortLines();
+		liveData.deadlocks = view.deadlocks;
+		rebuildActivity();
 	},
 	changes({ changes }) {
-		const all = new Map([...changes, ...known.changes].map((one) => [one.revision + one.path, one]));
-		known.changes = [...all.values()];
+		const merged = [...changes, ...liveData.changes];
+		const distinct = new Map(merged.map((change) => [change.revision + change.path, change]));
+		liveData.changes = [...distinct.values()];
 		if (changes.some(({ area }) => area === 'LANE')) {
-			sortLines();
+			rebuildActivity();
 		}
 	},
 };
 
+function instancesById(service) {
+	return new Map(service.instances.map((instance) => [instance.id, instance]));
+}
+
 /** A deadlock is told as long as it lasts. It began with the last of its waits. */
-function lineOf({ owners, locks }) {
-	const at = Math.max(...(known.locks?.locks ?? []).filter(({ name }) => locks.includes(name)).map(({ waitingSince }) => waitingSince ?? 0)) || Date.now();
-	return { id: 'deadlock ' + locks, kind: 'locks', subject: [locks[0]], change: 'DEADLOCK', count: 1, since: at, at, places: Object.fromEntries(owners.map((one) => [one, 1])), placeCount: owners.length, minutes: { [Math.floor(at / MINUTE)]: 1 } };
+function deadlockEntry({ owners, locks }) {
+	const waitStarts = (liveData.locks?.locks ?? []).filter(({ name }) => locks.includes(name)).map(({ waitingSince }) => waitingSince ?? 0);
+	const at = Math.max(...waitStarts) || Date.now();
+	return { id: 'deadlock ' + locks, kind: 'locks', subject: [locks[0]], change: 'DEADLOCK', count: 1, since: at, at, places: Object.fromEntries(owners.map((owner) => [owner, 1])), placeCount: owners.length, minutes: { [Math.floor(at / MINUTE)]: 1 } };
 }
 
 /** A lane's share counts as configuration. */
-function lineOfShare({ revision, name, at: when, by, reason, before, value }) {
+function shareEntry({ revision, name, at: when, by, reason, before, value }) {
 	const at = Date.parse(when);
 	return { id: 'share ' + revision, kind: 'config', subject: [name], change: 'SHARE', count: 1, since: at, at, places: {}, placeCount: 0, minutes: { [Math.floor(at / MINUTE)]: 1 }, principal: by, reason, before, value };
 }
 
-function sortLines() {
-	known.activity = [...lines.values(), ...known.deadlocks.map(lineOf), ...known.changes.filter(({ area }) => area === 'LANE').map(lineOfShare)].sort((one, other) => other.at - one.at);
-	known.byService = Map.groupBy(known.activity.filter((one) => one.kind === 'services'), (one) => one.subject[0]);
+function rebuildActivity() {
+	const deadlocks = liveData.deadlocks.map(deadlockEntry);
+	const shares = liveData.changes.filter(({ area }) => area === 'LANE').map(shareEntry);
+	liveData.activity = [...activityById.values(), ...deadlocks, ...shares].sort((a, b) => b.at - a.at);
+	const serviceEntries = liveData.activity.filter((entry) => entry.kind === 'services');
+	liveData.byService = Map.groupBy(serviceEntries, (entry) => entry.subject[0]);
 }
 
-function forget(map, age, at) {
+function evictOlderThan(map, maxAge, timeOf) {
 	for (const [key, value] of map) {
-		if (Date.now() - at(value) > age) {
+		if (Date.now() - timeOf(value) > maxAge) {
 			map.delete(key);
 		}
 	}
@@ -172,19 +192,36 @@ function forget(map, age, at) {
 
 /** Whether an instance came a moment ago. */
 export function isNew(id) {
-	return Date.now() - (arrivals.get(id) ?? 0) < FADING;
+	return Date.now() - (arrivals.get(id) ?? 0) < HIGHLIGHT_MS;
 }
 
-const isRecent = ({ at }) => Date.now() - at < HOUR;
+const isInLastHour = ({ at }) => Date.now() - at < HOUR;
 
 /** The addresses of a service that come and go: {place, count, since, cause}. Who has stayed for long enough is steady again. */
-export function flapping(service) {
-	const stays = ({ place, rest }) => [...known.services.get(service).values()].some((one) => endpoint(one) === place && !one.suspect && Date.now() - Date.parse(one.registeredAt) > rest);
-	return (known.byService.get(service) ?? [])
-		.filter(({ change, cause, at }) => change === 'LEFT' && cause !== 'CLOSED' && Date.now() - at < LATELY)
-		.flatMap(({ places, since, at, cause, count: all }) => Object.entries(places).filter(([, count]) => count >= FLAPPING)
-			.map(([place, count]) => ({ place, count, since, cause, rest: Math.max(MINUTE, 3 * (at - since) / all) })))
-		.filter((one) => !known.services.has(service) || !stays(one));
+export function flappingEndpoints(service) {
+	const endpoints = [];
+	for (const entry of liveData.byService.get(service) ?? []) {
+		const { change, cause, since, at } = entry;
+		const isRecentLoss = change === 'LEFT' && cause !== 'CLOSED' && Date.now() - at < FLAPPING_WINDOW_MS;
+		if (!isRecentLoss) {
+			continue;
+		}
+		const stableAfterMs = Math.max(MINUTE, 3 * (at - since) / entry.count);
+		for (const [place, count] of Object.entries(entry.places)) {
+			if (count >= FLAPPING_THRESHOLD && !isRegisteredLongerThan(service, place, stableAfterMs)) {
+				endpoints.push({ place, count, since, cause });
+			}
+		}
+	}
+	return endpoints;
+}
+
+function isRegisteredLongerThan(service, place, ms) {
+	return instancesOf(service).filter((instance) => endpointOf(instance) === place && !instance.suspect).some((instance) => Date.now() - Date.parse(instance.registeredAt) > ms);
+}
+
+function instancesOf(service) {
+	return [...(liveData.services.get(service)?.values() ?? [])];
 }
 
 /**
@@ -192,80 +229,121 @@ export function flapping(service) {
  * as endpoint() makes it. A suspect is listed, and not registered any more.
  * Only what is up can be relied on: what comes and goes never is, and is listed while it is away, too.
  */
-export function places(service) {
-	const unsteady = new Set(flapping(service).map(({ place }) => place));
-	const listed = [...(known.services.get(service)?.values() ?? [])].map((instance) => {
-		const place = endpoint(instance);
-		const state = (instance.status !== 'UP') ? instance.status : unsteady.has(place) ? 'FLAPPING' : instance.suspect ? 'SUSPECT' : 'UP';
+export function endpointsOf(service) {
+	const flappingPlaces = new Set(flappingEndpoints(service).map(({ place }) => place));
+	const listed = instancesOf(service).map((instance) => {
+		const place = endpointOf(instance);
+		const state = endpointState(flappingPlaces, instance, place);
 		return { place, instance, registered: !instance.suspect, state, up: state === 'UP' && instance.address !== null };
 	});
-	listed.forEach(({ place }) => unsteady.delete(place));
-	return [...listed, ...[...unsteady].map((place) => ({ ...left.get(service + ' ' + place), place, registered: false, state: 'FLAPPING', up: false }))];
+	listed.forEach(({ place }) => flappingPlaces.delete(place));
+	const absent = [...flappingPlaces].map((place) => ({ ...departures.get(service + ' ' + place), place, registered: false, state: 'FLAPPING', up: false }));
+	return [...listed, ...absent];
+}
+
+function endpointState(flappingPlaces, instance, place) {
+	if (instance.status !== 'UP') {
+		return instance.status;
+	}
+	if (flappingPlaces.has(place)) {
+		return 'FLAPPING';
+	}
+	if (instance.suspect) {
+		return 'SUSPECT';
+	}
+	return 'UP';
 }
 
 /** The places of a service that were lost or closed a moment ago. */
-export function leavers(service) {
-	return [...left.values()].filter(({ instance, at }) => instance.name === service && Date.now() - at < FADING)
-		.map(({ instance, at }) => ({ place: endpoint(instance), instance, at, registered: false, state: 'LEFT', up: false }));
+export function recentDepartures(service) {
+	return [...departures.values()].filter(({ instance, at }) => instance.name === service && Date.now() - at < HIGHLIGHT_MS)
+		.map(({ instance, at }) => ({ place: endpointOf(instance), instance, at, registered: false, state: 'LEFT', up: false }));
 }
 
 /** The service and the lane of a name such as bikes@anna; null for a normal service. */
-export const inLane = (name) => /^(?<service>.+)@(?<lane>[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?)$/i.exec(name)?.groups ?? null;
+export function parseLaneName(name) {
+	const match = /^(?<service>.+)@(?<lane>[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?)$/i.exec(name);
+	return match?.groups ?? null;
+}
 
 /** The names that have instances in a lane, by service: {name, lane}. */
-export function lanes() {
-	return Map.groupBy([...known.services.keys()].sort().filter(inLane).map((name) => ({ name, ...inLane(name) })), ({ service }) => service);
+export function lanesByService() {
+	const lanes = [...liveData.services.keys()].sort().filter(parseLaneName).map((name) => ({ name, ...parseLaneName(name) }));
+	return Map.groupBy(lanes, ({ service }) => service);
 }
 
 /** The places of all services that have some, by name. Lanes are left out: their requests go to the normal instances when they fail. */
-export function services() {
-	return new Map([...new Set([...known.services.keys(), ...known.byService.keys()])].filter((name) => !inLane(name)).map((name) => [name, places(name)]).filter(([, all]) => all.length > 0));
+export function endpointsByService() {
+	const names = new Set([...liveData.services.keys(), ...liveData.byService.keys()]);
+	const entries = [...names].filter((name) => !parseLaneName(name)).map((name) => [name, endpointsOf(name)]).filter(([, endpoints]) => endpoints.length > 0);
+	return new Map(entries);
 }
 
 /** The services whose last instance left within the last hour, by name: what is known of the last one. None before the instances are known. */
-export function deserted() {
-	return new Map([...(known.loaded ? known.byService : [])].filter(([name]) => !known.services.has(name) && !inLane(name) && flapping(name).length === 0)
-		.map(([name, all]) => [name, all.find(({ change }) => change === 'LEFT')]).filter(([, last]) => last && isRecent(last)));
+export function vanishedServices() {
+	const vanished = new Map();
+	if (!liveData.loaded) {
+		return vanished;
+	}
+	for (const [name, entries] of liveData.byService) {
+		if (liveData.services.has(name) || parseLaneName(name) || flappingEndpoints(name).length > 0) {
+			continue;
+		}
+		const lastDeparture = entries.find(({ change }) => change === 'LEFT');
+		if (lastDeparture && isInLastHour(lastDeparture)) {
+			vanished.set(name, lastDeparture);
+		}
+	}
+	return vanished;
 }
 
 /** The line that says that a member, or the quorum, was back after it had gone. */
-export function backOf({ change, subject, at }) {
-	return known.activity.findLast((one) => one.change === change.replace('AWAY', 'BACK') && one.subject[0] === subject[0] && one.at > at);
+export function findRecovery({ change, subject, at }) {
+	return liveData.activity.findLast((entry) => entry.change === change.replace('AWAY', 'BACK') && entry.subject[0] === subject[0] && entry.at > at);
 }
 
 /** How many instances a service had in each minute of the last hour, the oldest first. */
-export function levels(service) {
-	const steps = new Map();
+export function instanceCountsByMinute(service) {
+	const netChanges = new Map();
 	const joins = new Map();
-	const sum = (map, minute, count) => map.set(Number(minute), (map.get(Number(minute)) ?? 0) + count);
-	const told = (known.byService.get(service) ?? []).filter(({ change }) => ['JOINED', 'LEFT'].includes(change));
-	for (const { change, minutes } of told) {
-		Object.entries(minutes).forEach(([minute, count]) => {
-			sum(steps, minute, (change === 'JOINED') ? count : -count);
-			change === 'JOINED' && sum(joins, minute, count);
-		});
+	const addCount = (map, minute, count) => map.set(Number(minute), (map.get(Number(minute)) ?? 0) + count);
+	const joinsAndLeaves = (liveData.byService.get(service) ?? []).filter(({ change }) => ['JOINED', 'LEFT'].includes(change));
+	for (const { change, minutes } of joinsAndLeaves) {
+		for (const [minute, count] of Object.entries(minutes)) {
+			addCount(netChanges, minute, (change === 'JOINED') ? count : -count);
+			if (change === 'JOINED') {
+				addCount(joins, minute, count);
+			}
+		}
 	}
-	const addresses = new Set(told.flatMap(({ places: all }) => Object.keys(all))).size;
-	const unsteady = flapping(service).length > 0;
+	const addresses = new Set(joinsAndLeaves.flatMap(({ places }) => Object.keys(places))).size;
+	const isFlapping = flappingEndpoints(service).length > 0;
 	const now = Math.floor(Date.now() / MINUTE);
-	let level = known.services.get(service)?.size ?? 0;
-	const all = [];
+	let level = liveData.services.get(service)?.size ?? 0;
+	const counts = [];
 	for (let minute = now; minute > now - 60; minute--) {
-		const before = level - (steps.get(minute) ?? 0);
+		const before = level - (netChanges.get(minute) ?? 0);
 		// Who comes and goes within a minute is in neither of these two numbers.
-		const between = (unsteady || (level === 0 && before === 0)) ? Math.min(addresses, before + (joins.get(minute) ?? 0)) : 0;
-		all.unshift(Math.max(0, level, before, between));
+		let peak = 0;
+		if (isFlapping || (level === 0 && before === 0)) {
+			peak = Math.min(addresses, before + (joins.get(minute) ?? 0));
+		}
+		counts.unshift(Math.max(0, level, before, peak));
 		level = before;
 	}
-	return all;
+	return counts;
 }
 
 /** Where an instance is, or was: its restart has another id and the same address. */
-export const endpoint = ({ address, port, instance, id }) => address ? address + ':' + port : instance ?? id;
+export function endpointOf({ address, port, instance, id }) {
+	return address ? address + ':' + port : instance ?? id;
+}
 
 /** What an ended deadlock leaves: locks that others wait for, and whose holder was removed from another queue: {lock, holder, since}. */
-export function leftBehind() {
-	const removed = known.activity.filter(({ change, at }) => change === 'REMOVED' && isRecent({ at }));
-	return (known.locks?.locks ?? []).filter(({ name, holder, waitingSince }) => removed.some(({ at, places: owners }) => waitingSince < at && holder in owners) && !known.deadlocks.some(({ locks }) => locks.includes(name)))
+export function locksBlockedAfterDeadlock() {
+	const removed = liveData.activity.filter(({ change, at }) => change === 'REMOVED' && isInLastHour({ at }));
+	const wasHolderRemoved = ({ holder, waitingSince }) => removed.some(({ at, places: owners }) => waitingSince < at && holder in owners);
+	const isDeadlocked = ({ name }) => liveData.deadlocks.some(({ locks }) => locks.includes(name));
+	return (liveData.locks?.locks ?? []).filter((lock) => wasHolderRemoved(lock) && !isDeadlocked(lock))
 		.map(({ name, holder, waitingSince }) => ({ lock: name, holder, since: waitingSince }));
 }

@@ -2,12 +2,12 @@
 // keeps them.
 
 import { html, nothing } from './lib.js';
-import { call, credentials, onRefusedCredentials, onRenewal } from './api.js';
-import { add, t } from './i18n.js';
-import { comeBack, isBack, leave, offer, signOut, wasSignOutUnconfirmed } from './sign-in.js';
+import { callApi, credentials, onRefusedCredentials, onRenewal } from './api.js';
+import { addMessages, t } from './i18n.js';
+import { completeSignIn, isIssuerCallback, redirectToIssuer, loadIssuer, signOut, wasSignOutUnconfirmed } from './sign-in.js';
 import { redraw, state } from './store.js';
 
-add({
+addMessages({
 	en: {
 		'session.title': 'Sign in', 'session.token': 'API key or token', 'session.in': 'Sign in', 'session.out': 'Sign out',
 		'session.why': 'This server needs credentials. The browser keeps them until you close this tab.',
@@ -31,95 +31,117 @@ add({
 });
 
 const ROLES = ['viewer', 'client', 'operator'];
-const RETRY = 2_000;
+const RETRY_MS = 2_000;
 
-let asked = false;
+let formVisible = false;
 /** What is wrong with the last credentials: a message and its values. */
-let wrong = null;
+let errorMessage = null;
 let unreachable = false;
 /** Whether the code of the issuer is being exchanged, which may take some seconds. */
-let returning = false;
+let exchangingCode = false;
 /** How to sign in at the issuer, if there is one. */
 let issuer = null;
-let begin = () => {};
-let end = () => {};
+let onSignedIn = () => {};
+let onSignedOut = () => {};
 
 /** Finds out who one is; calls back each time that somebody is signed in, and when the server no longer accepts them. */
-export function start(signedIn, signedOut) {
-	begin = signedIn;
-	end = signedOut;
-	wrong = wasSignOutUnconfirmed() ? ['session.unconfirmed'] : null;
-	onRenewal(() => state.caller && call('GET', 'caller').then((caller) => {
-		state.caller &&= caller;
-		redraw();
-	}, () => {}));
+export function startSession(signedIn, signedOut) {
+	onSignedIn = signedIn;
+	onSignedOut = signedOut;
+	errorMessage = wasSignOutUnconfirmed() ? ['session.unconfirmed'] : null;
+	onRenewal(reloadCaller);
 	onRefusedCredentials((renewalError) => {
 		const token = credentials.get();
-		wrong ??= renewalError ? ['session.lost', { reason: renewalError.message }] : null;
-		wrong ??= token === null ? null : [token.startsWith('rs_') ? 'session.ended' : 'session.wrong'];
+		if (renewalError) {
+			errorMessage ??= ['session.lost', { reason: renewalError.message }];
+		} else if (token !== null) {
+			const key = token.startsWith('rs_') ? 'session.ended' : 'session.wrong';
+			errorMessage ??= [key];
+		}
 		credentials.clear();
-		ask();
+		showForm();
 	});
-	returning = isBack();
-	comeBack().catch(failed).then(() => {
-		returning = false;
-		identify();
+	exchangingCode = isIssuerCallback();
+	completeSignIn().catch(showFailure).then(() => {
+		exchangingCode = false;
+		loadCaller();
 	});
 }
 
+/** Reloads the signed-in user, whose role may have changed with a renewal. */
+async function reloadCaller() {
+	if (!state.caller) {
+		return;
+	}
+	try {
+		const caller = await callApi('GET', 'caller');
+		if (state.caller) {
+			state.caller = caller;
+		}
+		redraw();
+	} catch {
+		// Keep the previous role.
+	}
+}
+
 /** Shows the form. */
-function ask() {
-	if (!asked || state.caller !== null) {
-		offer().then((offered) => {
+function showForm() {
+	if (!formVisible || state.caller !== null) {
+		loadIssuer().then((offered) => {
 			issuer = offered;
 			redraw();
-		}).catch(failed);
+		}).catch(showFailure);
 	}
 	if (state.caller !== null) {
-		end();
+		onSignedOut();
 	}
-	asked = true;
+	formVisible = true;
 	state.caller = null;
 	redraw();
 }
 
-function failed(error) {
-	wrong = ['session.failed', { reason: error.message }];
+function showFailure(error) {
+	errorMessage = ['session.failed', { reason: error.message }];
 	redraw();
 }
 
-async function identify() {
+async function loadCaller() {
 	try {
-		state.caller = await call('GET', 'caller');
-		asked = unreachable = false;
-		wrong = null;
+		state.caller = await callApi('GET', 'caller');
+		formVisible = false;
+		unreachable = false;
+		errorMessage = null;
 		redraw();
-		begin();
+		onSignedIn();
 	}
 	catch (error) {
 		if (error.status === 403) {
-			wrong = ['session.wrong'];
-			ask();
+			errorMessage = ['session.wrong'];
+			showForm();
 		}
 		else if (error.status !== 401) {
 			unreachable = true;
-			setTimeout(identify, RETRY);
+			setTimeout(loadCaller, RETRY_MS);
 		}
 		redraw();
 	}
 }
 
 /** Whether the caller has at least a role: buttons that he may not use are not shown. */
-export function may(role) {
+export function hasRole(role) {
 	return state.caller !== null && ROLES.indexOf(state.caller.role) >= ROLES.indexOf(role);
 }
 
 /** A character that is not printable ASCII; a browser refuses to send it, and says so to nobody. */
-function flaw(token) {
+function validateToken(token) {
 	const characters = [...token];
-	const at = characters.findIndex((one) => !/[!-~]/.test(one));
-	return (at < 0) ? null : ['session.character',
-		{ place: at + 1, code: 'U+' + characters[at].codePointAt(0).toString(16).toUpperCase().padStart(4, '0') }];
+	const index = characters.findIndex((character) => !/[!-~]/.test(character));
+	if (index < 0) {
+		return null;
+	}
+	const code = 'U+' + characters[index].codePointAt(0).toString(16).toUpperCase().padStart(4, '0');
+	return ['session.character',
+		{ place: index + 1, code }];
 }
 
 function signIn(event) {
@@ -127,35 +149,54 @@ function signIn(event) {
 	const field = event.target.elements.token;
 	const token = field.value.trim();
 	field.value = '';
-	wrong = flaw(token);
-	if (wrong) {
+	errorMessage = validateToken(token);
+	if (errorMessage) {
 		redraw();
 		return;
 	}
 	credentials.set(token);
-	identify();
+	loadCaller();
 }
 
 /** The form, while nobody is signed in. */
-export function form() {
-	if (!asked) {
-		return html`<main class="sign-in">${returning ? html`<p class="note">${t('session.wait')}</p>` : nothing}${unreachable ? html`<p class="note bad" role="alert">${t('session.unreachable')}</p>` : nothing}</main>`;
+export function renderSignInForm() {
+	if (!formVisible) {
+		const waitNote = html`<p class="note">${t('session.wait')}</p>`;
+		const unreachableNote = html`<p class="note bad" role="alert">${t('session.unreachable')}</p>`;
+		return html`<main class="sign-in">${exchangingCode ? waitNote : nothing}${unreachable ? unreachableNote : nothing}</main>`;
 	}
 	return html`<main class="sign-in"><form class="card" @submit=${signIn}>
 		<h1>${t('session.title')}</h1>
 		<p>${t('session.why')}</p>
-		${issuer ? html`<div class="buttons"><button type="button" @click=${() => leave(issuer)}>${t('session.at', issuer)}</button></div>
-			<p>${t('session.or')}</p>` : nothing}
+		${renderIssuerButton()}
 		<label>${t('session.token')} <input name="token" type="password" required autocomplete="off" spellcheck="false"
-			aria-invalid=${wrong ? 'true' : nothing} aria-describedby=${wrong ? 'wrong' : nothing}></label>
-		${wrong ? html`<p class="note bad" role="alert" id="wrong">${t(...wrong)}</p>` : nothing}
+			aria-invalid=${errorMessage ? 'true' : nothing} aria-describedby=${errorMessage ? 'wrong' : nothing}></label>
+		${renderErrorMessage()}
 		<div class="buttons"><button>${t('session.in')}</button></div>
 	</form></main>`;
 }
 
+function renderErrorMessage() {
+	if (!errorMessage) {
+		return nothing;
+	}
+	return html`<p class="note bad" role="alert" id="wrong">${t(...errorMessage)}</p>`;
+}
+
+function renderIssuerButton() {
+	if (!issuer) {
+		return nothing;
+	}
+	return html`<div class="buttons"><button type="button" @click=${() => redirectToIssuer(issuer)}>${t('session.at', issuer)}</button></div>
+			<p>${t('session.or')}</p>`;
+}
+
 /** Who is signed in, and the way out. */
-export function badge() {
-	const { principal, role, credentials: needed } = state.caller;
-	return needed ? html`<span class="who">${principal} <small>${t('role.' + role)}</small></span>
-		<button class="quiet" @click=${signOut}>${t('session.out')}</button>` : nothing;
+export function renderCurrentUser() {
+	const { principal, role, credentials: needsCredentials } = state.caller;
+	if (!needsCredentials) {
+		return nothing;
+	}
+	return html`<span class="who">${principal} <small>${t('role.' + role)}</small></span>
+		<button class="quiet" @click=${signOut}>${t('session.out')}</button>`;
 }

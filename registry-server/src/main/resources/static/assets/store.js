@@ -10,22 +10,26 @@ export const state = {
 };
 
 let draw = () => {};
-let drawing = false;
+let redrawScheduled = false;
 
 /** Says how the page is drawn; called once. */
-export function drawWith(paint) {
-	draw = paint;
+export function setRenderer(callback) {
+	draw = callback;
 }
 
 /** Draws the page anew, once for all that changed until the browser's next frame. */
 export function redraw() {
-	if (!drawing) {
-		drawing = true;
+	if (!redrawScheduled) {
+		redrawScheduled = true;
 		// A page in the background has no frames, and shall be right when it is looked at.
-		const next = document.hidden ? (paint) => setTimeout(paint, 100) : requestAnimationFrame;
-		next(() => {
-			drawing = false;
+		const run = () => {
+			redrawScheduled = false;
 			draw();
-		});
+		};
+		if (document.hidden) {
+			setTimeout(run, 100);
+		} else {
+			requestAnimationFrame(run);
+		}
 	}
 }

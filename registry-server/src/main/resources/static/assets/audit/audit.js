@@ -1,35 +1,37 @@
 // Who did what, and why: the audit trail, with filters.
 
 import { html, nothing, repeat } from '../lib.js';
-import { t, time } from '../i18n.js';
+import { t, formatTime } from '../i18n.js';
 import { redraw, state } from '../store.js';
-import { replace } from '../router.js';
-import { nameOf, withoutNames } from '../shared/author.js';
-import { load, records, refusal } from './records.js';
+import { replaceRoute } from '../router.js';
+import { principalName, renderAnonymousNote } from '../shared/author.js';
+import { loadRecords, allRecords, lockAuditError } from './records.js';
 import '../shared/service-messages.js';
 import './messages.js';
 
-const AGAIN = 5_000;
-const WINDOW = 100;
+const POLL_INTERVAL_MS = 5_000;
+const PAGE_SIZE = 100;
 
-const SHOWN = ['operators', 'EXPIRED', 'GRANTED', 'all'];
+const SHOW_OPTIONS = ['operators', 'EXPIRED', 'GRANTED', 'all'];
 const AREAS = ['', 'LOCK', 'INSTANCE', 'CONFIGURATION', 'LANE', 'ZNODE'];
 const TONE = { FORCED: 'warn', DELETED: 'warn', REMOVED: 'warn', REVOKED: 'warn', EXPIRED: 'warn', CREATED: 'good' };
 
 let loaded = false;
-let shown = WINDOW;
+let rowLimit = PAGE_SIZE;
 let timer = null;
 
-async function read() {
-	await load().catch(() => {});
+async function reload() {
+	await loadRecords().catch(() => {});
 	loaded = true;
 	redraw();
 }
 
 export function enter() {
-	shown = WINDOW;
-	read();
-	timer ??= setInterval(() => { document.hidden || read(); }, AGAIN);
+	rowLimit = PAGE_SIZE;
+	reload();
+	timer ??= setInterval(() => { if (!document.hidden) {
+		reload();
+	} }, POLL_INTERVAL_MS);
 }
 
 export function leave() {
@@ -37,51 +39,99 @@ export function leave() {
 	timer = null;
 }
 
-export function on(event) {
+export function onEvent(event) {
 	if (event === 'changes' && state.route.view === 'audit') {
-		read();
+		reload();
 	}
 }
 
-function matches(one, { show = 'operators', area = '', q = '' }) {
-	const texts = [one.subject, one.detail, one.by, one.reason].filter(Boolean).join('\n').toLowerCase();
-	return (show === 'all' || (show === 'operators' ? one.operator : one.what === show)) && (area === '' || one.area === area) && texts.includes(q.toLowerCase());
+function matches(record, { show = 'operators', area = '', q = '' }) {
+	const texts = [record.subject, record.detail, record.by, record.reason].filter(Boolean).join('\n').toLowerCase();
+	const matchesKind = (show === 'operators') ? record.operator : record.what === show;
+	const matchesArea = area === '' || record.area === area;
+	return (show === 'all' || matchesKind) && matchesArea && texts.includes(q.toLowerCase());
 }
 
-function filters(query) {
-	const set = (name) => (event) => {
+function renderFilters(query) {
+	const setFilter = (name) => (event) => {
 		const { [name]: _, ...others } = query;
-		shown = WINDOW;
-		replace('audit', [], event.target.value ? { ...others, [name]: event.target.value } : others);
+		rowLimit = PAGE_SIZE;
+		const newQuery = event.target.value ? { ...others, [name]: event.target.value } : others;
+		replaceRoute('audit', [], newQuery);
 	};
-	const choice = (name, options, chosen) => html`<label>${t('audit.' + name)} <select @change=${set(name)}>${options.map((one) => html`
-		<option value=${one} ?selected=${one === chosen}>${t('audit.' + name + '.' + (one || 'all'))}</option>`)}</select></label>`;
-	return html`<div class="filters">${choice('show', SHOWN, query.show ?? 'operators')} ${choice('area', AREAS, query.area ?? '')}
-		<label>${t('audit.search')} <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${set('q')}></label></div>`;
+	const renderSelect = (name, options, chosen) => html`<label>${t('audit.' + name)} <select @change=${setFilter(name)}>${options.map((option) => html`
+		<option value=${option} ?selected=${option === chosen}>${t('audit.' + name + '.' + (option || 'all'))}</option>`)}</select></label>`;
+	return html`<div class="filters">${renderSelect('show', SHOW_OPTIONS, query.show ?? 'operators')} ${renderSelect('area', AREAS, query.area ?? '')}
+		<label>${t('audit.search')} <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${setFilter('q')}></label></div>`;
 }
 
-function row(one) {
-	return html`<tr><td class="brief" data-label=${t('audit.at')}><time datetime=${new Date(one.at).toISOString()}>${time(one.at)}</time></td>
-		<td class="brief" data-label=${t('audit.what')}><span class="pill ${TONE[one.what] ?? ''}">${t('audit.did.' + one.what)}</span></td>
-		<td data-label=${t('audit.subject')}><a href=${one.href}>${one.subject}</a> <small>${t('audit.area.' + one.area)}</small></td>
-		<td class=${one.detail ? '' : 'none'} data-label=${t('audit.detail')}>${(one.area === 'INSTANCE' && one.detail) ? t('status.' + one.detail) : one.detail ?? '–'}</td>
-		<td data-label=${t('audit.by')}>${one.operator ? nameOf(one.by) : '–'}</td><td class=${one.operator ? '' : 'none'} data-label=${t('audit.reason')}>${one.operator ? one.reason ?? t('author.noreason') : '–'}</td></tr>`;
+function renderRow(record) {
+	const reason = record.operator ? record.reason ?? t('author.noreason') : '–';
+	return html`<tr><td class="brief" data-label=${t('audit.at')}><time datetime=${new Date(record.at).toISOString()}>${formatTime(record.at)}</time></td>
+		<td class="brief" data-label=${t('audit.what')}><span class="pill ${TONE[record.what] ?? ''}">${t('audit.did.' + record.what)}</span></td>
+		<td data-label=${t('audit.subject')}><a href=${record.href}>${record.subject}</a> <small>${t('audit.area.' + record.area)}</small></td>
+		<td class=${record.detail ? '' : 'none'} data-label=${t('audit.detail')}>${describeDetail(record)}</td>
+		<td data-label=${t('audit.by')}>${record.operator ? principalName(record.by) : '–'}</td><td class=${record.operator ? '' : 'none'} data-label=${t('audit.reason')}>${reason}</td></tr>`;
+}
+
+function describeDetail(record) {
+	if (record.area === 'INSTANCE' && record.detail) {
+		return t('status.' + record.detail);
+	}
+	return record.detail ?? '–';
 }
 
 const COLUMNS = ['at', 'what', 'subject', 'detail', 'by', 'reason'];
 
-function table(found) {
+function renderTable(found) {
 	return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.audit')}><table class="stack">
-		<thead><tr>${COLUMNS.map((one) => html`<th scope="col">${t('audit.' + one)}</th>`)}</tr></thead>
-		<tbody>${repeat(found.slice(0, shown), (one) => one.revision + one.area + one.subject + one.what + one.detail, row)}</tbody></table></div>
-		${found.length > shown ? html`<div class="buttons"><button class="quiet" @click=${() => { shown += WINDOW; redraw(); }}>${t('audit.more')}</button></div>` : nothing}`;
+		<thead><tr>${COLUMNS.map((column) => html`<th scope="col">${t('audit.' + column)}</th>`)}</tr></thead>
+		<tbody>${repeat(found.slice(0, rowLimit), recordKey, renderRow)}</tbody></table></div>
+		${renderMoreButton(found)}`;
+}
+
+function renderMoreButton(found) {
+	if (found.length > rowLimit) {
+		return html`<div class="buttons"><button class="quiet" @click=${showMore}>${t('audit.more')}</button></div>`;
+	}
+	return nothing;
+}
+
+function showMore() { rowLimit += PAGE_SIZE; redraw(); }
+
+function recordKey(record) {
+	return record.revision + record.area + record.subject + record.what + record.detail;
 }
 
 export function view({ query }) {
-	const found = records().filter((one) => matches(one, query));
+	const found = allRecords().filter((record) => matches(record, query));
 	return html`<h1>${t('view.audit')}</h1><p class="soft">${t('audit.about')}</p>
-		${withoutNames()}
-		${refusal ? html`<p class="note warn" role="status">${refusal.status === 403 ? t('audit.operators') : t('audit.nolocks', { reason: refusal.message })}</p>` : nothing}
-		<div class="card">${filters(query)}
-			${!loaded ? html`<p class="empty reading">${t('audit.reading')}</p>` : found.length === 0 ? html`<p class="empty">${t('audit.none')}</p>` : table(found)}</div>`;
+		${renderAnonymousNote()}
+		${renderLockAuditError()}
+		<div class="card">${renderFilters(query)}
+			${renderRecords(found)}</div>`;
+}
+
+function renderRecords(found) {
+	if (!loaded) {
+		return html`<p class="empty reading">${t('audit.reading')}</p>`;
+	}
+	if (found.length === 0) {
+		return html`<p class="empty">${t('audit.none')}</p>`;
+	}
+	return renderTable(found);
+}
+
+function renderLockAuditError() {
+	if (!lockAuditError) {
+		return nothing;
+	}
+	return html`<p class="note warn" role="status">${describeLockAuditError()}</p>`;
+}
+
+function describeLockAuditError() {
+	if (lockAuditError.status === 403) {
+		return t('audit.operators');
+	}
+	return t('audit.nolocks', { reason: lockAuditError.message });
 }

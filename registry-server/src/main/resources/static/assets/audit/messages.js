@@ -1,8 +1,8 @@
 // The words of the audit trail.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'audit.about': 'The latest changes of operators, with their reasons, and what became of the locks.', 'audit.reading': 'Reading the audit trail …', 'audit.none': 'No entry matches.', 'audit.more': 'Show more',
 		'audit.operators': 'Only an operator sees the audit trail of the locks.', 'audit.nolocks': 'The audit trail of the locks cannot be read: {reason}',

@@ -1,46 +1,50 @@
 // Reads what operators did, and what became of leases: the trail of the locks, and the changes at this server.
 
-import { call } from '../api.js';
+import { callApi } from '../api.js';
 import { link } from '../router.js';
 
-const MOST = 2_000;
+const MAX_LOCK_RECORDS = 2_000;
 
 /** Why the trail of the locks cannot be read, if it cannot. */
-export let refusal = null;
-let running = null;
-let locks = [];
-let changes = [];
+export let lockAuditError = null;
+let pendingLoad = null;
+let lockRecords = [];
+let changeRecords = [];
 
 /** Reads what is new. Who asks while it is read waits for the same answer, or entries would come twice. */
-export function load() {
-	running ??= read().finally(() => { running = null; });
-	return running;
+export function loadRecords() {
+	pendingLoad ??= loadBothSources().finally(() => { pendingLoad = null; });
+	return pendingLoad;
 }
 
-async function read() {
-	[changes] = await Promise.all([call('GET', 'changes?limit=1000').then((answer) => answer.changes.map(ofChange)), loadLocks()]);
+async function loadBothSources() {
+	const loadingChanges = callApi('GET', 'changes?limit=1000').then((answer) => answer.changes.map(fromChange));
+	[changeRecords] = await Promise.all([loadingChanges, loadLocks()]);
 }
 
 async function loadLocks() {
 	try {
 		for (let more = true; more;) {
-			const page = await call('GET', 'lock-service/audit' + (locks.length > 0 ? '?after=' + locks[0].revision : ''));
-			locks = [...page.records.map(ofLock).reverse(), ...locks].slice(0, MOST);
+			const query = (lockRecords.length > 0 ? '?after=' + lockRecords[0].revision : '');
+			const page = await callApi('GET', 'lock-service/audit' + query);
+			lockRecords = [...page.records.map(fromLockRecord).reverse(), ...lockRecords].slice(0, MAX_LOCK_RECORDS);
 			more = page.more;
 		}
-		refusal = null;
+		lockAuditError = null;
 	}
 	catch (error) {
-		refusal = error;
+		lockAuditError = error;
 	}
 }
 
 /** A waiter that was removed has lost no lock. */
-const deed = ({ change, state }) => (change === 'FORCED' && state === 'WAITING') ? 'REMOVED' : change;
+function actionOf({ change, state }) {
+	return (change === 'FORCED' && state === 'WAITING') ? 'REMOVED' : change;
+}
 
-function ofLock(record) {
+function fromLockRecord(record) {
 	const { revision, at, change, lock, owner, by, reason } = record;
-	return { revision, at: Date.parse(at), what: deed(record), area: 'LOCK', subject: lock, detail: owner, href: link('locks', [lock]), by, reason, operator: ['REVOKED', 'FORCED'].includes(change) };
+	return { revision, at: Date.parse(at), what: actionOf(record), area: 'LOCK', subject: lock, detail: owner, href: link('locks', [lock]), by, reason, operator: ['REVOKED', 'FORCED'].includes(change) };
 }
 
 const HREFS = {
@@ -50,13 +54,17 @@ const HREFS = {
 	ZNODE: ({ path }) => link('tree', path.split('/').filter(Boolean)),
 };
 
-function ofChange(change) {
+function fromChange(change) {
 	const { revision, at, area, action, path, name, detail, endpoint, before, value, by, reason } = change;
-	const values = [before, value].filter((one) => one != null).join(' → ');
-	return { revision, at: Date.parse(at), what: action, area, subject: (area === 'INSTANCE') ? name + ' ' + (endpoint ?? path.slice(path.lastIndexOf('/') + 1)) : name ?? path, detail: detail && [detail, values].filter(Boolean).join(': '), href: HREFS[area](change), by, reason, operator: true };
+	const values = [before, value].filter((text) => text != null).join(' → ');
+	let subject = name ?? path;
+	if (area === 'INSTANCE') {
+		subject = name + ' ' + (endpoint ?? path.slice(path.lastIndexOf('/') + 1));
+	}
+	return { revision, at: Date.parse(at), what: action, area, subject, detail: detail && [detail, values].filter(Boolean).join(': '), href: HREFS[area](change), by, reason, operator: true };
 }
 
 /** All that is known, the latest first. */
-export function records() {
-	return [...locks, ...changes].sort((one, other) => other.at - one.at);
+export function allRecords() {
+	return [...lockRecords, ...changeRecords].sort((a, b) => b.at - a.at);
 }

@@ -4,13 +4,13 @@
 
 const GAP = 14;
 /** The room of one arrow at the side of a box. */
-const PORT = 12;
+const PORT_SPACING = 12;
 const SWEEPS = ['before', 'after', 'before', 'after', 'before'];
 
-const mean = (numbers) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
+const mean = (numbers) => numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 
 /** The layer of each node, by id. Only an edge that closes a cycle points back. */
-function ranks(ids, edges) {
+function assignLayers(ids, edges) {
 	const order = [];
 	const seen = new Set();
 	const targets = (id) => edges.filter(({ from }) => from === id).map(({ to }) => to);
@@ -25,9 +25,17 @@ function ranks(ids, edges) {
 	const roots = ids.filter((id) => sources(id).length === 0);
 	[...roots, ...ids].forEach(visit);
 	const rank = new Map();
-	order.forEach((id) => rank.set(id, 1 + Math.max(-1, ...sources(id).map((one) => rank.get(one) ?? -1))));
+	for (const id of order) {
+		const sourceRanks = sources(id).map((source) => rank.get(source) ?? -1);
+		rank.set(id, 1 + Math.max(-1, ...sourceRanks));
+	}
 	// A node that nobody calls stands next to what it calls.
-	roots.filter((id) => targets(id).length > 0).forEach((id) => rank.set(id, Math.min(...targets(id).map((one) => rank.get(one))) - 1));
+	for (const id of roots) {
+		const targetRanks = targets(id).map((target) => rank.get(target));
+		if (targetRanks.length > 0) {
+			rank.set(id, Math.min(...targetRanks) - 1);
+		}
+	}
 	return rank;
 }
 
@@ -43,19 +51,25 @@ function pack(layer) {
 }
 
 /** Moves each slot near its neighbours, so that few arrows cross. */
-function untangle(layers) {
+function reduceCrossings(layers) {
 	for (const side of SWEEPS) {
-		for (const layer of (side === 'before') ? layers : layers.toReversed()) {
-			const wanted = (slot) => slot[side].length > 0 ? mean(slot[side].map((step) => step[side].across)) : slot.across;
-			pack(layer.sort((one, other) => wanted(one) - wanted(other)));
+		const orderedLayers = (side === 'before') ? layers : layers.toReversed();
+		for (const layer of orderedLayers) {
+			const idealPosition = (slot) => {
+				if (slot[side].length > 0) {
+					return mean(slot[side].map((step) => step[side].across));
+				}
+				return slot.across;
+			};
+			pack(layer.sort((a, b) => idealPosition(a) - idealPosition(b)));
 		}
 	}
 }
 
 /** Where a step touches one side of a slot: each has its own place. */
-function port(slot, side, step) {
-	const all = slot[side].toSorted((one, other) => one[side].across - other[side].across);
-	return slot.across + (all.indexOf(step) - (all.length - 1) / 2) * PORT;
+function portPosition(slot, side, step) {
+	const steps = slot[side].toSorted((a, b) => a[side].across - b[side].across);
+	return slot.across + (steps.indexOf(step) - (steps.length - 1) / 2) * PORT_SPACING;
 }
 
 /**
@@ -66,25 +80,28 @@ function port(slot, side, step) {
  * a step {layer, start, end} leads from one layer to the next
  */
 export function layout(nodes, edges, size) {
-	const rank = ranks(nodes.map(({ id }) => id), edges);
+	const rank = assignLayers(nodes.map(({ id }) => id), edges);
 	const layers = Array.from({ length: Math.max(...rank.values()) + 1 }, () => []);
-	const slot = (layer, node) => {
+	const addSlot = (layer, node) => {
 		layers[layer].push({ node, layer, size: 4, before: [], after: [] });
 		return layers[layer].at(-1);
 	};
-	const boxes = new Map(nodes.map((node) => [node.id, slot(rank.get(node.id), node)]));
+	const boxes = new Map(nodes.map((node) => [node.id, addSlot(rank.get(node.id), node)]));
 	const routes = edges.map((edge) => {
-		const [first, last] = [boxes.get(edge.from), boxes.get(edge.to)].sort((one, other) => one.layer - other.layer);
+		const [first, last] = [boxes.get(edge.from), boxes.get(edge.to)].sort((a, b) => a.layer - b.layer);
 		const steps = [];
 		for (let before = first; before !== last; before = steps.at(-1).after) {
-			const step = { before, after: (before.layer + 1 === last.layer) ? last : slot(before.layer + 1) };
-			[steps, before.after, step.after.before].forEach((all) => all.push(step));
+			const after = (before.layer + 1 === last.layer) ? last : addSlot(before.layer + 1);
+			const step = { before, after };
+			steps.push(step);
+			before.after.push(step);
+			step.after.before.push(step);
 		}
 		return { edge, back: first.node.id !== edge.from, steps };
 	});
-	boxes.forEach((box) => { box.size = Math.max(size, PORT * (1 + Math.max(box.before.length, box.after.length))); });
+	boxes.forEach((box) => { box.size = Math.max(size, PORT_SPACING * (1 + Math.max(box.before.length, box.after.length))); });
 	const breadth = Math.max(...layers.map(pack));
-	untangle(layers);
-	const placed = (step) => ({ layer: step.before.layer, start: port(step.before, 'after', step), end: port(step.after, 'before', step) });
-	return { depth: layers.length, breadth, boxes: layers.flat().filter(({ node }) => node), routes: routes.map((one) => ({ ...one, steps: one.steps.map(placed) })) };
+	reduceCrossings(layers);
+	const placeStep = (step) => ({ layer: step.before.layer, start: portPosition(step.before, 'after', step), end: portPosition(step.after, 'before', step) });
+	return { depth: layers.length, breadth, boxes: layers.flat().filter(({ node }) => node), routes: routes.map((route) => ({ ...route, steps: route.steps.map(placeStep) })) };
 }

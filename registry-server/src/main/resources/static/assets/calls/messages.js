@@ -1,8 +1,8 @@
 // The words about who calls whom.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'calls.title': 'Who calls whom', 'calls.around': 'Neighbours of', 'calls.callers': 'Called by', 'calls.called': 'Calls', 'calls.more': '{count} more', 'calls.edge': '{caller} calls {service}: {state}',
 		'calls.none': 'No application has reported a call.', 'calls.nocaller': 'No caller is known.', 'calls.nocalled': 'No call is known.', 'calls.instances': '{count} {count|instance|instances}', 'calls.from': 'from {count} {count|instance|instances}',

@@ -1,85 +1,111 @@
 // Writes and deletes properties; each asks first, and goes by the version that was seen.
 
 import { html, nothing } from '../lib.js';
-import { t, time } from '../i18n.js';
-import { call, path } from '../api.js';
-import { ask, reasonField, withLineEnds } from '../dialog.js';
+import { t, formatTime } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
+import { openDialog, renderReasonField, restoreLineEndings } from '../dialog.js';
 import { redraw } from '../store.js';
-import { go } from '../router.js';
-import { diff } from '../shared/diff.js';
-import { nameOf } from '../shared/author.js';
+import { navigateTo } from '../router.js';
+import { renderDiff } from '../shared/diff.js';
+import { principalName } from '../shared/author.js';
 
-const where = (application, key) => path`config/${application}/${key}`;
+const propertyPath = (application, key) => apiPath`config/${application}/${key}`;
 /** Another program than Roster leaves no name. */
-export const writer = ({ by }) => (by === null) ? t('config.other') : nameOf(by);
-const match = (version) => ({ 'If-Match': '"' + version + '"' });
-const create = { 'If-None-Match': '*' };
+export const writerName = ({ by }) => (by === null) ? t('config.other') : principalName(by);
+const ifMatch = (version) => ({ 'If-Match': '"' + version + '"' });
+const IF_ABSENT = { 'If-None-Match': '*' };
 
-const valueField = (value) => html`<label>${t('config.value')} <textarea name="value" spellcheck="false" .value=${value}></textarea></label>`;
+function renderValueField(value) {
+	return html`<label>${t('config.value')} <textarea name="value" spellcheck="false" .value=${value}></textarea></label>`;
+}
 
-export function askAdd(application, done) {
-	ask({
+export function askAdd(application, onChanged) {
+	openDialog({
 		title: t('config.add.title'), text: t('config.add.text'), confirm: t('config.add.confirm'),
-		content: () => html`<label>${t('config.application')} <input name="application" required autocomplete="off" spellcheck="false" .value=${application ?? ''}></label>
-			<label>${t('config.key')} <input name="key" required autocomplete="off" spellcheck="false" placeholder="ride.price"></label>${valueField('')}${reasonField()}`,
+		content: () => renderAddFields(application),
 		action: async (fields) => {
-			await call('PUT', where(fields.application, fields.key), { body: { value: fields.value, reason: fields.reason }, headers: create });
-			go('config', [fields.application]);
-			done();
+			await callApi('PUT', propertyPath(fields.application, fields.key), { body: { value: fields.value, reason: fields.reason }, headers: IF_ABSENT });
+			navigateTo('config', [fields.application]);
+			onChanged();
 		},
 	});
 }
 
+function renderAddFields(application) {
+	return html`<label>${t('config.application')} <input name="application" required autocomplete="off" spellcheck="false" .value=${application ?? ''}></label>
+			<label>${t('config.key')} <input name="key" required autocomplete="off" spellcheck="false" placeholder="ride.price"></label>${renderValueField('')}${renderReasonField()}`;
+}
+
 /** Asks for a value and writes it over the version that is shown. */
-export function askEdit(application, key, property, done) {
-	const state = { application, key, base: property, now: undefined };
-	ask({
+export function askEdit(application, key, property, onChanged) {
+	const edit = { application, key, base: property, now: undefined };
+	openDialog({
 		title: t('config.edit.title', { key }), confirm: t('config.edit.confirm'),
-		content: () => html`<p>${state.base ? t('config.edit.text', { key, application, version: state.base.version }) : t('config.deleted')}</p>
-			${valueField(property.value)}${reasonField()}${state.now === undefined ? nothing : conflict(state)}`,
-		action: ({ value, reason }) => write(state, { value: withLineEnds(value, property.value), reason }, done),
+		content: () => {
+			const conflictNote = edit.now === undefined ? nothing : renderConflict(edit);
+			return html`<p>${describeEdit(application, key, edit)}</p>
+			${renderValueField(property.value)}${renderReasonField()}${conflictNote}`;
+		},
+		action: ({ value, reason }) => write(edit, { value: restoreLineEndings(value, property.value), reason }, onChanged),
 	});
 }
 
-async function write(state, body, done) {
-	const { application, key, base } = state;
+function describeEdit(application, key, edit) {
+	if (edit.base) {
+		return t('config.edit.text', { key, application, version: edit.base.version });
+	}
+	return t('config.deleted');
+}
+
+async function write(edit, body, onChanged) {
+	const { application, key, base } = edit;
 	try {
-		await call('PUT', where(application, key), { body, headers: base ? match(base.version) : create });
+		const headers = base ? ifMatch(base.version) : IF_ABSENT;
+		await callApi('PUT', propertyPath(application, key), { body, headers });
 	}
 	catch (error) {
 		if (error.status === 412) {
-			state.now = (await call('GET', path`config/${application}`)).properties[key] ?? null;
+			edit.now = (await callApi('GET', apiPath`config/${application}`)).properties[key] ?? null;
 		}
 		throw error;
 	}
-	done();
+	onChanged();
 }
 
-function conflict(state) {
-	const { base, now } = state;
-	return html`<section class="note warn" role="alert"><strong>${now ? t('config.meanwhile', { by: writer(now), at: time(now.at) }) : t('config.deleted')}</strong>
-		${now ? diff(base?.value ?? '', now.value) : nothing}
-		<button type="button" class="quiet" @click=${() => { state.base = now; state.now = undefined; redraw(); }}>${t('config.goon')}</button></section>`;
+function renderConflict(edit) {
+	const { base, now } = edit;
+	const acceptAsBase = () => { edit.base = now; edit.now = undefined; redraw(); };
+	return html`<section class="note warn" role="alert"><strong>${describeConflict(now)}</strong>
+		${now ? renderDiff(base?.value ?? '', now.value) : nothing}
+		<button type="button" class="quiet" @click=${acceptAsBase}>${t('config.goon')}</button></section>`;
 }
 
-export function askRemove(application, key, { version }, done) {
-	ask({
-		title: t('config.delete.title', { key }), text: t('config.delete.text', { key, application, version }), confirm: t('config.delete'), danger: true, content: reasonField(true),
+function describeConflict(now) {
+	if (now) {
+		return t('config.meanwhile', { by: writerName(now), at: formatTime(now.at) });
+	}
+	return t('config.deleted');
+}
+
+export function askRemove(application, key, { version }, onChanged) {
+	openDialog({
+		title: t('config.delete.title', { key }), text: t('config.delete.text', { key, application, version }), confirm: t('config.delete'), danger: true, content: renderReasonField(true),
 		action: async ({ reason }) => {
-			await call('DELETE', where(application, key) + '?reason=' + encodeURIComponent(reason), { headers: match(version) });
-			done();
+			await callApi('DELETE', propertyPath(application, key) + '?reason=' + encodeURIComponent(reason), { headers: ifMatch(version) });
+			onChanged();
 		},
 	});
 }
 
 /** Asks whether an old value is to be written again, over the current one. */
-export function askBack(application, key, old, current, done) {
-	ask({
-		title: t('config.back.title', { key }), text: t('config.back.text', { at: time(old.at) }), confirm: t('config.back.confirm'),
-		content: () => html`${diff(current?.value ?? '', old.value)}${reasonField()}`,
+export function askRollBack(application, key, old, current, onChanged) {
+	openDialog({
+		title: t('config.back.title', { key }), text: t('config.back.text', { at: formatTime(old.at) }), confirm: t('config.back.confirm'),
+		content: () => html`${renderDiff(current?.value ?? '', old.value)}${renderReasonField()}`,
 		action: async ({ reason }) => {
-			await call('PUT', where(application, key), { body: { value: old.value, reason }, headers: current?.value != null ? match(current.version) : create });
-			done();
+			const headers = current?.value != null ? ifMatch(current.version) : IF_ABSENT;
+			await callApi('PUT', propertyPath(application, key), { body: { value: old.value, reason }, headers });
+			onChanged();
 		},
 	});
 }

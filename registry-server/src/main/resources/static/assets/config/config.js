@@ -2,119 +2,148 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
-import { call, path } from '../api.js';
+import { callApi, apiPath } from '../api.js';
 import { redraw, state } from '../store.js';
-import { link, replace } from '../router.js';
-import { may } from '../session.js';
-import { refusal } from '../dialog.js';
+import { link, replaceRoute } from '../router.js';
+import { hasRole } from '../session.js';
+import { renderError } from '../dialog.js';
 import { askAdd } from './changes.js';
-import { history } from './history.js';
-import { kept, nobody, warnings } from './usage.js';
-import { values } from './values.js';
-import { withoutNames } from '../shared/author.js';
+import { renderHistory } from './history.js';
+import { renderKeptValues, renderUnusedNote, renderWarnings } from './usage.js';
+import { renderValues } from './values.js';
+import { renderAnonymousNote } from '../shared/author.js';
 import './messages.js';
 
 /** The stream tells what is changed through this server; this is for the rest. */
-const POLL = 5_000;
+const POLL_INTERVAL_MS = 5_000;
 /** Many properties may be written at once. */
-const TOGETHER = 200;
+const RELOAD_DELAY_MS = 200;
 
 let applications = null;
-let shown = null;
+let selectedConfig = null;
 let versions = null;
 let error = null;
-let timer = null;
-let soon = null;
-let asked = 0;
+let pollTimer = null;
+let reloadTimer = null;
+let latestRequestId = 0;
 
 /** Asks the server; only the answer to the last question counts. */
 async function load() {
-	const mine = ++asked;
+	const requestId = ++latestRequestId;
 	const [application, key] = state.route.parts;
-	const other = versions?.key !== key;
+	const keyChanged = versions?.key !== key;
 	try {
-		const answers = await Promise.all([call('GET', application ? path`config?selected=${application}` : 'config'), key ? call('GET', path`config/${application}/${key}/versions`) : null]);
-		if (mine !== asked) {
+		const configPath = application ? apiPath`config?selected=${application}` : 'config';
+		const loadingConfig = callApi('GET', configPath);
+		const answers = await Promise.all([loadingConfig, loadVersions(application, key)]);
+		if (requestId !== latestRequestId) {
 			return;
 		}
 		[applications, versions] = answers;
-		shown = applications.selected ?? null;
+		selectedConfig = applications.selected ?? null;
 		error = null;
 		if (!application && state.route.view === 'config' && applications.applications.length === 1) {
-			replace('config', [applications.applications[0].name]);
+			replaceRoute('config', [applications.applications[0].name]);
 		}
 	}
 	catch (failure) {
-		if (mine !== asked) {
+		if (requestId !== latestRequestId) {
 			return;
 		}
 		error = failure;
 	}
 	redraw();
 	// The history is below all properties.
-	key && other && requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('versions')?.scrollIntoView({ block: 'nearest' })));
+	if (key && keyChanged) {
+		requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('versions')?.scrollIntoView({ block: 'nearest' })));
+	}
+}
+
+/** Loads the history of a property. Returns null if no property is selected. */
+function loadVersions(application, key) {
+	return key ? callApi('GET', apiPath`config/${application}/${key}/versions`) : null;
 }
 
 export function enter() {
 	load();
-	timer ??= setInterval(() => { document.hidden || load(); }, POLL);
+	pollTimer ??= setInterval(() => { if (!document.hidden) {
+		load();
+	} }, POLL_INTERVAL_MS);
 }
 
 export function leave() {
-	clearInterval(timer);
-	timer = null;
+	clearInterval(pollTimer);
+	pollTimer = null;
 }
 
-export function on(event) {
+export function onEvent(event) {
 	// The path of what changed may hold for all that is shown: the list of applications counts properties.
 	if (event === 'config' && state.route.view === 'config') {
-		soon ??= setTimeout(() => { soon = null; load(); }, TOGETHER);
+		reloadTimer ??= setTimeout(() => { reloadTimer = null; load(); }, RELOAD_DELAY_MS);
 	}
 }
 
-function meaning(name) {
+function describeScope(name) {
 	const [application, profile] = name.split(',');
-	return (name === 'application') ? t('config.all') : profile ? t('config.profile', { name: application === 'application' ? t('config.all') : application, profile }) : '';
+	if (name === 'application') {
+		return t('config.all');
+	}
+	if (!profile) {
+		return '';
+	}
+	const scope = application === 'application' ? t('config.all') : application;
+	return t('config.profile', { name: scope, profile });
 }
 
-function entry({ name, properties: count }, selected) {
-	const hasRefusals = applications.refused?.properties.some((one) => one.application === name);
+function renderApplication({ name, properties: count }, selected) {
+	const hasRefusals = applications.refused?.properties.some((property) => property.application === name);
+	const scopeSuffix = describeScope(name) ? ' · ' + describeScope(name) : '';
 	return html`<li>
 		<a href=${link('config', [name])} aria-current=${name === selected ? 'true' : nothing}>${name}</a>
-		<small>${t('config.count', { count })}${meaning(name) ? ' · ' + meaning(name) : ''}</small>
+		<small>${t('config.count', { count })}${scopeSuffix}</small>
 		${hasRefusals ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}
 	</li>`;
 }
 
-function list(selected) {
-	const entries = applications.applications.map((application) => entry(application, selected));
-	const add = html`<button class="quiet small" @click=${() => askAdd(selected, load)}>${t('config.add')}</button>`;
+function renderApplicationList(selected) {
+	const entries = applications.applications.map((application) => renderApplication(application, selected));
+	const addButton = html`<button class="quiet small" @click=${() => askAdd(selected, load)}>${t('config.add')}</button>`;
 	return html`<section class="card">
-		<div class="title"><h2>${t('config.applications')}</h2>${may('operator') ? add : nothing}</div>
-		${entries.length ? html`<ul class="found">${entries}</ul>` : html`<p class="soft">${t('config.none')}</p>`}
+		<div class="title"><h2>${t('config.applications')}</h2>${hasRole('operator') ? addButton : nothing}</div>
+		${renderEntries(entries)}
 	</section>`;
 }
 
-function properties() {
+function renderEntries(entries) {
+	if (entries.length) {
+		return html`<ul class="found">${entries}</ul>`;
+	}
+	return html`<p class="soft">${t('config.none')}</p>`;
+}
+
+function renderProperties() {
+	const notes = [renderWarnings(selectedConfig), renderUnusedNote(selectedConfig), renderKeptValues(selectedConfig)];
 	return html`<section class="card">
-		<h2>${shown.application} <small>${meaning(shown.application)}</small></h2>
-		${warnings(shown)}${nobody(shown)}${kept(shown)}${values(shown, load)}
+		<h2>${selectedConfig.application} <small>${describeScope(selectedConfig.application)}</small></h2>
+		${notes}${renderValues(selectedConfig, load)}
 	</section>`;
 }
 
-function cards({ parts: [application, key], query }) {
+function renderCards({ parts: [application, key], query }) {
 	const hasHistory = versions && versions.key === key && versions.application === application;
+	const hasProperties = selectedConfig && selectedConfig.application === application;
 	return html`<div class="config-view">
-		${list(application)}
-		${shown && shown.application === application ? properties() : nothing}
-		${hasHistory ? history(versions, query, load) : nothing}
+		${renderApplicationList(application)}
+		${hasProperties ? renderProperties() : nothing}
+		${hasHistory ? renderHistory(versions, query, load) : nothing}
 	</div>`;
 }
 
 export function view(route) {
+	const isStale = (selectedConfig ?? applications)?.stale;
 	return html`<h1>${t('view.config')}</h1><p class="soft">${t('config.about')}</p>
-		${withoutNames()}
-		${(shown ?? applications)?.stale ? html`<p class="note warn" role="status">${t('config.stale')}</p>` : nothing}
-		${error ? refusal(error) : nothing}
-		${applications ? cards(route) : nothing}`;
+		${renderAnonymousNote()}
+		${isStale ? html`<p class="note warn" role="status">${t('config.stale')}</p>` : nothing}
+		${error ? renderError(error) : nothing}
+		${applications ? renderCards(route) : nothing}`;
 }

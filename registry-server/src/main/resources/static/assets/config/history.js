@@ -1,35 +1,69 @@
 // The versions of a property, and what differs between two of them.
 
 import { html, nothing } from '../lib.js';
-import { t, time } from '../i18n.js';
-import { may } from '../session.js';
-import { go } from '../router.js';
-import { diff } from '../shared/diff.js';
-import { askBack, writer } from './changes.js';
+import { t, formatTime } from '../i18n.js';
+import { hasRole } from '../session.js';
+import { navigateTo } from '../router.js';
+import { renderDiff } from '../shared/diff.js';
+import { askRollBack, writerName } from './changes.js';
 
 /** Who wrote a value, and why. */
-export const by = (one) => html`${writer(one)}${one.by === null ? nothing : html` <small>· ${one.reason ?? t('author.noreason')}</small>`}`;
+export const renderWriter = (entry) => html`${writerName(entry)}${renderReason(entry)}`;
 
-const text = (one) => (one.value === null) ? html`<span class="pill">${t('config.gone')}</span>` : html`<code>${one.value}</code>`;
-
-function choice(name, chosen, versions, choose) {
-	return html`<label>${t('config.' + name)} <select @change=${(e) => choose(e.target.value)}>${versions.map((one) => html`<option value=${one.version} ?selected=${one.version === chosen?.version}>${time(one.at)} · ${writer(one)}</option>`)}</select></label>`;
+function renderReason(entry) {
+	if (entry.by === null) {
+		return nothing;
+	}
+	return html` <small>· ${entry.reason ?? t('author.noreason')}</small>`;
 }
 
-function comparison(application, key, versions, query) {
-	const to = versions.find((one) => one.version === query.to) ?? versions[0];
-	const from = versions.find((one) => one.version === query.from) ?? versions[versions.indexOf(to) + 1];
-	const show = (more) => go('config', [application, key], { ...(from && { from: from.version }), to: to.version, ...more });
-	return html`<section class="card"><h2>${t('config.compare')}</h2>${from ? html`
-		<div class="compare">${choice('from', from, versions, (version) => show({ from: version }))}${choice('to', to, versions, (version) => show({ to: version }))}</div>
-		${diff(from.value ?? '', to.value ?? '')}` : html`<p class="soft">${t('config.nothing')}</p>`}</section>`;
+function renderValue(entry) {
+	if (entry.value === null) {
+		return html`<span class="pill">${t('config.gone')}</span>`;
+	}
+	return html`<code>${entry.value}</code>`;
 }
 
-export function history({ application, key, versions }, query, done) {
-	const current = versions.find((one) => one.current);
+function renderVersionSelect(name, chosen, versions, onSelect) {
+	const renderOption = (entry) => html`<option value=${entry.version} ?selected=${entry.version === chosen?.version}>${formatTime(entry.at)} · ${writerName(entry)}</option>`;
+	return html`<label>${t('config.' + name)} <select @change=${(event) => onSelect(event.target.value)}>${versions.map(renderOption)}</select></label>`;
+}
+
+function renderComparison(application, key, versions, query) {
+	const to = versions.find((entry) => entry.version === query.to) ?? versions[0];
+	const from = versions.find((entry) => entry.version === query.from) ?? versions[versions.indexOf(to) + 1];
+	const show = (selection) => navigateTo('config', [application, key], { ...(from && { from: from.version }), to: to.version, ...selection });
+	return html`<section class="card"><h2>${t('config.compare')}</h2>${renderDifference(versions, to, from, show)}</section>`;
+}
+
+function renderDifference(versions, to, from, show) {
+	if (!from) {
+		return html`<p class="soft">${t('config.nothing')}</p>`;
+	}
+	const fromSelect = renderVersionSelect('from', from, versions, (version) => show({ from: version }));
+	const toSelect = renderVersionSelect('to', to, versions, (version) => show({ to: version }));
+	return html`
+		<div class="compare">${fromSelect}${toSelect}</div>
+		${renderDiff(from.value ?? '', to.value ?? '')}`;
+}
+
+export function renderHistory({ application, key, versions }, query, onChanged) {
+	const current = versions.find((entry) => entry.current);
 	return html`<section class="card" id="versions"><h2><code>${key}</code></h2>
 		<div class="scroll" tabindex="0" role="region" aria-label=${t('config.history')}><table class="properties stack"><thead><tr><th scope="col">${t('config.at')}</th><th scope="col">${t('config.by')}</th><th scope="col">${t('config.value')}</th><th scope="col">${t('config.version')}</th><th scope="col"><span class="unseen">${t('config.actions')}</span></th></tr></thead>
-		<tbody>${versions.map((one) => html`<tr><td data-label=${t('config.at')}>${time(one.at)}</td><td data-label=${t('config.by')}>${by(one)}</td><td data-label=${t('config.value')}>${text(one)}</td><td data-label=${t('config.version')}><code>${one.version}</code>${one.current ? html` <span class="pill good">${t('config.current')}</span>` : nothing}</td>
-			<td class="acts">${may('operator') && !one.current && one.value !== null ? html`<button class="quiet small" @click=${() => askBack(application, key, one, current, done)}>${t('config.back')}</button>` : nothing}</td></tr>`)}</tbody></table></div></section>
-		${comparison(application, key, versions, query)}`;
+		<tbody>${versions.map((entry) => renderVersionRow(application, key, onChanged, current, entry))}</tbody></table></div></section>
+		${renderComparison(application, key, versions, query)}`;
+}
+
+function renderVersionRow(application, key, onChanged, current, entry) {
+	return html`<tr><td data-label=${t('config.at')}>${formatTime(entry.at)}</td><td data-label=${t('config.by')}>${renderWriter(entry)}</td><td data-label=${t('config.value')}>${renderValue(entry)}</td><td data-label=${t('config.version')}><code>${entry.version}</code>${entry.current ? html` <span class="pill good">${t('config.current')}</span>` : nothing}</td>
+			<td class="acts">${renderRollBackButton(application, key, onChanged, current, entry)}</td></tr>`;
+}
+
+function renderRollBackButton(application, key, onChanged, current, entry) {
+	const canRollBack = hasRole('operator') && !entry.current && entry.value !== null;
+	if (!canRollBack) {
+		return nothing;
+	}
+	return html`<button class="quiet small" @click=${() => askRollBack(application, key, entry, current, onChanged)}>${t('config.back')}</button>`;
 }

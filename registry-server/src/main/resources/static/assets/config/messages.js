@@ -1,8 +1,8 @@
 // The words of the view of the configuration.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'config.about': 'Running applications get a change at once. '
 			+ 'Do not store secrets as plain text: every viewer sees the values.',

@@ -1,13 +1,13 @@
 // Saves all znodes in a file, and brings them back.
 
 import { html, nothing } from '../lib.js';
-import { add, t, time } from '../i18n.js';
-import { call, send } from '../api.js';
-import { ask, reasonField, refusal } from '../dialog.js';
-import { may } from '../session.js';
+import { addMessages, t, formatTime } from '../i18n.js';
+import { callApi, sendRequest } from '../api.js';
+import { openDialog, renderReasonField, renderError } from '../dialog.js';
+import { hasRole } from '../session.js';
 import { redraw } from '../store.js';
 
-add({
+addMessages({
 	en: {
 		'backup.title': 'Backup', 'backup.save': 'Save a backup', 'backup.saving': 'Reading all znodes …', 'backup.restore': 'Restore a backup',
 		'backup.text': 'A backup has the configuration, and all secrets that applications keep in ZooKeeper.',
@@ -28,23 +28,24 @@ add({
 	},
 });
 
-const SHOWN = 10;
+const MAX_LISTED_PATHS = 10;
 
 /** Milliseconds for a large backup. */
-const LONGEST_WAIT = 600_000;
+const RESTORE_TIMEOUT_MS = 600_000;
 
 let saving = false;
 let restored = false;
 let error = null;
 
-async function save(partial) {
+async function downloadBackup(partial) {
 	saving = true;
 	restored = false;
 	error = null;
 	redraw();
 	try {
 		const link = document.createElement('a');
-		link.href = URL.createObjectURL(await (await send('GET', 'ensemble/backup?partial=' + partial)).blob());
+		const response = await sendRequest('GET', 'ensemble/backup?partial=' + partial);
+		link.href = URL.createObjectURL(await (response).blob());
 		link.download = `roster-${new Date().toISOString().slice(0, 16).replaceAll(':', '')}.snapshot`;
 		link.click();
 		setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
@@ -56,11 +57,13 @@ async function save(partial) {
 	redraw();
 }
 
-const restore = (file, dryRun, reason = '') => call('POST', 'ensemble/restore?' + new URLSearchParams({ dryRun, reason }), { file });
+function restore(file, dryRun, reason = '') {
+	return callApi('POST', 'ensemble/restore?' + new URLSearchParams({ dryRun, reason }), { file });
+}
 
 function askFile() {
-	ask({
-		title: t('backup.which'), text: t('backup.first'), confirm: t('backup.look'), wait: LONGEST_WAIT,
+	openDialog({
+		title: t('backup.which'), text: t('backup.first'), confirm: t('backup.look'), wait: RESTORE_TIMEOUT_MS,
 		content: html`<label>${t('backup.file')} <input name="file" type="file" required></label>`,
 		action: async ({ file }) => {
 			const plan = await restore(file, true);
@@ -72,26 +75,64 @@ function askFile() {
 
 function askRestore(file, plan) {
 	const isSame = plan.created.count + plan.changed.count + plan.refused.count === 0;
-	ask({
-		title: t('backup.sure'), text: t('backup.stays'), confirm: t('backup.restore'), danger: true, wait: LONGEST_WAIT,
-		content: html`<p>${t('backup.newest', { znodes: plan.znodes, at: time(plan.lastChange) })} ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}</p>
-			${['changed', 'created', 'refused'].map((what) => some(what, plan[what], plan.reasons))}${reasonField()}`,
+	openDialog({
+		title: t('backup.sure'), text: t('backup.stays'), confirm: t('backup.restore'), danger: true, wait: RESTORE_TIMEOUT_MS,
+		content: renderRestorePlan(plan, isSame),
 		action: async ({ reason }) => {
 			const { refused } = await restore(file, false, reason);
 			if (refused.count > 0) {
-				throw new Error(t('backup.refused', refused) + ' ' + refused.paths.slice(0, SHOWN).join(', '));
+				throw new Error(t('backup.refused', refused) + ' ' + refused.paths.slice(0, MAX_LISTED_PATHS).join(', '));
 			}
 			restored = true;
 		},
 	});
 }
 
-const some = (what, { count, paths }, reasons) => count > 0 ? html`<p>${t('backup.' + what, { count })}</p>
-	<ul class="code">${paths.slice(0, SHOWN).map((path) => html`<li>${path}${what === 'refused' && reasons?.[path] ? ': ' + reasons[path] : nothing}</li>`)}${count > SHOWN ? html`<li>…</li>` : nothing}</ul>` : nothing;
+function renderRestorePlan(plan, isSame) {
+	const pathLists = ['changed', 'created', 'refused'].map((outcome) => renderPaths(outcome, plan[outcome], plan.reasons));
+	return html`<p>${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })} ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}</p>
+			${pathLists}${renderReasonField()}`;
+}
+
+function renderPaths(outcome, { count, paths }, reasons) {
+	if (count > 0) {
+		const items = paths.slice(0, MAX_LISTED_PATHS).map((path) => renderPath(outcome, reasons, path));
+		return html`<p>${t('backup.' + outcome, { count })}</p>
+	<ul class="code">${items}${count > MAX_LISTED_PATHS ? html`<li>…</li>` : nothing}</ul>`;
+	}
+	return nothing;
+}
+
+function renderPath(outcome, reasons, path) {
+	const suffix = outcome === 'refused' && reasons?.[path] ? ': ' + reasons[path] : nothing;
+	return html`<li>${path}${suffix}</li>`;
+}
 
 /** For operators alone: a backup has what others may not see. */
-export const backups = () => may('operator') ? html`<section class="card"><div class="title"><h2>${t('backup.title')}</h2>
-	<button class="quiet small" ?disabled=${saving} @click=${() => save(false)}>${t('backup.save')}</button>
+export function renderBackupCard() {
+	if (!hasRole('operator')) {
+		return nothing;
+	}
+	return html`<section class="card"><div class="title"><h2>${t('backup.title')}</h2>
+	<button class="quiet small" ?disabled=${saving} @click=${() => downloadBackup(false)}>${t('backup.save')}</button>
 	<button class="quiet small" @click=${askFile}>${t('backup.restore')}</button></div>
-	<p class="soft" role="status">${t(saving ? 'backup.saving' : restored ? 'backup.done' : 'backup.text')}</p>${error ? refusal(error) : nothing}
-	${error?.problem?.type === 'urn:roster:problem:backup-partial' ? html`<button class="quiet small" @click=${() => save(true)}>${t('backup.partial')}</button>` : nothing}</section>` : nothing;
+	<p class="soft" role="status">${t(statusMessageKey())}</p>${error ? renderError(error) : nothing}
+	${renderPartialBackupButton()}</section>`;
+}
+
+function renderPartialBackupButton() {
+	if (error?.problem?.type !== 'urn:roster:problem:backup-partial') {
+		return nothing;
+	}
+	return html`<button class="quiet small" @click=${() => downloadBackup(true)}>${t('backup.partial')}</button>`;
+}
+
+function statusMessageKey() {
+	if (saving) {
+		return 'backup.saving';
+	}
+	if (restored) {
+		return 'backup.done';
+	}
+	return 'backup.text';
+}

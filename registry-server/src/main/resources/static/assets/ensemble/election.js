@@ -2,10 +2,10 @@
 // by a strict majority. Who wins in a simulation is said by the server; this shows the way to it.
 
 import { html, nothing } from '../lib.js';
-import { add, current, t } from '../i18n.js';
-import { zxid } from '../shared/zxid.js';
+import { addMessages, currentLanguage, t } from '../i18n.js';
+import { parseZxid } from '../shared/zxid.js';
 
-add({
+addMessages({
 	en: {
 		'election.member': 'Member', 'election.epoch': 'Epoch', 'election.zxid': 'Last zxid', 'election.id': 'Id',
 		'election.quorum': '{stood} of {members} {members|member|members} {stood|takes|take} part. A strict majority is {majority}: there is a quorum.',
@@ -26,54 +26,99 @@ add({
 	},
 });
 
-const ROUNDS = ['epoch', 'zxid', 'id'];
+const CRITERIA = ['epoch', 'zxid', 'id'];
 
 /** What the rule makes of candidates {id, epoch, zxid}: whether there is a quorum, each round, and who is left. */
-export function decide(members, candidates) {
-	const majority = Math.floor(members / 2) + 1;
+export function decideElection(voterCount, candidates) {
+	const majority = Math.floor(voterCount / 2) + 1;
 	const rounds = [];
-	let left = candidates;
+	let remaining = candidates;
 	if (candidates.length >= majority) {
-		for (const by of ROUNDS) {
-			if (left.length > 1) {
-				const best = left.map((one) => BigInt(one[by])).reduce((a, b) => a > b ? a : b);
-				const stay = left.filter((one) => BigInt(one[by]) === best);
-				rounds.push({ by, best, stay: stay.map((one) => one.id), all: stay.length === left.length });
-				left = stay;
+		for (const by of CRITERIA) {
+			if (remaining.length > 1) {
+				const best = remaining.map((candidate) => BigInt(candidate[by])).reduce((a, b) => a > b ? a : b);
+				const stay = remaining.filter((candidate) => BigInt(candidate[by]) === best);
+				rounds.push({ by, best, stay: stay.map((candidate) => candidate.id), all: stay.length === remaining.length });
+				remaining = stay;
 			}
 		}
 	}
 	const quorum = candidates.length >= majority;
-	return { majority, quorum, rounds, winner: quorum ? left[0].id : null };
+	return { majority, quorum, rounds, winner: quorum ? remaining[0].id : null };
 }
 
-const list = (ids) => ids.map((id) => t('election.m', { id })).join(t('list.and'));
-const shown = (by, value) => (by === 'zxid') ? zxid(value).hex : String(value);
+const joinMembers = (ids) => ids.map((id) => t('election.m', { id })).join(t('list.and'));
+const formatCriterion = (by, value) => (by === 'zxid') ? parseZxid(value).hex : String(value);
 
 /** Why somebody won, in few words. */
-export function reason({ rounds }) {
+export function describeWinReason({ rounds }) {
 	return t('election.why.' + (rounds.at(-1)?.by ?? 'alone'));
 }
 
 /** The story as a list of steps. */
-export function story(members, candidates, { winner, epoch }) {
-	const { majority, quorum, rounds } = decide(members, candidates);
+export function renderElectionSteps(voterCount, candidates, { winner, epoch }) {
+	const { majority, quorum, rounds } = decideElection(voterCount, candidates);
+	const quorumKey = quorum ? 'election.quorum' : 'election.noquorum';
 	return html`<ol class="story">
-		<li>${t(quorum ? 'election.quorum' : 'election.noquorum', { stood: candidates.length, members, majority })}</li>
+		<li>${t(quorumKey, { stood: candidates.length, members: voterCount, majority })}</li>
 		${quorum && rounds.length === 0 ? html`<li>${t('election.alone')}</li>` : nothing}
-		${rounds.map(({ by, best, stay, all }) => html`<li>${t('election.by' + by + (all ? '.all' : ''), { best: shown(by, best), left: sentence(list(stay)) })}</li>`)}
-		${winner !== null ? html`<li class="wins">${t(epoch ? 'election.winsin' : 'election.wins', { id: winner, epoch })}</li>` : nothing}
+		${rounds.map(renderRound)}
+		${renderWinner(winner, epoch)}
 	</ol>`;
 }
 
-const sentence = (text) => (current() === 'en') ? text.replace(/, ([^,]*)$/, ' and $1') : text;
+function renderWinner(winner, epoch) {
+	if (winner === null) {
+		return nothing;
+	}
+	const key = epoch ? 'election.winsin' : 'election.wins';
+	return html`<li class="wins">${t(key, { id: winner, epoch })}</li>`;
+}
+
+function renderRound({ by, best, stay, all }) {
+	const suffix = (all ? '.all' : '');
+	const values = { best: formatCriterion(by, best), left: withFinalAnd(joinMembers(stay)) };
+	return html`<li>${t('election.by' + by + suffix, values)}</li>`;
+}
+
+function withFinalAnd(text) {
+	return (currentLanguage() === 'en') ? text.replace(/, ([^,]*)$/, ' and $1') : text;
+}
 
 /** Who stood with what; the cell that put one out says so. */
-export function stood(members, candidates, winner) {
-	const { rounds } = decide(members, candidates.filter((one) => one.epoch !== null && one.zxid !== null));
-	const fell = (id) => rounds.find((round) => !round.stay.includes(id))?.by;
-	const cell = (one, by, text) => html`<td class=${fell(one.id) === by ? 'fell' : nothing}>${text}${fell(one.id) === by ? html` <span class="pill">${t('election.out')}</span>` : nothing}</td>`;
+export function renderCandidates(voterCount, candidates, winner) {
+	const reported = candidates.filter((candidate) => candidate.epoch !== null && candidate.zxid !== null);
+	const { rounds } = decideElection(voterCount, reported);
+	const eliminatedBy = (id) => rounds.find((round) => !round.stay.includes(id))?.by;
 	return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('election.member')}><table><thead><tr><th scope="col">${t('election.member')}</th><th scope="col">${t('election.epoch')}</th><th scope="col">${t('election.zxid')}</th></tr></thead>
-		<tbody>${candidates.map((one) => html`<tr class=${one.id === winner ? 'won' : nothing}><th scope="row">${one.id}${one.id === winner ? html` <span class="pill good">${t('role.leader')}</span>` : fell(one.id) === 'id' ? html` <span class="pill">${t('election.out')}</span>` : nothing}</th>
-			${one.epoch === null ? html`<td colspan="2" class="soft">${t('election.unheard')}</td>` : html`${cell(one, 'epoch', one.epoch)}${cell(one, 'zxid', html`<code>${zxid(one.zxid).hex}</code>`)}`}</tr>`)}</tbody></table></div>`;
+		<tbody>${candidates.map((candidate) => renderCandidate(winner, eliminatedBy, candidate))}</tbody></table></div>`;
+}
+
+function renderCandidate(winner, eliminatedBy, candidate) {
+	return html`<tr class=${candidate.id === winner ? 'won' : nothing}><th scope="row">${candidate.id}${renderResultPill(winner, eliminatedBy, candidate)}</th>
+			${renderEpochAndZxid(eliminatedBy, candidate)}</tr>`;
+}
+
+function renderEpochAndZxid(eliminatedBy, candidate) {
+	if (candidate.epoch === null) {
+		return html`<td colspan="2" class="soft">${t('election.unheard')}</td>`;
+	}
+	const epochCell = renderCell(eliminatedBy(candidate.id) === 'epoch', candidate.epoch);
+	const zxidCell = renderCell(eliminatedBy(candidate.id) === 'zxid', html`<code>${parseZxid(candidate.zxid).hex}</code>`);
+	return html`${epochCell}${zxidCell}`;
+}
+
+function renderResultPill(winner, eliminatedBy, candidate) {
+	if (candidate.id === winner) {
+		return html` <span class="pill good">${t('role.leader')}</span>`;
+	}
+	if (eliminatedBy(candidate.id) !== 'id') {
+		return nothing;
+	}
+	return html` <span class="pill">${t('election.out')}</span>`;
+}
+
+function renderCell(isEliminated, content) {
+	const pill = isEliminated ? html` <span class="pill">${t('election.out')}</span>` : nothing;
+	return html`<td class=${isEliminated ? 'fell' : nothing}>${content}${pill}</td>`;
 }

@@ -1,22 +1,22 @@
 // The ensemble: its members, the elections seen, elections to be thought through, and its settings.
 
 import { html, nothing } from '../lib.js';
-import { add, current, t, time } from '../i18n.js';
-import { call } from '../api.js';
+import { addMessages, currentLanguage, t, formatTime } from '../i18n.js';
+import { callApi } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link } from '../router.js';
-import { refusal } from '../dialog.js';
-import { decide, reason, stood, story } from './election.js';
-import { backOf, known } from '../model.js';
-import { activityList, gathered } from '../shared/activity.js';
-import { troubles } from '../shared/ensemble-findings.js';
-import { answers, drawing, label, table, verdict, voters } from '../shared/members.js';
-import { backups } from './backup.js';
-import { settings } from './settings.js';
-import { enterSimulator, simulator } from './simulator.js';
+import { renderError } from '../dialog.js';
+import { decideElection, describeWinReason, renderCandidates, renderElectionSteps } from './election.js';
+import { findRecovery, liveData } from '../model.js';
+import { renderActivityList, groupActivity } from '../shared/activity.js';
+import { ensembleFindings } from '../shared/ensemble-findings.js';
+import { isResponding, renderTopology, memberLabel, renderMemberTable, quorumKey, countVoters } from '../shared/members.js';
+import { renderBackupCard } from './backup.js';
+import { renderSettings } from './settings.js';
+import { enterSimulator, renderSimulator } from './simulator.js';
 import '../shared/ensemble-messages.js';
 
-add({
+addMessages({
 	en: {
 		'story.away': 'Member {leader}, the leader until then, stopped answering at {at}.', 'story.back': 'It has answered again since {at}.', 'story.stillaway': 'It does not answer yet.',
 		'story.noaway': 'Member {leader} led until then. No failure of it was seen: it was restarted within seconds, or had no connection to the other members.', 'story.happened': 'What happened to the ensemble',
@@ -28,48 +28,55 @@ add({
 });
 
 /** An election is noticed so long after its leader stopped, or so much earlier than that. */
-const CAUSE = 120_000;
-const NOTICED = 10_000;
+const MAX_ELECTION_LAG_MS = 120_000;
+const MAX_ELECTION_LEAD_MS = 10_000;
 
 /** Milliseconds from one question to the next where the stream does not tell. */
-const POLL = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 
-const CHANGES = 20;
-const PARTS = ['members', 'elections', 'simulator', 'configuration'];
+const MAX_EVENTS = 20;
+const TABS = ['members', 'elections', 'simulator', 'configuration'];
 
 let ensemble = null;
 let elections = null;
 let configuration = null;
 /** What could not be read last, and why: {where, failure}. */
 let error = null;
-let streamed = 0;
+let lastStreamedAt = 0;
 let timer = null;
 
-async function load(where, take) {
+async function load(path, onLoaded) {
 	try {
-		take(await call('GET', where));
-		error = (error?.where === where) ? null : error;
+		onLoaded(await callApi('GET', path));
+		if (error?.where === path) {
+			error = null;
+		}
 	}
 	catch (failure) {
-		error = { where, failure };
+		error = { where: path, failure };
 	}
 	redraw();
 }
 
 /** Asks again until there is an answer, as long as somebody looks. */
-async function askSettings() {
+async function loadSettings() {
 	await load('ensemble/configuration', (body) => { configuration = body; });
 	if (!configuration && state.route.view === 'ensemble' && state.route.parts[0] === 'configuration') {
-		setTimeout(askSettings, POLL);
+		setTimeout(loadSettings, POLL_INTERVAL_MS);
 	}
 }
 
 export function enter(route) {
 	error = null;
-	ask();
-	timer ??= setInterval(() => { Date.now() - streamed < 5 * POLL && state.connection.status === 'live' || ask(); }, POLL);
+	loadEnsemble();
+	timer ??= setInterval(() => {
+		const hasRecentEvent = Date.now() - lastStreamedAt < 5 * POLL_INTERVAL_MS;
+		if (!hasRecentEvent || state.connection.status !== 'live') {
+			loadEnsemble();
+		}
+	}, POLL_INTERVAL_MS);
 	if (route.parts[0] === 'configuration') {
-		askSettings();
+		loadSettings();
 	}
 	if (route.parts[0] === 'simulator') {
 		enterSimulator(route.query);
@@ -81,12 +88,12 @@ export function leave() {
 	timer = null;
 }
 
-function ask() {
+function loadEnsemble() {
 	load('ensemble', (body) => { ensemble = body; });
 	load('ensemble/elections', (body) => { elections = body; });
 }
 
-export function on(event, data) {
+export function onEvent(event, data) {
 	if (event === 'ensemble') {
 		ensemble = data;
 	}
@@ -95,91 +102,159 @@ export function on(event, data) {
 	}
 	// These come only when something has changed: whoever tells the state of the stream tells them too.
 	if (['ensemble', 'state'].includes(event)) {
-		streamed = Date.now();
+		lastStreamedAt = Date.now();
 	}
 }
 
 /** What the failure of further members would mean. Without a quorum, what has stopped working. */
-function outlook({ serving, unknown, needed }) {
+function describeFaultTolerance({ serving, unknown, needed }) {
 	if (ensemble.quorum === false) {
 		return t('ensemble.readonly');
 	}
 	if (unknown > 0 || ensemble.quorum === null) {
 		return (unknown > 0) ? t('ensemble.unknown', { count: unknown }) : nothing;
 	}
-	return (serving > needed) ? t('ensemble.spare', { count: serving - needed }) : t('ensemble.nospare');
+	if (serving > needed) {
+		return t('ensemble.spare', { count: serving - needed });
+	}
+	return t('ensemble.nospare');
 }
 
-function health() {
-	const counts = voters(ensemble.members);
-	const observers = ensemble.members.filter((one) => !one.voter);
-	return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">${t('ensemble.' + verdict(ensemble))}
-		<span>${t('ensemble.there', counts)} ${outlook(counts)}
-		${observers.length ? t('ensemble.observers', { there: observers.filter(answers).length, count: observers.length }) : nothing}</span></p>
-		${troubles(ensemble).map(({ tone, detail, action }) => html`<p class="note finding ${tone}"><strong>${detail}</strong> ${action}</p>`)}`;
+function renderHealth() {
+	const counts = countVoters(ensemble.members);
+	const observers = ensemble.members.filter((member) => !member.voter);
+	return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">${t('ensemble.' + quorumKey(ensemble))}
+		<span>${t('ensemble.there', counts)} ${describeFaultTolerance(counts)}
+		${describeObservers(observers)}</span></p>
+		${ensembleFindings(ensemble).map(renderFinding)}`;
+}
+
+function renderFinding({ tone, detail, action }) {
+	return html`<p class="note finding ${tone}"><strong>${detail}</strong> ${action}</p>`;
+}
+
+function describeObservers(observers) {
+	if (observers.length === 0) {
+		return nothing;
+	}
+	return t('ensemble.observers', { there: observers.filter(isResponding).length, count: observers.length });
 }
 
 /** Why there was an election: what became of the leader before. */
-function cause({ before, winner, at }) {
+function renderCause({ before, winner, at }) {
 	const { leader } = before;
 	const noticed = Date.parse(at);
-	const away = known.activity.find((one) => one.change === 'AWAY' && one.subject[0] === String(leader) && one.at < noticed + NOTICED && one.at > noticed - CAUSE);
-	const back = away && backOf(away);
-	return away ? html`<p><strong>${t('story.away', { leader, at: time(away.at) })}</strong> ${back ? t('story.back', { at: time(back.at) }) : t('story.stillaway')}</p>`
-		: (leader !== winner) ? html`<p>${t('story.noaway', { leader })}</p>` : nothing;
+	const outage = liveData.activity.find((entry) => entry.change === 'AWAY' && entry.subject[0] === String(leader) && entry.at < noticed + MAX_ELECTION_LEAD_MS && entry.at > noticed - MAX_ELECTION_LAG_MS);
+	const recovery = outage && findRecovery(outage);
+	if (outage) {
+		return html`<p><strong>${t('story.away', { leader, at: formatTime(outage.at) })}</strong> ${describeRecovery(recovery)}</p>`;
+	}
+	if (leader === winner) {
+		return nothing;
+	}
+	return html`<p>${t('story.noaway', { leader })}</p>`;
 }
 
-function told(election) {
+function describeRecovery(recovery) {
+	return recovery ? t('story.back', { at: formatTime(recovery.at) }) : t('story.stillaway');
+}
+
+function renderElection(election) {
 	const { epoch, winner, voters: members, before, candidates, explained, at } = election;
-	const heard = candidates.filter((one) => one.epoch !== null && one.zxid !== null);
-	return html`<h3><a href=${link('ensemble', ['elections', epoch])}>${t('story.title', { epoch, winner })}</a> <small>${t('story.at', { at: time(at) })}</small></h3>
-		${cause(election)}
-		<p>${explained ? t('story.short', { winner, why: reason(decide(members, heard)) }) : current() === 'en' ? election.why : t('story.unexplained')}</p>
+	const reported = candidates.filter((member) => member.epoch !== null && member.zxid !== null);
+	let explanation = t('story.unexplained');
+	if (explained) {
+		explanation = t('story.short', { winner, why: describeWinReason(decideElection(members, reported)) });
+	} else if (currentLanguage() === 'en') {
+		explanation = election.why;
+	}
+	return html`<h3><a href=${link('ensemble', ['elections', epoch])}>${t('story.title', { epoch, winner })}</a> <small>${t('story.at', { at: formatTime(at) })}</small></h3>
+		${renderCause(election)}
+		<p>${explanation}</p>
 		<p>${before.leader === winner ? t('story.again', before) : t('story.before', before)}</p>
-		${explained ? story(members, heard, { winner, epoch }) : nothing}
-		<h3>${t('story.stood')}</h3>${stood(members, candidates, winner)}
+		${explained ? renderElectionSteps(members, reported, { winner, epoch }) : nothing}
+		<h3>${t('story.stood')}</h3>${renderCandidates(members, candidates, winner)}
 		<p class="soft"><small>${t('story.note')}</small></p>`;
 }
 
-function members() {
+function renderMembers() {
 	const latest = elections?.elections[0];
-	return html`${health()}
-		<section class="card"><h2>${t('ensemble.members')}</h2>${drawing(ensemble)}${table(ensemble.members)}</section>
-		<section class="card" aria-live="polite"><h2>${t('story.latest')}</h2>${latest ? told(latest) : html`<p class="soft">${t('story.none')}</p>`}</section>
-		<section class="card"><h2>${t('story.happened')}</h2>${activityList(gathered(known.activity.filter(({ kind }) => kind === 'ensemble')).slice(0, CHANGES))}</section>
-		${backups()}`;
+	const events = groupActivity(liveData.activity.filter(({ kind }) => kind === 'ensemble')).slice(0, MAX_EVENTS);
+	return html`${renderHealth()}
+		<section class="card"><h2>${t('ensemble.members')}</h2>${renderTopology(ensemble)}${renderMemberTable(ensemble.members)}</section>
+		<section class="card" aria-live="polite"><h2>${t('story.latest')}</h2>${latest ? renderElection(latest) : html`<p class="soft">${t('story.none')}</p>`}</section>
+		<section class="card"><h2>${t('story.happened')}</h2>${renderActivityList(events)}</section>
+		${renderBackupCard()}`;
 }
 
-function allElections([, wanted]) {
+function renderAllElections([, requestedEpoch]) {
 	const all = elections?.elections ?? [];
-	const open = wanted ?? all[0]?.epoch;
-	return html`<section class="card" aria-live="polite"><h2>${t('story.all')}</h2>${all.length ? html`<ol class="elections">${all.map((one) => html`<li>
-		${String(one.epoch) === String(open) ? told(one) : html`<a href=${link('ensemble', ['elections', one.epoch])}>${t('story.title', one)}</a> <small>${t('story.at', { at: time(one.at) })}</small>`}</li>`)}</ol>`
-		: html`<p class="soft">${t('story.none')}</p>`}</section>`;
+	const openEpoch = requestedEpoch ?? all[0]?.epoch;
+	return html`<section class="card" aria-live="polite"><h2>${t('story.all')}</h2>${renderElectionList(all, openEpoch)}</section>`;
 }
 
-function missingSettings(state) {
-	const names = (ensemble?.members ?? []).filter((one) => one.role === 'unreachable' && answers(one) === (state === 'roleless')).map(label);
-	return names.length > 0 ? html`<p class="note warn" role="status">${t('settings.' + state, { count: names.length, names: names.join(t('list.and')) })}</p>` : nothing;
+function renderElectionList(all, openEpoch) {
+	if (all.length === 0) {
+		return html`<p class="soft">${t('story.none')}</p>`;
+	}
+	return html`<ol class="elections">${all.map((election) => html`<li>
+		${renderElectionItem(openEpoch, election)}</li>`)}</ol>`;
 }
 
-function part(route) {
-	const which = route.parts[0];
-	if (which === 'simulator') {
-		return simulator();
+function renderElectionItem(openEpoch, election) {
+	if (String(election.epoch) === String(openEpoch)) {
+		return renderElection(election);
 	}
-	const known = { configuration, elections }[which ?? ''] ?? (which ? null : ensemble);
-	if (!known) {
-		return error ? nothing : html`<p class="soft reading">${t('ensemble.reading')}</p>`;
+	return html`<a href=${link('ensemble', ['elections', election.epoch])}>${t('story.title', election)}</a> <small>${t('story.at', { at: formatTime(election.at) })}</small>`;
+}
+
+function renderMissingSettings(problem) {
+	const problemOf = (member) => isResponding(member) ? 'roleless' : 'unreachable';
+	const names = (ensemble?.members ?? []).filter((member) => member.role === 'unreachable' && problemOf(member) === problem).map(memberLabel);
+	if (names.length === 0) {
+		return nothing;
 	}
-	return (which === 'elections') ? allElections(route.parts) : (which === 'configuration') ? settings(configuration) : members();
+	return html`<p class="note warn" role="status">${t('settings.' + problem, { count: names.length, names: names.join(t('list.and')) })}</p>`;
+}
+
+function renderTab(route) {
+	const tab = route.parts[0];
+	if (tab === 'simulator') {
+		return renderSimulator();
+	}
+	const data = tab ? { configuration, elections }[tab] : ensemble;
+	if (!data) {
+		if (error) {
+			return nothing;
+		}
+		return html`<p class="soft reading">${t('ensemble.reading')}</p>`;
+	}
+	if (tab === 'elections') {
+		return renderAllElections(route.parts);
+	}
+	if (tab === 'configuration') {
+		return renderSettings(configuration);
+	}
+	return renderMembers();
 }
 
 export function view(route) {
-	const shown = route.parts[0] ?? 'members';
+	const currentTab = route.parts[0] ?? 'members';
 	return html`<h1>${t('view.ensemble')}</h1>
-		<nav class="segments" aria-label=${t('ensemble.parts')}>${PARTS.map((one) => html`<a href=${link('ensemble', one === 'members' ? [] : [one])} aria-current=${one === shown ? 'true' : nothing}>${t('ensemble.' + one)}</a>`)}</nav>
-		${error ? refusal(error.failure) : nothing}
-		${shown === 'configuration' ? ['unreachable', 'roleless'].map(missingSettings) : nothing}
-		${part(route)}`;
+		<nav class="segments" aria-label=${t('ensemble.parts')}>${TABS.map((tab) => renderTabLink(currentTab, tab))}</nav>
+		${error ? renderError(error.failure) : nothing}
+		${renderSettingsWarnings(currentTab)}
+		${renderTab(route)}`;
+}
+
+function renderSettingsWarnings(currentTab) {
+	if (currentTab !== 'configuration') {
+		return nothing;
+	}
+	return ['unreachable', 'roleless'].map(renderMissingSettings);
+}
+
+function renderTabLink(currentTab, tab) {
+	const parts = tab === 'members' ? [] : [tab];
+	return html`<a href=${link('ensemble', parts)} aria-current=${tab === currentTab ? 'true' : nothing}>${t('ensemble.' + tab)}</a>`;
 }

@@ -2,49 +2,95 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
-import { label } from '../shared/members.js';
+import { memberLabel } from '../shared/members.js';
 
 // The server says it in English; what is known here by its name is said in one's own language.
-function own(key, server, values) {
+function translateOr(key, fallback, values) {
 	const text = t(key, values);
-	return (text === key) ? server : text;
+	return (text === key) ? fallback : text;
 }
 
-function warnings(all) {
+function renderWarnings(warnings) {
 	const merged = new Map();
-	for (const one of all) {
-		const said = own('warning.' + one.code, one.detail);
-		const same = merged.get(said) ?? { ...one, said, members: [] };
-		same.members = [...same.members, ...one.members];
-		merged.set(said, same);
+	for (const warning of warnings) {
+		const message = translateOr('warning.' + warning.code, warning.detail);
+		const group = merged.get(message) ?? { ...warning, message, members: [] };
+		group.members = [...group.members, ...warning.members];
+		merged.set(message, group);
 	}
-	return [...merged.values()].map((one) => html`<div class="note ${one.severity === 'warning' ? 'warn' : ''}"><strong>${one.said}</strong>
-		<p>${own('warning.' + one.code + '.do', one.action)}${one.members.length ? html` · ${one.members.map((id) => t('election.m', { id })).join(t('list.and'))}` : nothing}</p></div>`);
+	return [...merged.values()].map(renderWarning);
 }
 
-const text = ({ value, effective }) => (value === null) ? html`<span class="soft">${t('settings.untold')}</span>`
-	: html`<code>${value}</code>${effective && effective !== value ? html` <small>= ${effective}</small>` : nothing}`;
-
-function values(all) {
-	const told = all.filter((one) => one.value !== null);
-	const alike = new Set(told.map((one) => one.value)).size <= 1;
-	return (alike && (told.length === all.length || told.length === 0)) ? text(all[0] ?? { value: null })
-		: html`<ul class="each">${all.map((one) => html`<li><small>${label({ id: one.member, address: one.address })}</small> ${text(one)}</li>`)}</ul>`;
+function renderWarning(warning) {
+	const action = translateOr('warning.' + warning.code + '.do', warning.action);
+	return html`<div class="note ${warning.severity === 'warning' ? 'warn' : ''}"><strong>${warning.message}</strong>
+		<p>${action}${renderAffectedMembers(warning)}</p></div>`;
 }
 
-function parameters(title, all) {
+function renderAffectedMembers(warning) {
+	if (warning.members.length === 0) {
+		return nothing;
+	}
+	const names = warning.members.map((id) => t('election.m', { id })).join(t('list.and'));
+	return html` · ${names}`;
+}
+
+function renderValue({ value, effective }) {
+	if (value === null) {
+		return html`<span class="soft">${t('settings.untold')}</span>`;
+	}
+	const suffix = effective && effective !== value ? html` <small>= ${effective}</small>` : nothing;
+	return html`<code>${value}</code>${suffix}`;
+}
+
+function renderValues(entries) {
+	const reported = entries.filter((entry) => entry.value !== null);
+	const alike = new Set(reported.map((entry) => entry.value)).size <= 1;
+	const allAgree = (alike && (reported.length === entries.length || reported.length === 0));
+	if (allAgree) {
+		return renderValue(entries[0] ?? { value: null });
+	}
+	return html`<ul class="each">${entries.map(renderMemberValue)}</ul>`;
+}
+
+function renderMemberValue(entry) {
+	return html`<li><small>${memberLabel({ id: entry.member, address: entry.address })}</small> ${renderValue(entry)}</li>`;
+}
+
+function renderParameters(title, parameters) {
 	return html`<section class="card"><h2>${title}</h2><div class="scroll" tabindex="0" role="region" aria-label=${title}><table class="settings"><thead><tr><th scope="col">${t('settings.name')}</th><th scope="col">${t('settings.value')}</th><th scope="col">${t('settings.meaning')}</th></tr></thead>
-		<tbody>${all.map((one) => html`<tr><th scope="row"><code>${one.name}</code></th><td>${values(one.values)}</td><td class="soft">${own('setting.' + one.name, one.meaning)}</td></tr>`)}</tbody></table></div></section>`;
+		<tbody>${parameters.map(renderParameter)}</tbody></table></div></section>`;
 }
 
-function server(one) {
-	const facts = { host: one.host, quorumPort: one.quorumPort, electionPort: one.electionPort, role: one.role && t('settings.' + one.role), client: one.client };
-	return html`<li><code>${one.line}</code><dl class="facts">${Object.keys(facts).filter((name) => facts[name] !== null).map((name) => html`<dt>${t('server.' + name)}</dt><dd>${facts[name]}</dd>`)}</dl></li>`;
+function renderParameter(parameter) {
+	return html`<tr><th scope="row"><code>${parameter.name}</code></th><td>${renderValues(parameter.values)}</td><td class="soft">${translateOr('setting.' + parameter.name, parameter.meaning)}</td></tr>`;
 }
 
-export function settings({ parameters: all, servers, warnings: unsound }) {
-	return html`${unsound.length ? html`<section class="card"><h2>${t('settings.warnings')}</h2>${warnings(unsound)}</section>` : nothing}
-		${parameters(t('settings.main'), all.filter((one) => one.main))}
-		<section class="card"><h2>${t('settings.servers')}</h2>${servers.length ? html`<ul class="servers">${servers.map(server)}</ul>` : html`<p class="soft">${t('settings.alone')}</p>`}</section>
-		${parameters(t('settings.more'), all.filter((one) => !one.main))}`;
+function renderServer(server) {
+	const facts = { host: server.host, quorumPort: server.quorumPort, electionPort: server.electionPort, role: server.role && t('settings.' + server.role), client: server.client };
+	const items = Object.keys(facts).filter((name) => facts[name] !== null).map((name) => html`<dt>${t('server.' + name)}</dt><dd>${facts[name]}</dd>`);
+	return html`<li><code>${server.line}</code><dl class="facts">${items}</dl></li>`;
+}
+
+export function renderSettings({ parameters, servers, warnings }) {
+	const mainParameters = parameters.filter((parameter) => parameter.main);
+	const otherParameters = parameters.filter((parameter) => !parameter.main);
+	return html`${renderWarningsCard(warnings)}
+		${renderParameters(t('settings.main'), mainParameters)}
+		<section class="card"><h2>${t('settings.servers')}</h2>${renderServers(servers)}</section>
+		${renderParameters(t('settings.more'), otherParameters)}`;
+}
+
+function renderServers(servers) {
+	if (servers.length) {
+		return html`<ul class="servers">${servers.map(renderServer)}</ul>`;
+	}
+	return html`<p class="soft">${t('settings.alone')}</p>`;
+}
+
+function renderWarningsCard(warnings) {
+	if (warnings.length === 0) {
+		return nothing;
+	}
+	return html`<section class="card"><h2>${t('settings.warnings')}</h2>${renderWarnings(warnings)}</section>`;
 }

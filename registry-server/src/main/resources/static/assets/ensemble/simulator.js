@@ -1,14 +1,14 @@
 // An election to be thought through: who would win, and why.
 
 import { html, nothing } from '../lib.js';
-import { add, t } from '../i18n.js';
-import { call } from '../api.js';
+import { addMessages, t } from '../i18n.js';
+import { callApi } from '../api.js';
 import { redraw } from '../store.js';
-import { replace } from '../router.js';
-import { refusal } from '../dialog.js';
-import { story } from './election.js';
+import { replaceRoute } from '../router.js';
+import { renderError } from '../dialog.js';
+import { renderElectionSteps } from './election.js';
 
-add({
+addMessages({
 	en: {
 		'sim.title': 'Who would win?', 'sim.about': 'Choose the candidates and their data. The server applies the rule of real elections.',
 		'sim.members': 'Voting members', 'sim.part': 'Member {id} takes part', 'sim.epoch': 'Epoch of member {id}', 'sim.zxid': 'Zxid of member {id}', 'sim.presets': 'Examples', 'sim.takes': 'Takes part',
@@ -29,66 +29,73 @@ add({
 	},
 });
 
-const MOST = 9;
-const PAUSE = 150;
+const MAX_MEMBERS = 9;
+const DEBOUNCE_MS = 150;
 
-const member = (id, epoch, zxid, part = true) => ({ id, epoch, zxid, part });
+const createMember = (id, epoch, zxid, takesPart = true) => ({ id, epoch, zxid, part: takesPart });
 const PRESETS = {
-	fresh: [member(1, '0', '0'), member(2, '0', '0'), member(3, '0', '0', false)],
-	lags: [member(1, '1', '0x100000008'), member(2, '1', '0x100000008'), member(3, '1', '0x100000005')],
-	equal: [member(1, '2', '0x200000011'), member(2, '2', '0x200000011'), member(3, '2', '0x200000011'), member(4, '2', '0x200000011'), member(5, '2', '0x200000012', false)],
-	epochs: [member(1, '3', '0x300000001'), member(2, '3', '0x300000001', false), member(3, '2', '0x2000000ff')],
-	half: [member(1, '1', '0x100000004'), member(2, '1', '0x100000004'), member(3, '1', '0x100000004', false), member(4, '1', '0x100000004', false)],
+	fresh: [createMember(1, '0', '0'), createMember(2, '0', '0'), createMember(3, '0', '0', false)],
+	lags: [createMember(1, '1', '0x100000008'), createMember(2, '1', '0x100000008'), createMember(3, '1', '0x100000005')],
+	equal: [createMember(1, '2', '0x200000011'), createMember(2, '2', '0x200000011'), createMember(3, '2', '0x200000011'), createMember(4, '2', '0x200000011'), createMember(5, '2', '0x200000012', false)],
+	epochs: [createMember(1, '3', '0x300000001'), createMember(2, '3', '0x300000001', false), createMember(3, '2', '0x2000000ff')],
+	half: [createMember(1, '1', '0x100000004'), createMember(2, '1', '0x100000004'), createMember(3, '1', '0x100000004', false), createMember(4, '1', '0x100000004', false)],
 };
 
 let preset = 'fresh';
-let members = copy(PRESETS.fresh);
+let members = copyMembers(PRESETS.fresh);
 let outcome = null;
 let error = null;
 let timer = null;
-let asked = 0;
+let latestRequestId = 0;
 
-function copy(all) {
-	return all.map((one) => ({ ...one }));
+function copyMembers(all) {
+	return all.map((member) => ({ ...member }));
 }
 
 // 1:0:0x8 is a member with its epoch and zxid, 1:0:0x8:out one that does not take part.
-const written = (all) => all.map(({ id, epoch, zxid, part }) => [id, epoch, zxid, ...(part ? [] : ['out'])].join(':')).join(',');
+const formatMembers = (all) => all.map(formatMember).join(',');
 
-function parsed(text) {
-	return text.split(',').slice(0, MOST).map((one, i) => {
-		const [, epoch = '', zxid = '', out] = one.split(':');
-		return member(i + 1, epoch, zxid, out === undefined);
+function formatMember({ id, epoch, zxid, part }) {
+	const text = [id, epoch, zxid].join(':');
+	return part ? text : text + ':out';
+}
+
+function parseMembers(text) {
+	return text.split(',').slice(0, MAX_MEMBERS).map((encoded, i) => {
+		const [, epoch = '', zxid = '', out] = encoded.split(':');
+		return createMember(i + 1, epoch, zxid, out === undefined);
 	});
 }
 
 /** Takes up what the address says, and asks the server for it. */
-export function enterSimulator({ example, members: told }) {
-	if (told !== undefined) {
+export function enterSimulator({ example, members: encodedMembers }) {
+	if (encodedMembers !== undefined) {
 		preset = null;
-		members = (told === written(members)) ? members : parsed(told);
+		if (encodedMembers !== formatMembers(members)) {
+			members = parseMembers(encodedMembers);
+		}
 	}
 	else {
 		preset = PRESETS[example] ? example : 'fresh';
-		members = copy(PRESETS[preset]);
+		members = copyMembers(PRESETS[preset]);
 	}
 	clearTimeout(timer);
-	timer = setTimeout(simulate, PAUSE);
+	timer = setTimeout(simulate, DEBOUNCE_MS);
 }
 
 /** Asks the server; only the answer to the last question counts. */
 async function simulate() {
-	const mine = ++asked;
-	const candidates = members.filter((one) => one.part).map(({ id, epoch, zxid }) => ({ id, epoch: /^\d{1,15}$/.test(epoch) ? Number(epoch) : epoch, zxid }));
+	const requestId = ++latestRequestId;
+	const candidates = members.filter((member) => member.part).map(({ id, epoch, zxid }) => ({ id, epoch: /^\d{1,15}$/.test(epoch) ? Number(epoch) : epoch, zxid }));
 	try {
-		const answer = await call('POST', 'ensemble/elections/simulate', { body: { members: members.length, candidates } });
-		if (mine === asked) {
+		const answer = await callApi('POST', 'ensemble/elections/simulate', { body: { members: members.length, candidates } });
+		if (requestId === latestRequestId) {
 			outcome = { ...answer, members: members.length, candidates };
 			error = null;
 		}
 	}
 	catch (failure) {
-		if (mine === asked) {
+		if (requestId === latestRequestId) {
 			error = failure;
 		}
 	}
@@ -96,44 +103,67 @@ async function simulate() {
 }
 
 // What was set stands in the address, and comes back from there.
-function set(change) {
+function applyEdit(change) {
 	preset = null;
 	change();
-	replace('ensemble', ['simulator'], { members: written(members) });
+	replaceRoute('ensemble', ['simulator'], { members: formatMembers(members) });
 	redraw();
 }
 
-function choose(example) {
-	replace('ensemble', ['simulator'], { example });
+function selectPreset(example) {
+	replaceRoute('ensemble', ['simulator'], { example });
 }
 
 function resize(event) {
-	const wanted = Math.min(MOST, Math.max(1, Number(event.target.value) || 1));
-	set(() => {
-		members = Array.from({ length: wanted }, (_, i) => members[i] ?? member(i + 1, members[0].epoch, members[0].zxid));
+	const count = Math.min(MAX_MEMBERS, Math.max(1, Number(event.target.value) || 1));
+	applyEdit(() => {
+		members = Array.from({ length: count }, (_, i) => members[i] ?? createMember(i + 1, members[0].epoch, members[0].zxid));
 	});
 }
 
-function row(one) {
-	const edit = (field) => (event) => set(() => {
-		one[field] = event.target.value.trim();
+function renderRow(member) {
+	const edit = (field) => (event) => applyEdit(() => {
+		member[field] = event.target.value.trim();
 	});
-	return html`<tr class=${outcome?.winner === one.id && !error ? 'won' : nothing}><th scope="row">${one.id}</th>
-		<td><input type="checkbox" aria-label=${t('sim.part', { id: one.id })} .checked=${one.part} @change=${(e) => set(() => { one.part = e.target.checked; })}></td>
-		<td><input inputmode="numeric" aria-label=${t('sim.epoch', { id: one.id })} .value=${one.epoch} @input=${edit('epoch')}></td>
-		<td><input class="code" spellcheck="false" aria-label=${t('sim.zxid', { id: one.id })} .value=${one.zxid} @input=${edit('zxid')}></td></tr>`;
+	const isWinner = outcome?.winner === member.id && !error;
+	const toggleParticipation = (event) => applyEdit(() => { member.part = event.target.checked; });
+	return html`<tr class=${isWinner ? 'won' : nothing}><th scope="row">${member.id}</th>
+		<td><input type="checkbox" aria-label=${t('sim.part', { id: member.id })} .checked=${member.part} @change=${toggleParticipation}></td>
+		<td><input inputmode="numeric" aria-label=${t('sim.epoch', { id: member.id })} .value=${member.epoch} @input=${edit('epoch')}></td>
+		<td><input class="code" spellcheck="false" aria-label=${t('sim.zxid', { id: member.id })} .value=${member.zxid} @input=${edit('zxid')}></td></tr>`;
 }
 
-export function simulator() {
+export function renderSimulator() {
 	return html`<section class="card"><h2>${t('sim.title')}</h2><p class="soft">${t('sim.about')}</p>
-		<div class="segments" role="group" aria-label=${t('sim.presets')}>${Object.keys(PRESETS).map((one) => html`<button class="quiet small" aria-pressed=${preset === one} @click=${() => choose(one)}>${t('sim.' + one)}</button>`)}</div>
+		<div class="segments" role="group" aria-label=${t('sim.presets')}>${Object.keys(PRESETS).map(renderPresetButton)}</div>
 		${preset ? html`<p class="note">${t('sim.' + preset + '.why')}</p>` : nothing}
 		<div class="simulation"><div>
-			<label>${t('sim.members')} <input type="number" min="1" max=${MOST} .value=${String(members.length)} @change=${resize}></label>
+			<label>${t('sim.members')} <input type="number" min="1" max=${MAX_MEMBERS} .value=${String(members.length)} @change=${resize}></label>
 			<table class="sim"><thead><tr><th scope="col">${t('election.id')}</th><th scope="col">${t('sim.takes')}</th><th scope="col">${t('election.epoch')}</th><th scope="col">zxid</th></tr></thead>
-			<tbody>${members.map(row)}</tbody></table></div>
-			<div class="outcome" aria-live="polite">${error ? refusal(error) : outcome ? html`
-				<p class="verdict ${outcome.quorum ? 'good' : 'bad'}">${outcome.quorum ? t('election.wins', { id: outcome.winner }) : t('ensemble.noquorum')}</p>
-				${story(outcome.members, outcome.candidates, { winner: outcome.winner })}` : nothing}</div></div>
+			<tbody>${members.map(renderRow)}</tbody></table></div>
+			<div class="outcome" aria-live="polite">${renderOutcome()}</div></div>
 	</section>`;
+}
+
+function renderOutcome() {
+	if (error) {
+		return renderError(error);
+	}
+	if (!outcome) {
+		return nothing;
+	}
+	return html`
+				<p class="verdict ${outcome.quorum ? 'good' : 'bad'}">${describeOutcome()}</p>
+				${renderElectionSteps(outcome.members, outcome.candidates, { winner: outcome.winner })}`;
+}
+
+function describeOutcome() {
+	if (outcome.quorum) {
+		return t('election.wins', { id: outcome.winner });
+	}
+	return t('ensemble.noquorum');
+}
+
+function renderPresetButton(name) {
+	return html`<button class="quiet small" aria-pressed=${preset === name} @click=${() => selectPreset(name)}>${t('sim.' + name)}</button>`;
 }

@@ -1,75 +1,106 @@
 // A deadlock as a ring: an owner, the lock that he waits for, the owner who is in front of him.
 
 import { html, nothing, svg } from '../lib.js';
-import { span, t } from '../i18n.js';
-import { call, path } from '../api.js';
+import { formatDuration, t } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
 import { link } from '../router.js';
-import { known, leftBehind } from '../model.js';
-import { may } from '../session.js';
-import { end, remove } from './queue.js';
+import { liveData, locksBlockedAfterDeadlock } from '../model.js';
+import { hasRole } from '../session.js';
+import { renderEndButton, removeFromQueue } from './queue.js';
 import './messages.js';
 
 const SIZE = 360;
-const MOST = 8;
-const shortened = (name) => (name.length > 16) ? name.slice(0, 15) + '…' : name;
+const MAX_DRAWN_OWNERS = 8;
+const abbreviate = (name) => (name.length > 16) ? name.slice(0, 15) + '…' : name;
 
-function at(index, count, radius) {
+function pointOnRing(index, count, radius) {
 	const angle = 2 * Math.PI * index / count - Math.PI / 2;
 	return [SIZE / 2 + radius * Math.cos(angle), SIZE / 2 + radius * Math.sin(angle)];
 }
 
-function arrow({ owner, lock, for: others }, owners) {
+function renderWaitArrows({ owner, lock, for: others }, owners) {
 	const from = owners.indexOf(owner);
 	return others.filter((other) => owners.includes(other)).map((other) => {
-		const [x1, y1] = at(from, owners.length, 120);
-		const [x2, y2] = at(owners.indexOf(other), owners.length, 120);
+		const [x1, y1] = pointOnRing(from, owners.length, 120);
+		const [x2, y2] = pointOnRing(owners.indexOf(other), owners.length, 120);
 		const [dx, dy] = [x2 - x1, y2 - y1];
 		const length = Math.hypot(dx, dy) || 1;
 		// To the side, so that two who wait for each other have two arrows.
-		const [ox, oy] = [-dy / length * 40, dx / length * 40];
-		const [mx, my] = [(x1 + x2) / 2 + 2 * ox, (y1 + y2) / 2 + 2 * oy];
-		const [lx, ly] = [(x1 + x2) / 2 + 1.4 * ox, (y1 + y2) / 2 + 1.4 * oy];
-		const [ex, ey] = [x2 - dx / length * 22 + ox * .4, y2 - dy / length * 22 + oy * .4];
-		return svg`<path d="M ${x1} ${y1} Q ${mx} ${my} ${ex} ${ey}" marker-end="url(#dead-end)"></path><text x=${lx} y=${ly} class="lock">${shortened(lock)}</text>`;
+		const [offsetX, offsetY] = [-dy / length * 40, dx / length * 40];
+		const [controlX, controlY] = [(x1 + x2) / 2 + 2 * offsetX, (y1 + y2) / 2 + 2 * offsetY];
+		const [labelX, labelY] = [(x1 + x2) / 2 + 1.4 * offsetX, (y1 + y2) / 2 + 1.4 * offsetY];
+		const [endX, endY] = [x2 - dx / length * 22 + offsetX * .4, y2 - dy / length * 22 + offsetY * .4];
+		return svg`<path d="M ${x1} ${y1} Q ${controlX} ${controlY} ${endX} ${endY}" marker-end="url(#dead-end)"></path><text x=${labelX} y=${labelY} class="lock">${abbreviate(lock)}</text>`;
 	});
 }
 
-function picture({ owners, waits }) {
-	const drawn = owners.slice(0, MOST);
+function renderRing({ owners, waits }) {
+	const drawn = owners.slice(0, MAX_DRAWN_OWNERS);
+	const arrows = waits.filter(({ owner }) => drawn.includes(owner)).map((wait) => renderWaitArrows(wait, drawn));
+	const circles = drawn.map((owner, i) => {
+			const [x, y] = pointOnRing(i, drawn.length, 120);
+			const labelOffset = ((y < SIZE / 2) ? -27 : 36);
+			return svg`<circle cx=${x} cy=${y} r="20"></circle><text x=${x} y=${y + labelOffset} class="owner">${abbreviate(owner)}</text>`;
+		});
 	return html`<svg class="deadlock" viewBox="0 0 ${SIZE} ${SIZE}" role="img" aria-label=${t('dead.picture')}>
 		${svg`<defs><marker id="dead-end" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="8" markerHeight="8" orient="auto"><path d="M 0 0 L 10 5 L 0 10 z"></path></marker></defs>`}
-		${waits.filter(({ owner }) => drawn.includes(owner)).map((wait) => arrow(wait, drawn))}
-		${drawn.map((owner, i) => {
-			const [x, y] = at(i, drawn.length, 120);
-			return svg`<circle cx=${x} cy=${y} r="20"></circle><text x=${x} y=${y + ((y < SIZE / 2) ? -27 : 36)} class="owner">${shortened(owner)}</text>`;
-		})}</svg>`;
+		${arrows}
+		${circles}</svg>`;
 }
 
 /** The place is looked up when it is removed: it may have moved, or be gone. */
-async function removePlace(list, owner, lock, reason) {
-	const places = (await call('GET', path`lock-service/locks/${lock}`))[list].filter((one) => one.owner === owner);
-	if (places.length === 0) {
+async function removeOwner(list, owner, lock, reason) {
+	const queue = await callApi('GET', apiPath`lock-service/locks/${lock}`);
+	const entries = (queue)[list].filter((entry) => entry.owner === owner);
+	if (entries.length === 0) {
 		throw new Error(t('dead.gone', { owner, lock }));
 	}
-	if (places.some((one) => one.principal !== places[0].principal)) {
+	if (entries.some((entry) => entry.principal !== entries[0].principal)) {
 		throw new Error(t('dead.several', { owner, lock }));
 	}
-	return remove(lock, places[0], reason);
+	return removeFromQueue(lock, entries[0], reason);
 }
 
 /** What an ended deadlock leaves behind, with the way out. */
-export function remains() {
-	return leftBehind().map(({ lock, holder, since }) => html`<div class="note warn remains"><a href=${link('locks', [lock])}>${t('dead.remains', { lock, holder, span: span(Date.now() - since) })}</a>
-		${may('operator') ? end('force', { owner: holder, name: lock }, (reason) => removePlace('holders', holder, lock, reason)) : nothing}</div>`);
+export function renderBlockedLocks() {
+	return locksBlockedAfterDeadlock().map(renderBlockedLock);
 }
 
-function line({ owner, lock, for: others }) {
-	const since = known.locks?.locks.find(({ name, waiters }) => name === lock && waiters === 1)?.waitingSince;
-	return html`<li><a href=${link('locks', [lock])}>${t('dead.wait', { owner, lock, others: others.join(t('list.and')) })}</a> ${since ? html`<small>${t('dead.since', { span: span(Date.now() - since) })}</small>` : nothing}
-		${may('operator') ? end('cancel', { owner, name: lock }, (reason) => removePlace('waiters', owner, lock, reason), t('dead.cancel', { owner, lock })) : nothing}</li>`;
+function renderBlockedLock({ lock, holder, since }) {
+	const text = t('dead.remains', { lock, holder, span: formatDuration(Date.now() - since) });
+	return html`<div class="note warn remains"><a href=${link('locks', [lock])}>${text}</a>
+		${renderForceButton(lock, holder)}</div>`;
 }
 
-export function deadlock(one) {
-	return html`<section class="card bad-edge"><h2>${t('dead.title')}</h2><p>${t('dead.text', { owners: one.owners.join(t('list.and')) })}</p>
-		<div class="dead">${picture(one)}<ul>${one.waits.map(line)}</ul></div></section>`;
+function renderForceButton(lock, holder) {
+	if (!hasRole('operator')) {
+		return nothing;
+	}
+	return renderEndButton('force', { owner: holder, name: lock }, (reason) => removeOwner('holders', holder, lock, reason));
+}
+
+function renderWait({ owner, lock, for: others }) {
+	const since = liveData.locks?.locks.find(({ name, waiters }) => name === lock && waiters === 1)?.waitingSince;
+	const text = t('dead.wait', { owner, lock, others: others.join(t('list.and')) });
+	return html`<li><a href=${link('locks', [lock])}>${text}</a> ${renderWaitTime(since)}
+		${renderCancelButton(owner, lock)}</li>`;
+}
+
+function renderCancelButton(owner, lock) {
+	if (!hasRole('operator')) {
+		return nothing;
+	}
+	return renderEndButton('cancel', { owner, name: lock }, (reason) => removeOwner('waiters', owner, lock, reason), t('dead.cancel', { owner, lock }));
+}
+
+function renderWaitTime(since) {
+	if (!since) {
+		return nothing;
+	}
+	return html`<small>${t('dead.since', { span: formatDuration(Date.now() - since) })}</small>`;
+}
+
+export function renderDeadlock(deadlock) {
+	return html`<section class="card bad-edge"><h2>${t('dead.title')}</h2><p>${t('dead.text', { owners: deadlock.owners.join(t('list.and')) })}</p>
+		<div class="dead">${renderRing(deadlock)}<ul>${deadlock.waits.map(renderWait)}</ul></div></section>`;
 }

@@ -1,8 +1,8 @@
 // The words of the locks.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'locks.search': 'Search by lock or owner', 'locks.found': '{found} of {count} {count|lock|locks}', 'locks.count': '{count} locks in use, the longest wait first', 'locks.count.one': '1 lock in use', 'locks.part': 'This list has the {shown} with the longest waits. Search for the name of a lock or of an owner to see others.',
 		'locks.none': 'No lock is in use.', 'locks.nothing': 'No lock and no owner has such a name.', 'locks.more': 'Show more', 'locks.back': 'All locks', 'locks.loading': 'Asking the lock service …',

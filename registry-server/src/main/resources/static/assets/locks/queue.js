@@ -1,113 +1,201 @@
 // One lock drawn as what it is: those who hold it, and those who wait, in order.
 
 import { html, nothing, repeat } from '../lib.js';
-import { span, t } from '../i18n.js';
-import { call, path } from '../api.js';
-import { ask, reasonField } from '../dialog.js';
-import { may } from '../session.js';
-import { wait } from './wait.js';
+import { formatDuration, t } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
+import { openDialog, renderReasonField } from '../dialog.js';
+import { hasRole } from '../session.js';
+import { renderWaitBar } from './wait.js';
 import './messages.js';
 
 const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
 /** '1m30s' in milliseconds. */
-function duration(text) {
-	return [...text.matchAll(/(\d+)(ms|s|m|h)/g)].reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[unit], 0);
+function parseDuration(text) {
+	let ms = 0;
+	for (const [, count, unit] of text.matchAll(/(\d+)(ms|s|m|h)/g)) {
+		ms += Number(count) * UNITS[unit];
+	}
+	return ms;
 }
 
-const who = (place) => place.owner ?? place.principal ?? t('place.unknown');
-const passed = (queue) => Date.now() - queue.readAt;
+const ownerName = (entry) => entry.owner ?? entry.principal ?? t('place.unknown');
+const msSinceLoad = (queue) => Date.now() - queue.readAt;
 
-function lease(queue, place) {
-	if (place.ttl === undefined) {
+function renderLease(queue, entry) {
+	if (entry.ttl === undefined) {
 		return html`<span class="soft">${t('place.session')}</span>`;
 	}
-	const left = Math.max(0, place.expiresInMs - passed(queue));
-	const share = Math.min(1, left / (duration(place.ttl) || 1));
-	return html`<span class="lease ${share < .2 ? 'low' : ''}"><i style="width: ${Math.round(100 * share)}%"></i></span> <small>${t('place.left', { left: span(left), ttl: span(duration(place.ttl)) })}</small>`;
+	const remaining = Math.max(0, entry.expiresInMs - msSinceLoad(queue));
+	const share = Math.min(1, remaining / (parseDuration(entry.ttl) || 1));
+	const level = share < .2 ? 'low' : '';
+	const percent = Math.round(100 * share);
+	const text = t('place.left', { left: formatDuration(remaining), ttl: formatDuration(parseDuration(entry.ttl)) });
+	return html`<span class="lease ${level}"><i style="width: ${percent}%"></i></span> <small>${text}</small>`;
 }
 
 /** Asks for a reason, and ends a place with it. */
-export function end(key, names, action, text = t(key + '.text', names)) {
-	return html`<button class="small harm" @click=${() => ask({
-		title: t(key + '.title', names), text, confirm: t(key + '.do'), danger: true,
-		content: reasonField(true),
+export function renderEndButton(key, values, action, text = t(key + '.text', values)) {
+	const confirmAction = () => openDialog({
+		title: t(key + '.title', values), text, confirm: t(key + '.do'), danger: true,
+		content: renderReasonField(true),
 		action: ({ reason }) => action(reason.trim()),
-	})}>${t(key + '.do')}</button>`;
+	});
+	return html`<button class="small harm" @click=${confirmAction}>${t(key + '.do')}</button>`;
 }
 
 /** Takes a place out of its queue. */
-export function remove(name, place, reason) {
-	return call('DELETE', (place.lease ? path`lock-service/locks/${name}/leases/${place.lease}` : path`lock-service/locks/${name}/places/${place.node}`)
+export function removeFromQueue(name, entry, reason) {
+	return callApi('DELETE', (entryPath(name, entry))
 		+ '?reason=' + encodeURIComponent(reason));
 }
 
-function actions(queue, place) {
+function entryPath(name, entry) {
+	if (entry.lease) {
+		return apiPath`lock-service/locks/${name}/leases/${entry.lease}`;
+	}
+	return apiPath`lock-service/locks/${name}/places/${entry.node}`;
+}
+
+function renderActions(queue, entry) {
 	const { name } = queue;
-	if (!may('operator') || !place.node) {
+	if (!hasRole('operator') || !entry.node) {
 		return nothing;
 	}
-	const names = { name, owner: who(place), left: place.ttl && span(place.expiresInMs - passed(queue)) };
-	const removed = (reason) => remove(name, place, reason);
-	if (place.state === 'WAITING') {
-		return end('cancel', names, removed);
+	const values = { name, owner: ownerName(entry), left: entry.ttl && formatDuration(entry.expiresInMs - msSinceLoad(queue)) };
+	const remove = (reason) => removeFromQueue(name, entry, reason);
+	if (entry.state === 'WAITING') {
+		return renderEndButton('cancel', values, remove);
 	}
-	const revoke = (place.lease && place.revoked === undefined) ? end('revoke', names,
-		(reason) => call('POST', path`lock-service/locks/${name}/leases/${place.lease}/revoke`, { body: { reason } })) : nothing;
-	return html`${revoke} ${end('force', names, removed)}`;
+	const revoke = renderRevokeButton(entry, name, values);
+	return html`${revoke} ${renderEndButton('force', values, remove)}`;
 }
 
-function identity(place) {
-	return html`<strong>${who(place)}</strong> ${place.principal && place.principal !== place.owner ? html`<small>${t('place.principal', { principal: place.principal })}</small>` : nothing}
-		<span class="pill">${t('client.' + place.client)}</span>${place.mode === 'SHARED' ? html` <span class="pill">${t('mode.SHARED')}</span>` : nothing}
-		${place.revoked !== undefined ? html` <span class="pill warn">${t('place.revoked', { reason: place.revoked })}</span>` : nothing}`;
+function renderRevokeButton(entry, name, values) {
+	const canRevoke = (entry.lease && entry.revoked === undefined);
+	if (!canRevoke) {
+		return nothing;
+	}
+	return renderEndButton('revoke', values,
+		(reason) => callApi('POST', apiPath`lock-service/locks/${name}/leases/${entry.lease}/revoke`, { body: { reason } }));
 }
 
-function holder(queue, place) {
-	return html`<li class="place holder"><div>${identity(place)}</div>
-		<div>${lease(queue, place)}</div>
-		<div class="soft">${t('place.held', { span: span(place.sinceMs + passed(queue)) })}${place.fencingToken ? html` · ${t('place.token')} <code>${place.fencingToken}</code>` : nothing}</div>
-		<div class="actions">${actions(queue, place)}</div></li>`;
+function renderIdentity(entry) {
+	return html`<strong>${ownerName(entry)}</strong> ${renderPrincipal(entry)}
+		<span class="pill">${t('client.' + entry.client)}</span>${renderSharedPill(entry)}
+		${renderRevokedPill(entry)}`;
 }
 
-function waiter(queue, place, index) {
-	const longest = Math.max(...queue.waiters.map(({ sinceMs }) => sinceMs)) + passed(queue);
-	const waited = place.sinceMs + passed(queue);
-	return html`<li class="place"><div><span class="soft number">${index + 1}.</span> ${identity(place)}</div>
-		<div>${wait(waited, longest, t('place.waits', { span: span(waited) }))}</div><div class="actions">${actions(queue, place)}</div></li>`;
+function renderRevokedPill(entry) {
+	if (entry.revoked === undefined) {
+		return nothing;
+	}
+	return html` <span class="pill warn">${t('place.revoked', { reason: entry.revoked })}</span>`;
 }
 
-const key = (place, i) => place.node ?? i;
+function renderSharedPill(entry) {
+	if (entry.mode !== 'SHARED') {
+		return nothing;
+	}
+	return html` <span class="pill">${t('mode.SHARED')}</span>`;
+}
 
-function list(places, count, shown, tag, line) {
-	const rows = repeat(places.slice(0, shown), key, line);
-	return html`${tag === 'ol' ? html`<ol class="queue">${rows}</ol>` : html`<ul class="queue">${rows}</ul>`}
-		${count > shown ? html`<p class="soft">${t('queue.more', { count: count - shown })}</p>` : nothing}`;
+function renderPrincipal(entry) {
+	if (entry.principal && entry.principal !== entry.owner) {
+		return html`<small>${t('place.principal', { principal: entry.principal })}</small>`;
+	}
+	return nothing;
+}
+
+function renderHolder(queue, entry) {
+	const heldFor = formatDuration(entry.sinceMs + msSinceLoad(queue));
+	return html`<li class="place holder"><div>${renderIdentity(entry)}</div>
+		<div>${renderLease(queue, entry)}</div>
+		<div class="soft">${t('place.held', { span: heldFor })}${renderFencingToken(entry)}</div>
+		<div class="actions">${renderActions(queue, entry)}</div></li>`;
+}
+
+function renderFencingToken(entry) {
+	if (!entry.fencingToken) {
+		return nothing;
+	}
+	return html` · ${t('place.token')} <code>${entry.fencingToken}</code>`;
+}
+
+function renderWaiter(queue, entry, index) {
+	const longest = Math.max(...queue.waiters.map(({ sinceMs }) => sinceMs)) + msSinceLoad(queue);
+	const waited = entry.sinceMs + msSinceLoad(queue);
+	return html`<li class="place"><div><span class="soft number">${index + 1}.</span> ${renderIdentity(entry)}</div>
+		<div>${renderWaitBar(waited, longest, t('place.waits', { span: formatDuration(waited) }))}</div><div class="actions">${renderActions(queue, entry)}</div></li>`;
+}
+
+const entryKey = (entry, i) => entry.node ?? i;
+
+function renderEntries(entries, count, limit, tag, renderEntry) {
+	const rows = repeat(entries.slice(0, limit), entryKey, renderEntry);
+	const omittedNote = html`<p class="soft">${t('queue.more', { count: count - limit })}</p>`;
+	return html`${renderListElement(tag, rows)}
+		${count > limit ? omittedNote : nothing}`;
+}
+
+function renderListElement(tag, rows) {
+	if (tag === 'ol') {
+		return html`<ol class="queue">${rows}</ol>`;
+	}
+	return html`<ul class="queue">${rows}</ul>`;
 }
 
 /**
  * The queue, with as many places as are shown at once.
  * @param counts how many holders and waiters there are in all, where it is known
  */
-export function queueCard(queue, counts, shown, more) {
-	const { holders, waiters, permits, kind } = queue;
+export function renderQueueCard(queue, counts, limit, onShowMore) {
+	const { holders, permits, kind } = queue;
 	// Only so many are read: those that were not are known by their number.
-	const all = (name) => (queue[name].length < shown) ? queue[name].length : Math.max(queue[name].length, counts?.[name] ?? 0);
-	const [held, waiting] = [all('holders'), all('waiters')];
+	const totalOf = (name) => {
+		if (queue[name].length < limit) {
+			return queue[name].length;
+		}
+		return Math.max(queue[name].length, counts?.[name] ?? 0);
+	};
+	const [held, waiting] = [totalOf('holders'), totalOf('waiters')];
 	if (held + waiting === 0) {
 		return html`<p class="empty">${t('queue.gone', { name: queue.name })}</p>`;
 	}
-	return html`<section class="card" aria-labelledby="holders"><h2 id="holders">${t('queue.holders')} <small>${kind === 'SEMAPHORE' ? t('kind.permits', { used: held, all: permits }) : nothing}</small></h2>
-			${held === 0 ? html`<p class="soft">${t('queue.free')}</p>` : list(holders, held, shown, 'ul', (place) => holder(queue, place))}</section>
-		${waitersCard(queue, waiting, shown, Math.max(held, waiting) > shown ? more : null)}`;
+	const permitsText = kind === 'SEMAPHORE' ? t('kind.permits', { used: held, all: permits }) : nothing;
+	const hasMore = Math.max(held, waiting) > limit;
+	return html`<section class="card" aria-labelledby="holders"><h2 id="holders">${t('queue.holders')} <small>${permitsText}</small></h2>
+			${renderHolders(queue, limit, holders, held)}</section>
+		${renderWaitersCard(queue, waiting, limit, hasMore ? onShowMore : null)}`;
+}
+
+function renderHolders(queue, limit, holders, held) {
+	if (held === 0) {
+		return html`<p class="soft">${t('queue.free')}</p>`;
+	}
+	return renderEntries(holders, held, limit, 'ul', (entry) => renderHolder(queue, entry));
 }
 
 /**
  * The waiters of a queue.
  * @param more shows more places, if there are any
  */
-export function waitersCard(queue, waiting, shown, more) {
+export function renderWaitersCard(queue, waiting, limit, onShowMore) {
 	return html`<section class="card" aria-labelledby="waiters"><h2 id="waiters">${t('queue.waiters')} <small>${waiting}</small></h2>
-		${waiting === 0 ? html`<p class="soft">${t('queue.nobody')}</p>` : list(queue.waiters, waiting, shown, 'ol', (place, i) => waiter(queue, place, i))}
-		${more ? html`<div class="buttons"><button class="quiet" @click=${more}>${t('locks.more')}</button></div>` : nothing}</section>`;
+		${renderWaiters(queue, waiting, limit)}
+		${renderMoreButton(onShowMore)}</section>`;
+}
+
+function renderMoreButton(onShowMore) {
+	if (!onShowMore) {
+		return nothing;
+	}
+	return html`<div class="buttons"><button class="quiet" @click=${onShowMore}>${t('locks.more')}</button></div>`;
+}
+
+function renderWaiters(queue, waiting, limit) {
+	if (waiting === 0) {
+		return html`<p class="soft">${t('queue.nobody')}</p>`;
+	}
+	return renderEntries(queue.waiters, waiting, limit, 'ol', (entry, i) => renderWaiter(queue, entry, i));
 }

@@ -2,6 +2,7 @@
 
 import { html } from '../lib.js';
 
-export function wait(ms, longest, text) {
-	return html`<span class="wait"><i style="width: ${Math.max(2, Math.round(100 * ms / Math.max(1, longest)))}%"></i></span> <span>${text}</span>`;
+export function renderWaitBar(ms, longest, text) {
+	const percent = Math.max(2, Math.round(100 * ms / Math.max(1, longest)));
+	return html`<span class="wait"><i style="width: ${percent}%"></i></span> <span>${text}</span>`;
 }

@@ -1,18 +1,18 @@
 // What somebody should look at, found in what is known; the worst first. Things that are alike are one line.
 
-import { call } from '../api.js';
-import { add, span, t, time } from '../i18n.js';
+import { callApi } from '../api.js';
+import { addMessages, formatDuration, t, formatTime } from '../i18n.js';
 import { link } from '../router.js';
-import { may } from '../session.js';
+import { hasRole } from '../session.js';
 import { redraw } from '../store.js';
-import { deserted, flapping, inLane, known, leftBehind, levels, places, services } from '../model.js';
-import { findings } from '../calls/reports.js';
+import { vanishedServices, flappingEndpoints, parseLaneName, liveData, locksBlockedAfterDeadlock, instanceCountsByMinute, endpointsOf, endpointsByService } from '../model.js';
+import { callFindings } from '../calls/reports.js';
 import { takenOutBy } from '../shared/author.js';
-import { troubles } from '../shared/ensemble-findings.js';
-import { voters } from '../shared/members.js';
+import { ensembleFindings } from '../shared/ensemble-findings.js';
+import { countVoters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 
-add({
+addMessages({
 	en: {
 		'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known state.',
 		'attention.outage': 'The ensemble had no quorum from {from} to {to}.', 'attention.even': '{count} members tolerate no more failures than {fewer}: use an odd number.',
@@ -50,19 +50,24 @@ add({
 });
 
 const HOUR = 3_600_000;
-const LONG_WAIT = 60_000;
+const LONG_WAIT_MS = 60_000;
 /** So many holders of locks have a line of their own. */
-const HOLDERS = 3;
+const MAX_SEPARATE_HOLDERS = 3;
 /** So many failing services have a line of their own. */
-const FAILURES = 3;
+const MAX_SEPARATE_FAILURES = 3;
 
 /** What the server warns of, in English. Only operators may read it. */
-let open = [];
+let accessWarnings = [];
 
 /** Asks the server what is open. Without an answer, the last one stays. */
-export async function readAccess() {
+export async function loadAccessWarnings() {
 	try {
-		open = may('operator') ? (await call('GET', 'access')).findings.filter(({ severity }) => severity === 'warning') : [];
+		if (hasRole('operator')) {
+			const access = await callApi('GET', 'access');
+			accessWarnings = access.findings.filter(({ severity }) => severity === 'warning');
+		} else {
+			accessWarnings = [];
+		}
 		redraw();
 	}
 	catch {
@@ -71,123 +76,184 @@ export async function readAccess() {
 }
 
 /** One line for all things of a sort, {name, href} and what the text needs; none for no thing. */
-function line(tone, sort, things, all) {
-	const [first] = things;
-	return (things.length === 0) ? [] : [(things.length === 1) ? { sort, tone, text: t('attention.' + sort, first), href: first.href }
-		: { sort, tone, text: t('attention.' + sort + '.many', { count: things.length }), things, all }];
+function summarize(tone, kind, items, moreHref) {
+	if (items.length === 0) {
+		return [];
+	}
+	if (items.length === 1) {
+		return [{ kind, tone, text: t('attention.' + kind, items[0]), href: items[0].href }];
+	}
+	const text = t('attention.' + kind + '.many', { count: items.length });
+	return [{ kind, tone, text, items, moreHref }];
 }
 
 /** All of it, the worst first: {sort, tone, text, href}, or {sort, tone, text, things, all} where all leads to the rest. */
-export function attention() {
-	const found = [...ofEnsemble(), ...ofServices(), ...ofCalls(), ...ofReserves(), ...ofImports(), ...ofLocks(), ...ofConfiguration(), ...ofAccess()];
+export function findProblems() {
+	const found = [...ensembleProblems(), ...serviceProblems(), ...callProblems(), ...reserveProblems(), ...importProblems(), ...lockProblems(), ...configurationProblems(), ...accessProblems()];
 	return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
 }
 
 /** The server names only the first of many refused values. */
-function ofConfiguration() {
-	const { count, properties } = known.refusals;
-	const things = properties.map((one) => ({ name: t(one.deleted ? 'attention.deletion' : 'attention.value', one), instances: one.instances, reason: one.reason ?? t('author.noreason'), href: link('config', [one.application]) }));
-	return line('warn', 'refused', things, link('config')).map((one) => one.things ? { ...one, count, text: t('attention.refused.many', { count }) } : one);
+function configurationProblems() {
+	const { count, properties } = liveData.refusals;
+	const items = properties.map((property) => ({ name: t(property.deleted ? 'attention.deletion' : 'attention.value', property), instances: property.instances, reason: property.reason ?? t('author.noreason'), href: link('config', [property.application]) }));
+	return summarize('warn', 'refused', items, link('config')).map((problem) => {
+		if (problem.items) {
+			return { ...problem, count, text: t('attention.refused.many', { count }) };
+		}
+		return problem;
+	});
 }
 
-function ofCalls() {
-	const { failures, sick, cutOff, failing, missing } = findings();
-	const all = link('services');
-	return [...failures.slice(0, FAILURES).flatMap((one) => line('bad', 'failure', [one])), ...line('bad', 'failure', failures.slice(FAILURES), all),
-		...line('bad', 'sick', sick, all), ...line('bad', 'cutoff', cutOff, all), ...line('bad', 'failing', failing, all), ...line('bad', 'missing', missing, all)];
+function callProblems() {
+	const { failures, sick, cutOff, failing, missing } = callFindings();
+	const moreHref = link('services');
+	return [...failures.slice(0, MAX_SEPARATE_FAILURES).flatMap((failure) => summarize('bad', 'failure', [failure])), ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), moreHref),
+		...summarize('bad', 'sick', sick, moreHref), ...summarize('bad', 'cutoff', cutOff, moreHref), ...summarize('bad', 'failing', failing, moreHref), ...summarize('bad', 'missing', missing, moreHref)];
 }
 
-function ofImports() {
-	const things = known.failingImports.map((one) => ({ name: t(one.service === '*' ? 'attention.source.all' : 'attention.source', one), reason: one.reason, note: one.reason, href: link('services', one.service === '*' ? [] : [one.service]) }));
-	return line('warn', 'import', things, link('services'));
+function importProblems() {
+	const items = liveData.failingImports.map((source) => {
+		const key = source.service === '*' ? 'attention.source.all' : 'attention.source';
+		const parts = source.service === '*' ? [] : [source.service];
+		return ({ name: t(key, source), reason: source.reason, note: source.reason, href: link('services', parts) });
+	});
+	return summarize('warn', 'import', items, link('services'));
 }
 
-function ofAccess() {
-	return (may('operator') ? open : []).map((one) => ({ sort: one.code, tone: 'warn', text: t('attention.open', one) }));
-}
-
-function ofEnsemble() {
-	const { stale, ageMs, at } = known.freshness;
-	const late = stale ? [{ sort: 'stale', tone: 'bad', text: t('attention.stale', { span: span(ageMs + Date.now() - at) }), href: link('ensemble') }] : [];
-	if (!known.ensemble) {
-		return late;
-	}
-	const { members, quorum } = known.ensemble;
-	const { all } = voters(members);
-	const ended = known.activity.find((one) => one.change === 'QUORUM_BACK' && Date.now() - one.at < HOUR);
-	const began = ended && known.activity.find((one) => one.change === 'QUORUM_AWAY' && one.since <= ended.at);
-	// A notice needs no attention. The view of the ensemble shows it.
-	const found = troubles(known.ensemble).filter(({ tone }) => tone).map(({ key, tone, detail, action }) => ({ sort: key, tone, text: detail + ' ' + action, href: link('ensemble') }));
-	return [...found, ...late,
-		...line('warn', 'outage', quorum && began ? [{ from: time(began.since), to: time(ended.at), href: link('ensemble') }] : []),
-		...line('warn', 'even', all > 0 && all % 2 === 0 ? [{ count: all, fewer: all - 1, href: link('ensemble', ['configuration']) }] : [])];
-}
-
-function ofLocks() {
-	if (known.locks === null) {
+function accessProblems() {
+	if (!hasRole('operator')) {
 		return [];
 	}
-	if (!known.locks.available) {
-		return (known.locks.trouble === 'none') ? [] : [{ sort: 'nolocks', tone: 'warn', text: t('attention.nolocks', { reason: known.locks.reason }), href: link('locks') }];
+	return accessWarnings.map((warning) => ({ kind: warning.code, tone: 'warn', text: t('attention.open', warning) }));
+}
+
+function ensembleProblems() {
+	const { stale, ageMs, at } = liveData.freshness;
+	const staleData = staleDataProblems(stale, ageMs, at);
+	if (!liveData.ensemble) {
+		return staleData;
 	}
-	return [...line('bad', 'deadlock', known.deadlocks.map(({ owners }) => ({ name: owners.join(t('list.and')), href: link('locks') })), link('locks')),
-		...waits().slice(0, HOLDERS).flatMap((one) => line('warn', 'wait', [one])), ...line('warn', 'wait', waits().slice(HOLDERS), link('locks'))];
+	const { members, quorum } = liveData.ensemble;
+	const { all } = countVoters(members);
+	const ended = liveData.activity.find((entry) => entry.change === 'QUORUM_BACK' && Date.now() - entry.at < HOUR);
+	const began = ended && liveData.activity.find((entry) => entry.change === 'QUORUM_AWAY' && entry.since <= ended.at);
+	// A notice needs no attention. The view of the ensemble shows it.
+	const found = ensembleFindings(liveData.ensemble).filter(({ tone }) => tone).map(({ key, tone, detail, action }) => ({ kind: key, tone, text: detail + ' ' + action, href: link('ensemble') }));
+	const problems = [...found, ...staleData];
+	if (quorum && began) {
+		const outage = { from: formatTime(began.since), to: formatTime(ended.at), href: link('ensemble') };
+		problems.push(...summarize('warn', 'outage', [outage]));
+	}
+	if (all > 0 && all % 2 === 0) {
+		const evenSize = { count: all, fewer: all - 1, href: link('ensemble', ['configuration']) };
+		problems.push(...summarize('warn', 'even', [evenSize]));
+	}
+	return problems;
+}
+
+function staleDataProblems(stale, ageMs, at) {
+	if (!stale) {
+		return [];
+	}
+	return [{ kind: 'stale', tone: 'bad', text: t('attention.stale', { span: formatDuration(ageMs + Date.now() - at) }), href: link('ensemble') }];
+}
+
+function lockProblems() {
+	if (liveData.locks === null) {
+		return [];
+	}
+	if (!liveData.locks.available) {
+		if (liveData.locks.trouble === 'none') {
+			return [];
+		}
+		return [{ kind: 'nolocks', tone: 'warn', text: t('attention.nolocks', { reason: liveData.locks.reason }), href: link('locks') }];
+	}
+	const deadlocks = liveData.deadlocks.map(({ owners }) => ({ name: owners.join(t('list.and')), href: link('locks') }));
+	return [...summarize('bad', 'deadlock', deadlocks, link('locks')),
+		...blockingHolders().slice(0, MAX_SEPARATE_HOLDERS).flatMap((holder) => summarize('warn', 'wait', [holder])), ...summarize('warn', 'wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks'))];
 }
 
 /** Who keeps others waiting, the longest wait first. The locks of a deadlock are told with the deadlock. */
-function waits() {
-	const dead = new Set(known.deadlocks.flatMap(({ locks }) => locks));
+function blockingHolders() {
+	const deadlocked = new Set(liveData.deadlocks.flatMap(({ locks }) => locks));
 	const waited = ({ waitingSince }) => waitingSince ? Date.now() - waitingSince : 0;
-	const behind = new Set(leftBehind().map(({ lock }) => lock));
-	const long = known.locks.locks.filter((one) => (waited(one) > LONG_WAIT || behind.has(one.name)) && !dead.has(one.name)).sort((one, other) => waited(other) - waited(one));
-	return [...Map.groupBy(long, ({ holder }) => holder)].map(([holder, all]) => {
-		const lock = all[0].name;
-		const longest = span(waited(all[0]));
-		return { name: holder ?? t('place.unknown'), count: all.length, lock, span: longest, note: (all.length === 1 ? lock : t('attention.locks', { count: all.length })) + t('list.and') + longest,
-			href: (all.length === 1) ? link('locks', [lock]) : link('locks', [], holder ? { q: holder } : {}) };
+	const stillBlocked = new Set(locksBlockedAfterDeadlock().map(({ lock }) => lock));
+	const blocked = liveData.locks.locks.filter((queue) => waited(queue) > LONG_WAIT_MS || stillBlocked.has(queue.name)).filter((queue) => !deadlocked.has(queue.name)).sort((a, b) => waited(b) - waited(a));
+	return [...Map.groupBy(blocked, ({ holder }) => holder)].map(([holder, queues]) => {
+		const lock = queues[0].name;
+		const longest = formatDuration(waited(queues[0]));
+		let subject = lock;
+		let href = link('locks', [lock]);
+		if (queues.length > 1) {
+			const query = holder ? { q: holder } : {};
+			subject = t('attention.locks', { count: queues.length });
+			href = link('locks', [], query);
+		}
+		return { name: holder ?? t('place.unknown'), count: queues.length, lock, span: longest, note: subject + t('list.and') + longest, href };
 	});
 }
 
-const why = ({ cause }) => t('cause.LEFT.' + cause);
+const describeCause = ({ cause }) => t('cause.LEFT.' + cause);
 
 /** Instances that an operator has taken out, and that get no requests until somebody puts them back. */
-function takenOut(name, all) {
-	return all.flatMap((one) => {
-		const said = takenOutBy(one);
-		return said ? [{ name: name + ' ' + one.place, ...said, note: said.reason, href: link('services', [name]) }] : [];
+function takenOutInstances(name, endpoints) {
+	return endpoints.flatMap((endpoint) => {
+		const author = takenOutBy(endpoint);
+		if (!author) {
+			return [];
+		}
+		return [{ name: name + ' ' + endpoint.place, ...author, note: author.reason, href: link('services', [name]) }];
 	});
 }
 
-const hasLost = (name) => known.byService.get(name)?.some(({ change }) => change === 'LEFT');
-
-/** A service that only runs elsewhere needs nobody. */
-function ofReserves() {
-	const isTroubled = (name) => hasLost(name) || places(name).some(({ up }) => !up);
-	const used = [...known.reserves.values()].flat().filter(({ name, inUse }) => inUse && isTroubled(name)).map((one) => ({ ...one, note: one.centre, href: link('services', [one.name]) }));
-	const stale = known.centres.filter(({ staleSince }) => staleSince).map(({ name, staleSince }) => ({ name, at: time(staleSince), href: link('services') }));
-	return [...line('warn', 'reserve', used, link('services')), ...line('warn', 'centre', stale, link('services'))];
+function hasLostInstance(name) {
+	return liveData.byService.get(name)?.some(({ change }) => change === 'LEFT');
 }
 
-function ofServices() {
+/** A service that only runs elsewhere needs nobody. */
+function reserveProblems() {
+	const isTroubled = (name) => hasLostInstance(name) || endpointsOf(name).some(({ up }) => !up);
+	const used = [...liveData.reserves.values()].flat().filter(({ name, inUse }) => inUse && isTroubled(name)).map((reserve) => ({ ...reserve, note: reserve.centre, href: link('services', [reserve.name]) }));
+	const stale = liveData.centres.filter(({ staleSince }) => staleSince).map(({ name, staleSince }) => ({ name, at: formatTime(staleSince), href: link('services') }));
+	return [...summarize('warn', 'reserve', used, link('services')), ...summarize('warn', 'centre', stale, link('services'))];
+}
+
+function serviceProblems() {
 	const down = [];
-	const last = [];
+	const onlyOneUp = [];
 	const suspects = [];
 	const out = [];
-	for (const [name, all] of services()) {
-		const up = all.filter((one) => one.up).length;
-		const doubted = all.filter(({ state }) => state === 'SUSPECT').length;
+	for (const [name, endpoints] of endpointsByService()) {
+		const up = endpoints.filter((endpoint) => endpoint.up).length;
+		const suspectCount = endpoints.filter(({ state }) => state === 'SUSPECT').length;
 		const href = link('services', [name]);
-		const before = (up === 1 && hasLost(name) && flapping(name).length === 0) ? Math.max(...levels(name)) : 0;
-		up === 0 && down.push({ name, all: all.length, href });
-		before > 1 && last.push({ name, before, href });
+		const mayHaveShrunk = (up === 1 && hasLostInstance(name) && flappingEndpoints(name).length === 0);
+		const before = mayHaveShrunk ? Math.max(...instanceCountsByMinute(name)) : 0;
+		if (up === 0) {
+			down.push({ name, all: endpoints.length, href });
+		}
+		if (before > 1) {
+			onlyOneUp.push({ name, before, href });
+		}
 		// Of the last one it is enough to say that none is up.
-		doubted > 1 && suspects.push({ name, suspects: doubted, href });
-		out.push(...takenOut(name, all));
+		if (suspectCount > 1) {
+			suspects.push({ name, suspects: suspectCount, href });
+		}
+		out.push(...takenOutInstances(name, endpoints));
 	}
 	// Who leaves in good order needs nobody.
-	const lost = [...deserted()].filter(([, one]) => one.cause !== 'CLOSED').map(([name, one]) => ({ name, at: time(one.at, 'short'), why: why(one), note: time(one.at, 'short'), href: link('services', [name]) }));
-	const unsteady = [...known.byService.keys()].filter((name) => !inLane(name)).flatMap((name) => flapping(name)
-		.map((one) => ({ name: name + ' ' + one.place, times: one.count, at: time(one.since), why: why(one), href: link('services', [name, one.place]) })));
-	const all = link('services');
-	return [...line('bad', 'deserted', lost, all), ...line('bad', 'down', down, all), ...line('warn', 'flapping', unsteady, all), ...line('warn', 'last', last, all), ...line('warn', 'suspects', suspects, all), ...line('warn', 'out', out, all)];
+	const lost = lostServices();
+	const flapping = flappingInstances();
+	const moreHref = link('services');
+	return [...summarize('bad', 'deserted', lost, moreHref), ...summarize('bad', 'down', down, moreHref), ...summarize('warn', 'flapping', flapping, moreHref), ...summarize('warn', 'last', onlyOneUp, moreHref), ...summarize('warn', 'suspects', suspects, moreHref), ...summarize('warn', 'out', out, moreHref)];
+}
+
+function flappingInstances() {
+	return [...liveData.byService.keys()].filter((name) => !parseLaneName(name)).flatMap((name) => flappingEndpoints(name)
+		.map((endpoint) => ({ name: name + ' ' + endpoint.place, times: endpoint.count, at: formatTime(endpoint.since), why: describeCause(endpoint), href: link('services', [name, endpoint.place]) })));
+}
+
+function lostServices() {
+	return [...vanishedServices()].filter(([, departure]) => departure.cause !== 'CLOSED').map(([name, departure]) => ({ name, at: formatTime(departure.at, 'short'), why: describeCause(departure), note: formatTime(departure.at, 'short'), href: link('services', [name]) }));
 }

@@ -1,20 +1,20 @@
 // What an operator wants to know first: whether all is well, and what happened.
 
 import { html, nothing, repeat } from '../lib.js';
-import { add, t } from '../i18n.js';
+import { addMessages, t } from '../i18n.js';
 import { redraw } from '../store.js';
-import { link, replace } from '../router.js';
+import { link, replaceRoute } from '../router.js';
 import * as model from '../model.js';
-import { known } from '../model.js';
-import { attention, readAccess } from './attention.js';
-import { lanes, period } from './lanes.js';
-import { allCalls } from '../calls/calls.js';
-import { activityList, gathered, within } from '../shared/activity.js';
-import { inState, label, verdict, voters } from '../shared/members.js';
+import { liveData } from '../model.js';
+import { findProblems, loadAccessWarnings } from './attention.js';
+import { renderActivityChart, selectedPeriod } from './lanes.js';
+import { renderCallGraph } from '../calls/calls.js';
+import { renderActivityList, groupActivity, clipToPeriod } from '../shared/activity.js';
+import { membersInState, memberLabel, quorumKey, countVoters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
 
-add({
+addMessages({
 	en: {
 		'overview.attention': 'What needs attention', 'overview.well': 'Nothing needs attention.', 'overview.happened': 'What happened', 'overview.all': 'All', 'overview.filter': 'Show only', 'overview.find': 'Search by name, address or principal', 'overview.more': 'Show more', 'overview.unknown': 'not known yet',
 		'overview.services': '{count|service|services}', 'overview.instances': '{count|instance|instances}', 'overview.up': 'of them up', 'overview.lost': 'of them with 0 up',
@@ -31,18 +31,20 @@ add({
 	},
 });
 
-const LINES = 15;
+const INITIAL_ROWS = 15;
 const KINDS = ['services', 'ensemble', 'locks', 'config'];
-const ACCESS_AGAIN = 30_000;
+const ACCESS_POLL_INTERVAL_MS = 30_000;
 
-let shown = LINES;
+let rowLimit = INITIAL_ROWS;
 let timer = null;
 
 export function enter() {
-	shown = LINES;
+	rowLimit = INITIAL_ROWS;
 	if (timer === null) {
-		readAccess();
-		timer = setInterval(() => { document.hidden || readAccess(); }, ACCESS_AGAIN);
+		loadAccessWarnings();
+		timer = setInterval(() => { if (!document.hidden) {
+			loadAccessWarnings();
+		} }, ACCESS_POLL_INTERVAL_MS);
 	}
 }
 
@@ -51,75 +53,169 @@ export function leave() {
 	timer = null;
 }
 
-function figure(value, label, tone = '') {
+function renderFigure(value, label, tone = '') {
 	return html`<div class="figure ${tone}"><strong>${value}</strong><span>${label}</span></div>`;
 }
 
-function card(view, content) {
-	return html`<section class="card overview-card" aria-labelledby="overview-${view}"><h2 id="overview-${view}"><a href=${link(view)}>${t('view.' + view)}</a></h2>${content}</section>`;
+function renderCard(viewName, content) {
+	return html`<section class="card overview-card" aria-labelledby="overview-${viewName}"><h2 id="overview-${viewName}"><a href=${link(viewName)}>${t('view.' + viewName)}</a></h2>${content}</section>`;
 }
 
-function services() {
-	const all = [...model.services().values()];
+function renderServiceFigures() {
+	const all = [...model.endpointsByService().values()];
 	const instances = all.flat();
-	const up = instances.filter((one) => one.up).length;
-	const lost = [...model.deserted().values()].filter(({ cause }) => cause !== 'CLOSED').length;
-	const down = lost + all.filter((some) => !some.some((one) => one.up)).length;
-	return !known.loaded ? html`<p class="soft">${t('overview.unknown')}</p>` : html`<div class="figures">
-		${figure(all.length + lost, t('overview.services', { count: all.length + lost }))} ${down > 0 ? figure(down, t('overview.lost'), 'bad') : nothing} ${figure(instances.length, t('overview.instances', { count: instances.length }))} ${figure(up, t('overview.up'), (up < instances.length) ? 'warn' : '')}</div>`;
-}
-
-function ensemble() {
-	if (known.ensemble === null) {
+	const up = instances.filter((endpoint) => endpoint.up).length;
+	const lost = [...model.vanishedServices().values()].filter(({ cause }) => cause !== 'CLOSED').length;
+	const down = lost + all.filter((endpoints) => !endpoints.some((endpoint) => endpoint.up)).length;
+	if (!liveData.loaded) {
 		return html`<p class="soft">${t('overview.unknown')}</p>`;
 	}
-	const { members, quorum } = known.ensemble;
-	const { all, there, serving } = voters(members);
-	const leader = members.find((one) => one.role === 'leader');
-	return html`<div class="figures">${figure(t('overview.members', { there, all }), t('overview.' + verdict(known.ensemble), { all }), !quorum ? 'bad' : (serving < all) ? 'warn' : '')}</div>
-		<p class="soft">${leader ? t('overview.leads', { leader: label(leader), epoch: leader.epoch }) : (inState(members, 'standalone').length > 0) ? t('overview.alone') : nothing}</p>`;
+	const upTone = (up < instances.length) ? 'warn' : '';
+	return html`<div class="figures">
+		${renderFigure(all.length + lost, t('overview.services', { count: all.length + lost }))} ${down > 0 ? renderFigure(down, t('overview.lost'), 'bad') : nothing} ${renderFigure(instances.length, t('overview.instances', { count: instances.length }))} ${renderFigure(up, t('overview.up'), upTone)}</div>`;
 }
 
-function locks() {
-	if (known.locks === null) {
+function renderEnsembleFigures() {
+	if (liveData.ensemble === null) {
 		return html`<p class="soft">${t('overview.unknown')}</p>`;
 	}
-	const { available, reason, counts } = known.locks;
-	return !available ? html`<p class="soft">${t('overview.nolocks')}</p><p class="soft">${reason}</p>` : html`<div class="figures">
-		${figure(counts.locks, t('overview.locks', { count: counts.locks }))} ${figure(counts.holders, t('overview.held'))} ${figure(counts.waiters, t('overview.waiting'))}</div>`;
+	const { members, quorum } = liveData.ensemble;
+	const { all, there, serving } = countVoters(members);
+	const leader = members.find((member) => member.role === 'leader');
+	const membersFigure = renderFigure(t('overview.members', { there, all }), t('overview.' + quorumKey(liveData.ensemble), { all }), ensembleTone(quorum, all, serving));
+	return html`<div class="figures">${membersFigure}</div>
+		<p class="soft">${describeLeader(members, leader)}</p>`;
 }
 
-function problem({ tone, text, href, things, all, count = things?.length }) {
-	if (href === undefined && things === undefined) {
+function describeLeader(members, leader) {
+	if (leader) {
+		return t('overview.leads', { leader: memberLabel(leader), epoch: leader.epoch });
+	}
+	if (membersInState(members, 'standalone').length > 0) {
+		return t('overview.alone');
+	}
+	return nothing;
+}
+
+function ensembleTone(quorum, all, serving) {
+	if (!quorum) {
+		return 'bad';
+	}
+	if (serving < all) {
+		return 'warn';
+	}
+	return '';
+}
+
+function renderLockFigures() {
+	if (liveData.locks === null) {
+		return html`<p class="soft">${t('overview.unknown')}</p>`;
+	}
+	const { available, reason, counts } = liveData.locks;
+	if (!available) {
+		return html`<p class="soft">${t('overview.nolocks')}</p><p class="soft">${reason}</p>`;
+	}
+	return html`<div class="figures">
+		${renderFigure(counts.locks, t('overview.locks', { count: counts.locks }))} ${renderFigure(counts.holders, t('overview.held'))} ${renderFigure(counts.waiters, t('overview.waiting'))}</div>`;
+}
+
+function renderProblem({ tone, text, href, items, moreHref, count = items?.length }) {
+	if (href === undefined && items === undefined) {
 		return html`<li class="note ${tone}">${text}</li>`;
 	}
-	return (things === undefined) ? html`<li><a class="note ${tone}" href=${href}>${text}</a></li>` : html`<li class="note ${tone}">${text}
-		${things.slice(0, 3).map((one) => html`<a href=${one.href}>${one.name}${one.note ? ` (${one.note})` : ''}</a> `)}
-		${count > 3 ? html`<a href=${all}>${t('attention.more', { count: count - 3 })}</a>` : nothing}</li>`;
+	if (items === undefined) {
+		return html`<li><a class="note ${tone}" href=${href}>${text}</a></li>`;
+	}
+	const moreLink = html`<a href=${moreHref}>${t('attention.more', { count: count - 3 })}</a>`;
+	return html`<li class="note ${tone}">${text}
+		${items.slice(0, 3).map(renderProblemItem)}
+		${count > 3 ? moreLink : nothing}</li>`;
 }
 
-function happened(query) {
-	const { from, to } = period(query);
-	const wanted = (query.q ?? '').toLowerCase();
-	const found = gathered((query.from ? known.activity.flatMap((one) => within(one, from, to)) : known.activity).filter((one) => (!query.kind || one.kind === query.kind)
-		&& [...one.subject, ...Object.keys(one.places), one.principal ?? ''].some((text) => text.toLowerCase().includes(wanted))));
-	const only = ({ kind, ...rest }, other) => link('overview', [], other ? { ...rest, kind: other } : rest);
+function renderProblemItem(item) {
+	const note = item.note ? ` (${item.note})` : '';
+	return html`<a href=${item.href}>${item.name}${note}</a> `;
+}
+
+/** Returns the grouped activity entries that match the period, the kind and the search text. */
+function filterActivity(query, searchText) {
+	let entries = liveData.activity;
+	if (query.from) {
+		const { from, to } = selectedPeriod(query);
+		entries = entries.flatMap((entry) => clipToPeriod(entry, from, to));
+	}
+	if (query.kind) {
+		entries = entries.filter((entry) => entry.kind === query.kind);
+	}
+	const matchesSearch = (entry) => {
+		const texts = [...entry.subject, ...Object.keys(entry.places), entry.principal ?? ''];
+		return texts.some((text) => text.toLowerCase().includes(searchText));
+	};
+	return groupActivity(entries.filter(matchesSearch));
+}
+
+/** Returns a copy of the query with the parameter set, or removed if the value is empty. */
+function withParameter(query, name, value) {
+	const { [name]: _, ...others } = query;
+	return value ? { ...others, [name]: value } : others;
+}
+
+function renderActivity(query) {
+	const searchText = (query.q ?? '').toLowerCase();
+	const found = filterActivity(query, searchText);
+	const onSearchInput = ({ target }) => replaceRoute('overview', [], withParameter(query, 'q', target.value));
 	return html`<section class="card" aria-labelledby="happened"><h2 id="happened">${t('overview.happened')}</h2>
-		<nav class="segments" aria-label=${t('overview.filter')}>${[undefined, ...KINDS].map((kind) => html`<a href=${only(query, kind)} aria-current=${kind === query.kind ? 'true' : nothing}>${kind ? t('view.' + kind) : t('overview.all')}</a>`)}</nav>
-		<label class="find">${t('overview.find')} <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${({ target: { value } }) => { const { q, ...rest } = query; replace('overview', [], value ? { ...rest, q: value } : rest); }}></label>
-		${wanted && found.length === 0 ? html`<p class="soft">${t('overview.nomatch', query)}</p>` : activityList(found.slice(0, shown))}
-		${wanted ? html`<p><a href=${link('locks', [], { q: query.q })}>${t('overview.inlocks', query)}</a></p>` : nothing}
-		${found.length > shown ? html`<div class="buttons"><button class="quiet" @click=${() => { shown += 5 * LINES; redraw(); }}>${t('overview.more')}</button></div>` : nothing}</section>`;
+		<nav class="segments" aria-label=${t('overview.filter')}>${[undefined, ...KINDS].map((kind) => renderKindFilter(query, kind))}</nav>
+		<label class="find">${t('overview.find')} <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${onSearchInput}></label>
+		${renderMatches(query, searchText, found)}
+		${renderLockSearchLink(query, searchText)}
+		${renderMoreButton(found)}</section>`;
+}
+
+function renderMoreButton(found) {
+	if (found.length > rowLimit) {
+		return html`<div class="buttons"><button class="quiet" @click=${showMore}>${t('overview.more')}</button></div>`;
+	}
+	return nothing;
+}
+
+function showMore() { rowLimit += 5 * INITIAL_ROWS; redraw(); }
+
+function renderLockSearchLink(query, searchText) {
+	if (!searchText) {
+		return nothing;
+	}
+	return html`<p><a href=${link('locks', [], { q: query.q })}>${t('overview.inlocks', query)}</a></p>`;
+}
+
+function renderMatches(query, searchText, found) {
+	if (searchText && found.length === 0) {
+		return html`<p class="soft">${t('overview.nomatch', query)}</p>`;
+	}
+	return renderActivityList(found.slice(0, rowLimit));
+}
+
+function renderKindFilter(query, kind) {
+	return html`<a href=${link('overview', [], withParameter(query, 'kind', kind))} aria-current=${kind === query.kind ? 'true' : nothing}>${kind ? t('view.' + kind) : t('overview.all')}</a>`;
 }
 
 export function view({ query }) {
-	const problems = attention();
+	const problems = findProblems();
 	return html`<h1>${t('view.overview')}</h1>
 		<section class="card" aria-labelledby="attention"><h2 id="attention">${t('overview.attention')}</h2>
-			<ul class="attention" aria-live="polite" aria-relevant="additions removals">${problems.length > 0 ? repeat(problems, ({ sort, href }) => sort + href, problem)
-				: !known.loaded ? html`<li class="soft">${t('overview.unknown')}</li>` : html`<li class="note good">${t('overview.well')}</li>`}</ul></section>
-		${allCalls(query)}
-		${lanes(query)}
-		<div class="cards">${card('services', services())} ${card('ensemble', ensemble())} ${card('locks', locks())}</div>
-		${happened(query)}`;
+			<ul class="attention" aria-live="polite" aria-relevant="additions removals">${renderProblems(problems)}</ul></section>
+		${renderCallGraph(query)}
+		${renderActivityChart(query)}
+		<div class="cards">${renderCard('services', renderServiceFigures())} ${renderCard('ensemble', renderEnsembleFigures())} ${renderCard('locks', renderLockFigures())}</div>
+		${renderActivity(query)}`;
+}
+
+function renderProblems(problems) {
+	if (problems.length > 0) {
+		return repeat(problems, ({ kind, href }) => kind + href, renderProblem);
+	}
+	if (!liveData.loaded) {
+		return html`<li class="soft">${t('overview.unknown')}</li>`;
+	}
+	return html`<li class="note good">${t('overview.well')}</li>`;
 }

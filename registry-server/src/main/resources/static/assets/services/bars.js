@@ -2,13 +2,13 @@
 // another number and the same address.
 
 import { html, nothing, svg } from '../lib.js';
-import { add, range, t } from '../i18n.js';
+import { addMessages, formatRange, t } from '../i18n.js';
 import { link } from '../router.js';
-import { endpoint } from '../model.js';
-import { legend } from '../shared/activity.js';
-import { COLUMN, timeline } from './timeline.js';
+import { endpointOf } from '../model.js';
+import { renderLegend } from '../shared/activity.js';
+import { COLUMN_MS, renderTimeline } from './timeline.js';
 
-add({
+addMessages({
 	en: { 'bars.label': '{place}: registered {count} times in the last hour', 'bars.label.one': '{place}: registered once in the last hour', 'bars.steady': '{place}: registered for the whole hour', 'bars.more': 'and {count} more {count|address|addresses}', 'bars.lost': 'lost: {range}', 'bars.out': 'registered, but not up: {range}', 'bars.unknown': 'stopped, or not known',
 		'bars.good': 'joined, or up', 'bars.warn': 'changed, or not up', 'bars.bad': 'lost', 'bars.closed': 'stopped normally', 'bars.none': 'not registered, or not known' },
 	zh: { 'bars.label': '{place}：最近一小时注册 {count} 次', 'bars.steady': '{place}：整个小时都已注册', 'bars.more': '另有 {count} 个地址', 'bars.lost': '掉线：{range}', 'bars.out': '已注册，但不可用：{range}', 'bars.unknown': '已停止，或未知',
@@ -16,55 +16,72 @@ add({
 });
 
 const HOUR = 3_600_000;
-const MOST = 12;
+const MAX_BARS = 12;
 
 /** By address, the times {id, from, to, up, lost} in which an instance was there, or had a status; lost says that it did not end in good order. */
-function times(instances, events, now) {
+function intervalsByEndpoint(instances, events, now) {
 	const found = new Map();
-	const of = (one) => {
-		const place = endpoint(one);
-		found.has(place) || found.set(place, []);
+	const intervalsOf = (instanceOrEvent) => {
+		const place = endpointOf(instanceOrEvent);
+		if (!found.has(place)) {
+			found.set(place, []);
+		}
 		return found.get(place);
 	};
 	for (const event of events) {
 		const { change, instance: id, at } = event;
 		const up = (event.status ?? 'UP') === 'UP';
-		const all = of(event);
-		if (change !== 'JOINED' && !all.some((one) => one.id === id)) {
-			all.push({ id, from: now - HOUR, up: up || change === 'UPDATED' });
+		const intervals = intervalsOf(event);
+		if (change !== 'JOINED' && !intervals.some((interval) => interval.id === id)) {
+			intervals.push({ id, from: now - HOUR, up: up || change === 'UPDATED' });
 		}
-		const before = all.findLast((one) => one.id === id);
+		const previous = intervals.findLast((interval) => interval.id === id);
 		if (change === 'LEFT') {
-			Object.assign(before, { to: at, lost: event.cause !== 'CLOSED' });
+			Object.assign(previous, { to: at, lost: event.cause !== 'CLOSED' });
 		}
-		else if (change === 'JOINED' || before.up !== up) {
-			before && (before.to ??= at);
-			all.push({ id, from: at, up });
+		else if (change === 'JOINED' || previous.up !== up) {
+			if (previous) {
+				previous.to ??= at;
+			}
+			intervals.push({ id, from: at, up });
 		}
 	}
-	for (const one of instances.values()) {
-		of(one).some(({ id }) => id === one.id) || of(one).push({ id: one.id, from: one.registeredAt ? Date.parse(one.registeredAt) : now - HOUR, up: one.status === 'UP' });
+	for (const instance of instances.values()) {
+		const intervals = intervalsOf(instance);
+		if (!intervals.some(({ id }) => id === instance.id)) {
+			const from = instance.registeredAt ? Date.parse(instance.registeredAt) : now - HOUR;
+			intervals.push({ id: instance.id, from, up: instance.status === 'UP' });
+		}
 	}
-	for (const all of found.values()) {
-		all.sort((one, other) => one.from - other.from);
+	for (const intervals of found.values()) {
+		intervals.sort((a, b) => a.from - b.from);
 		// The next instance may be known before the event that says that this one has left.
-		all.forEach((one, i) => { one.to ??= instances.has(one.id) ? now : all[i + 1]?.from ?? now; });
+		intervals.forEach((interval, i) => { interval.to ??= instances.has(interval.id) ? now : intervals[i + 1]?.from ?? now; });
 	}
 	return found;
 }
 
-function bar(name, [place, all], now) {
+function renderBar(name, [place, intervals], now) {
 	const start = now - HOUR;
 	const x = (at) => 100 * Math.max(0, at - start) / HOUR;
-	const part = (tone, from, to, title) => svg`<rect class=${tone} x="${x(from)}%" width="${Math.max(.4, x(to) - x(from))}%" y="2" height="10" rx="1"><title>${title}</title></rect>`;
-	const gaps = all.filter(({ lost }) => lost).map(({ to }) => ({ from: to, to: all.find(({ from }) => from >= to)?.from ?? now }));
-	const count = new Set(all.map(({ id }) => id)).size;
-	const steady = count === 1 && all[0].from <= start && x(all.at(-1).to) > 99;
-	return html`<dt><a href=${link('services', [name, place])}><code>${place}</code></a></dt><dd><svg class="bar" width="100%" height="14" role="img" aria-label=${steady ? t('bars.steady', { place }) : t('bars.label', { place, count })}>
+	const renderSegment = (tone, from, to, title) => svg`<rect class=${tone} x="${x(from)}%" width="${Math.max(.4, x(to) - x(from))}%" y="2" height="10" rx="1"><title>${title}</title></rect>`;
+	const gaps = intervals.filter(({ lost }) => lost).map(({ to }) => ({ from: to, to: intervals.find(({ from }) => from >= to)?.from ?? now }));
+	const count = new Set(intervals.map(({ id }) => id)).size;
+	const steady = count === 1 && intervals[0].from <= start && x(intervals.at(-1).to) > 99;
+	const label = steady ? t('bars.steady', { place }) : t('bars.label', { place, count });
+	const renderGap = ({ from, to }) => renderSegment('gap', from, to, t('bars.lost', { range: formatRange(from, to) }));
+	const renderInterval = ({ from, to, up }) => {
+			if (up) {
+				return renderSegment('there', from, to, formatRange(from, to));
+			}
+			return renderSegment('out', from, to, t('bars.out', { range: formatRange(from, to) }));
+		};
+	const renderLossMark = ({ from }) => svg`<rect class="end" x="${x(from)}%" width="2" y="0" height="14"></rect>`;
+	return html`<dt><a href=${link('services', [name, place])}><code>${place}</code></a></dt><dd><svg class="bar" width="100%" height="14" role="img" aria-label=${label}>
 		<title>${t('bars.unknown')}</title>
-		${gaps.map(({ from, to }) => part('gap', from, to, t('bars.lost', { range: range(from, to) })))}
-		${all.map(({ from, to, up }) => part(up ? 'there' : 'out', from, to, up ? range(from, to) : t('bars.out', { range: range(from, to) })))}
-		${gaps.map(({ from }) => svg`<rect class="end" x="${x(from)}%" width="2" y="0" height="14"></rect>`)}</svg></dd>`;
+		${gaps.map(renderGap)}
+		${intervals.map(renderInterval)}
+		${gaps.map(renderLossMark)}</svg></dd>`;
 }
 
 /**
@@ -73,13 +90,26 @@ function bar(name, [place, all], now) {
  * @param instances those that are registered, by id
  * @param events of the last hour, the oldest first
  */
-export function chart(name, instances, events) {
+export function renderServiceChart(name, instances, events) {
 	// Nothing moves until the next column begins.
-	const now = Math.ceil(Date.now() / COLUMN) * COLUMN;
-	const all = [...times(instances, events, now)].sort(([one, some], [other, more]) => (more.length - some.length) || ((one < other) ? -1 : 1));
-	return html`<dl class="bars">${timeline(all.flatMap(([, some]) => some.filter(({ up }) => up)), instances.size, events, now)}
-			${all.slice(0, MOST).map((one) => bar(name, one, now))}
+	const now = Math.ceil(Date.now() / COLUMN_MS) * COLUMN_MS;
+	const endpoints = [...intervalsByEndpoint(instances, events, now)].sort(mostChangesFirst);
+	const upIntervals = endpoints.flatMap(([, intervals]) => intervals.filter(({ up }) => up));
+	return html`<dl class="bars">${renderTimeline(upIntervals, instances.size, events, now)}
+			${endpoints.slice(0, MAX_BARS).map((endpoint) => renderBar(name, endpoint, now))}
 			<dt></dt><dd class="ends"><span>${t('timeline.ago')}</span><span>${t('timeline.now')}</span></dd></dl>
-		${legend('bars.', ['good', 'warn', 'bad', 'closed', 'none'])}
-		${all.length > MOST ? html`<p class="soft">${t('bars.more', { count: all.length - MOST })}</p>` : nothing}`;
+		${renderLegend('bars.', ['good', 'warn', 'bad', 'closed', 'none'])}
+		${renderOmittedNote(endpoints)}`;
+}
+
+function renderOmittedNote(intervals) {
+	if (intervals.length > MAX_BARS) {
+		return html`<p class="soft">${t('bars.more', { count: intervals.length - MAX_BARS })}</p>`;
+	}
+	return nothing;
+}
+
+function mostChangesFirst([placeA, intervalsA], [placeB, intervalsB]) {
+	const byPlace = ((placeA < placeB) ? -1 : 1);
+	return (intervalsB.length - intervalsA.length) || byPlace;
 }

@@ -1,10 +1,10 @@
 // The instances that a service has in other data centres.
 
 import { html, nothing } from '../lib.js';
-import { add, t, time } from '../i18n.js';
-import { known } from '../model.js';
+import { addMessages, t, formatTime } from '../i18n.js';
+import { liveData } from '../model.js';
 
-add({
+addMessages({
 	en: {
 		'reserve.used': 'on its reserve in {centre}', 'reserve.stale': 'The list is stale since {at}.',
 		'reserve.ready': 'The reserve in {centre} has {instances} {instances|instance|instances}. Callers use it while no instance here is usable.',
@@ -15,8 +15,14 @@ add({
 	},
 });
 
-const of = (service) => known.reserves.get(service) ?? [];
+const reservesOf = (service) => liveData.reserves.get(service) ?? [];
 
-export const reservePills = (service) => of(service).filter(({ inUse }) => inUse).map((one) => html` <span class="pill warn">${t('reserve.used', one)}</span>`);
+export function renderReservePills(service) {
+	return reservesOf(service).filter(({ inUse }) => inUse).map((reserve) => html` <span class="pill warn">${t('reserve.used', reserve)}</span>`);
+}
 
-export const reserveNotes = (service) => of(service).map((one) => html`<p class="note ${one.staleSince ? 'warn' : ''}">${t('reserve.ready', one)} ${one.staleSince ? t('reserve.stale', { at: time(one.staleSince) }) : nothing}</p>`);
+export const renderReserveNotes = (service) => reservesOf(service).map(renderReserveNote);
+
+function renderReserveNote(reserve) {
+	return html`<p class="note ${reserve.staleSince ? 'warn' : ''}">${t('reserve.ready', reserve)} ${reserve.staleSince ? t('reserve.stale', { at: formatTime(reserve.staleSince) }) : nothing}</p>`;
+}

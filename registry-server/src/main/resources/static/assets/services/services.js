@@ -1,239 +1,417 @@
 // The services, and one of them with its instances.
 
 import { html, nothing, repeat } from '../lib.js';
-import { add, current, span, t, time } from '../i18n.js';
-import { call, path } from '../api.js';
+import { addMessages, currentLanguage, formatDuration, t, formatTime } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
 import { redraw, state } from '../store.js';
-import { link, replace } from '../router.js';
-import { ask, reasonField } from '../dialog.js';
-import { may } from '../session.js';
-import { deserted, endpoint, flapping, inLane, isNew, known, lanes, leavers, places, services } from '../model.js';
-import { chart } from './bars.js';
-import { curve } from './curve.js';
-import { laneCard, lanePills, shareLines } from './lanes.js';
-import { reserveNotes, reservePills } from './reserve.js';
-import { callsOf } from '../calls/calls.js';
-import { failureNote, findings, isSick, seenByCallers, troubleOf, whoCalls } from '../calls/reports.js';
-import { activityList } from '../shared/activity.js';
+import { link, replaceRoute } from '../router.js';
+import { openDialog, renderReasonField } from '../dialog.js';
+import { hasRole } from '../session.js';
+import { vanishedServices, endpointOf, flappingEndpoints, parseLaneName, isNew, liveData, lanesByService, recentDepartures, endpointsOf, endpointsByService } from '../model.js';
+import { renderServiceChart } from './bars.js';
+import { renderSparkline } from './curve.js';
+import { renderLaneCard, renderLanePills, shareActivity } from './lanes.js';
+import { renderReserveNotes, renderReservePills } from './reserve.js';
+import { renderServiceCalls } from '../calls/calls.js';
+import { renderFailureNote, callFindings, isSick, renderCallerReports, describeCallProblem, describeCallers } from '../calls/reports.js';
+import { renderActivityList } from '../shared/activity.js';
 import { statusAuthor, takenOutBy } from '../shared/author.js';
 import '../shared/service-messages.js';
 
-add({
+addMessages({
 	en: { 'services.since': '0 up, since {at}', 'state.left': 'stopped normally', 'state.lost': 'all lost', 'state.missing': 'called, but no instance', 'state.flapping': 'comes and goes', 'instance.already': 'Nothing was changed: {place} is {status} already.' },
 	zh: { 'services.since': '自 {at} 起无可用实例', 'state.left': '正常停止', 'state.lost': '无可用实例', 'state.missing': '被调用，但没有实例', 'state.flapping': '反复上下线', 'instance.already': '未做更改：{place} 已是“{status}”状态。' },
 });
 
-const WINDOW = 100;
-const LINES = 50;
+const PAGE_SIZE = 100;
+const MAX_ACTIVITY_ROWS = 50;
 const FLAPPING = ['state.flapping', 'bad'];
 const HOUR = 3_600_000;
 
 export const paged = true;
 
-let shown = WINDOW;
+let rowLimit = PAGE_SIZE;
 
 /** What happened to the instances of the service that is shown, the oldest first. */
 let history = { name: null, events: [] };
 
 export function enter(route) {
-	shown = WINDOW;
-	load(route.parts[0]);
+	rowLimit = PAGE_SIZE;
+	loadHistory(route.parts[0]);
 }
 
-async function load(name) {
+async function loadHistory(name) {
 	if (!name) {
 		return;
 	}
 	if (history.name !== name) {
 		history = { name, events: [] };
 	}
-	const mine = history;
-	for (let more = true; more && mine === history;) {
-		const after = mine.events.at(-1)?.revision ?? 0;
-		const page = await call('GET', path`events?service=${name}&after=${after}&limit=1000`).catch(() => ({ events: [], more: false }));
-		if ((mine.events.at(-1)?.revision ?? 0) === after) {
-			mine.events.push(...page.events.map((one) => ({ ...one, at: Date.parse(one.at) })));
+	const target = history;
+	for (let more = true; more && target === history;) {
+		const after = target.events.at(-1)?.revision ?? 0;
+		const page = await callApi('GET', apiPath`events?service=${name}&after=${after}&limit=1000`).catch(() => ({ events: [], more: false }));
+		if ((target.events.at(-1)?.revision ?? 0) === after) {
+			target.events.push(...page.events.map((event) => ({ ...event, at: Date.parse(event.at) })));
 		}
 		more = page.more;
 		redraw();
 	}
 }
 
-export function on(event, data) {
+export function onEvent(event, data) {
 	const [name] = (state.route.view === 'services') ? state.route.parts : [];
 	if (event === 'activity' && data.changed.some(({ kind, subject }) => kind === 'services' && subject[0] === name)) {
-		load(name);
+		loadHistory(name);
 	}
 }
 
 /** What there is to be said of the places of a service at a glance: [key of the text, tone]. */
-function condition(all) {
-	const up = all.filter((one) => one.up).length;
-	const steady = all.filter(({ state }) => state !== 'FLAPPING').length;
-	return (steady === 0) ? FLAPPING : (up === 0) ? ['state.down', 'bad'] : (steady < all.length) ? FLAPPING : (up === 1 && all.length > 1) ? ['state.last', 'warn'] : (up < all.length) ? ['state.some', 'warn'] : ['state.up', 'good'];
+function conditionOf(endpoints) {
+	const up = endpoints.filter((endpoint) => endpoint.up).length;
+	const steady = endpoints.filter((endpoint) => endpoint.state !== 'FLAPPING').length;
+	if (steady === 0) {
+		return FLAPPING;
+	}
+	if (up === 0) {
+		return ['state.down', 'bad'];
+	}
+	if (steady < endpoints.length) {
+		return FLAPPING;
+	}
+	if (up === 1 && endpoints.length > 1) {
+		return ['state.last', 'warn'];
+	}
+	if (up < endpoints.length) {
+		return ['state.some', 'warn'];
+	}
+	return ['state.up', 'good'];
 }
 
 /** What callers see, although the instances are up. */
-const troublePill = (trouble) => trouble ? html` <span class="pill bad">${trouble}</span>` : nothing;
+function renderProblemPill(trouble) {
+	if (!trouble) {
+		return nothing;
+	}
+	return html` <span class="pill bad">${trouble}</span>`;
+}
 
-const counted = (all) => t('services.up', { up: all.filter((one) => one.up).length, all: all.length });
+function describeUpCount(endpoints) {
+	return t('services.up', { up: endpoints.filter((endpoint) => endpoint.up).length, all: endpoints.length });
+}
 
 export function view(route) {
-	if (!known.loaded) {
+	if (!liveData.loaded) {
 		return html`<h1>${t('view.services')}</h1><p class="empty reading">${t('services.loading')}</p>`;
 	}
-	return (route.parts.length > 0) ? service(...route.parts) : list(route.query.q ?? '');
+	if (route.parts.length > 0) {
+		return renderServicePage(...route.parts);
+	}
+	return renderServiceList(route.query.q ?? '');
 }
 
-function more(count) {
-	return (count > shown) ? html`<div class="buttons"><button class="quiet" @click=${() => { shown += WINDOW; redraw(); }}>${t('services.more')}</button></div>` : nothing;
+function renderMoreButton(count) {
+	if (count > rowLimit) {
+		return html`<div class="buttons"><button class="quiet" @click=${showMore}>${t('services.more')}</button></div>`;
+	}
+	return nothing;
 }
 
-const TONES = ['bad', 'warn', 'good', ''];
+function showMore() { rowLimit += PAGE_SIZE; redraw(); }
+
+const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
 /** All services, those in trouble first; who lost everybody stays for an hour. */
-function rows() {
-	const gone = [...deserted()].map(([name, last]) => ({ name, last, condition: (last.cause === 'CLOSED') ? ['state.left', ''] : ['state.lost', 'bad'] }));
-	const normal = [...gone, ...[...services()].map(([name, all]) => ({ name, all, condition: condition(all), trouble: troubleOf(name, all.length) }))];
-	const inLanes = lanes();
-	const others = [...inLanes.keys()].filter((name) => !normal.some((one) => one.name === name)).map((name) => ({ name, all: [], condition: ['state.lanes', ''] }));
-	const missing = findings().missing.filter(({ name }) => ![...normal, ...others].some((one) => one.name === name)).map(({ name }) => ({ name, all: [], condition: ['state.missing', 'bad'] }));
-	const rank = (one) => TONES.indexOf(one.trouble ? 'bad' : one.condition[1]);
-	return [...normal, ...others, ...missing].map((one) => ({ ...one, inLanes: inLanes.get(one.name) }))
-		.sort((one, other) => (rank(one) - rank(other)) || one.name.localeCompare(other.name, current()));
+function serviceRows() {
+	const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({ name, lastDeparture, condition: (lastDeparture.cause === 'CLOSED') ? ['state.left', ''] : ['state.lost', 'bad'] }));
+	const running = [...endpointsByService()].map(([name, endpoints]) => ({ name, endpoints, condition: conditionOf(endpoints), trouble: describeCallProblem(name, endpoints.length) }));
+	const normal = [...gone, ...running];
+	const inLanes = lanesByService();
+	const others = [...inLanes.keys()].filter((name) => !normal.some((row) => row.name === name)).map((name) => ({ name, endpoints: [], condition: ['state.lanes', ''] }));
+	const missing = callFindings().missing.filter(({ name }) => ![...normal, ...others].some((row) => row.name === name)).map(({ name }) => ({ name, endpoints: [], condition: ['state.missing', 'bad'] }));
+	const rank = (row) => TONES_WORST_FIRST.indexOf(row.trouble ? 'bad' : row.condition[1]);
+	return [...normal, ...others, ...missing].map((row) => ({ ...row, inLanes: inLanes.get(row.name) }))
+		.sort((a, b) => (rank(a) - rank(b)) || a.name.localeCompare(b.name, currentLanguage()));
 }
 
-function list(wanted) {
-	const all = rows();
-	const left = all.filter(({ last }) => last?.cause === 'CLOSED').length;
-	const found = all.filter(({ name }) => name.toLowerCase().includes(wanted.toLowerCase()));
+function renderServiceList(searchText) {
+	const services = serviceRows();
+	const stoppedCount = services.filter((row) => row.lastDeparture?.cause === 'CLOSED').length;
+	const found = services.filter(({ name }) => name.toLowerCase().includes(searchText.toLowerCase()));
+	let summary = t('services.count', { count: services.length - stoppedCount });
+	if (searchText) {
+		summary = t('services.found', { found: found.length, count: services.length });
+	} else if (stoppedCount > 0) {
+		summary += t('services.before', { count: stoppedCount });
+	}
 	return html`<h1>${t('view.services')}</h1>
 		<div class="card">
-			<label class="find">${t('services.search')} <input type="search" .value=${wanted} autocomplete="off" @input=${(e) => { shown = WINDOW; replace('services', [], e.target.value ? { q: e.target.value } : {}); }}></label>
-			<p class="soft" role="status">${wanted ? t('services.found', { found: found.length, count: all.length }) : t('services.count', { count: all.length - left }) + (left > 0 ? t('services.before', { count: left }) : '')}</p>
-			${found.length === 0 ? html`<p class="empty">${t(all.length === 0 ? 'services.none' : 'services.nothing')}</p>` : html`
-			<div class="scroll" tabindex="0" role="region" aria-label=${t('view.services')}><table class="unbroken stack">
-				<thead><tr><th scope="col">${t('services.name')}</th><th scope="col">${t('services.instances')}</th><th scope="col">${t('services.state')}</th><th scope="col">${t('services.hour')}</th><th scope="col">${t('services.last')}</th></tr></thead>
-				<tbody>${repeat(found.slice(0, shown), ({ name }) => name, row)}</tbody>
-			</table></div>${more(found.length)}`}
+			<label class="find">${t('services.search')} <input type="search" .value=${searchText} autocomplete="off" @input=${onSearchInput}></label>
+			<p class="soft" role="status">${summary}</p>
+			${renderServiceTable(services, found)}
 		</div>`;
 }
 
-function row({ name, all, last, inLanes, trouble, condition: [text, tone] }) {
-	const event = known.byService.get(name)?.[0];
-	return html`<tr><th scope="row"><a href=${link('services', [name])}>${name}</a>${lanePills(inLanes)}</th>
-		<td data-label=${t('services.instances')}>${last ? t('services.since', { at: time(last.at, 'short') }) : counted(all)}</td>
-		<td data-label=${t('services.state')}><span class="pill ${tone}">${t(text)}</span>${troublePill(trouble)}${reservePills(name)}</td>
-		<td data-label=${t('services.hour')}>${curve(name)}</td>
-		<td data-label=${t('services.last')}>${event ? html`${t('change.' + event.change)} <small>${t('events.ago', { span: span(Date.now() - event.at) })}</small>` : nothing}</td></tr>`;
+function renderServiceTable(services, found) {
+	if (found.length === 0) {
+		const key = services.length === 0 ? 'services.none' : 'services.nothing';
+		return html`<p class="empty">${t(key)}</p>`;
+	}
+	return html`
+			<div class="scroll" tabindex="0" role="region" aria-label=${t('view.services')}><table class="unbroken stack">
+				<thead><tr><th scope="col">${t('services.name')}</th><th scope="col">${t('services.instances')}</th><th scope="col">${t('services.state')}</th><th scope="col">${t('services.hour')}</th><th scope="col">${t('services.last')}</th></tr></thead>
+				<tbody>${repeat(found.slice(0, rowLimit), ({ name }) => name, renderServiceRow)}</tbody>
+			</table></div>${renderMoreButton(found.length)}`;
+}
+
+function onSearchInput(event) { rowLimit = PAGE_SIZE; const query = event.target.value ? { q: event.target.value } : {};
+replaceRoute('services', [], query); }
+
+function renderServiceRow({ name, endpoints, lastDeparture, inLanes, trouble, condition: [text, tone] }) {
+	const event = liveData.byService.get(name)?.[0];
+	return html`<tr><th scope="row"><a href=${link('services', [name])}>${name}</a>${renderLanePills(inLanes)}</th>
+		<td data-label=${t('services.instances')}>${describeInstances(endpoints, lastDeparture)}</td>
+		<td data-label=${t('services.state')}><span class="pill ${tone}">${t(text)}</span>${renderProblemPill(trouble)}${renderReservePills(name)}</td>
+		<td data-label=${t('services.hour')}>${renderSparkline(name)}</td>
+		<td data-label=${t('services.last')}>${renderLastChange(event)}</td></tr>`;
+}
+
+function renderLastChange(event) {
+	if (!event) {
+		return nothing;
+	}
+	return html`${t('change.' + event.change)} <small>${t('events.ago', { span: formatDuration(Date.now() - event.at) })}</small>`;
+}
+
+function describeInstances(endpoints, lastDeparture) {
+	if (lastDeparture) {
+		return t('services.since', { at: formatTime(lastDeparture.at, 'short') });
+	}
+	return describeUpCount(endpoints);
 }
 
 /** What happened at one address alone. */
-const linesOf = (lines, place) => !place ? lines : lines.filter(({ places: all }) => place in all)
-	.map((one) => ({ ...one, count: one.places[place], places: { [place]: one.places[place] }, placeCount: 1 }));
-
-/** A service, or what is and was at one of its addresses: an instance that restarts has another id, and the same page. */
-function service(name, place) {
-	const isHere = (one) => !place || one.place === place;
-	const all = places(name).filter(isHere);
-	const hour = (history.name === name) ? history.events.filter((one) => Date.now() - one.at < HOUR && isHere({ place: endpoint(one) })) : [];
-	const last = deserted().get(name);
-	const rows = sorted([...all, ...leavers(name).filter((one) => isHere(one) && !all.some((other) => other.place === one.place))]);
-	const [text, tone] = condition(all);
-	const lines = [...known.byService.get(name) ?? [], ...shareLines(inLane(name)?.service ?? name)].sort((one, other) => other.at - one.at);
-	return html`<p><a href=${link('services', place ? [name] : [])}>← ${place ? name : t('services.back')}</a></p>
-		<h1>${name} ${place} ${all.length > 0 ? html`<span class="pill ${tone}">${t(text)}</span>` : last ? html`<span class="pill ${last.cause === 'CLOSED' ? '' : 'bad'}">${t('services.since', { at: time(last.at, 'short') })}</span>` : nothing}${troublePill(!place && troubleOf(name, all.length))}${reservePills(name)}</h1>
-		${place ? nothing : failureNote(name)}
-		${reserveNotes(name)}
-		${flapping(name).filter(isHere).map((one) => html`<p class="note bad">${t('attention.flapping', { name: one.place, times: one.count, at: time(one.since), why: t('cause.LEFT.' + one.cause) })}</p>`)}
-		<section class="card" aria-label=${t('services.hour')}><h2>${t('services.hour')}</h2>${chart(name, new Map(all.filter(({ registered }) => registered).map(({ instance }) => [instance.id, instance])), hour)}</section>
-		<section class="card" aria-labelledby="instances"><h2 id="instances">${t('services.instances')} <small>${counted(all)}</small></h2>
-			${may('operator') && rows.length > 0 ? html`<p class="soft">${t('instance.aside')}</p>` : nothing}
-			${rows.length === 0 ? html`<p class="empty">${place ? t('instance.gone', { place }) : t('services.gone', { name })}</p>` : html`
-			<div class="scroll" tabindex="0" role="region" aria-labelledby="instances"><table class="instances stack">
-				<thead><tr><th scope="col">${t('instance.id')}</th><th scope="col" class="state">${t('instance.status')}</th><th scope="col">${t('instance.metadata')}</th>
-					<th scope="col" class="age">${t('instance.age')}</th><th scope="col" class="layout">${t('instance.layout')}</th>${may('operator') ? html`<th scope="col" class="actions">${t('instance.actions')}</th>` : nothing}</tr></thead>
-				<tbody aria-live="polite" aria-relevant="additions removals">${repeat(rows.slice(0, shown), ({ key }) => key, (one) => instanceRow(name, one))}</tbody>
-			</table></div>${more(rows.length)}`}
-		</section>
-		${place ? nothing : callsOf(name)}
-		${laneCard(inLane(name)?.service ?? name)}
-		<section class="card" aria-labelledby="happened"><h2 id="happened">${t('services.happened')}</h2>${activityList(linesOf(lines, place).slice(0, LINES))}</section>`;
+function activityAt(entries, place) {
+	if (!place) {
+		return entries;
+	}
+	return entries.filter(({ places }) => place in places)
+	.map((entry) => ({ ...entry, count: entry.places[place], places: { [place]: entry.places[place] }, placeCount: 1 }));
 }
 
-const TONE = { UP: 'good', DRAINING: 'warn', SUSPECT: 'warn', LEFT: '' };
+/** A service, or what is and was at one of its addresses: an instance that restarts has another id, and the same page. */
+function renderServicePage(name, place) {
+	const isHere = (endpoint) => !place || endpoint.place === place;
+	const endpoints = endpointsOf(name).filter(isHere);
+	const events = (history.name === name) ? history.events : [];
+	const recentEvents = events.filter((event) => Date.now() - event.at < HOUR && isHere({ place: endpointOf(event) }));
+	const lastDeparture = vanishedServices().get(name);
+	const departed = recentDepartures(name).filter((endpoint) => isHere(endpoint) && !endpoints.some((other) => other.place === endpoint.place));
+	const rows = sortAndAssignKeys([...endpoints, ...departed]);
+	const [text, tone] = conditionOf(endpoints);
+	const entries = [...liveData.byService.get(name) ?? [], ...shareActivity(parseLaneName(name)?.service ?? name)].sort((a, b) => b.at - a.at);
+	const parentParts = place ? [name] : [];
+	const conditionPill = renderConditionPill(endpoints, lastDeparture, text, tone);
+	const problemPill = renderProblemPill(!place && describeCallProblem(name, endpoints.length));
+	const registeredInstances = new Map(endpoints.filter(({ registered }) => registered).map(({ instance }) => [instance.id, instance]));
+	const hasActions = hasRole('operator') && rows.length > 0;
+	return html`<p><a href=${link('services', parentParts)}>← ${place ? name : t('services.back')}</a></p>
+		<h1>${name} ${place} ${conditionPill}${problemPill}${renderReservePills(name)}</h1>
+		${place ? nothing : renderFailureNote(name)}
+		${renderReserveNotes(name)}
+		${flappingEndpoints(name).filter(isHere).map(renderFlappingNote)}
+		<section class="card" aria-label=${t('services.hour')}><h2>${t('services.hour')}</h2>${renderServiceChart(name, registeredInstances, recentEvents)}</section>
+		<section class="card" aria-labelledby="instances"><h2 id="instances">${t('services.instances')} <small>${describeUpCount(endpoints)}</small></h2>
+			${hasActions ? html`<p class="soft">${t('instance.aside')}</p>` : nothing}
+			${renderInstanceTable(name, place, rows)}
+		</section>
+		${place ? nothing : renderServiceCalls(name)}
+		${renderLaneCard(parseLaneName(name)?.service ?? name)}
+		<section class="card" aria-labelledby="happened"><h2 id="happened">${t('services.happened')}</h2>${renderActivityList(activityAt(entries, place).slice(0, MAX_ACTIVITY_ROWS))}</section>`;
+}
+
+function renderInstanceTable(name, place, rows) {
+	if (rows.length === 0) {
+		const text = place ? t('instance.gone', { place }) : t('services.gone', { name });
+		return html`<p class="empty">${text}</p>`;
+	}
+	const actionsHeading = html`<th scope="col" class="actions">${t('instance.actions')}</th>`;
+	return html`
+			<div class="scroll" tabindex="0" role="region" aria-labelledby="instances"><table class="instances stack">
+				<thead><tr><th scope="col">${t('instance.id')}</th><th scope="col" class="state">${t('instance.status')}</th><th scope="col">${t('instance.metadata')}</th>
+					<th scope="col" class="age">${t('instance.age')}</th><th scope="col" class="layout">${t('instance.layout')}</th>${hasRole('operator') ? actionsHeading : nothing}</tr></thead>
+				<tbody aria-live="polite" aria-relevant="additions removals">${repeat(rows.slice(0, rowLimit), ({ key }) => key, (endpoint) => renderInstanceRow(name, endpoint))}</tbody>
+			</table></div>${renderMoreButton(rows.length)}`;
+}
+
+function renderFlappingNote(endpoint) {
+	const message = t('attention.flapping', { name: endpoint.place, times: endpoint.count, at: formatTime(endpoint.since), why: t('cause.LEFT.' + endpoint.cause) });
+	return html`<p class="note bad">${message}</p>`;
+}
+
+function renderConditionPill(endpoints, lastDeparture, text, tone) {
+	if (endpoints.length > 0) {
+		return html`<span class="pill ${tone}">${t(text)}</span>`;
+	}
+	if (!lastDeparture) {
+		return nothing;
+	}
+	const departureTone = lastDeparture.cause === 'CLOSED' ? '' : 'bad';
+	const since = t('services.since', { at: formatTime(lastDeparture.at, 'short') });
+	return html`<span class="pill ${departureTone}">${since}</span>`;
+}
+
+const STATE_TONES = { UP: 'good', DRAINING: 'warn', SUSPECT: 'warn', LEFT: '' };
 
 /** By address, each with a key: a restarted instance has another id, and stays in its row. */
-function sorted(all) {
-	const keyed = all.map((one) => ({ ...one, key: one.place + ' ' + (one.instance?.id ?? '') })).sort((one, other) => (one.key < other.key) ? -1 : 1);
-	return keyed.map((one, i) => (one.place === keyed[i - 1]?.place) ? one : { ...one, key: one.place });
+function sortAndAssignKeys(endpoints) {
+	const keyed = endpoints.map((endpoint) => ({ ...endpoint, key: endpoint.place + ' ' + (endpoint.instance?.id ?? '') })).sort((a, b) => (a.key < b.key) ? -1 : 1);
+	return keyed.map((endpoint, i) => (endpoint.place === keyed[i - 1]?.place) ? endpoint : { ...endpoint, key: endpoint.place });
 }
 
 /** Names in every language. */
 const CLIENTS = { rest: 'HTTP', eureka: 'Eureka', consul: 'Consul' };
 
-function statusCell(one) {
-	const said = takenOutBy(one);
-	return html`<span class="pill ${TONE[one.state] ?? (said ? 'warn' : 'bad')}">${t('status.' + one.state)}</span>${said ? html`<small>${said.at} ${t('author.by', said)}${said.reason ? ' · ' + said.reason : ''}</small>` : nothing}`;
+function renderStatus(endpoint) {
+	const author = takenOutBy(endpoint);
+	const defaultTone = (author ? 'warn' : 'bad');
+	const tone = STATE_TONES[endpoint.state] ?? defaultTone;
+	return html`<span class="pill ${tone}">${t('status.' + endpoint.state)}</span>${renderStatusAuthor(author)}`;
 }
 
-function instanceRow(name, one) {
-	const { place, instance, registered, state, at } = one;
-	return html`<tr class=${registered && state !== 'FLAPPING' && isNew(instance.id) ? 'arrived' : ''} data-instance=${instance?.id ?? nothing}>
-		<th scope="row">${instance?.address === null ? html`<span class="soft">${t('instance.noaddress')}</span>` : html`<a href=${link('services', [name, place])}><code>${instance?.secure ? 'https://' : ''}${place}</code></a>`}
-			<small>${registered ? html`<a href=${link('tree', instance.path.split('/').filter(Boolean))}><code>${instance.id}</code></a>` : html`<code>${instance?.id ?? '–'}</code>`}</small></th>
-		<td class="state" data-label=${t('instance.status')}>${statusCell(one)} ${seenByCallers(name, one)}</td>
-		<td data-label=${t('instance.metadata')}>${metadata(instance)}</td>
-		<td class="age" data-label=${t('instance.age')}>${!registered ? (at ? t('instance.ago', { span: span(Date.now() - at) }) : '–') : instance.registeredAt ? html`<time datetime=${instance.registeredAt} title=${time(instance.registeredAt)}>${span(Date.now() - Date.parse(instance.registeredAt))}</time>` : '–'}</td>
-		<td class="layout" data-label=${t('instance.layout')}>${instance ? t('layout.' + instance.layout) : '–'} ${CLIENTS[instance?.registeredBy] ? html`<span class="pill">${CLIENTS[instance.registeredBy]}</span>` : nothing}</td>
-		${may('operator') ? html`<td class="actions">${state === 'LEFT' ? nothing : actions(name, one)}</td>` : nothing}</tr>`;
+function renderStatusAuthor(author) {
+	if (!author) {
+		return nothing;
+	}
+	const reason = author.reason ? ' · ' + author.reason : '';
+	return html`<small>${author.at} ${t('author.by', author)}${reason}</small>`;
 }
 
-function metadata(instance) {
+function renderInstanceRow(name, endpoint) {
+	const { place, instance, registered, at } = endpoint;
+	const hasJustJoined = registered && endpoint.state !== 'FLAPPING' && isNew(instance.id);
+	return html`<tr class=${hasJustJoined ? 'arrived' : ''} data-instance=${instance?.id ?? nothing}>
+		<th scope="row">${renderAddress(name, place, instance)}
+			<small>${renderInstanceId(instance, registered)}</small></th>
+		<td class="state" data-label=${t('instance.status')}>${renderStatus(endpoint)} ${renderCallerReports(name, endpoint)}</td>
+		<td data-label=${t('instance.metadata')}>${renderMetadata(instance)}</td>
+		<td class="age" data-label=${t('instance.age')}>${renderAge(instance, registered, at)}</td>
+		<td class="layout" data-label=${t('instance.layout')}>${instance ? t('layout.' + instance.layout) : '–'} ${renderClientPill(instance)}</td>
+		${renderActionsCell(name, endpoint)}</tr>`;
+}
+
+function renderActionsCell(name, endpoint) {
+	if (!hasRole('operator')) {
+		return nothing;
+	}
+	return html`<td class="actions">${endpoint.state === 'LEFT' ? nothing : renderActions(name, endpoint)}</td>`;
+}
+
+function renderClientPill(instance) {
+	if (!CLIENTS[instance?.registeredBy]) {
+		return nothing;
+	}
+	return html`<span class="pill">${CLIENTS[instance.registeredBy]}</span>`;
+}
+
+function renderAge(instance, registered, at) {
+	if (!registered) {
+		if (at) {
+			return t('instance.ago', { span: formatDuration(Date.now() - at) });
+		}
+		return '–';
+	}
+	if (!instance.registeredAt) {
+		return '–';
+	}
+	return html`<time datetime=${instance.registeredAt} title=${formatTime(instance.registeredAt)}>${formatDuration(Date.now() - Date.parse(instance.registeredAt))}</time>`;
+}
+
+function renderInstanceId(instance, registered) {
+	if (!registered) {
+		return html`<code>${instance?.id ?? '–'}</code>`;
+	}
+	const href = link('tree', instance.path.split('/').filter(Boolean));
+	return html`<a href=${href}><code>${instance.id}</code></a>`;
+}
+
+function renderAddress(name, place, instance) {
+	if (instance?.address === null) {
+		return html`<span class="soft">${t('instance.noaddress')}</span>`;
+	}
+	const scheme = instance?.secure ? 'https://' : '';
+	return html`<a href=${link('services', [name, place])}><code>${scheme}${place}</code></a>`;
+}
+
+function renderMetadata(instance) {
 	const entries = Object.entries(instance?.metadata ?? {});
-	return entries.length === 0 ? html`<span class="soft">–</span>` : html`<ul class="metadata">${entries.map(([key, value]) => html`<li><code>${key}=${value}</code></li>`)}</ul>`;
+	if (entries.length === 0) {
+		return html`<span class="soft">–</span>`;
+	}
+	return html`<ul class="metadata">${entries.map(([key, value]) => html`<li><code>${key}=${value}</code></li>`)}</ul>`;
 }
 
 /** The key of a button's texts ('drain.do' and others in shared/service-messages.js), and the status that it sets. */
 const STATUS_BUTTONS = [['drain', 'DRAINING'], ['out', 'OUT_OF_SERVICE'], ['up', 'UP']];
 
 /** Whether the button would change nothing. A status that only the application has set can still be set by an operator. */
-const isSet = (instance, status) => instance?.status === status && (status === 'UP' || statusAuthor(instance) !== null);
+function isSet(instance, status) {
+	return instance?.status === status && (status === 'UP' || statusAuthor(instance) !== null);
+}
 
 /** Warns if no instance that works stays up without this one. */
-function lastWarning(name, place) {
-	const others = places(name).filter((one) => one.up && one.place !== place);
-	return others.every((one) => isSick(name, one.place)) ? [t(others.length === 0 ? 'last.warning' : 'last.sick', { name }) + ' ' + whoCalls(name)] : [];
+function lastInstanceWarnings(name, place) {
+	const others = endpointsOf(name).filter((endpoint) => endpoint.up && endpoint.place !== place);
+	if (!others.every((endpoint) => isSick(name, endpoint.place))) {
+		return [];
+	}
+	const key = others.length === 0 ? 'last.warning' : 'last.sick';
+	return [t(key, { name }) + ' ' + describeCallers(name)];
 }
 
 /** Somebody else may change the instance while the dialog is open, and it may restart: what counts is what is at the place then. */
-function askStatus(name, { place, instance: asked }, key, status) {
+function askStatus(name, { place, instance: selected }, key, status) {
 	const currentEntry = () => {
-		const here = places(name).filter((one) => one.place === place);
-		return here.find(({ instance }) => instance?.id === asked?.id) ?? here[0] ?? {};
+		const here = endpointsOf(name).filter((endpoint) => endpoint.place === place);
+		return here.find(({ instance }) => instance?.id === selected?.id) ?? here[0] ?? {};
 	};
-	const away = () => new Error(t('instance.away', { place }));
-	const warnings = () => [
-		...(takenOutBy(currentEntry()) ? [t('attention.out', { name: place, ...takenOutBy(currentEntry()) })] : []),
-		...(status !== 'UP' && !inLane(name) && currentEntry().up ? lastWarning(name, place) : []),
-	];
-	ask({
+	const notRegisteredError = () => new Error(t('instance.away', { place }));
+	const renderWarnings = () => {
+		const entry = currentEntry();
+		const author = takenOutBy(entry);
+		const warnings = [];
+		if (author) {
+			warnings.push(t('attention.out', { name: place, ...author }));
+		}
+		if (status !== 'UP' && !parseLaneName(name) && entry.up) {
+			warnings.push(...lastInstanceWarnings(name, place));
+		}
+		return warnings.map((warning) => html`<p class="note warn">${warning}</p>`);
+	};
+	openDialog({
 		title: t(key + '.title', { place }), text: t(key + '.text'), confirm: t(key + '.do'), danger: status !== 'UP',
-		content: () => html`${warnings().map((one) => html`<p class="note warn">${one}</p>`)}${reasonField(status !== 'UP')}`,
+		content: () => html`${renderWarnings()}${renderReasonField(status !== 'UP')}`,
 		action: async ({ reason }) => {
 			const { registered, instance } = currentEntry();
 			if (!registered) {
-				throw away();
+				throw notRegisteredError();
 			}
 			if (isSet(instance, status)) {
 				throw new Error(t('instance.already', { place, status: t('status.' + status) }));
 			}
-			await call('PATCH', path`services/${name}/instances/${instance.id}`, { body: { status, reason } }).catch((error) => { throw (error.status === 404) ? away() : error; });
+			try {
+				await callApi('PATCH', apiPath`services/${name}/instances/${instance.id}`, { body: { status, reason } });
+			} catch (error) {
+				if (error.status === 404) {
+					throw notRegisteredError();
+				}
+				throw error;
+			}
 		},
 	});
 }
 
 /** All of them, always: a button that disappears puts another one under the pointer. */
-function actions(name, one) {
-	return STATUS_BUTTONS.map(([key, status]) => html`<button class="small ${status === 'UP' ? 'quiet' : 'harm'}" ?disabled=${isSet(one.instance, status)} @click=${() => askStatus(name, one, key, status)}>${t(key + '.do')}</button>`);
+function renderActions(name, endpoint) {
+	return STATUS_BUTTONS.map(([key, status]) => html`<button class="small ${status === 'UP' ? 'quiet' : 'harm'}" ?disabled=${isSet(endpoint.instance, status)} @click=${() => askStatus(name, endpoint, key, status)}>${t(key + '.do')}</button>`);
 }

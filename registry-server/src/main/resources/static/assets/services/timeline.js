@@ -1,8 +1,8 @@
 // How many instances a service had in the last hour, and when they came and went.
 
 import { html, svg } from '../lib.js';
-import { t, time } from '../i18n.js';
-import { tone, worst } from '../shared/activity.js';
+import { t, formatTime } from '../i18n.js';
+import { toneOf, worstTone } from '../shared/activity.js';
 
 const HOUR = 3_600_000;
 const HEIGHT = 72;
@@ -10,23 +10,23 @@ const TOP = 10;
 const FLOOR = 58;
 
 /** The hour is drawn in columns of so many milliseconds: thousands of instances may have come and gone. */
-export const COLUMN = 15_000;
-const COLUMNS = HOUR / COLUMN;
+export const COLUMN_MS = 15_000;
+const COLUMNS = HOUR / COLUMN_MS;
 
 /** The greatest number of instances in each column. */
-function levels(times, column, now) {
+function peakCounts(intervals, columnOf, now) {
 	// Who leaves is counted before who comes at the same moment.
-	const edges = times.flatMap(({ from, to }) => [{ at: from, step: 1 }, { at: to, step: -1 }]).sort((one, other) => (one.at - other.at) || (one.step - other.step));
-	const all = Array(COLUMNS).fill(0);
+	const edges = intervals.flatMap(({ from, to }) => [{ at: from, step: 1 }, { at: to, step: -1 }]).sort((a, b) => (a.at - b.at) || (a.step - b.step));
+	const peaks = Array(COLUMNS).fill(0);
 	let level = 0;
 	edges.forEach(({ at, step }, i) => {
 		level += step;
 		const until = edges[i + 1]?.at ?? now;
-		for (let one = column(at); until > now - HOUR && one <= column(until); one++) {
-			all[one] = Math.max(all[one], level);
+		for (let column = columnOf(at); until > now - HOUR && column <= columnOf(until); column++) {
+			peaks[column] = Math.max(peaks[column], level);
 		}
 	});
-	return all;
+	return peaks;
 }
 
 /**
@@ -36,24 +36,36 @@ function levels(times, column, now) {
  * @param events of the last hour
  * @param now where the hour ends
  */
-export function timeline(times, count, events, now) {
-	const column = (at) => Math.min(COLUMNS - 1, Math.max(0, Math.floor((at - now + HOUR) / COLUMN)));
+export function renderTimeline(intervals, count, events, now) {
+	const columnOf = (at) => Math.min(COLUMNS - 1, Math.max(0, Math.floor((at - now + HOUR) / COLUMN_MS)));
 	const x = (columns) => 100 * columns / COLUMNS;
 	const steps = [];
-	levels(times, column, now).forEach((level, i) => (steps.at(-1)?.level === level) ? steps.at(-1).width++ : steps.push({ level, from: i, width: 1 }));
-	const most = Math.max(1, ...steps.map((one) => one.level));
+	for (const [i, level] of peakCounts(intervals, columnOf, now).entries()) {
+		const lastStep = steps.at(-1);
+		if (lastStep?.level === level) {
+			lastStep.width++;
+		} else {
+			steps.push({ level, from: i, width: 1 });
+		}
+	}
+	const most = Math.max(1, ...steps.map((step) => step.level));
 	const y = (value) => FLOOR - (FLOOR - TOP) * value / most;
-	const joins = events.filter((one) => one.change === 'JOINED').length;
-	const leaves = events.filter((one) => one.change === 'LEFT').length;
+	const joins = events.filter((event) => event.change === 'JOINED').length;
+	const leaves = events.filter((event) => event.change === 'LEFT').length;
+	const renderStep = (step) => svg`<rect x="${x(step.from)}%" width="${x(step.width)}%" y=${y(step.level)} height=${FLOOR - y(step.level)} class="level"></rect>`;
+	const renderMark = ([at, columnEvents]) => svg`<g><title>${describeEvents(columnEvents)}</title>
+				<rect class="mark ${worstTone(columnEvents.map(toneOf))}" x="${x(at)}%" width="3" y=${FLOOR + 3} height="10" rx="1.5"></rect></g>`;
 	return html`<dt>${t('timeline.most', { count: most })}</dt><dd class="timeline">
 		<svg width="100%" height=${HEIGHT} role="img" aria-label=${t('timeline.label', { joins, leaves, count })}>
-			${steps.map((one) => svg`<rect x="${x(one.from)}%" width="${x(one.width)}%" y=${y(one.level)} height=${FLOOR - y(one.level)} class="level"></rect>`)}
+			${steps.map(renderStep)}
 			<line x1="0" x2="100%" y1=${FLOOR} y2=${FLOOR} class="floor"></line>
-			${[...Map.groupBy(events, ({ at }) => column(at))].map(([at, all]) => svg`<g><title>${title(all)}</title>
-				<rect class="mark ${worst(all.map(tone))}" x="${x(at)}%" width="3" y=${FLOOR + 3} height="10" rx="1.5"></rect></g>`)}
+			${[...Map.groupBy(events, ({ at }) => columnOf(at))].map(renderMark)}
 		</svg></dd>`;
 }
 
-function title([{ at, instance, change }, ...others]) {
-	return (others.length > 0) ? t('lanes.count', { at: time(at, 'short'), count: others.length + 1 }) : `${time(at)} ${instance} ${t('change.' + change)}`;
+function describeEvents([{ at, instance, change }, ...others]) {
+	if (others.length > 0) {
+		return t('lanes.count', { at: formatTime(at, 'short'), count: others.length + 1 });
+	}
+	return `${formatTime(at)} ${instance} ${t('change.' + change)}`;
 }

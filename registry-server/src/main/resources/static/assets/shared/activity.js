@@ -1,13 +1,13 @@
 // What happened, a line for events that are alike.
 
 import { html, nothing, repeat } from '../lib.js';
-import { add, range, span, t, time } from '../i18n.js';
-import { backOf } from '../model.js';
+import { addMessages, formatRange, formatDuration, t, formatTime } from '../i18n.js';
+import { findRecovery } from '../model.js';
 import { link } from '../router.js';
-import { nameOf } from './author.js';
+import { principalName } from './author.js';
 import './service-messages.js';
 
-add({
+addMessages({
 	en: {
 		'activity.none': 'Nothing happened.', 'activity.times': '{count} times in {span}', 'activity.together': '{count} times', 'activity.places': '{count} instances', 'activity.services': '{count} services', 'activity.by': 'by {by}', 'activity.other': 'by another program',
 		'activity.member': 'member {id}', 'activity.back': 'back after {span}', 'activity.away': 'not back yet', 'activity.leads': 'member {id} leads, before: member {before}',
@@ -25,102 +25,196 @@ add({
 const MINUTE = 60_000;
 const TEN_MINUTES = 10 * MINUTE;
 /** So many services are told together, and so many of them by name. */
-const MANY = 4;
-const NAMED = 8;
+const MIN_GROUP_SIZE = 4;
+const MAX_NAMED_SERVICES = 8;
 const TONES = { JOINED: 'good', BACK: 'good', QUORUM_BACK: 'good', UPDATED: 'warn', ELECTED: 'warn', WRITTEN: 'warn', SHARE: 'warn', DELETED: 'warn', REMOVED: 'warn', REVOKED: 'warn', FORCED: 'warn' };
-const WORST = ['bad', 'warn', 'good', ''];
+const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
 /** How bad a line is: good, warn, bad for what somebody must look at, or nothing for a normal stop. */
-export function tone(line) {
-	const { change, cause } = line;
-	return (cause === 'CLOSED') ? '' : (change.endsWith('AWAY') && backOf(line)) ? 'warn' : TONES[change] ?? 'bad';
+export function toneOf(entry) {
+	const { change, cause } = entry;
+	if (cause === 'CLOSED') {
+		return '';
+	}
+	if (change.endsWith('AWAY') && findRecovery(entry)) {
+		return 'warn';
+	}
+	return TONES[change] ?? 'bad';
 }
 
 /** The worst of some tones. */
-export const worst = (tones) => WORST.find((one) => tones.includes(one));
+export const worstTone = (tones) => TONES_WORST_FIRST.find((tone) => tones.includes(tone));
 
 /** Says what the colours of a chart mean: for each mark, the text prefix + mark. */
-export const legend = (prefix, marks) => html`<p class="legend soft">${marks.map((one) => html`<span><i class="mark ${one}"></i> ${t(prefix + one)}</span> `)}</p>`;
-
-function where({ kind, subject, change }) {
-	return (change === 'SHARE') ? link('services') : (kind !== 'ensemble') ? link(kind, subject) : link('ensemble', change === 'ELECTED' ? subject : []);
+export function renderLegend(prefix, marks) {
+	return html`<p class="legend soft">${marks.map((mark) => html`<span><i class="mark ${mark}"></i> ${t(prefix + mark)}</span> `)}</p>`;
 }
 
-function name(line) {
-	const { kind, subject, change, value, before } = line;
+function subjectLink({ kind, subject, change }) {
+	if (change === 'SHARE') {
+		return link('services');
+	}
+	if (kind !== 'ensemble') {
+		return link(kind, subject);
+	}
+	const parts = change === 'ELECTED' ? subject : [];
+	return link('ensemble', parts);
+}
+
+function subjectName(entry) {
+	const { kind, subject, change, value, before } = entry;
 	if (change === 'SHARE') {
 		return t('activity.lane', { lane: subject[0] });
 	}
-	return (kind !== 'ensemble') ? subject.join(' ') : (change === 'ELECTED') ? t('activity.leads', { id: value, before })
-		: (subject[0] === '0') ? t('view.ensemble') : t('activity.member', { id: subject[0] });
-}
-
-function places({ kind, subject, places: all, placeCount }) {
-	const shown = Object.entries(all);
-	const name = (place) => (kind === 'services') ? html`<a href=${link(kind, [subject[0], place])}><code>${place}</code></a>` : html`<code>${place}</code>`;
-	const repeated = shown.some(([, times]) => times > 1);
-	return (placeCount > 1) ? html`${kind === 'services' ? t('activity.places', { count: placeCount }) : nothing} <small>${shown.map(([place, times], i) => html`${i > 0 ? t('list.and') : nothing}${name(place)}${repeated ? ' ×' + times : ''}`)}${placeCount > shown.length ? '…' : ''}</small>`
-		: shown.map(([place]) => name(place));
-}
-
-function details({ kind, change, cause, count, placeCount, since, at, principal, reason, back }) {
-	const repeated = (count > Math.max(1, placeCount)) ? [at - since < MINUTE ? t('activity.together', { count }) : t('activity.times', { count, span: span(at - since) })] : [];
-	const why = cause ? [t(change === 'UPDATED' ? 'status.' + cause : 'cause.' + change + '.' + cause)] : [];
-	const who = principal ? [t('activity.by', { by: nameOf(principal) })] : (kind === 'config') ? [t('activity.other')] : [];
-	const until = back ? [t('activity.back', { span: span(back.at - since) })] : change.endsWith('AWAY') ? [t('activity.away')] : [];
-	return [...repeated, ...until, ...why, ...who, ...(reason ? [reason] : [])].join(' · ');
-}
-
-function rowOfMany({ change, cause, at, together }) {
-	return html`<li><time datetime=${new Date(at).toISOString()} title=${time(at)}>${time(at)}</time> <span class="pill ${tone({ change, cause })}">${t('change.' + change)}</span>
-		<span class="what">${t('activity.services', { count: together.length })} <small>${together.slice(0, NAMED).map(({ subject }) => html`<a href=${link('services', subject)}>${subject[0]}</a> `)}${together.length > NAMED ? html`<a href=${link('services')}>${t('attention.more', { count: together.length - NAMED })}</a>` : nothing} · ${t('cause.' + change + '.' + cause)}</small></span></li>`;
-}
-
-function row(line) {
-	const { kind, change, before, value, since } = line;
-	const at = line.back?.at ?? line.at;
-	if (line.together) {
-		return rowOfMany(line);
+	if (kind !== 'ensemble') {
+		return subject.join(' ');
 	}
-	const about = details(line);
-	return html`<li><time datetime=${new Date(at).toISOString()} title=${time(at)}>${at - since < MINUTE ? time(since) : range(since, at)}</time>
-		<span class="pill ${tone(line)}">${t('change.' + change)}</span>
-		<span class="what"><a href=${where(line)}>${name(line)}</a> ${places(line)}
-		${kind === 'config' && value !== undefined ? html`<code>${before === undefined ? '' : before + ' → '}${value}</code>` : nothing}
-		<small>${line.placeCount > 1 && about ? '· ' : ''}${about}</small></span></li>`;
+	if (change === 'ELECTED') {
+		return t('activity.leads', { id: value, before });
+	}
+	if (subject[0] === '0') {
+		return t('view.ensemble');
+	}
+	return t('activity.member', { id: subject[0] });
+}
+
+function renderPlaces({ kind, subject, places, placeCount }) {
+	const shown = Object.entries(places);
+	const renderPlace = (place) => {
+		if (kind === 'services') {
+			return html`<a href=${link(kind, [subject[0], place])}><code>${place}</code></a>`;
+		}
+		return html`<code>${place}</code>`;
+	};
+	const repeated = shown.some(([, times]) => times > 1);
+	if (placeCount > 1) {
+		const total = kind === 'services' ? t('activity.places', { count: placeCount }) : nothing;
+		const items = shown.map(([place, times], i) => {
+			const separator = i > 0 ? t('list.and') : nothing;
+			const multiplier = repeated ? ' ×' + times : '';
+			return html`${separator}${renderPlace(place)}${multiplier}`;
+		});
+		const ellipsis = placeCount > shown.length ? '…' : '';
+		return html`${total} <small>${items}${ellipsis}</small>`;
+	}
+	return shown.map(([place]) => renderPlace(place));
+}
+
+function describeDetails({ kind, change, cause, count, placeCount, since, at, principal, reason, back }) {
+	const parts = [];
+	const isRepeated = count > Math.max(1, placeCount);
+	if (isRepeated && at - since < MINUTE) {
+		parts.push(t('activity.together', { count }));
+	} else if (isRepeated) {
+		parts.push(t('activity.times', { count, span: formatDuration(at - since) }));
+	}
+	if (back) {
+		parts.push(t('activity.back', { span: formatDuration(back.at - since) }));
+	} else if (change.endsWith('AWAY')) {
+		parts.push(t('activity.away'));
+	}
+	if (cause) {
+		const prefix = (change === 'UPDATED') ? 'status.' : 'cause.' + change + '.';
+		parts.push(t(prefix + cause));
+	}
+	if (principal) {
+		parts.push(t('activity.by', { by: principalName(principal) }));
+	} else if (kind === 'config') {
+		parts.push(t('activity.other'));
+	}
+	if (reason) {
+		parts.push(reason);
+	}
+	return parts.join(' · ');
+}
+
+function renderGroupRow({ change, cause, at, together }) {
+	const links = together.slice(0, MAX_NAMED_SERVICES).map(({ subject }) => html`<a href=${link('services', subject)}>${subject[0]}</a> `);
+	return html`<li><time datetime=${new Date(at).toISOString()} title=${formatTime(at)}>${formatTime(at)}</time> <span class="pill ${toneOf({ change, cause })}">${t('change.' + change)}</span>
+		<span class="what">${t('activity.services', { count: together.length })} <small>${links}${renderMoreLink(together)} · ${t('cause.' + change + '.' + cause)}</small></span></li>`;
+}
+
+function renderMoreLink(together) {
+	if (together.length > MAX_NAMED_SERVICES) {
+		const text = t('attention.more', { count: together.length - MAX_NAMED_SERVICES });
+		return html`<a href=${link('services')}>${text}</a>`;
+	}
+	return nothing;
+}
+
+function renderRow(entry) {
+	const { kind, change, before, value, since } = entry;
+	const at = entry.back?.at ?? entry.at;
+	if (entry.together) {
+		return renderGroupRow(entry);
+	}
+	const details = describeDetails(entry);
+	const when = at - since < MINUTE ? formatTime(since) : formatRange(since, at);
+	const separator = entry.placeCount > 1 && details ? '· ' : '';
+	return html`<li><time datetime=${new Date(at).toISOString()} title=${formatTime(at)}>${when}</time>
+		<span class="pill ${toneOf(entry)}">${t('change.' + change)}</span>
+		<span class="what"><a href=${subjectLink(entry)}>${subjectName(entry)}</a> ${renderPlaces(entry)}
+		${renderValueChange(kind, before, value)}
+		<small>${separator}${details}</small></span></li>`;
+}
+
+function renderValueChange(kind, before, value) {
+	if (kind === 'config' && value !== undefined) {
+		const prefix = before === undefined ? '' : before + ' → ';
+		return html`<code>${prefix}${value}</code>`;
+	}
+	return nothing;
 }
 
 /**
  * Lines that belong together become one: what many services do in good order, as in a deployment, and a member that did
  * not answer and answers again.
  */
-export function gathered(all) {
-	const ended = new Set(all.filter(({ change }) => change.endsWith('AWAY')).map(backOf));
-	const lines = all.filter((one) => !ended.has(one)).map((one) => one.change.endsWith('AWAY') ? { ...one, back: backOf(one) } : one);
-	const routine = Map.groupBy(lines.filter(({ kind, cause, count, placeCount }) => kind === 'services' && count === placeCount && ['REGISTERED', 'CLOSED'].includes(cause)), ({ change, at }) => change + Math.floor(at / TEN_MINUTES));
-	const first = new Map([...routine.values()].filter((all) => all.length >= MANY).map((all) => [all[0], all]));
-	const others = new Set([...first.values()].flatMap((all) => all.slice(1)));
-	return lines.filter((one) => !others.has(one)).map((one) => first.has(one) ? { ...one, together: first.get(one) } : one);
+export function groupActivity(all) {
+	const recoveries = new Set(all.filter(({ change }) => change.endsWith('AWAY')).map(findRecovery));
+	const entries = all.filter((entry) => !recoveries.has(entry)).map((entry) => entry.change.endsWith('AWAY') ? { ...entry, back: findRecovery(entry) } : entry);
+	const routine = Map.groupBy(entries.filter(isRoutine), ({ change, at }) => change + Math.floor(at / TEN_MINUTES));
+	const groups = [...routine.values()].filter((group) => group.length >= MIN_GROUP_SIZE);
+	const groupsByFirst = new Map(groups.map((group) => [group[0], group]));
+	const absorbed = new Set(groups.flatMap((group) => group.slice(1)));
+	return entries.filter((entry) => !absorbed.has(entry)).map((entry) => {
+		if (groupsByFirst.has(entry)) {
+			return { ...entry, together: groupsByFirst.get(entry) };
+		}
+		return entry;
+	});
+}
+
+/** Returns whether an entry reports instances that each started or stopped normally, once. */
+function isRoutine({ kind, cause, count, placeCount }) {
+	return kind === 'services' && count === placeCount && ['REGISTERED', 'CLOSED'].includes(cause);
 }
 
 /** The part of a line between two times, if there is one. */
-export function within(line, from, to) {
-	if (line.since >= from && line.at < to) {
-		return [line];
+export function clipToPeriod(entry, from, to) {
+	if (entry.since >= from && entry.at < to) {
+		return [entry];
 	}
-	const minutes = Object.entries(line.minutes).filter(([minute]) => minute * MINUTE >= from && minute * MINUTE < to);
-	const count = minutes.reduce((sum, [, some]) => sum + some, 0);
-	const places = Object.fromEntries(Object.keys(line.places).map((place) => [place, 1]));
-	return (count === 0) ? [] : [{ ...line, count, places, minutes: Object.fromEntries(minutes), since: Math.max(line.since, from), at: Math.min(line.at, to) }];
+	const minutes = Object.entries(entry.minutes).filter(([minute]) => minute * MINUTE >= from && minute * MINUTE < to);
+	const count = minutes.reduce((sum, [, minuteCount]) => sum + minuteCount, 0);
+	const places = Object.fromEntries(Object.keys(entry.places).map((place) => [place, 1]));
+	if (count === 0) {
+		return [];
+	}
+	return [{ ...entry, count, places, minutes: Object.fromEntries(minutes), since: Math.max(entry.since, from), at: Math.min(entry.at, to) }];
 }
 
 /** What goes on stays on top, all in the order in which it began: nobody can read rows that swap places, or an effect before its cause. */
-function steady(lines) {
-	const goesOn = ({ count, at }) => count > 1 && Date.now() - at < MINUTE;
-	return lines.toSorted((one, other) => (goesOn(other) - goesOn(one)) || other.since - one.since);
+function sortForDisplay(entries) {
+	const isOngoing = ({ count, at }) => count > 1 && Date.now() - at < MINUTE;
+	const rank = (entry) => isOngoing(entry) ? 0 : 1;
+	return entries.toSorted((a, b) => rank(a) - rank(b) || b.since - a.since);
 }
 
 /** A list of lines, the newest first. */
-export function activityList(lines) {
-	return lines.length === 0 ? html`<p class="soft">${t('activity.none')}</p>` : html`<ol class="events">${repeat(steady(lines), ({ id }) => id, row)}</ol>`;
+export function renderActivityList(entries) {
+	if (entries.length === 0) {
+		return html`<p class="soft">${t('activity.none')}</p>`;
+	}
+	return html`<ol class="events">${repeat(sortForDisplay(entries), ({ id }) => id, renderRow)}</ol>`;
 }

@@ -1,66 +1,93 @@
 // What differs between two texts, line by line.
 
 import { html, nothing } from '../lib.js';
-import { add, t } from '../i18n.js';
+import { addMessages, t } from '../i18n.js';
 
-add({
+addMessages({
 	en: { 'diff.label': 'Differences', 'diff.added': 'added', 'diff.removed': 'removed', 'diff.same': 'There is no difference.' },
 	zh: { 'diff.label': '差异', 'diff.added': '新增', 'diff.removed': '删除', 'diff.same': '没有差异。' },
 });
 
 /** Beyond this the middle is shown as replaced, because the table of all pairs of lines grows too large. */
-const MOST_PAIRS = 1_000_000;
+const MAX_LINE_PAIRS = 1_000_000;
 
 /** The lines as {sign: ' ' | '-' | '+', text}, by the longest common subsequence. */
-export function lines(before, after) {
-	const old = before.split('\n');
-	const now = after.split('\n');
+export function diffLines(before, after) {
+	const oldLines = before.split('\n');
+	const newLines = after.split('\n');
 	let start = 0;
-	while (start < old.length && start < now.length && old[start] === now[start]) {
+	while (start < oldLines.length && start < newLines.length && oldLines[start] === newLines[start]) {
 		start++;
 	}
 	let end = 0;
-	while (end < old.length - start && end < now.length - start && old.at(-1 - end) === now.at(-1 - end)) {
+	while (end < oldLines.length - start && end < newLines.length - start && oldLines.at(-1 - end) === newLines.at(-1 - end)) {
 		end++;
 	}
-	const same = (text) => ({ sign: ' ', text });
-	return [...old.slice(0, start).map(same), ...middle(old.slice(start, old.length - end), now.slice(start, now.length - end)),
-		...old.slice(old.length - end).map(same)];
+	const unchanged = (text) => ({ sign: ' ', text });
+	return [...oldLines.slice(0, start).map(unchanged), ...diffMiddle(oldLines.slice(start, oldLines.length - end), newLines.slice(start, newLines.length - end)),
+		...oldLines.slice(oldLines.length - end).map(unchanged)];
 }
 
-function middle(old, now) {
-	if (old.length * now.length > MOST_PAIRS) {
-		return [...old.map((text) => ({ sign: '-', text })), ...now.map((text) => ({ sign: '+', text }))];
+function diffMiddle(oldLines, newLines) {
+	if (oldLines.length * newLines.length > MAX_LINE_PAIRS) {
+		return [...oldLines.map((text) => ({ sign: '-', text })), ...newLines.map((text) => ({ sign: '+', text }))];
 	}
-	const common = Array.from({ length: old.length + 1 }, () => new Uint32Array(now.length + 1));
-	for (let i = old.length - 1; i >= 0; i--) {
-		for (let j = now.length - 1; j >= 0; j--) {
-			common[i][j] = (old[i] === now[j]) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+	const common = Array.from({ length: oldLines.length + 1 }, () => new Uint32Array(newLines.length + 1));
+	for (let i = oldLines.length - 1; i >= 0; i--) {
+		for (let j = newLines.length - 1; j >= 0; j--) {
+			if (oldLines[i] === newLines[j]) {
+				common[i][j] = common[i + 1][j + 1] + 1;
+			} else {
+				common[i][j] = Math.max(common[i + 1][j], common[i][j + 1]);
+			}
 		}
 	}
-	const out = [];
-	for (let i = 0, j = 0; i < old.length || j < now.length;) {
-		if (i < old.length && j < now.length && old[i] === now[j]) {
-			out.push({ sign: ' ', text: old[i++] });
+	const result = [];
+	for (let i = 0, j = 0; i < oldLines.length || j < newLines.length;) {
+		if (i < oldLines.length && j < newLines.length && oldLines[i] === newLines[j]) {
+			result.push({ sign: ' ', text: oldLines[i++] });
 			j++;
 		}
-		else if (j === now.length || (i < old.length && common[i + 1][j] >= common[i][j + 1])) {
-			out.push({ sign: '-', text: old[i++] });
+		else if (j === newLines.length || (i < oldLines.length && common[i + 1][j] >= common[i][j + 1])) {
+			result.push({ sign: '-', text: oldLines[i++] });
 		}
 		else {
-			out.push({ sign: '+', text: now[j++] });
+			result.push({ sign: '+', text: newLines[j++] });
 		}
 	}
-	return out;
+	return result;
 }
 
-const SPOKEN = { '-': 'diff.removed', '+': 'diff.added' };
+const SCREEN_READER_KEYS = { '-': 'diff.removed', '+': 'diff.added' };
 
 /** The difference as a picture; what is added and removed is told by a sign and a word too, not by colour alone. */
-export function diff(before, after) {
+export function renderDiff(before, after) {
 	if (before === after) {
 		return html`<p class="soft">${t('diff.same')}</p>`;
 	}
-	return html`<div class="diff code" role="group" aria-label=${t('diff.label')} tabindex="0">${lines(before, after).map(({ sign, text }) => html`
-		<div class=${sign === '+' ? 'plus' : sign === '-' ? 'minus' : ''}><span aria-hidden="true">${sign}</span>${SPOKEN[sign] ? html`<span class="unseen">${t(SPOKEN[sign])}: </span>` : nothing}${text}</div>`)}</div>`;
+	return html`<div class="diff code" role="group" aria-label=${t('diff.label')} tabindex="0">${diffLines(before, after).map(renderLine)}</div>`;
+}
+
+/** Renders one line. Whitespace inside its element is visible. */
+function renderLine({ sign, text }) {
+	const marker = html`<span aria-hidden="true">${sign}</span>`;
+	return html`
+		<div class=${lineClass(sign)}>${marker}${renderSpokenSign(sign)}${text}</div>`;
+}
+
+function renderSpokenSign(sign) {
+	if (!SCREEN_READER_KEYS[sign]) {
+		return nothing;
+	}
+	return html`<span class="unseen">${t(SCREEN_READER_KEYS[sign])}: </span>`;
+}
+
+function lineClass(sign) {
+	if (sign === '+') {
+		return 'plus';
+	}
+	if (sign === '-') {
+		return 'minus';
+	}
+	return '';
 }

@@ -1,8 +1,8 @@
 // The server's findings about the ensemble. The server writes them in English, and this file translates them by their codes.
 
-import { add, t } from '../i18n.js';
+import { addMessages, t } from '../i18n.js';
 
-add({
+addMessages({
 	en: {},
 	zh: {
 		'finding.no-quorum': 'ZooKeeper 未达到法定人数：{all} 个成员中至少需要 {needed} 个提供服务。目前无法写入。', 'finding.no-quorum.do': '请修复未提供服务的成员，不要删除任何数据。参见“Operate Roster”中的“Check the members”。',
@@ -27,17 +27,17 @@ add({
 
 const TONE = { critical: 'bad', warning: 'warn' };
 
-function translated(key, english, values) {
+function translateOr(key, english, values) {
 	const text = t(key, values);
 	return (text === key) ? english : text;
 }
 
 /** The findings in the reader's language, the worst first: {key, tone, detail, action}. A notice has no tone. */
-export function troubles({ findings = [] }) {
+export function ensembleFindings({ findings = [] }) {
 	return findings.map(({ code, severity, detail, action, values }) => ({
 		key: code + (values.member ?? ''),
 		tone: TONE[severity] ?? '',
-		detail: translated('finding.' + code, detail, values),
-		action: translated('finding.' + code + '.do', action, values),
+		detail: translateOr('finding.' + code, detail, values),
+		action: translateOr('finding.' + code + '.do', action, values),
 	}));
 }

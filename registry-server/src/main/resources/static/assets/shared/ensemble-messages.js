@@ -1,8 +1,8 @@
 // The words of the view of the ensemble.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'role.leader': 'leader', 'role.follower': 'follower', 'role.observer': 'observer', 'role.standalone': 'standalone', 'role.down': 'down', 'role.unknown': 'unknown', 'role.looking': 'looking', 'role.waiting': 'waiting', 'role.alone': 'runs alone',
 		'ensemble.members': 'Members', 'ensemble.elections': 'Elections', 'ensemble.simulator': 'Simulator', 'ensemble.configuration': 'Settings', 'ensemble.parts': 'Parts',

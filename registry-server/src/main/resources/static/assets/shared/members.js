@@ -2,56 +2,138 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
-import { zxid } from './zxid.js';
+import { parseZxid } from './zxid.js';
 
 const TONE = { leader: 'good', standalone: 'good', looking: 'warn', waiting: 'warn', unknown: 'warn', alone: 'bad', down: 'bad' };
 
-export const label = (member) => (member.id === null) ? member.address : t('election.m', { id: member.id });
+export function memberLabel(member) {
+	if (member.id === null) {
+		return member.address;
+	}
+	return t('election.m', { id: member.id });
+}
 
 /** The role of a member that serves, and the state of any other member. An older server reports no state. */
-const state = ({ role, state: reported = (role === 'unreachable') ? 'unknown' : 'serving' }) => (reported === 'serving') ? role : reported;
+function stateOf(member) {
+	if (member.state === undefined) {
+		return (member.role === 'unreachable') ? 'unknown' : member.role;
+	}
+	return (member.state === 'serving') ? member.role : member.state;
+}
 
-export const inState = (members, ...states) => members.filter((one) => states.includes(state(one)));
+export function membersInState(members, ...states) {
+	return members.filter((member) => states.includes(stateOf(member)));
+}
 
 /** Whether a member answers. An older server reports only the role. */
-export const answers = (member) => member.answers ?? member.role !== 'unreachable';
+export const isResponding = (member) => member.answers ?? member.role !== 'unreachable';
 
 /** How many vote, how many of them answer, serve in the ensemble or are unknown, and how many are needed. */
-export function voters(members) {
-	const all = members.filter((one) => one.voter);
-	return { all: all.length, there: all.filter(answers).length, serving: inState(all, 'leader', 'follower', 'standalone').length, unknown: inState(all, 'unknown').length, needed: Math.floor(all.length / 2) + 1 };
+export function countVoters(members) {
+	const voters = members.filter((member) => member.voter);
+	return { all: voters.length, there: voters.filter(isResponding).length, serving: membersInState(voters, 'leader', 'follower', 'standalone').length, unknown: membersInState(voters, 'unknown').length, needed: Math.floor(voters.length / 2) + 1 };
 }
 
 /** 'quorum', 'noquorum' or 'unsure', as in the keys of the messages. */
-export const verdict = ({ quorum }) => (quorum === null) ? 'unsure' : quorum ? 'quorum' : 'noquorum';
+export function quorumKey({ quorum }) {
+	if (quorum === null) {
+		return 'unsure';
+	}
+	if (quorum) {
+		return 'quorum';
+	}
+	return 'noquorum';
+}
 
-const pill = (name) => html`<span class="pill ${TONE[name] ?? ''}">${t('role.' + name)}</span>`;
+function renderStatePill(name) {
+	return html`<span class="pill ${TONE[name] ?? ''}">${t('role.' + name)}</span>`;
+}
 
-export function drawing(ensemble) {
+function renderBox(member) {
+	return html`<div class="member ${stateOf(member)}"><strong>${memberLabel(member)}</strong> ${renderStatePill(stateOf(member))}<small>${member.address}</small></div>`;
+}
+
+export function renderTopology(ensemble) {
 	const { members } = ensemble;
-	const box = (one) => html`<div class="member ${state(one)}"><strong>${label(one)}</strong> ${pill(state(one))}<small>${one.address}</small></div>`;
-	const [leader] = inState(members, 'leader', 'standalone');
-	const following = leader ? members.filter((one) => ['follower', 'observer'].includes(one.role)) : [];
-	const others = members.filter((one) => one !== leader && !following.includes(one));
+	const [leader] = membersInState(members, 'leader', 'standalone');
+	const isFollower = ({ role }) => ['follower', 'observer'].includes(role);
+	const followers = leader ? members.filter(isFollower) : [];
+	const others = members.filter((member) => member !== leader && !followers.includes(member));
 	return html`<div class="drawing">
-		${leader ? html`<ul class="leads"><li>${box(leader)}${following.length ? html`<p class="soft arrow"><span aria-hidden="true">▲</span> ${t('ensemble.follow', { count: following.length, leader: label(leader) })}</p>
-			<ul class="follows">${following.map((one) => html`<li>${box(one)}</li>`)}</ul>` : nothing}</li></ul>` : ensemble.quorum !== false ? nothing : html`<p class="note bad">${t('ensemble.leaderless')}</p>`}
-		${others.length ? html`<ul class="apart" aria-label=${t('ensemble.apart')}>${others.map((one) => html`<li>${box(one)}</li>`)}</ul>` : nothing}
+		${renderLeader(ensemble, leader, followers)}
+		${renderOtherMembers(others)}
 	</div>`;
 }
 
-function behind(member, leader) {
-	const lag = (leader && member !== leader && member.zxid !== null && leader.zxid !== null) ? BigInt(leader.zxid) - BigInt(member.zxid) : 0n;
-	return (lag > 0n && member.role !== 'standalone' && member.epoch === leader.epoch) ? html` <small>${t('ensemble.behind', { count: Number(lag) })}</small>` : nothing;
+function renderOtherMembers(others) {
+	if (others.length === 0) {
+		return nothing;
+	}
+	return html`<ul class="apart" aria-label=${t('ensemble.apart')}>${others.map((member) => html`<li>${renderBox(member)}</li>`)}</ul>`;
 }
 
-export function table(members) {
-	const leader = members.find((one) => one.role === 'leader');
+function renderLeader(ensemble, leader, followers) {
+	if (leader) {
+		return html`<ul class="leads"><li>${renderBox(leader)}${renderFollowers(leader, followers)}</li></ul>`;
+	}
+	if (ensemble.quorum !== false) {
+		return nothing;
+	}
+	return html`<p class="note bad">${t('ensemble.leaderless')}</p>`;
+}
+
+function renderFollowers(leader, followers) {
+	if (followers.length === 0) {
+		return nothing;
+	}
+	return html`<p class="soft arrow"><span aria-hidden="true">▲</span> ${t('ensemble.follow', { count: followers.length, leader: memberLabel(leader) })}</p>
+			<ul class="follows">${followers.map((member) => html`<li>${renderBox(member)}</li>`)}</ul>`;
+}
+
+function renderLag(member, leader) {
+	if (!leader || member === leader || member.zxid === null || leader.zxid === null) {
+		return nothing;
+	}
+	const lag = BigInt(leader.zxid) - BigInt(member.zxid);
+	const isBehind = (lag > 0n && member.role !== 'standalone' && member.epoch === leader.epoch);
+	if (!isBehind) {
+		return nothing;
+	}
+	return html` <small>${t('ensemble.behind', { count: Number(lag) })}</small>`;
+}
+
+export function renderMemberTable(members) {
+	const leader = members.find((member) => member.role === 'leader');
 	return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('ensemble.members')}><table class="unbroken stack"><thead><tr>
 		<th scope="col">${t('election.member')}</th><th scope="col">${t('ensemble.address')}</th><th scope="col">${t('ensemble.role')}</th><th scope="col" class="number">${t('election.epoch')}</th>
 		<th scope="col">zxid</th><th scope="col" class="number">${t('ensemble.latency')}</th><th scope="col" class="number">${t('ensemble.connections')}</th><th scope="col">${t('ensemble.version')}</th></tr></thead>
-		<tbody>${members.map((one) => html`<tr><th scope="row"><span class="on-card">${t('election.member')}</span> ${one.id ?? '–'}</th><td data-label=${t('ensemble.address')}><code>${one.address}</code></td><td data-label=${t('ensemble.role')}>${pill(state(one))}</td>
-			${one.role === 'unreachable' ? html`<td colspan="5" class="soft">${t('ensemble.state.' + state(one))}</td>` : html`
-			<td class="number" data-label=${t('election.epoch')}>${one.epoch ?? '–'}</td><td data-label="zxid">${one.zxid === null ? '–' : html`<code>${zxid(one.zxid).hex}</code>${behind(one, leader)}`}</td>
-			<td class="number" data-label=${t('ensemble.latency')}>${one.latencyMs === null ? '–' : t('ensemble.ms', { ms: one.latencyMs.toFixed(1) })}</td><td class="number" data-label=${t('ensemble.connections')}>${one.connections ?? '–'}</td><td data-label=${t('ensemble.version')}>${one.version?.split('-')[0] ?? '–'}</td>`}</tr>`)}</tbody></table></div>`;
+		<tbody>${members.map((member) => renderMemberRow(leader, member))}</tbody></table></div>`;
+}
+
+function renderMemberRow(leader, member) {
+	return html`<tr><th scope="row"><span class="on-card">${t('election.member')}</span> ${member.id ?? '–'}</th><td data-label=${t('ensemble.address')}><code>${member.address}</code></td><td data-label=${t('ensemble.role')}>${renderStatePill(stateOf(member))}</td>
+			${renderStatistics(leader, member)}</tr>`;
+}
+
+function renderStatistics(leader, member) {
+	if (member.role === 'unreachable') {
+		return html`<td colspan="5" class="soft">${t('ensemble.state.' + stateOf(member))}</td>`;
+	}
+	return html`
+			<td class="number" data-label=${t('election.epoch')}>${member.epoch ?? '–'}</td><td data-label="zxid">${renderZxid(leader, member)}</td>
+			<td class="number" data-label=${t('ensemble.latency')}>${formatLatency(member)}</td><td class="number" data-label=${t('ensemble.connections')}>${member.connections ?? '–'}</td><td data-label=${t('ensemble.version')}>${member.version?.split('-')[0] ?? '–'}</td>`;
+}
+
+function formatLatency(member) {
+	if (member.latencyMs === null) {
+		return '–';
+	}
+	return t('ensemble.ms', { ms: member.latencyMs.toFixed(1) });
+}
+
+function renderZxid(leader, member) {
+	if (member.zxid === null) {
+		return '–';
+	}
+	return html`<code>${parseZxid(member.zxid).hex}</code>${renderLag(member, leader)}`;
 }

@@ -1,8 +1,8 @@
 // The words about services and instances.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'services.search': 'Search by service', 'services.count': '{count} services', 'services.count.one': '1 service', 'services.found': '{found} of {count} {count|service|services}',
 		'services.before': ', {count} more stopped normally in the last hour',

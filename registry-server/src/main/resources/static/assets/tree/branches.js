@@ -2,34 +2,37 @@
 // the ARIA Authoring Practices' tree view.
 
 import { html, nothing, repeat } from '../lib.js';
-import { call } from '../api.js';
+import { callApi } from '../api.js';
 import { t } from '../i18n.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
 
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 /** What has been read: path to {children}, sorted. */
-const known = new Map();
-const open = new Set(['/']);
+const loadedZnodes = new Map();
+const expandedPaths = new Set(['/']);
 const limits = new Map();
-let active = '/';
+let focusedPath = '/';
 
-export const parent = (path) => path.slice(0, path.lastIndexOf('/')) || '/';
-export const name = (path) => path.slice(path.lastIndexOf('/') + 1) || '/';
-export const child = (path, one) => (path === '/' ? '' : path) + '/' + one;
-export const address = (path, query) => link('tree', path.split('/').filter(Boolean), query);
+export const parentPath = (path) => path.slice(0, path.lastIndexOf('/')) || '/';
+export const znodeName = (path) => path.slice(path.lastIndexOf('/') + 1) || '/';
+export function childPath(path, name) {
+	const prefix = path === '/' ? '' : path;
+	return (prefix) + '/' + name;
+}
+export const znodeLink = (path, query) => link('tree', path.split('/').filter(Boolean), query);
 
 /** Reads a znode; remembers its children, or that it is gone. */
-export async function read(path, signal) {
+export async function loadZnode(path, signal) {
 	try {
-		const znode = await call('GET', 'znodes?path=' + encodeURIComponent(path), { signal });
-		known.set(path, { children: znode.children });
+		const znode = await callApi('GET', 'znodes?path=' + encodeURIComponent(path), { signal });
+		loadedZnodes.set(path, { children: znode.children });
 		return znode;
 	}
 	catch (error) {
 		if (error.status === 404) {
-			forget(path);
+			evictSubtree(path);
 		}
 		throw error;
 	}
@@ -38,31 +41,36 @@ export async function read(path, signal) {
 	}
 }
 
-function forget(path) {
-	[...known.keys()].filter((one) => one === path || one.startsWith(path + '/')).forEach((one) => known.delete(one));
-	open.delete(path);
-	const siblings = known.get(parent(path));
+function evictSubtree(path) {
+	for (const loadedPath of loadedZnodes.keys()) {
+		if (loadedPath === path || loadedPath.startsWith(path + '/')) {
+			loadedZnodes.delete(loadedPath);
+		}
+	}
+	expandedPaths.delete(path);
+	const siblings = loadedZnodes.get(parentPath(path));
 	if (path !== '/' && siblings) {
-		siblings.children = siblings.children.filter((one) => one !== name(path));
+		siblings.children = siblings.children.filter((name) => name !== znodeName(path));
 	}
 }
 
 /** What is known of a znode's children; undefined before it was read. */
 export function childrenOf(path) {
-	return known.get(path)?.children;
+	return loadedZnodes.get(path)?.children;
 }
 
 /** Opens what is above a path, so that it is seen. */
 export async function reveal(path) {
-	active = path;
-	const above = [];
-	for (let one = path; one !== '/'; one = parent(one)) {
-		above.unshift(parent(one));
+	focusedPath = path;
+	const ancestors = [];
+	for (let ancestor = path; ancestor !== '/'; ancestor = parentPath(ancestor)) {
+		ancestors.unshift(parentPath(ancestor));
 	}
-	for (const one of above) {
-		open.add(one);
-		if (!known.get(one)?.children.includes(name(above[above.indexOf(one) + 1] ?? path))) {
-			await read(one).catch(() => {});
+	for (const ancestor of ancestors) {
+		expandedPaths.add(ancestor);
+		const next = ancestors[ancestors.indexOf(ancestor) + 1] ?? path;
+		if (!loadedZnodes.get(ancestor)?.children.includes(znodeName(next))) {
+			await loadZnode(ancestor).catch(() => {});
 		}
 	}
 	redraw();
@@ -70,48 +78,48 @@ export async function reveal(path) {
 
 /** Reads the open branches again; nobody tells what happens in those that are not looked at. */
 export async function refresh() {
-	for (const row of rows().filter((one) => one.open)) {
-		await read(row.path).catch(() => {});
+	for (const row of visibleRows().filter((candidate) => candidate.open)) {
+		await loadZnode(row.path).catch(() => {});
 	}
 }
 
-function rows() {
-	const all = [];
+function visibleRows() {
+	const rows = [];
 	const walk = (path, level, position, size) => {
 		const children = childrenOf(path);
-		const opened = open.has(path) && children?.length !== 0;
-		all.push({ path, level, position, size, open: opened, leaf: children?.length === 0 });
+		const opened = expandedPaths.has(path) && children?.length !== 0;
+		rows.push({ path, level, position, size, open: opened, leaf: children?.length === 0 });
 		if (opened && children) {
-			const limit = limits.get(path) ?? PAGE;
-			children.slice(0, limit).forEach((one, i) => walk(child(path, one), level + 1, i + 1, children.length));
+			const limit = limits.get(path) ?? PAGE_SIZE;
+			children.slice(0, limit).forEach((name, i) => walk(childPath(path, name), level + 1, i + 1, children.length));
 			if (children.length > limit) {
-				all.push({ path: path + '//more', more: path, count: children.length - limit, level: level + 1, position: limit + 1, size: children.length });
+				rows.push({ path: path + '//more', more: path, count: children.length - limit, level: level + 1, position: limit + 1, size: children.length });
 			}
 		}
 	};
 	walk('/', 1, 1, 1);
-	return all;
+	return rows;
 }
 
-function toggle(path, to = !open.has(path)) {
-	if (to) {
-		open.add(path);
-		read(path).catch(() => {});
+function toggle(path, expand = !expandedPaths.has(path)) {
+	if (expand) {
+		expandedPaths.add(path);
+		loadZnode(path).catch(() => {});
 	}
 	else {
-		open.delete(path);
+		expandedPaths.delete(path);
 	}
 	redraw();
 }
 
 function showMore(path) {
-	limits.set(path, (limits.get(path) ?? PAGE) + PAGE);
+	limits.set(path, (limits.get(path) ?? PAGE_SIZE) + PAGE_SIZE);
 	redraw();
 }
 
-function focus(row) {
+function focusRow(row) {
 	if (row) {
-		active = row.path;
+		focusedPath = row.path;
 		redraw();
 		requestAnimationFrame(() => requestAnimationFrame(() => document.querySelector('[role=treeitem][tabindex="0"]')?.focus()));
 	}
@@ -121,16 +129,29 @@ function onKey(event) {
 	if (event.altKey || event.ctrlKey || event.metaKey) {
 		return;
 	}
-	const all = rows();
-	const at = Math.max(0, all.findIndex((row) => row.path === active));
-	const row = all[at];
+	const rows = visibleRows();
+	const index = Math.max(0, rows.findIndex(({ path }) => path === focusedPath));
+	const row = rows[index];
 	const moves = {
-		ArrowDown: () => focus(all[at + 1]),
-		ArrowUp: () => focus(all[at - 1]),
-		Home: () => focus(all[0]),
-		End: () => focus(all.at(-1)),
-		ArrowRight: () => row.open ? focus(all[at + 1]) : row.leaf || row.more ? null : toggle(row.path, true),
-		ArrowLeft: () => row.open ? toggle(row.path, false) : focus(all.find((one) => one.path === (row.more ?? parent(row.path)))),
+		ArrowDown: () => focusRow(rows[index + 1]),
+		ArrowUp: () => focusRow(rows[index - 1]),
+		Home: () => focusRow(rows[0]),
+		End: () => focusRow(rows.at(-1)),
+		ArrowRight: () => {
+			if (row.open) {
+				focusRow(rows[index + 1]);
+			} else if (!row.leaf && !row.more) {
+				toggle(row.path, true);
+			}
+		},
+		ArrowLeft: () => {
+			if (row.open) {
+				toggle(row.path, false);
+			} else {
+				const target = row.more ?? parentPath(row.path);
+				focusRow(rows.find(({ path }) => path === target));
+			}
+		},
 		' ': () => event.target.click(),
 	};
 	if (moves[event.key]) {
@@ -139,23 +160,38 @@ function onKey(event) {
 	}
 }
 
-function item(row, selected) {
+function renderItem(row, selected) {
 	const style = '--level: ' + row.level;
 	if (row.more) {
-		return html`<a role="treeitem" class="more" href=${address(row.more)} style=${style} tabindex=${row.path === active ? 0 : -1} aria-selected="false" aria-level=${row.level} aria-posinset=${row.position} aria-setsize=${row.size}
-			@click=${(e) => { e.preventDefault(); showMore(row.more); }}>${t('tree.more', { count: row.count })}</a>`;
+		const onMoreClick = (event) => { event.preventDefault(); showMore(row.more); };
+		return html`<a role="treeitem" class="more" href=${znodeLink(row.more)} style=${style} tabindex=${row.path === focusedPath ? 0 : -1} aria-selected="false" aria-level=${row.level} aria-posinset=${row.position} aria-setsize=${row.size}
+			@click=${onMoreClick}>${t('tree.more', { count: row.count })}</a>`;
 	}
-	return html`<a role="treeitem" href=${address(row.path)} style=${style} tabindex=${row.path === active ? 0 : -1}
+	const onFocus = () => { focusedPath = row.path; };
+	const onExpanderClick = (event) => { event.preventDefault(); event.stopPropagation(); if (!row.leaf) {
+			toggle(row.path);
+		} };
+	return html`<a role="treeitem" href=${znodeLink(row.path)} style=${style} tabindex=${row.path === focusedPath ? 0 : -1}
 		aria-level=${row.level} aria-posinset=${row.position} aria-setsize=${row.size} aria-selected=${row.path === selected}
-		aria-expanded=${row.leaf ? nothing : row.open} @focus=${() => { active = row.path; }}
-		><span class="twist" aria-hidden="true" @click=${(e) => { e.preventDefault(); e.stopPropagation(); row.leaf || toggle(row.path); }}>${row.leaf ? '' : row.open ? '▾' : '▸'}</span><span>${name(row.path)}</span></a>`;
+		aria-expanded=${row.leaf ? nothing : row.open} @focus=${onFocus}
+		><span class="twist" aria-hidden="true" @click=${onExpanderClick}>${expanderSymbol(row)}</span><span>${znodeName(row.path)}</span></a>`;
+}
+
+function expanderSymbol(row) {
+	if (row.leaf) {
+		return '';
+	}
+	if (row.open) {
+		return '▾';
+	}
+	return '▸';
 }
 
 /** The tree, with one znode marked as the one that is shown. */
-export function branches(selected) {
-	const all = rows();
-	if (!all.some((row) => row.path === active)) {
-		active = '/';
+export function renderBranches(selected) {
+	const rows = visibleRows();
+	if (!rows.some((row) => row.path === focusedPath)) {
+		focusedPath = '/';
 	}
-	return html`<div role="tree" aria-label=${t('tree.znodes')} class="branches" @keydown=${onKey}>${repeat(all, (row) => row.path, (row) => item(row, selected))}</div>`;
+	return html`<div role="tree" aria-label=${t('tree.znodes')} class="branches" @keydown=${onKey}>${repeat(rows, (row) => row.path, (row) => renderItem(row, selected))}</div>`;
 }

@@ -2,11 +2,14 @@
 
 /** The bytes of a znode's data as the API writes it. */
 export function bytesOf({ data, encoding }) {
-	return (encoding === 'base64') ? Uint8Array.from(atob(data ?? ''), (c) => c.charCodeAt(0)) : new TextEncoder().encode(data ?? '');
+	if (encoding === 'base64') {
+		return Uint8Array.from(atob(data ?? ''), (c) => c.charCodeAt(0));
+	}
+	return new TextEncoder().encode(data ?? '');
 }
 
 /** The classic picture: offset, sixteen bytes, and what of them is ASCII. */
-export function hex(bytes) {
+export function hexDump(bytes) {
 	const lines = [];
 	for (let offset = 0; offset < bytes.length; offset += 16) {
 		const row = [...bytes.subarray(offset, offset + 16)];
@@ -18,7 +21,7 @@ export function hex(bytes) {
 }
 
 /** JSON with line breaks, or null for what is no object or array. Its numbers stay as they are written: they may have 64 bits. */
-export function indented(text) {
+export function indentJson(text) {
 	try {
 		const value = JSON.parse(text);
 		if (value === null || typeof value !== 'object') {
@@ -31,18 +34,28 @@ export function indented(text) {
 	const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g);
 	let depth = 0;
 	let out = '';
-	const line = () => '\n' + '  '.repeat(depth);
+	const lineBreak = () => '\n' + '  '.repeat(depth);
 	tokens.forEach((token, i) => {
 		if (token === '{' || token === '[') {
 			depth++;
-			out += token + ('}]'.includes(tokens[i + 1]) ? '' : line());
+			out += token;
+			if (!'}]'.includes(tokens[i + 1])) {
+				out += lineBreak();
+			}
 		}
 		else if (token === '}' || token === ']') {
 			depth--;
-			out += ('{['.includes(tokens[i - 1]) ? '' : line()) + token;
+			if (!'{['.includes(tokens[i - 1])) {
+				out += lineBreak();
+			}
+			out += token;
 		}
-		else {
-			out += (token === ',') ? ',' + line() : (token === ':') ? ': ' : token;
+		else if (token === ',') {
+			out += ',' + lineBreak();
+		} else if (token === ':') {
+			out += ': ';
+		} else {
+			out += token;
 		}
 	});
 	return out;

@@ -1,14 +1,14 @@
 // Finds znodes by a part of their path. The server searches.
 
 import { html, nothing } from '../lib.js';
-import { add, t } from '../i18n.js';
-import { call } from '../api.js';
+import { addMessages, t } from '../i18n.js';
+import { callApi } from '../api.js';
 import { redraw, state as page } from '../store.js';
-import { replace } from '../router.js';
-import { refusal } from '../dialog.js';
-import { address } from './branches.js';
+import { replaceRoute } from '../router.js';
+import { renderError } from '../dialog.js';
+import { znodeLink } from './branches.js';
 
-add({
+addMessages({
 	en: {
 		'search.label': 'Search by path', 'search.none': 'No path contains this.', 'search.found': '{count} found', 'search.going': 'Searching …',
 		'search.bound': 'There may be more: {searched} znodes were searched. Search for a longer part of the path.',
@@ -19,66 +19,86 @@ add({
 	},
 });
 
-const PAUSE = 250;
+const DEBOUNCE_MS = 250;
 
-let wanted = '';
+let searchText = '';
 /** {paths, searched, complete}, or null until the server answers. */
 let result = null;
 let error = null;
-let abort = null;
+let controller = null;
 let timer = null;
 
-function type(event) {
+function onSearchInput(event) {
 	const find = event.target.value.trim();
 	const { find: _, ...others } = page.route.query;
-	replace('tree', page.route.parts, find ? { ...others, find } : others);
+	const query = find ? { ...others, find } : others;
+	replaceRoute('tree', page.route.parts, query);
 }
 
 /** Searches for what the address says. */
 export function search(find = '') {
-	if (find !== wanted) {
+	if (find !== searchText) {
 		stopSearch();
-		wanted = find;
-		timer = wanted ? setTimeout(ask, PAUSE) : null;
+		searchText = find;
+		timer = searchText ? setTimeout(runSearch, DEBOUNCE_MS) : null;
 		redraw();
 	}
 }
 
-async function ask() {
-	const mine = abort = new AbortController();
+async function runSearch() {
+	const ownController = new AbortController();
+	controller = ownController;
 	try {
-		result = await call('GET', 'znodes/search?text=' + encodeURIComponent(wanted), { signal: mine.signal });
+		result = await callApi('GET', 'znodes/search?text=' + encodeURIComponent(searchText), { signal: ownController.signal });
 	}
 	catch (failure) {
-		error = mine.signal.aborted ? null : failure;
+		error = ownController.signal.aborted ? null : failure;
 	}
 	redraw();
 }
 
 export function stopSearch() {
 	clearTimeout(timer);
-	abort?.abort();
-	wanted = '';
-	result = error = null;
+	controller?.abort();
+	searchText = '';
+	result = null;
+	error = null;
 }
 
-export const searching = () => wanted !== '';
+export const isSearching = () => searchText !== '';
 
-export function searchField() {
-	return html`<label>${t('search.label')} <input type="search" name="find" autocomplete="off" spellcheck="false" .value=${wanted} @input=${type}></label>`;
+export function renderSearchField() {
+	return html`<label>${t('search.label')} <input type="search" name="find" autocomplete="off" spellcheck="false" .value=${searchText} @input=${onSearchInput}></label>`;
 }
 
-function marked(path) {
-	const at = path.toLowerCase().lastIndexOf(wanted.toLowerCase());
-	return html`${path.slice(0, at)}<mark>${path.slice(at, at + wanted.length)}</mark>${path.slice(at + wanted.length)}`;
+function highlightMatch(path) {
+	const at = path.toLowerCase().lastIndexOf(searchText.toLowerCase());
+	const before = path.slice(0, at);
+	const match = path.slice(at, at + searchText.length);
+	const after = path.slice(at + searchText.length);
+	return html`${before}<mark>${match}</mark>${after}`;
 }
 
-export function searchResults() {
+export function renderSearchResults() {
 	if (error) {
-		return refusal(error);
+		return renderError(error);
 	}
 	const { paths = [], searched = 0, complete = true } = result ?? {};
-	return html`<p class="soft" role="status">${result === null ? t('search.going') : paths.length ? t('search.found', { count: paths.length }) : t('search.none')}</p>
+	return html`<p class="soft" role="status">${describeResult(paths)}</p>
 		${complete ? nothing : html`<p class="note warn">${t('search.bound', { searched })}</p>`}
-		<ul class="found">${paths.map((path) => html`<li><a class="code" href=${address(path, { find: wanted })}>${marked(path)}</a></li>`)}</ul>`;
+		<ul class="found">${paths.map(renderResult)}</ul>`;
+}
+
+function renderResult(path) {
+	return html`<li><a class="code" href=${znodeLink(path, { find: searchText })}>${highlightMatch(path)}</a></li>`;
+}
+
+function describeResult(paths) {
+	if (result === null) {
+		return t('search.going');
+	}
+	if (paths.length) {
+		return t('search.found', { count: paths.length });
+	}
+	return t('search.none');
 }

@@ -1,17 +1,17 @@
 // The znodes: a tree, one znode with what it holds, and what happens to it.
 
 import { html, nothing } from '../lib.js';
-import { add, t } from '../i18n.js';
-import { branches, refresh, reveal } from './branches.js';
-import { search, searchField, searchResults, searching, stopSearch } from './search.js';
-import { deselect, select, znode } from './znode.js';
+import { addMessages, t } from '../i18n.js';
+import { renderBranches, refresh, reveal } from './branches.js';
+import { search, renderSearchField, renderSearchResults, isSearching, stopSearch } from './search.js';
+import { deselect, select, renderZnode } from './znode.js';
 
-add({
+addMessages({
 	en: { 'tree.znodes': 'Znodes', 'tree.more': '… {count} more', 'tree.keys': 'Arrow keys move through the tree and open it. Enter shows a znode.' },
 	zh: { 'tree.znodes': '节点', 'tree.more': '… 还有 {count} 个', 'tree.keys': '方向键移动并展开节点树，回车键查看节点。' },
 });
 
-const REFRESH = 5_000;
+const REFRESH_INTERVAL_MS = 5_000;
 
 let timer = null;
 
@@ -22,11 +22,18 @@ export function view(route) {
 	return html`<h1>${t('view.tree')}</h1>
 		<div class="tree-view">
 			<section class="card" aria-label=${t('tree.znodes')}>
-				${searchField()}
-				${searching() ? searchResults() : html`${branches(path)}<p class="soft keys"><small>${t('tree.keys')}</small></p>`}
+				${renderSearchField()}
+				${renderTreeOrResults(path)}
 			</section>
-			<div class="znode">${znode(path, route.query) ?? nothing}</div>
+			<div class="znode">${renderZnode(path, route.query) ?? nothing}</div>
 		</div>`;
+}
+
+function renderTreeOrResults(path) {
+	if (isSearching()) {
+		return renderSearchResults();
+	}
+	return html`${renderBranches(path)}<p class="soft keys"><small>${t('tree.keys')}</small></p>`;
 }
 
 export function enter(route) {
@@ -34,7 +41,9 @@ export function enter(route) {
 	select(path);
 	reveal(path);
 	search(route.query.find);
-	timer ??= setInterval(() => { document.hidden || searching() || refresh(); }, REFRESH);
+	timer ??= setInterval(() => { if (!document.hidden && !isSearching()) {
+		refresh();
+	} }, REFRESH_INTERVAL_MS);
 }
 
 export function leave() {

@@ -2,33 +2,53 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
-import { address } from './branches.js';
-import { bytesOf, hex, indented } from './bytes.js';
+import { znodeLink } from './branches.js';
+import { bytesOf, hexDump, indentJson } from './bytes.js';
 
-const MOST_HEX = 16_384;
+const MAX_HEX_BYTES = 16_384;
 
-let made = { znode: null };
+let cachedFormats = { znode: null };
 
 // It is drawn every second, and data may have a megabyte.
-function forms(znode) {
-	if (made.znode !== znode) {
+function formatsOf(znode) {
+	if (cachedFormats.znode !== znode) {
 		const text = (znode.encoding === 'utf-8') ? znode.data : null;
 		const bytes = bytesOf(znode);
-		made = { znode, text, json: text ? indented(text) : null, hex: hex(bytes.subarray(0, MOST_HEX)), length: bytes.length };
+		cachedFormats = { znode, text, json: text ? indentJson(text) : null, hex: hexDump(bytes.subarray(0, MAX_HEX_BYTES)), length: bytes.length };
 	}
-	return made;
+	return cachedFormats;
 }
 
-export function data(znode, query) {
-	const all = forms(znode);
-	const possible = { text: all.text !== null, json: all.json !== null, hex: true };
-	const shown = possible[query.as] ? query.as : all.json !== null ? 'json' : all.text !== null ? 'text' : 'hex';
-	return html`<section class="card"><h2>${t('data.title')} <small>${t('data.bytes', { count: all.length })}</small></h2>
-		${all.length === 0 ? html`<p class="soft">${t('data.none')}</p>` : html`
-			<nav class="segments" aria-label=${t('data.as')}>${Object.keys(possible).filter((form) => possible[form]).map((form) => html`
-				<a href=${address(znode.path, { ...query, as: form })} aria-current=${form === shown ? 'true' : nothing}>${t('data.' + form)}</a>`)}</nav>
-			${possible.text ? nothing : html`<p class="soft">${t('data.binary')}</p>`}
-			<pre class="content ${shown}" tabindex="0" role="region" aria-label=${t('data.title')}>${all[shown]}</pre>
-			${shown === 'hex' && all.length > MOST_HEX ? html`<p class="soft">${t('data.first', { count: MOST_HEX })}</p>` : nothing}`}
+export function renderData(znode, query) {
+	const formats = formatsOf(znode);
+	const available = { text: formats.text !== null, json: formats.json !== null, hex: true };
+	const selected = available[query.as] ? query.as : defaultFormat(formats);
+	return html`<section class="card"><h2>${t('data.title')} <small>${t('data.bytes', { count: formats.length })}</small></h2>
+		${renderContent(znode, query, formats, available, selected)}
 	</section>`;
+}
+
+function renderContent(znode, query, formats, available, selected) {
+	if (formats.length === 0) {
+		return html`<p class="soft">${t('data.none')}</p>`;
+	}
+	const links = Object.keys(available).filter((format) => available[format]).map((format) => html`
+				<a href=${znodeLink(znode.path, { ...query, as: format })} aria-current=${format === selected ? 'true' : nothing}>${t('data.' + format)}</a>`);
+	const isTruncated = selected === 'hex' && formats.length > MAX_HEX_BYTES;
+	const truncationNote = html`<p class="soft">${t('data.first', { count: MAX_HEX_BYTES })}</p>`;
+	return html`
+			<nav class="segments" aria-label=${t('data.as')}>${links}</nav>
+			${available.text ? nothing : html`<p class="soft">${t('data.binary')}</p>`}
+			<pre class="content ${selected}" tabindex="0" role="region" aria-label=${t('data.title')}>${formats[selected]}</pre>
+			${isTruncated ? truncationNote : nothing}`;
+}
+
+function defaultFormat(formats) {
+	if (formats.json !== null) {
+		return 'json';
+	}
+	if (formats.text !== null) {
+		return 'text';
+	}
+	return 'hex';
 }

@@ -1,8 +1,8 @@
 // The words of the view of a znode.
 
-import { add } from '../i18n.js';
+import { addMessages } from '../i18n.js';
 
-add({
+addMessages({
 	en: {
 		'tree.path': 'Path', 'tree.create': 'Create below', 'tree.edit': 'Edit', 'tree.delete': 'Delete', 'tree.children': 'Children', 'tree.childless': 'No children.', 'changes.title': 'Changes by operators',
 		'tree.gone': 'This znode does not exist. It appears here as soon as somebody creates it.', 'tree.reading': 'Reading …',

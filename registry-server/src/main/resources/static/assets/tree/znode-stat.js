@@ -1,48 +1,61 @@
 // What ZooKeeper keeps about a znode, and what that means.
 
 import { html } from '../lib.js';
-import { span, t, time } from '../i18n.js';
-import { zxid } from '../shared/zxid.js';
+import { formatDuration, t, formatTime } from '../i18n.js';
+import { parseZxid } from '../shared/zxid.js';
 
 /** What kind a znode is, as far as its stat and its name tell: names for people, the first one with an explanation. */
-export function kind({ path, stat: { ephemeralOwner } }) {
+export function kindOf({ path, stat: { ephemeralOwner } }) {
 	const ephemeral = ephemeralOwner !== '0';
-	const first = ephemeral ? 'ephemeral' : 'persistent';
-	return { ephemeral, names: /\d{10}$/.test(path) ? [first, 'sequential'] : [first] };
+	const lifetime = ephemeral ? 'ephemeral' : 'persistent';
+	return { ephemeral, names: /\d{10}$/.test(path) ? [lifetime, 'sequential'] : [lifetime] };
 }
 
-const OURS = ['servers', 'services', 'locks', 'config', 'roster'];
+const PROTECTED_ROOTS = ['servers', 'services', 'locks', 'config', 'roster'];
 
 /** Which rule protects a path from accidents, by the default roots; the server knows the ones that are set. */
-export function protection(path) {
+export function protectionOf(path) {
 	const root = path.split('/')[1];
-	return (root === 'zookeeper') ? 'never' : OURS.includes(root) ? root : null;
+	if (root === 'zookeeper') {
+		return 'never';
+	}
+	if (!PROTECTED_ROOTS.includes(root)) {
+		return null;
+	}
+	return root;
 }
 
-const FORMS = {
-	czxid: transaction, mzxid: transaction, pzxid: transaction, ctime: moment, mtime: moment,
-	version: String, cversion: String, aversion: String, ephemeralOwner: session, dataLength: String, numChildren: String,
+const FORMATTERS = {
+	czxid: renderZxid, mzxid: renderZxid, pzxid: renderZxid, ctime: renderTime, mtime: renderTime,
+	version: String, cversion: String, aversion: String, ephemeralOwner: renderSessionId, dataLength: String, numChildren: String,
 };
 
-function transaction(value) {
-	const { hex, epoch, counter } = zxid(value);
+function renderZxid(value) {
+	const { hex, epoch, counter } = parseZxid(value);
 	return html`<code>${hex}</code> <small>${t('stat.zxid', { epoch, counter })}</small>`;
 }
 
-function moment(value) {
+function renderTime(value) {
 	// The root and what the members made with it have no time.
 	if (Date.parse(value) === 0) {
 		return '–';
 	}
-	return html`<time datetime=${value}>${time(value)}</time> <small>${t('stat.ago', { span: span(Date.now() - Date.parse(value)) })}</small>`;
+	return html`<time datetime=${value}>${formatTime(value)}</time> <small>${t('stat.ago', { span: formatDuration(Date.now() - Date.parse(value)) })}</small>`;
 }
 
-function session(value) {
-	return (value === '0') ? '0' : html`<code>0x${BigInt.asUintN(64, BigInt(value)).toString(16)}</code>`;
+function renderSessionId(value) {
+	if (value === '0') {
+		return '0';
+	}
+	return html`<code>0x${BigInt.asUintN(64, BigInt(value)).toString(16)}</code>`;
 }
 
-export function stat({ stat: values }) {
+export function renderStat({ stat: values }) {
 	return html`<section class="card"><h2>${t('stat.title')}</h2>
 		<table class="stat"><thead><tr><th scope="col">${t('stat.field')}</th><th scope="col">${t('stat.value')}</th><th scope="col">${t('stat.meaning')}</th></tr></thead>
-		<tbody>${Object.keys(FORMS).map((field) => html`<tr><th scope="row"><code>${field}</code></th><td>${FORMS[field](values[field])}</td><td class="soft">${t('stat.' + field)}</td></tr>`)}</tbody></table></section>`;
+		<tbody>${Object.keys(FORMATTERS).map((field) => renderField(values, field))}</tbody></table></section>`;
+}
+
+function renderField(values, field) {
+	return html`<tr><th scope="row"><code>${field}</code></th><td>${FORMATTERS[field](values[field])}</td><td class="soft">${t('stat.' + field)}</td></tr>`;
 }

@@ -1,142 +1,235 @@
 // One znode: its data, its stat, its children, and what happens to it while one looks.
 
 import { html, nothing } from '../lib.js';
-import { time, t } from '../i18n.js';
-import { call } from '../api.js';
+import { formatTime, t } from '../i18n.js';
+import { callApi } from '../api.js';
 import { redraw } from '../store.js';
-import { follow } from '../live.js';
-import { may } from '../session.js';
-import { refusal } from '../dialog.js';
-import { address, child, name, read } from './branches.js';
-import { author } from '../shared/author.js';
-import { data } from './znode-data.js';
+import { subscribe } from '../live.js';
+import { hasRole } from '../session.js';
+import { renderError } from '../dialog.js';
+import { znodeLink, childPath, znodeName, loadZnode } from './branches.js';
+import { renderAuthor } from '../shared/author.js';
+import { renderData } from './znode-data.js';
 import { askCreate, askDelete, askWrite } from './znode-changes.js';
-import { kind, protection, stat } from './znode-stat.js';
+import { kindOf, protectionOf, renderStat } from './znode-stat.js';
 import './znode-messages.js';
 
-const MOST_EVENTS = 100;
-const MOST_CHILDREN = 100;
-const QUIET = 100;
+const MAX_EVENTS = 100;
+const MAX_CHILDREN = 100;
+const RELOAD_DELAY_MS = 100;
 
-let shown = null;
-let below = false;
+let selected = null;
+let recursive = false;
 
 /** Shows a znode and watches it until another one is shown. */
 export function select(path) {
-	if (shown?.path === path) {
+	if (selected?.path === path) {
 		return;
 	}
 	deselect();
-	shown = { path, znode: null, error: null, events: [], changes: [], status: 'connecting', told: false, close: () => {}, timer: null };
-	load(shown);
-	watch(shown);
+	selected = { path, znode: null, error: null, events: [], changes: [], status: 'connecting', wasConnected: false, close: () => {}, timer: null };
+	load(selected);
+	watch(selected);
 }
 
 export function deselect() {
-	shown?.close();
-	clearTimeout(shown?.timer);
-	shown = null;
+	selected?.close();
+	clearTimeout(selected?.timer);
+	selected = null;
 }
 
-async function load(which) {
+async function load(selection) {
 	try {
-		which.znode = await read(which.path);
-		which.error = null;
+		selection.znode = await loadZnode(selection.path);
+		selection.error = null;
 	}
 	catch (error) {
-		which.error = error;
-		which.znode = (error.status === 404) ? null : which.znode;
+		selection.error = error;
+		if (error.status === 404) {
+			selection.znode = null;
+		}
 	}
 	redraw();
-	which.changes = await call('GET', 'changes?limit=20&path=' + encodeURIComponent(which.path)).then((answer) => answer.changes, () => which.changes);
+	selection.changes = await callApi('GET', 'changes?limit=20&path=' + encodeURIComponent(selection.path)).then((answer) => answer.changes, () => selection.changes);
 	redraw();
 }
 
-function watch(which) {
-	which.close();
-	which.close = follow('znodes/stream?path=' + encodeURIComponent(which.path) + '&recursive=' + below, (event, body) => {
+function watch(selection) {
+	selection.close();
+	selection.close = subscribe('znodes/stream?path=' + encodeURIComponent(selection.path) + '&recursive=' + recursive, (event, body) => {
 		if (['created', 'changed', 'deleted'].includes(event)) {
-			which.events = [{ event, path: body.path, at: Date.now() }, ...which.events].slice(0, MOST_EVENTS);
-			soon(which);
+			selection.events = [{ event, path: body.path, at: Date.now() }, ...selection.events].slice(0, MAX_EVENTS);
+			scheduleReload(selection);
 			redraw();
 		}
 	}, (status) => {
 		// What happened while nobody told it is read.
 		if (status === 'live') {
-			which.told && soon(which);
-			which.told = true;
+			if (selection.wasConnected) {
+				scheduleReload(selection);
+			}
+			selection.wasConnected = true;
 		}
-		which.status = (status === 'connecting' && which.status === 'lost') ? 'lost' : status;
+		const isRetry = (status === 'connecting' && selection.status === 'lost');
+		selection.status = isRetry ? 'lost' : status;
 		redraw();
 	});
 }
 
 // Many events at once are one reading.
-function soon(which) {
-	which.timer ??= setTimeout(() => {
-		which.timer = null;
-		load(which);
-	}, QUIET);
+function scheduleReload(selection) {
+	selection.timer ??= setTimeout(() => {
+		selection.timer = null;
+		load(selection);
+	}, RELOAD_DELAY_MS);
 }
 
-function crumbs(path) {
+function renderBreadcrumbs(path) {
 	const parts = path.split('/').filter(Boolean);
-	return html`<nav class="path code" aria-label=${t('tree.path')}><a href=${address('/')}>/</a>${parts.map((part, i) => {
-		const one = '/' + parts.slice(0, i + 1).join('/');
-		return html`${i ? html`<span aria-hidden="true">/</span>` : nothing}<a href=${address(one)} aria-current=${one === path ? 'page' : nothing}>${part}</a>`;
-	})}</nav>`;
+	const links = parts.map((part, i) => {
+		const ancestor = '/' + parts.slice(0, i + 1).join('/');
+		const separator = i ? html`<span aria-hidden="true">/</span>` : nothing;
+		return html`${separator}<a href=${znodeLink(ancestor)} aria-current=${ancestor === path ? 'page' : nothing}>${part}</a>`;
+	});
+	return html`<nav class="path code" aria-label=${t('tree.path')}><a href=${znodeLink('/')}>/</a>${links}</nav>`;
 }
 
-function title(path, znode) {
-	const guard = protection(path);
-	const mayChange = may('operator') && guard !== 'never';
+function renderTitleCard(path, znode) {
+	const guard = protectionOf(path);
+	const mayChange = hasRole('operator') && guard !== 'never';
 	return html`<section class="card">
-		${crumbs(path)}
-		<div class="title"><h2 class="code">${name(path)}</h2>
-			${znode && mayChange ? html`<div class="buttons">
-				${kind(znode).ephemeral ? nothing : html`<button class="quiet" @click=${() => askCreate(path)}>${t('tree.create')}</button>`}
-				<button class="quiet" @click=${() => askWrite(znode)}>${t('tree.edit')}</button>
-				${path === '/' ? nothing : html`<button class="harm" @click=${() => askDelete(znode)}>${t('tree.delete')}</button>`}
-			</div>` : nothing}</div>
-		${znode ? html`<p>${kind(znode).names.map((one) => html`<span class="pill">${t('kind.' + one)}</span> `)}<span class="soft">${t('kind.' + kind(znode).names[0] + '.why')}</span></p>` : nothing}
+		${renderBreadcrumbs(path)}
+		<div class="title"><h2 class="code">${znodeName(path)}</h2>
+			${renderButtons(path, znode, mayChange)}</div>
+		${renderKind(znode)}
 		${guard ? html`<p class="note">${t('guard.' + guard)}</p>` : nothing}
 	</section>`;
 }
 
-function children({ path, children: all }) {
-	return html`<section class="card"><h2>${t('tree.children')} <small>${all.length}</small></h2>
-		${all.length ? html`<ul class="found">${all.slice(0, MOST_CHILDREN).map((one) => html`<li><a class="code" href=${address(child(path, one))}>${one}</a></li>`)}</ul>` : html`<p class="soft">${t('tree.childless')}</p>`}
-		${all.length > MOST_CHILDREN ? html`<p class="soft">${t('tree.more', { count: all.length - MOST_CHILDREN })}</p>` : nothing}</section>`;
+function renderKind(znode) {
+	if (!znode) {
+		return nothing;
+	}
+	const pills = kindOf(znode).names.map((kind) => html`<span class="pill">${t('kind.' + kind)}</span> `);
+	return html`<p>${pills}<span class="soft">${t('kind.' + kindOf(znode).names[0] + '.why')}</span></p>`;
 }
 
-function changes() {
-	return (shown.changes.length === 0) ? nothing : html`<section class="card"><h2>${t('changes.title')}</h2><ul class="happened">${shown.changes.map((one) => html`<li>
-		<time class="soft">${time(one.at)}</time><span class="pill">${t('watch.' + one.action.toLowerCase())}</span>${one.detail ? html`<code>${one.detail}</code>` : nothing} ${author(one)}</li>`)}</ul></section>`;
+function renderButtons(path, znode, mayChange) {
+	if (znode && mayChange) {
+		return html`<div class="buttons">
+				${renderCreateButton(path, znode)}
+				<button class="quiet" @click=${() => askWrite(znode)}>${t('tree.edit')}</button>
+				${renderDeleteButton(path, znode)}
+			</div>`;
+	}
+	return nothing;
 }
 
-function setBelow(event) {
-	below = event.target.checked;
-	watch(shown);
+function renderDeleteButton(path, znode) {
+	if (path === '/') {
+		return nothing;
+	}
+	return html`<button class="harm" @click=${() => askDelete(znode)}>${t('tree.delete')}</button>`;
 }
 
-function watched() {
+function renderCreateButton(path, znode) {
+	if (kindOf(znode).ephemeral) {
+		return nothing;
+	}
+	return html`<button class="quiet" @click=${() => askCreate(path)}>${t('tree.create')}</button>`;
+}
+
+function renderChildren({ path, children }) {
+	return html`<section class="card"><h2>${t('tree.children')} <small>${children.length}</small></h2>
+		${renderChildList(path, children)}
+		${renderOmittedNote(children)}</section>`;
+}
+
+function renderOmittedNote(children) {
+	if (children.length > MAX_CHILDREN) {
+		return html`<p class="soft">${t('tree.more', { count: children.length - MAX_CHILDREN })}</p>`;
+	}
+	return nothing;
+}
+
+function renderChildList(path, children) {
+	if (children.length === 0) {
+		return html`<p class="soft">${t('tree.childless')}</p>`;
+	}
+	const items = children.slice(0, MAX_CHILDREN).map((name) => html`<li><a class="code" href=${znodeLink(childPath(path, name))}>${name}</a></li>`);
+	return html`<ul class="found">${items}</ul>`;
+}
+
+function renderChanges() {
+	if (selected.changes.length === 0) {
+		return nothing;
+	}
+	return html`<section class="card"><h2>${t('changes.title')}</h2><ul class="happened">${selected.changes.map(renderChange)}</ul></section>`;
+}
+
+function renderChange(change) {
+	const detail = change.detail ? html`<code>${change.detail}</code>` : nothing;
+	return html`<li>
+		<time class="soft">${formatTime(change.at)}</time><span class="pill">${t('watch.' + change.action.toLowerCase())}</span>${detail} ${renderAuthor(change)}</li>`;
+}
+
+function onRecursiveChange(event) {
+	recursive = event.target.checked;
+	watch(selected);
+}
+
+function renderLiveChanges() {
 	return html`<section class="card"><div class="title"><h2>${t('watch.title')}</h2>
-			<span class="pill ${shown.status}" role="status">${t('watch.' + shown.status)}</span></div>
-		<label class="check"><input type="checkbox" .checked=${below} @change=${setBelow}>${t('watch.below')}</label>
-		<ul class="happened" aria-live="polite" aria-label=${t('watch.title')}>${shown.events.map(({ event, path, at }) => html`<li class="arrived">
-			<time class="soft">${time(at)}</time><span class="pill ${event === 'created' ? 'good' : event === 'changed' ? 'warn' : ''}">${t('watch.' + event)}</span><a class="code" href=${address(path)}>${path}</a></li>`)}</ul>
-		${shown.events.length ? nothing : html`<p class="soft">${t('watch.nothing')}</p>`}
+			<span class="pill ${selected.status}" role="status">${t('watch.' + selected.status)}</span></div>
+		<label class="check"><input type="checkbox" .checked=${recursive} @change=${onRecursiveChange}>${t('watch.below')}</label>
+		<ul class="happened" aria-live="polite" aria-label=${t('watch.title')}>${selected.events.map(renderEvent)}</ul>
+		${selected.events.length ? nothing : html`<p class="soft">${t('watch.nothing')}</p>`}
 		<details><summary>${t('watch.about')}</summary><p>${t('watch.once')}</p><p>${t('watch.lasting')}</p><p>${t('watch.here')}</p></details></section>`;
 }
 
+function renderEvent({ event, path, at }) {
+	return html`<li class="arrived">
+			<time class="soft">${formatTime(at)}</time><span class="pill ${eventTone(event)}">${t('watch.' + event)}</span><a class="code" href=${znodeLink(path)}>${path}</a></li>`;
+}
+
+function eventTone(event) {
+	if (event === 'created') {
+		return 'good';
+	}
+	if (event === 'changed') {
+		return 'warn';
+	}
+	return '';
+}
+
 /** The znode that is shown. */
-export function znode(path, query) {
-	if (shown?.path !== path) {
+export function renderZnode(path, query) {
+	if (selected?.path !== path) {
 		return null;
 	}
-	const { znode: one, error } = shown;
-	return html`${title(path, one)}
-		${error?.status === 404 ? html`<section class="card"><p>${t('tree.gone')}</p></section>` : error ? html`<section class="card">${refusal(error)}</section>` : nothing}
-		${one ? html`${data(one, query)}${stat(one)}${children(one)}` : error ? nothing : html`<section class="card"><p class="soft reading">${t('tree.reading')}</p></section>`}
-		${changes()} ${watched()}`;
+	const { znode, error } = selected;
+	return html`${renderTitleCard(path, znode)}
+		${renderLoadError(error)}
+		${renderDetails(query, znode, error)}
+		${renderChanges()} ${renderLiveChanges()}`;
+}
+
+function renderDetails(query, znode, error) {
+	if (znode) {
+		return html`${renderData(znode, query)}${renderStat(znode)}${renderChildren(znode)}`;
+	}
+	if (error) {
+		return nothing;
+	}
+	return html`<section class="card"><p class="soft reading">${t('tree.reading')}</p></section>`;
+}
+
+function renderLoadError(error) {
+	if (error?.status === 404) {
+		return html`<section class="card"><p>${t('tree.gone')}</p></section>`;
+	}
+	if (!error) {
+		return nothing;
+	}
+	return html`<section class="card">${renderError(error)}</section>`;
 }

@@ -88,11 +88,11 @@ class NightIT {
 								async () => {
 									const model = await import('/assets/model.js?another');
 									const now = new Date().toISOString();
-									model.on('activity', { gone: [], changed: [{ id: '1', kind: 'services', subject: ['a'], change: 'LEFT',
+									model.applyEvent('activity', { gone: [], changed: [{ id: '1', kind: 'services', subject: ['a'], change: 'LEFT',
 										cause: 'LOST', count: 1, since: now, at: now, places: {}, placeCount: 0, minutes: {} }] });
-									const before = model.deserted().size;
-									model.on('services', { loaded: true, services: [], stale: false, ageMs: 0 });
-									return before + ', ' + model.deserted().size;
+									const before = model.vanishedServices().size;
+									model.applyEvent('services', { loaded: true, services: [], stale: false, ageMs: 0 });
+									return before + ', ' + model.vanishedServices().size;
 								}""");
 			assertThat(lostBeforeAndAfter).isEqualTo("0, 1");
 		}
