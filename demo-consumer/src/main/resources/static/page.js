@@ -1,6 +1,6 @@
 "use strict";
 
-// The server sends the whole state four times a second; what has come and gone is found here by comparing.
+// The server sends the whole state four times a second. The page compares consecutive states to find the instances that have joined or left.
 const WINDOW_MS = 10_000;
 const NEW_MS = 10_000;
 const GONE_MS = 30_000;
@@ -70,6 +70,7 @@ function addRow(id) {
 	return row;
 }
 
+/** Reads whether an instance simulates failures, or changes that with the given request, and updates its row. */
 async function callSickness(row, request) {
 	const response = await fetch(`servers/${encodeURIComponent(row.id)}/sickness`, request);
 	const { sick, detail } = await response.json();
@@ -91,7 +92,7 @@ function toggleSickness(row) {
 	callSickness(row, putRequest({ sick: !row.sick })).catch((error) => logEvent(`${row.id} was not changed: ${error.message}`));
 }
 
-// Only the instance knows: its sickness ends by itself, and another page may change it.
+/** Polls an instance for as long as its row exists. Only the instance knows whether it is sick: the sickness ends by itself, and another page may change it. */
 async function pollSickness(row) {
 	do {
 		if (row.leftAt === null) {
@@ -102,6 +103,7 @@ async function pollSickness(row) {
 	} while (row.tr.isConnected);
 }
 
+/** Adds and removes rows to match the state, and logs the changes of instances. */
 function updateRows(state) {
 	const now = performance.now();
 	const present = new Map(state.servers.instances.map((instance) => [instance.id, instance]));
@@ -136,6 +138,7 @@ function updateRows(state) {
 	}
 }
 
+/** Returns the badge of a row as [CSS class, text]. */
 function badgeOf(row) {
 	if (row.leftAt !== null) {
 		return ["left", "left"];
@@ -152,6 +155,7 @@ function badgeOf(row) {
 	return performance.now() - row.since < NEW_MS ? ["new", "new"] : ["", ""];
 }
 
+/** Adds the state to the window, and displays the counts, rates and shares of requests. */
 function draw(state) {
 	const now = performance.now();
 	history.push([now, state]);
@@ -196,6 +200,7 @@ function formatDuration(ms) {
 	return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
+/** Shows the age of the instance list, and logs outages and elections of the ensemble. */
 function showFreshness(state) {
 	const { servers } = state;
 	const pill = $("freshness");
@@ -227,7 +232,7 @@ function showLoad(perSecond) {
 	$("switch").setAttribute("aria-pressed", String(on));
 	$("switch").textContent = on ? "Stop the load" : "Start the load";
 	if (on && perSecond !== shownLoad) {
-		// Only a change is followed: a slider that is being moved is left alone.
+		// Update the slider only when the load has changed, because the user may be dragging it.
 		$("speed").value = perSecond;
 		$("speed-shown").textContent = perSecond;
 	}

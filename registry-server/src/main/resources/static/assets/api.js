@@ -1,17 +1,17 @@
-// Sends requests to the server. A refusal is an ApiError with what the server said.
+// Client for the server's HTTP API. A failed request throws an ApiError with the server's problem details.
 
 const TOKEN_KEY = 'roster.token';
 
-/** Where a session ends at the issuer. */
+/** Storage key of the URL that ends the session at the issuer. */
 const SIGN_OUT_URL_KEY = 'roster.sign-out';
 
-/** What gets the next token of a session, and when. */
+/** Storage key of the renewal token, the time when the renewal is due, and its deadline. */
 const RENEWAL_KEY = 'roster.renewal';
 
-/** After a renewal without an answer, the next one waits so long. */
+/** Delay before a failed renewal is retried. */
 const RENEWAL_RETRY_MS = 10_000;
 
-/** An answer other than 2xx, or none: status 0. */
+/** Error for a response other than 2xx. The status is 0 if there was no response. */
 export class ApiError extends Error {
 	constructor(status, problem) {
 		super(problem.detail || problem.title || 'HTTP ' + status);
@@ -20,7 +20,7 @@ export class ApiError extends Error {
 	}
 }
 
-/** The credentials of this tab; gone when it is closed. */
+/** The credentials of this tab. The browser discards them when the tab is closed. */
 export const credentials = {
 	get: () => sessionStorage.getItem(TOKEN_KEY),
 	set: (token, signOut = '') => {
@@ -28,7 +28,7 @@ export const credentials = {
 		sessionStorage.setItem(SIGN_OUT_URL_KEY, signOut);
 		sessionStorage.removeItem(RENEWAL_KEY);
 	},
-	/** Takes the answer to a sign-in or to a renewal. */
+	/** Stores the session from the response to a sign-in or a renewal. */
 	setSession: ({ token, renewal, renewInMs, signOut }) => {
 		credentials.set(token, signOut ?? sessionStorage.getItem(SIGN_OUT_URL_KEY) ?? '');
 		if (renewal) {
@@ -36,7 +36,7 @@ export const credentials = {
 			sessionStorage.setItem(RENEWAL_KEY, JSON.stringify(schedule));
 		}
 	},
-	/** Returns where the session ends at the issuer, if it began there. */
+	/** Deletes the credentials. Returns the issuer's sign-out URL if the user signed in there. */
 	clear: () => {
 		const signOut = sessionStorage.getItem(SIGN_OUT_URL_KEY);
 		sessionStorage.removeItem(TOKEN_KEY);
@@ -50,20 +50,20 @@ let refusalHandler = () => {};
 
 let renewalHandler = () => {};
 let pendingRenewal = null;
-/** Why the last renewal has failed. */
+/** The error of the last renewal, or null if it succeeded. */
 let renewalError = null;
 
-/** Says what happens when the server does not know who is calling. The handler takes the error of a failed renewal. */
+/** Sets the handler to call when the server rejects the credentials. The handler receives the error of a failed renewal, if any. */
 export function onRefusedCredentials(handler) {
 	refusalHandler = handler;
 }
 
-/** Says what happens after a session has got its next token, which may have another role. */
+/** Sets the handler to call after a session has been renewed. The new token may have a different role. */
 export function onRenewal(handler) {
 	renewalHandler = handler;
 }
 
-/** Gets the next token of a session, if it is time. The server asks the issuer for it. */
+/** Renews the session's token if the renewal is due. The server obtains the token from the issuer. */
 async function renewIfDue() {
 	const stored = sessionStorage.getItem(RENEWAL_KEY);
 	const { renewal, at, latest } = JSON.parse(stored ?? '{}');
@@ -71,7 +71,7 @@ async function renewIfDue() {
 	if (!isDue) {
 		return;
 	}
-	// Somebody may sign out while the server answers.
+	// The user may sign out while the request is in progress.
 	const isCurrent = () => sessionStorage.getItem(RENEWAL_KEY) === stored;
 	try {
 		const session = await callApi('POST', 'sign-in/renew', { body: { token: renewal }, anonymous: true, signal: AbortSignal.timeout(30_000) });
@@ -92,16 +92,16 @@ async function renewIfDue() {
 	}
 }
 
-/** Makes a path of the API of names that may contain anything: path`services/${name}`. */
+/** Builds an API path from a tagged template, URL-encoding each value: apiPath`services/${name}`. */
 export function apiPath(strings, ...names) {
 	return strings.reduce((result, part, i) => result + encodeURIComponent(names[i - 1]) + part);
 }
 
-/** Sends a request to the API, with JSON or a file; answers with the response, whose body has not been read. */
+/** Sends a request to the API, optionally with a JSON body or a file. Returns the response without reading its body. Unless the request is anonymous, adds the credentials and renews them when due. */
 export async function sendRequest(method, path, { body, file, headers = {}, signal, anonymous = false } = {}) {
 	if (!anonymous) {
 		pendingRenewal ??= renewIfDue().finally(() => { pendingRenewal = null; });
-		// While the token is good, no call waits for the issuer.
+		// Requests do not wait for the issuer while the current token is still valid.
 		const renewalDeadline = JSON.parse(sessionStorage.getItem(RENEWAL_KEY))?.latest;
 		if (Date.now() >= renewalDeadline) {
 			await pendingRenewal;
@@ -129,8 +129,7 @@ export async function sendRequest(method, path, { body, file, headers = {}, sign
 		throw new ApiError(0, { title: 'No answer', detail: String(error.message) });
 	}
 	if (!response.ok) {
-		// The lock service may refuse whom this server lets in.
-		// And somebody may have signed in since the request was sent.
+		// The lock service may reject a user whom this server accepts. The user may also have signed in since the request was sent.
 		const isRejectedHere = response.status === 401 && !path.startsWith('lock-service/');
 		if (isRejectedHere && credentials.get() === token && !anonymous) {
 			refusalHandler(renewalError);
@@ -141,7 +140,7 @@ export async function sendRequest(method, path, { body, file, headers = {}, sign
 	return response;
 }
 
-/** Sends a request to the API; answers with the JSON of the response, or null if it has none. */
+/** Sends a request to the API. Returns the parsed JSON of the response, or null if the body is empty. */
 export async function callApi(method, path, options) {
 	const response = await sendRequest(method, path, options);
 	const text = await response.text();

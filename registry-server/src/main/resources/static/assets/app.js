@@ -1,6 +1,5 @@
-// The frame of the console: navigation, the state of the stream, and the view of the address.
-// Data comes over one stream: the server's feeds (ServicesFeed.java and others), live.js, signedIn() below, then model.js
-// and the views. A change that somebody makes here is shown when the stream brings it.
+// The frame of the console: the navigation, the connection status, and the view for the current URL.
+// Data arrives over a single stream. It passes from the server's feeds (ServicesFeed.java and others) through live.js and onSignedIn() to model.js and the views. The user's own changes are also shown only when the stream reports them.
 
 import { html, nothing, render } from './lib.js';
 import { addMessages, setLanguage, currentLanguage, formatDuration, t } from './i18n.js';
@@ -35,9 +34,11 @@ addMessages({
 	},
 });
 
-// Each view: view(route) gives its template; what it exports besides is optional: on(name, data) takes
-// the events of the stream, enter(route) and leave() are told when one comes and goes; paged says that each
-// path of its address is a page of its own, which is looked at from its top.
+// Each view exports view(route), which returns its template. The other exports are optional:
+// - onEvent(name, data) receives the events of the stream.
+// - enter(route) is called on each navigation to or within the view.
+// - leave() is called when the user leaves the view or is signed out.
+// - paged is true if each path is a separate page, which opens scrolled to the top.
 const views = { overview, services, locks, config, ensemble, tree, audit };
 
 const THEME_KEY = 'roster.theme';
@@ -56,7 +57,7 @@ function renderConnectionStatus() {
 	return html`<span class="pill ${status}" role="status">${t('live.' + status)}</span>`;
 }
 
-// Whoever hears the page is told it once, and not how long it lasts each second.
+/** Renders a banner. The duration is outside the alert, so that screen readers do not announce it every second. */
 function renderBanner(text, since) {
 	return html`<p class="banner"><span role="alert">${text}</span> <span class="lasting">${t('live.for', { span: formatDuration(Date.now() - since) })}</span></p>`;
 }
@@ -122,13 +123,14 @@ function renderContent(view) {
 function draw() {
 	const focused = document.activeElement;
 	render(renderPage(), document.body);
-	// The browser takes the focus from an element that moves, as a row does when its table is sorted again.
+	// An element loses the focus when it is moved, for example a row when its table is sorted again.
 	const lostFocus = focused?.isConnected && focused !== document.body && document.activeElement === document.body;
 	if (lostFocus) {
 		focused.focus({ preventScroll: true });
 	}
 }
 
+/** Switches to the view that the current URL names. */
 function navigate() {
 	const previousRoute = state.route;
 	state.route = parseRoute(location.hash);
@@ -150,7 +152,7 @@ function navigate() {
 	}
 }
 
-// The link that was followed may have gone with its view: the keys go on from the content.
+/** Focuses the content if nothing has the focus. The link that the user followed may have been removed with its view. */
 function restoreFocus() {
 	if (document.activeElement === document.body) {
 		document.getElementById('content')?.focus({ preventScroll: true });
@@ -175,7 +177,7 @@ function onStreamStatus(status) {
 	if (status === 'live') {
 		model.onStreamStart();
 	}
-	// The time counts from the first failure, through all that follow.
+	// An outage is measured from the first failure, across all attempts to reconnect.
 	const isRetry = state.connection.status === 'lost' && status === 'connecting';
 	if (state.connection.status !== status && !isRetry) {
 		state.connection = { status, since: Date.now() };
@@ -183,6 +185,7 @@ function onStreamStatus(status) {
 	}
 }
 
+/** Opens the event stream and activates the current view. */
 function onSignedIn() {
 	closeStream?.();
 	closeStream = subscribe('console/stream', (name, data) => {
@@ -193,7 +196,7 @@ function onSignedIn() {
 	currentView?.enter?.(state.route);
 }
 
-// Without credentials, each call of the stream and of the view would be refused.
+/** Stops the stream and the current view, whose requests would all be rejected without credentials. */
 function onSignedOut() {
 	closeStream?.();
 	closeStream = null;
@@ -207,7 +210,7 @@ if (theme) {
 document.getElementById('loading').remove();
 setRenderer(draw);
 addEventListener('hashchange', navigate);
-// Ages and leases run on while nothing happens.
+// Ages and the remaining times of leases change even without events.
 setInterval(redraw, REDRAW_INTERVAL_MS);
 navigate();
 startSession(onSignedIn, onSignedOut);

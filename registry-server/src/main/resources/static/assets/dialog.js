@@ -1,4 +1,4 @@
-// What changes something asks first, says what it will do, and shows what the server answers when it refuses.
+// The confirmation dialog that precedes every change. It describes the change, and shows the error if the server rejects it.
 
 import { html, nothing } from './lib.js';
 import { ApiError } from './api.js';
@@ -10,21 +10,20 @@ addMessages({
 	zh: { 'dialog.keep': '不做更改', 'dialog.reason': '原因（选填）', 'dialog.needed': '原因（必填，写入审计日志）', 'dialog.refused': '服务器拒绝了请求', 'dialog.failed': '服务器无响应，更改可能已经生效：重试前请先确认。' },
 });
 
-/** How long a dialog waits for the server, in milliseconds. */
+/** How long a dialog waits for the server. */
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 let currentQuestion = null;
 
 /**
- * Asks a question, and runs its action if the operator agrees. If the action fails, the question stays, with the error.
- * While the action of another question runs, that question stays.
- * @param question.title what will be done, as a short question
- * @param question.text what exactly will happen
- * @param question.content a template or function of one, for fields; inputs with a name are given to action
- * @param question.confirm what the button says
- * @param question.danger whether it takes something away
- * @param question.action (fields) => promise
- * @param question.wait how long it may take, in milliseconds, if that is longer than usual
+ * Asks the operator to confirm an action, and then runs it. If the action fails, the dialog stays open and shows the error. A dialog whose action is still running is not replaced.
+ * @param question.title the action, phrased as a short question
+ * @param question.text the exact effect of the action
+ * @param question.content a template with form fields, or a function that returns one
+ * @param question.confirm the label of the confirmation button
+ * @param question.danger whether the action is destructive
+ * @param question.action receives the values of the named fields, and returns a promise
+ * @param question.wait the timeout in milliseconds, if the default is too short
  */
 export function openDialog(question) {
 	if (!currentQuestion?.busy) {
@@ -43,7 +42,7 @@ function show() {
 	}));
 }
 
-/** Not before the answer is there: one must see whether the change was made. */
+/** Closes the dialog, unless its action is still running: the user must see whether the change was made. */
 function close() {
 	if (currentQuestion?.busy) {
 		return;
@@ -79,7 +78,7 @@ async function submit(event) {
 	}
 	question.busy = false;
 	if (question.error) {
-		// A browser closes a dialog whatever the page says, if Escape is pressed twice.
+		// Reopen the dialog: browsers always close it if Escape is pressed twice.
 		show();
 	}
 	else {
@@ -87,13 +86,13 @@ async function submit(event) {
 	}
 }
 
-/** A field for the reason of a change, which is recorded with it. Who takes something away must give one, and blanks are none. */
+/** Renders the input for the reason that is recorded with a change. Destructive changes require a reason that is not blank. */
 export function renderReasonField(required = false) {
 	const label = t(required ? 'dialog.needed' : 'dialog.reason');
 	return html`<label>${label} <input name="reason" ?required=${required} pattern=${required ? '.*\\S.*' : nothing} title=${required ? label : nothing} maxlength="200" autocomplete="off"></label>`;
 }
 
-/** What the server said when it refused, or what the console found before it asked. */
+/** Renders an error from the server, or from a check that the console made before sending a request. */
 export function renderError(error) {
 	return html`<div class="note bad" role="alert">
 		${renderErrorTitle(error)}
@@ -130,7 +129,7 @@ export function renderDialog() {
 
 function onCancel(event) { event.preventDefault(); close(); }
 
-/** A text area has \n for every line end: gives the text the line ends that it had before. */
+/** Restores CRLF line endings if the original text used them throughout. A text area converts all line endings to LF. */
 export function restoreLineEndings(text, original) {
 	const usedCrLf = (original?.includes('\r\n') && !/[^\r]\n/.test(original));
 	if (usedCrLf) {

@@ -1,4 +1,5 @@
-// English and Chinese. Each view brings its messages: add({en: {'x.y': 'Text with {name}'}, zh: {…}}).
+// Messages and formats in English and Chinese. Each view registers its own messages:
+// addMessages({en: {'x.y': 'Text with {name}'}, zh: {…}}).
 
 const LANGUAGE_KEY = 'roster.language';
 const LANGUAGES = ['en', 'zh'];
@@ -25,7 +26,7 @@ export function setLanguage(code) {
 	document.documentElement.lang = (code === 'zh') ? 'zh-Hans' : 'en';
 }
 
-/** The text of a key; one with '{count}' may have a singular, 'key.one'. '{n|is|are}' is the word that fits the number n. */
+/** Returns the message for a key in the current language, with its placeholders replaced. Falls back to English, and then to the key. If values.count is 1, the message 'key.one' is preferred. The placeholder '{n|is|are}' selects the singular or plural for the value n. */
 export function t(key, values = {}) {
 	const translations = messages[language];
 	let text = translations[key] ?? messages.en[key] ?? key;
@@ -48,7 +49,7 @@ export function t(key, values = {}) {
 
 const formats = new Map();
 
-/** To make a format takes a hundred times as long as to use it. */
+/** Returns a cached Intl format. Creating a format takes a hundred times as long as using it. */
 function cachedFormat(Type, options) {
 	const key = language + JSON.stringify(options);
 	if (!formats.has(key)) {
@@ -57,7 +58,7 @@ function cachedFormat(Type, options) {
 	return formats.get(key);
 }
 
-/** For times of which some may be of another day: those have their date. */
+/** Returns a format for the given times, which includes the date unless all of them are today. */
 function dateTimeFormatFor(timeStyle, ...times) {
 	const today = new Date().toDateString();
 	const allToday = times.every((at) => new Date(at).toDateString() === today);
@@ -65,31 +66,31 @@ function dateTimeFormatFor(timeStyle, ...times) {
 	return cachedFormat(Intl.DateTimeFormat, { ...date, timeStyle, hourCycle: 'h23' });
 }
 
-/** A time of day to the second, or to the minute, with the date if it is not today. */
+/** Formats a time to the second, or to the minute with the style 'short'. Includes the date unless it is today. */
 export function formatTime(at, timeStyle = 'medium') {
 	return dateTimeFormatFor(timeStyle, at).format(new Date(at));
 }
 
-/** A time to the second, always with its date and all digits of the year. */
+/** Formats a time to the second, always with the date and the full year. */
 export function formatFullTime(at) {
 	return cachedFormat(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' }).format(new Date(at));
 }
 
-/** From one minute to another, with the date if not both are today. */
+/** Formats a time range to the minute. Includes the date unless both times are today. */
 export function formatRange(from, to) {
 	return dateTimeFormatFor('short', from, to).formatRange(from, to);
 }
 
-/** The hour and the minute, for an axis. All other times may be of another day. */
+/** Formats the hour and minute for an axis. Use formatTime() elsewhere, because the time may be on another day. */
 export function formatClock(at) {
 	return cachedFormat(Intl.DateTimeFormat, { timeStyle: 'short', hourCycle: 'h23' }).format(at);
 }
 
-/** How long ago, or how long it takes: '4 s', '12 min', '3 h', '5 d'. */
+/** Formats a duration in a single unit, such as '4 s', '12 min', '3 h' or '5 d'. */
 export function formatDuration(ms) {
 	const seconds = Math.max(0, Math.round(ms / 1000));
 	const [count, unit] = toDisplayUnit(seconds);
-	// A number stands apart from a Chinese word, as in the messages.
+	// Put a space between the number and a Chinese unit, as the messages do.
 	return cachedFormat(Intl.NumberFormat, { style: 'unit', unit, unitDisplay: 'short' }).format(count).replace(/(\d)(?=\p{Script=Han})/u, '$1 ');
 }
 

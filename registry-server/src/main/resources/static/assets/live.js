@@ -3,21 +3,21 @@
 
 import { sendRequest } from './api.js';
 
-/** How often a stream of a server that does not say it is heard. */
+/** The heartbeat interval to assume if the server does not announce one. */
 const DEFAULT_HEARTBEAT_MS = 5_000;
-/** A browser has six connections to one server for all of its tabs: one that nobody sees gives its own up after this. */
+/** Time after which a hidden tab gives up its connection. All tabs of a browser share six connections to a server. */
 const PAUSE_WHEN_HIDDEN_MS = 30_000;
-/** A stream that the server ends after this time goes on without a word: the token of a session lasts only minutes. */
+/** If the server ends a stream that lasted this long, the console reconnects without reporting a loss. That is normal, because the token of a session is valid for only minutes. */
 const SILENT_RECONNECT_AFTER_MS = 30_000;
 const MIN_RETRY_MS = 500;
 const MAX_RETRY_MS = 5_000;
 
 /**
- * Follows a stream until it is closed, and connects again by itself. Rests while nobody sees the page.
- * @param where the path below the API
- * @param onEvent takes (name, data, id)
- * @param onStatus takes 'connecting', 'live' or 'lost', and for 'lost' the error, if there is one
- * @returns what ends it
+ * Subscribes to an event stream, reconnecting automatically. Pauses while the page is hidden.
+ * @param path the path of the stream, relative to the API
+ * @param onEvent receives (name, data, id) for each event
+ * @param onStatus receives 'connecting', 'live' or 'lost', and with 'lost' the error, if any
+ * @returns a function that closes the stream
  */
 export function subscribe(path, onEvent, onStatus = () => {}) {
 	let closed = false;
@@ -65,14 +65,14 @@ export function subscribe(path, onEvent, onStatus = () => {}) {
 		}
 		onStatus('lost', error);
 		if (error?.status === 403) {
-			// What this role may not see now it may not see in a second either.
+			// The role lacks the permission, so a retry would fail as well.
 			return;
 		}
 		timer = setTimeout(connect, retryDelay);
 		retryDelay = Math.min(2 * retryDelay, MAX_RETRY_MS);
 	}
 
-	// A connection on which two of the server's heartbeats stay away is as good as none.
+	/** Restarts the timer that aborts the connection after two missed heartbeats. */
 	function resetHeartbeatTimeout() {
 		clearTimeout(timer);
 		const currentController = controller;
@@ -100,7 +100,7 @@ export function subscribe(path, onEvent, onStatus = () => {}) {
 	}
 
 	async function readEvents(reader) {
-		// The event with all instances comes in many pieces: each is looked at once.
+		// The event that lists all instances arrives in many chunks. Scan each chunk only once.
 		let pieces = [];
 		let lines = [];
 		for (;;) {
@@ -125,6 +125,7 @@ export function subscribe(path, onEvent, onStatus = () => {}) {
 		}
 	}
 
+	/** Parses the lines of one event, and passes the event to the callback. */
 	function dispatch(lines) {
 		let name = 'message';
 		let data = null;

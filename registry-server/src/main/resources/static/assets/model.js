@@ -1,56 +1,57 @@
-// What the stream has told, for the views that show it together. A view that shows only its own part keeps that itself.
+// The data from the event stream that several views share. Data that only one view needs is kept by that view.
 
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
 const HIGHLIGHT_MS = 8_000;
-/** An instance that was lost so often, and lately, comes and goes. */
+/** An instance is flapping if it was lost this many times, most recently within the window. */
 const FLAPPING_THRESHOLD = 3;
 const FLAPPING_WINDOW_MS = 10 * MINUTE;
 
 export const liveData = {
-	/** Whether the server has read the services, and told them. */
+	/** Whether the server has loaded and sent the services. */
 	loaded: false,
-	/** By name, and of each the instances by id. */
+	/** The instances, by service name and then by instance id. */
 	services: new Map(),
-	/** How new it is what the server knows, and when it said so: {stale, ageMs, at}. */
+	/** The age of the server's data, and the time when the server reported that age. */
 	freshness: { stale: false, ageMs: 0, at: Date.now() },
-	/** What happened, the newest first: a line for events that are alike. */
+	/** The activity entries, newest first. Each entry summarizes similar events. */
 	activity: [],
-	/** The lines about instances, by service. */
+	/** The activity entries about instances, by service. */
 	byService: new Map(),
 	ensemble: null,
 	elections: [],
-	/** {available, reason, locks, counts} once it has been told. Of very many locks, those with the longest waits. */
+	/** {available, reason, locks, counts}, or null until received. If there are very many locks, only those with the longest waits are listed. */
 	locks: null,
 	deadlocks: [],
-	/** What operators changed, the latest first. */
+	/** The changes that operators have made, newest first. */
 	changes: [],
 	/** The values and deletions that running instances refuse. */
 	refusals: { count: 0, properties: [] },
-	/** Percent by lane. */
+	/** The percentage of requests that each lane receives. */
 	shares: new Map(),
 	/** Other data centres: {name, staleSince, services}. */
 	centres: [],
-	/** By service: {centre, staleSince, instances, inUse} for each centre. */
+	/** The reserves of each service: {centre, staleSince, instances, inUse} per data centre. */
 	reserves: new Map(),
-	/** {url, service, reason} of each import that the server cannot read. */
+	/** The imports that the server cannot read: {url, service, reason}. */
 	failingImports: [],
-	/** What callers report: all calls; and by service the calls from and to it, its failure, its ejections, and its cut-off instances. */
+	/** The reports of callers. The maps are keyed by service, and hold its outgoing and incoming calls, its failure, its ejections, and its cut-off instances. */
 	calls: { loaded: false, all: [], from: new Map(), to: new Map(), failures: new Map(), ejections: new Map(), cutOff: new Map(), unknown: 0, truncated: false },
 };
 
-/** When instances came, by id, as far as it was seen. */
+/** The times at which this page saw instances join, by instance id. */
 const arrivals = new Map();
-/** The lines of the feed by id. */
+/** The entries of the server's activity feed, by id. */
 const activityById = new Map();
-/** Instances that have left lately, by service and address: {instance, at}. */
+/** The instances that have left recently, by service and address: {instance, at}. */
 const departures = new Map();
 
-/** The stream begins anew, with all that is known. What is shown stays until then. */
+/** Prepares for a new stream, which sends the whole state again. The displayed data remains until then. */
 export function onStreamStart() {
 	activityById.clear();
 }
 
+/** Updates the model with an event from the stream. Ignores unknown events. */
 export function applyEvent(event, data) {
 	handlers[event]?.(data);
 }
@@ -161,14 +162,14 @@ function instancesById(service) {
 	return new Map(service.instances.map((instance) => [instance.id, instance]));
 }
 
-/** A deadlock is told as long as it lasts. It began with the last of its waits. */
+/** Creates the activity entry that is listed while a deadlock lasts. The deadlock began with the latest of its waits. */
 function deadlockEntry({ owners, locks }) {
 	const waitStarts = (liveData.locks?.locks ?? []).filter(({ name }) => locks.includes(name)).map(({ waitingSince }) => waitingSince ?? 0);
 	const at = Math.max(...waitStarts) || Date.now();
 	return { id: 'deadlock ' + locks, kind: 'locks', subject: [locks[0]], change: 'DEADLOCK', count: 1, since: at, at, places: Object.fromEntries(owners.map((owner) => [owner, 1])), placeCount: owners.length, minutes: { [Math.floor(at / MINUTE)]: 1 } };
 }
 
-/** A lane's share counts as configuration. */
+/** Creates the activity entry for a change of a lane's share, which counts as configuration. */
 function shareEntry({ revision, name, at: when, by, reason, before, value }) {
 	const at = Date.parse(when);
 	return { id: 'share ' + revision, kind: 'config', subject: [name], change: 'SHARE', count: 1, since: at, at, places: {}, placeCount: 0, minutes: { [Math.floor(at / MINUTE)]: 1 }, principal: by, reason, before, value };
@@ -190,14 +191,14 @@ function evictOlderThan(map, maxAge, timeOf) {
 	}
 }
 
-/** Whether an instance came a moment ago. */
+/** Returns whether an instance joined within the last few seconds. */
 export function isNew(id) {
 	return Date.now() - (arrivals.get(id) ?? 0) < HIGHLIGHT_MS;
 }
 
 const isInLastHour = ({ at }) => Date.now() - at < HOUR;
 
-/** The addresses of a service that come and go: {place, count, since, cause}. Who has stayed for long enough is steady again. */
+/** Returns the endpoints of a service whose instances repeatedly leave and rejoin: {place, count, since, cause}. An endpoint is stable again once its instance has stayed registered for long enough. */
 export function flappingEndpoints(service) {
 	const endpoints = [];
 	for (const entry of liveData.byService.get(service) ?? []) {
@@ -224,11 +225,7 @@ function instancesOf(service) {
 	return [...(liveData.services.get(service)?.values() ?? [])];
 }
 
-/**
- * What a service has at its addresses: {place, instance, registered, state, up}. The place is the address with the port,
- * as endpoint() makes it. A suspect is listed, and not registered any more.
- * Only what is up can be relied on: what comes and goes never is, and is listed while it is away, too.
- */
+/** Returns the endpoints of a service: {place, instance, registered, state, up}. The place is the address and port, as returned by endpointOf(). A suspect instance is listed, but is no longer registered. Only an endpoint that is up is reliable. A flapping endpoint is never up, and is listed even while it has no instance. */
 export function endpointsOf(service) {
 	const flappingPlaces = new Set(flappingEndpoints(service).map(({ place }) => place));
 	const listed = instancesOf(service).map((instance) => {
@@ -254,32 +251,32 @@ function endpointState(flappingPlaces, instance, place) {
 	return 'UP';
 }
 
-/** The places of a service that were lost or closed a moment ago. */
+/** Returns the endpoints of a service whose instances were lost or stopped within the last few seconds. */
 export function recentDepartures(service) {
 	return [...departures.values()].filter(({ instance, at }) => instance.name === service && Date.now() - at < HIGHLIGHT_MS)
 		.map(({ instance, at }) => ({ place: endpointOf(instance), instance, at, registered: false, state: 'LEFT', up: false }));
 }
 
-/** The service and the lane of a name such as bikes@anna; null for a normal service. */
+/** Splits a name such as bikes@anna into {service, lane}. Returns null for a name without a lane. */
 export function parseLaneName(name) {
 	const match = /^(?<service>.+)@(?<lane>[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?)$/i.exec(name);
 	return match?.groups ?? null;
 }
 
-/** The names that have instances in a lane, by service: {name, lane}. */
+/** Returns the lanes that have instances, by service: {name, service, lane}. */
 export function lanesByService() {
 	const lanes = [...liveData.services.keys()].sort().filter(parseLaneName).map((name) => ({ name, ...parseLaneName(name) }));
 	return Map.groupBy(lanes, ({ service }) => service);
 }
 
-/** The places of all services that have some, by name. Lanes are left out: their requests go to the normal instances when they fail. */
+/** Returns the endpoints of each service that has any, by name. Omits lanes, because the normal instances take over the requests of a lane that fails. */
 export function endpointsByService() {
 	const names = new Set([...liveData.services.keys(), ...liveData.byService.keys()]);
 	const entries = [...names].filter((name) => !parseLaneName(name)).map((name) => [name, endpointsOf(name)]).filter(([, endpoints]) => endpoints.length > 0);
 	return new Map(entries);
 }
 
-/** The services whose last instance left within the last hour, by name: what is known of the last one. None before the instances are known. */
+/** Returns the services whose last instance left within the last hour, as a map from the name to the activity entry of that departure. The map is empty until the instances are loaded. */
 export function vanishedServices() {
 	const vanished = new Map();
 	if (!liveData.loaded) {
@@ -297,12 +294,12 @@ export function vanishedServices() {
 	return vanished;
 }
 
-/** The line that says that a member, or the quorum, was back after it had gone. */
+/** Returns the activity entry that ends the given outage of a member or of the quorum, if any. */
 export function findRecovery({ change, subject, at }) {
 	return liveData.activity.findLast((entry) => entry.change === change.replace('AWAY', 'BACK') && entry.subject[0] === subject[0] && entry.at > at);
 }
 
-/** How many instances a service had in each minute of the last hour, the oldest first. */
+/** Returns the number of instances of a service for each minute of the last hour, oldest first. */
 export function instanceCountsByMinute(service) {
 	const netChanges = new Map();
 	const joins = new Map();
@@ -323,7 +320,7 @@ export function instanceCountsByMinute(service) {
 	const counts = [];
 	for (let minute = now; minute > now - 60; minute--) {
 		const before = level - (netChanges.get(minute) ?? 0);
-		// Who comes and goes within a minute is in neither of these two numbers.
+		// An instance that joins and leaves within a minute is counted neither at its start nor at its end.
 		let peak = 0;
 		if (isFlapping || (level === 0 && before === 0)) {
 			peak = Math.min(addresses, before + (joins.get(minute) ?? 0));
@@ -334,12 +331,12 @@ export function instanceCountsByMinute(service) {
 	return counts;
 }
 
-/** Where an instance is, or was: its restart has another id and the same address. */
+/** Returns 'address:port' for an instance or an event, or the instance id if there is no address. A restarted instance has a new id, but the same address. */
 export function endpointOf({ address, port, instance, id }) {
 	return address ? address + ':' + port : instance ?? id;
 }
 
-/** What an ended deadlock leaves: locks that others wait for, and whose holder was removed from another queue: {lock, holder, since}. */
+/** Returns the locks that remain blocked after a deadlock was broken: {lock, holder, since}. Such a lock still has waiters, and its holder was removed from another queue. */
 export function locksBlockedAfterDeadlock() {
 	const removed = liveData.activity.filter(({ change, at }) => change === 'REMOVED' && isInLastHour({ at }));
 	const wasHolderRemoved = ({ holder, waitingSince }) => removed.some(({ at, places: owners }) => waitingSince < at && holder in owners);

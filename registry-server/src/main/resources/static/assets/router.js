@@ -1,5 +1,4 @@
-// Every view has an address, behind the '#': #/services/bikesvc?tab=metadata is view 'services',
-// parts ['bikesvc'], query {tab: 'metadata'}.
+// Maps URL fragments to routes. For example, #/services/bikesvc?tab=metadata has the view 'services', the parts ['bikesvc'] and the query {tab: 'metadata'}.
 
 export function parseRoute(hash) {
 	const [path, search = ''] = hash.replace(/^#\/?/, '').split('?');
@@ -7,23 +6,24 @@ export function parseRoute(hash) {
 	return { view: view || 'overview', parts, query: Object.fromEntries(new URLSearchParams(search)) };
 }
 
-/** The address of a view, for href. */
+/** Returns the URL of a view, for use in an href attribute. */
 export function link(view, parts = [], query = {}) {
 	const search = new URLSearchParams(query).toString();
 	const suffix = (search ? '?' + search : '');
 	return '#/' + [view, ...parts].map(encodeURIComponent).join('/') + suffix;
 }
 
-/** Goes to a view. */
+/** Navigates to a view, adding an entry to the browser's history. */
 export function navigateTo(view, parts, query) {
 	location.hash = link(view, parts, query);
 }
 
-/** The same, in the place of the present address: one does not come back to each letter of a search. */
+/** Navigates to a view without adding a history entry, so that the back button does not visit each letter of a search. */
 export function replaceRoute(view, parts, query) {
 	location.replace(link(view, parts, query));
 }
 
+/** Decodes a URL segment. Returns a malformed segment unchanged. */
 function decode(part) {
 	try {
 		return decodeURIComponent(part);

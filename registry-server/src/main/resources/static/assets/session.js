@@ -1,5 +1,4 @@
-// Who one is. Where the server asks for credentials, one signs in at the issuer, or a form takes a key or a token. The tab
-// keeps them.
+// The user's session. If the server requires credentials, the user signs in at the issuer, or enters an API key or a token. The credentials are stored per tab.
 
 import { html, nothing } from './lib.js';
 import { callApi, credentials, onRefusedCredentials, onRenewal } from './api.js';
@@ -34,17 +33,17 @@ const ROLES = ['viewer', 'client', 'operator'];
 const RETRY_MS = 2_000;
 
 let formVisible = false;
-/** What is wrong with the last credentials: a message and its values. */
+/** The error to show in the form, as [message key, values], or null. */
 let errorMessage = null;
 let unreachable = false;
-/** Whether the code of the issuer is being exchanged, which may take some seconds. */
+/** Whether the issuer's authorization code is being exchanged, which may take several seconds. */
 let exchangingCode = false;
-/** How to sign in at the issuer, if there is one. */
+/** The parameters for signing in at the issuer, or null if there is no issuer. */
 let issuer = null;
 let onSignedIn = () => {};
 let onSignedOut = () => {};
 
-/** Finds out who one is; calls back each time that somebody is signed in, and when the server no longer accepts them. */
+/** Identifies the user. Calls signedIn after each sign-in, and signedOut when the server no longer accepts the credentials. */
 export function startSession(signedIn, signedOut) {
 	onSignedIn = signedIn;
 	onSignedOut = signedOut;
@@ -84,7 +83,7 @@ async function reloadCaller() {
 	}
 }
 
-/** Shows the form. */
+/** Shows the sign-in form, and treats the current user as signed out. */
 function showForm() {
 	if (!formVisible || state.caller !== null) {
 		loadIssuer().then((offered) => {
@@ -105,6 +104,7 @@ function showFailure(error) {
 	redraw();
 }
 
+/** Loads the user's principal and role. Retries while the server is unavailable. */
 async function loadCaller() {
 	try {
 		state.caller = await callApi('GET', 'caller');
@@ -127,12 +127,12 @@ async function loadCaller() {
 	}
 }
 
-/** Whether the caller has at least a role: buttons that he may not use are not shown. */
+/** Returns whether the user has at least the given role. Views hide the buttons that the user may not use. */
 export function hasRole(role) {
 	return state.caller !== null && ROLES.indexOf(state.caller.role) >= ROLES.indexOf(role);
 }
 
-/** A character that is not printable ASCII; a browser refuses to send it, and says so to nobody. */
+/** Returns an error message for the first character that is not printable ASCII, or null if there is none. Browsers silently refuse to send such a character. */
 function validateToken(token) {
 	const characters = [...token];
 	const index = characters.findIndex((character) => !/[!-~]/.test(character));
@@ -158,7 +158,7 @@ function signIn(event) {
 	loadCaller();
 }
 
-/** The form, while nobody is signed in. */
+/** Renders the page that is shown while nobody is signed in. */
 export function renderSignInForm() {
 	if (!formVisible) {
 		const waitNote = html`<p class="note">${t('session.wait')}</p>`;
@@ -191,7 +191,7 @@ function renderIssuerButton() {
 			<p>${t('session.or')}</p>`;
 }
 
-/** Who is signed in, and the way out. */
+/** Renders the user's name and role with a sign-out button, if the server requires credentials. */
 export function renderCurrentUser() {
 	const { principal, role, credentials: needsCredentials } = state.caller;
 	if (!needsCredentials) {

@@ -1,33 +1,32 @@
-// Signs in at the company's issuer (OpenID Connect). What belongs to an attempt is kept in this tab until the issuer sends
-// the browser back.
+// Sign-in at the company's OpenID Connect issuer. The state of an attempt is stored in this tab until the issuer redirects back.
 
 import { callApi, credentials } from './api.js';
 
 const ATTEMPT_KEY = 'roster.sign-in';
 const UNCONFIRMED_KEY = 'roster.unconfirmed-sign-out';
 
-/** The address of the console, which the issuer must know. */
+/** Returns the URL of the console, which must be registered at the issuer. */
 const consoleUrl = () => new URL('.', location.href).href;
 
-/** Whether the issuer has sent somebody who may not sign in. It would send the same one again. */
+/** Whether the server rejected the user that the issuer authenticated. Without a login prompt, the issuer would return the same user again. */
 let forceLoginPrompt = false;
 
-/** Asks for the page of the issuer: null if there is none. */
+/** Loads the parameters for signing in at the issuer. Returns null if there is no issuer. */
 export async function loadIssuer() {
 	const offered = await callApi('GET', 'sign-in?page=' + encodeURIComponent(consoleUrl()), { anonymous: true });
 	return offered.issuer === null ? null : offered;
 }
 
-/** Leaves the console for the page of the issuer. */
+/** Stores the secrets of the attempt and the current view, and opens the issuer's sign-in page. */
 export function redirectToIssuer({ location: target, ...secrets }) {
 	sessionStorage.setItem(ATTEMPT_KEY, JSON.stringify({ ...secrets, view: location.hash }));
 	location.assign(forceLoginPrompt ? target + '&prompt=login' : target);
 }
 
-/** Whether the issuer has just sent the browser back. */
+/** Returns whether the issuer has just redirected the browser back to the console. */
 export const isIssuerCallback = () => new URLSearchParams(location.search).has('state');
 
-/** Ends the sign-in if the issuer has just sent the browser back; throws an error with what the issuer says. */
+/** Completes the sign-in if the issuer has just redirected back. Throws if the issuer reports an error. */
 export async function completeSignIn() {
 	const parameters = new URLSearchParams(location.search);
 	if (!isIssuerCallback()) {
@@ -35,7 +34,7 @@ export async function completeSignIn() {
 	}
 	const attempt = JSON.parse(sessionStorage.getItem(ATTEMPT_KEY) ?? 'null');
 	sessionStorage.removeItem(ATTEMPT_KEY);
-	// The code is good for one use, and has no place in the history.
+	// Keep the single-use code out of the browser's history.
 	history.replaceState(null, '', consoleUrl());
 	if (attempt?.view) {
 		location.replace(attempt.view);
@@ -54,14 +53,14 @@ export async function completeSignIn() {
 	credentials.setSession(session);
 }
 
-/** Whether the server did not confirm the last sign-out of this tab. Says it once. */
+/** Returns whether the server failed to confirm this tab's last sign-out, and resets that flag. */
 export function wasSignOutUnconfirmed() {
 	const unconfirmed = sessionStorage.getItem(UNCONFIRMED_KEY) !== null;
 	sessionStorage.removeItem(UNCONFIRMED_KEY);
 	return unconfirmed;
 }
 
-/** Forgets who one was: here, at all servers, and at the issuer. */
+/** Ends the session in this tab, on all servers, and at the issuer. */
 export async function signOut() {
 	const token = credentials.get();
 	const signOutUrl = credentials.clear();

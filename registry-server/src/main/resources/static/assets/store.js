@@ -1,27 +1,27 @@
-// What the page knows. Views are functions of it; whoever changes it calls redraw().
+// The state of the page, from which the views are rendered. Code that changes it must call redraw().
 
 export const state = {
-	/** Where one is: {view, parts, query}, see router.js. */
+	/** The current route: {view, parts, query}. See router.js. */
 	route: null,
-	/** Who one is: {principal, role, credentials}; null until the server has said it. */
+	/** The current user: {principal, role, credentials}, or null until the server has identified the user. */
 	caller: null,
-	/** The stream: 'connecting', 'live' or 'lost', and since when (milliseconds of Date.now()). */
+	/** The status of the stream ('connecting', 'live' or 'lost'), and its start in epoch milliseconds. */
 	connection: { status: 'connecting', since: Date.now() },
 };
 
 let draw = () => {};
 let redrawScheduled = false;
 
-/** Says how the page is drawn; called once. */
+/** Sets the function that draws the page. Called once. */
 export function setRenderer(callback) {
 	draw = callback;
 }
 
-/** Draws the page anew, once for all that changed until the browser's next frame. */
+/** Schedules a redraw. All calls before the browser's next frame result in a single redraw. */
 export function redraw() {
 	if (!redrawScheduled) {
 		redrawScheduled = true;
-		// A page in the background has no frames, and shall be right when it is looked at.
+		// A hidden page gets no animation frames, but must be up to date when it becomes visible.
 		const run = () => {
 			redrawScheduled = false;
 			draw();

@@ -1,4 +1,4 @@
-// Who did what, and why: the audit trail, with filters.
+// The view of the audit trail, which shows who changed what and why.
 
 import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';

@@ -1,4 +1,4 @@
-// The words of the audit trail.
+// Messages for the view of the audit trail.
 
 import { addMessages } from '../i18n.js';
 

@@ -1,17 +1,17 @@
-// Reads what operators did, and what became of leases: the trail of the locks, and the changes at this server.
+// Loads the audit records from two sources: the audit trail of the lock service, and the operators' changes on this server.
 
 import { callApi } from '../api.js';
 import { link } from '../router.js';
 
 const MAX_LOCK_RECORDS = 2_000;
 
-/** Why the trail of the locks cannot be read, if it cannot. */
+/** The error from loading the lock service's audit trail, or null. */
 export let lockAuditError = null;
 let pendingLoad = null;
 let lockRecords = [];
 let changeRecords = [];
 
-/** Reads what is new. Who asks while it is read waits for the same answer, or entries would come twice. */
+/** Loads new records. Concurrent callers share one load, because records would otherwise be added twice. */
 export function loadRecords() {
 	pendingLoad ??= loadBothSources().finally(() => { pendingLoad = null; });
 	return pendingLoad;
@@ -37,7 +37,7 @@ async function loadLocks() {
 	}
 }
 
-/** A waiter that was removed has lost no lock. */
+/** Returns the action to display. A waiter that was forced out has not lost a lock, so it counts as removed. */
 function actionOf({ change, state }) {
 	return (change === 'FORCED' && state === 'WAITING') ? 'REMOVED' : change;
 }
@@ -64,7 +64,7 @@ function fromChange(change) {
 	return { revision, at: Date.parse(at), what: action, area, subject, detail: detail && [detail, values].filter(Boolean).join(': '), href: HREFS[area](change), by, reason, operator: true };
 }
 
-/** All that is known, the latest first. */
+/** Returns all loaded records, newest first. */
 export function allRecords() {
 	return [...lockRecords, ...changeRecords].sort((a, b) => b.at - a.at);
 }

@@ -1,4 +1,4 @@
-// Who calls whom: all services while they are few, and otherwise the neighbours of one.
+// The call graph. Shows all services if there are few, and otherwise the neighbours of one service.
 
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
@@ -7,9 +7,9 @@ import { parseLaneName, liveData, endpointsOf } from '../model.js';
 import { renderGraph, isNarrow, planGraph } from './drawing.js';
 import { callsFrom, callsTo, describeReportGaps, describeCallProblem } from './reports.js';
 
-/** More arrows are hard to follow. */
+/** A graph with more arrows than this is hard to follow. */
 const MAX_DRAWN_CALLS = 24;
-/** So many neighbours are listed before the others are folded. */
+/** The number of neighbours to list before the rest is collapsed. */
 const MAX_LISTED = 6;
 
 const serviceLink = (name) => link('services', [name]);
@@ -43,14 +43,14 @@ function createEdge(call, from = call.caller, to = call.service) {
 	return { from, to, state: call.state, title: t('calls.edge', { ...call, state: describeState(call, 'service') }) };
 }
 
-/** A service that calls itself stands at both ends of that arrow. */
+/** Builds the graph of all calls. A service that calls itself gets a node at each end of that arrow. */
 function fullGraph(names) {
 	const target = ({ caller, service }) => (caller === service) ? '/' + service : service;
 	const selfCallNodes = liveData.calls.all.filter(({ caller, service }) => caller === service).map((call) => createNode(call.service, serviceLink(call.service), target(call)));
 	return { nodes: [...names.map((name) => createNode(name, serviceLink(name))), ...selfCallNodes], edges: liveData.calls.all.map((call) => createEdge(call, call.caller, target(call))) };
 }
 
-/** A service between its callers and what it calls. Of too many, the troubled ones are drawn, and one box stands for the rest. */
+/** Builds the graph of a service between its callers and the services that it calls. If a side has too many, those with problems come first, and a single box represents the rest. */
 function neighbourGraph(name, hrefOf, href) {
 	const maxPerSide = isNarrow() ? 3 : 7;
 	const side = (calls, end) => calls.slice(0, maxPerSide).map((call, i) => {
@@ -68,7 +68,7 @@ function neighbourGraph(name, hrefOf, href) {
 	return { nodes: [{ ...createNode(name, href), centre: true }, ...both.map(({ box }) => box)], edges: both.map(({ arrow }) => arrow) };
 }
 
-/** The service to look at first: the worst failing service, then one in other trouble, and then the one with most callers. */
+/** Returns the service to show first: the worst failing service, otherwise a service with another problem, otherwise the service with the most callers. */
 function defaultCentre(names) {
 	const callers = (name) => liveData.calls.to.get(name) ?? [];
 	const normal = names.filter((name) => !parseLaneName(name)).sort((a, b) => callers(b).length - callers(a).length);
@@ -89,7 +89,7 @@ function renderReportGaps() {
 	return html`<p class="gaps soft">${describeReportGaps()}</p>`;
 }
 
-/** The card of the first page. query.around is the service whose neighbours are shown. */
+/** Renders the call graph for the overview. query.around selects the service whose neighbours are shown. */
 export function renderCallGraph(query) {
 	const names = [...new Set([...liveData.calls.from.keys(), ...liveData.calls.to.keys()])].sort();
 	if (names.length === 0) {
@@ -114,6 +114,7 @@ function renderCentreSelect(query, names, centre) {
 			${repeat(names, (name) => name, renderOption)}</select></label>`;
 }
 
+/** Renders a list of calls. The parameter end is the field to show, 'caller' or 'service'. The last parameter holds message keys. */
 function renderNeighbourList(calls, end, { title, none, count }) {
 	const renderItems = (listedCalls) => html`<ul>${repeat(listedCalls, (call) => call[end], (call) => renderNeighbour(end, count, call))}</ul>`;
 	const listed = calls.slice(0, MAX_LISTED);
@@ -141,7 +142,7 @@ function renderStatePill(end, call) {
 	return html`<span class="pill ${tone}">${describeState(call, end)}</span>`;
 }
 
-/** The card of a service's page. */
+/** Renders the incoming and outgoing calls for the page of a service. */
 export function renderServiceCalls(name) {
 	const graph = neighbourGraph(name, serviceLink);
 	const incoming = renderNeighbourList(callsTo(name), 'caller', { title: 'calls.callers', none: 'calls.nocaller', count: 'calls.instances' });

@@ -6,16 +6,16 @@ import { layout } from './layout.js';
 
 const MARGIN = 4;
 const ARROWHEAD_LENGTH = 8;
-/** A box grows with its name, up to this number of letters. */
+/** A box grows with its name, up to this number of characters. */
 const MAX_NAME_LENGTH = 64;
 /** The borders of a box, and the space above and below its text. */
 const INSET = 12;
-/** A troubled arrow has dashes and a sign besides its colour. */
+/** SVG paths of the signs that mark an arrow with a problem, in addition to its dashes and colour. */
 const SIGNS = { EJECTED: 'M0 -4.5V.5M0 4V4.2', FAILING: 'M-3 -3L3 3M3 -3L-3 3', NO_INSTANCE: 'M-4 0H4' };
 
 export const isNarrow = () => innerWidth <= 640;
 
-/** The width inside a card, as console.css leaves it. */
+/** Returns the inner width of a card, as defined by console.css. */
 function availableWidth() {
 	const padding = (isNarrow() ? 58 : 74);
 	return Math.min(1216, document.documentElement.clientWidth) - padding - 2 * MARGIN;
@@ -54,7 +54,7 @@ function neededHeight(nodes, width) {
 	return height + INSET;
 }
 
-/** A place or an extent as [x, y]. */
+/** Converts a position or size along and across the arrows to [x, y]. */
 const toXY = ({ down }, along, across) => down ? [across, along] : [along, across];
 function toPoint(plan, along, across) {
 	return toXY(plan, MARGIN + along, MARGIN + plan.breadth / 2 + across);
@@ -86,7 +86,7 @@ function renderArrow(plan, { edge, back, steps }) {
 		<path d="M${arrowhead}Z"></path>${renderSign(edge.state, signPosition)}</g>`;
 }
 
-/** Long names often differ only at their ends, so the middle goes. */
+/** Shortens a name by removing its middle, because long names often differ only at their ends. */
 function abbreviate(name, maxLength) {
 	const letters = [...name];
 	const half = Math.floor((maxLength - 1) / 2);
@@ -116,7 +116,7 @@ function renderLegendItem(state) {
 	<svg class="call" data-state=${state} width="46" height="20" aria-hidden="true"><path class="line" d="M0 10H46"></path>${renderSign(state, [23, 10])}</svg> ${t('calls.' + state)}</span>`;
 }
 
-/** Draws a plan. A followed link may leave the drawing, so the drawing takes the keyboard's focus. */
+/** Renders the result of planGraph(). A click focuses the graph itself, because the clicked link may disappear from it. */
 export function renderGraph(plan) {
 	const [width, height] = toXY(plan, plan.depth * (plan.box + plan.gap) - plan.gap + 2 * MARGIN, plan.breadth + 2 * MARGIN);
 	const zIndex = ({ edge }) => (edge.state in SIGNS) ? 1 : 0;

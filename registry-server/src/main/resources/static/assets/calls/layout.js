@@ -3,13 +3,13 @@
 // "Along" is the direction of the arrows, and "across" the direction of a layer. Lengths are pixels.
 
 const GAP = 14;
-/** The room of one arrow at the side of a box. */
+/** The space that each arrow needs at the side of a box. */
 const PORT_SPACING = 12;
 const SWEEPS = ['before', 'after', 'before', 'after', 'before'];
 
 const mean = (numbers) => numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 
-/** The layer of each node, by id. Only an edge that closes a cycle points back. */
+/** Returns the layer of each node, by id. Only an edge that closes a cycle points backwards. */
 function assignLayers(ids, edges) {
 	const order = [];
 	const seen = new Set();
@@ -29,7 +29,7 @@ function assignLayers(ids, edges) {
 		const sourceRanks = sources(id).map((source) => rank.get(source) ?? -1);
 		rank.set(id, 1 + Math.max(-1, ...sourceRanks));
 	}
-	// A node that nobody calls stands next to what it calls.
+	// Place a node without callers directly before the nearest node that it calls.
 	for (const id of roots) {
 		const targetRanks = targets(id).map((target) => rank.get(target));
 		if (targetRanks.length > 0) {
@@ -66,18 +66,18 @@ function reduceCrossings(layers) {
 	}
 }
 
-/** Where a step touches one side of a slot: each has its own place. */
+/** Returns the position at which a step touches one side of a slot. Each step has its own position. */
 function portPosition(slot, side, step) {
 	const steps = slot[side].toSorted((a, b) => a[side].across - b[side].across);
 	return slot.across + (steps.indexOf(step) - (steps.length - 1) / 2) * PORT_SPACING;
 }
 
 /**
- * @param nodes {id}
- * @param edges {from, to}, between different nodes
- * @param size the least breadth of a box
- * @returns depth, the number of layers; breadth; boxes {node, layer, across, size}; and routes {edge, back, steps}, where
- * a step {layer, start, end} leads from one layer to the next
+ * Computes the positions of the boxes and arrows of a graph.
+ * @param nodes the nodes: {id}
+ * @param edges the edges, each between two different nodes: {from, to}
+ * @param size the minimum breadth of a box
+ * @returns depth (the number of layers), breadth, boxes {node, layer, across, size} and routes {edge, back, steps}, where a step {layer, start, end} leads from one layer to the next
  */
 export function layout(nodes, edges, size) {
 	const rank = assignLayers(nodes.map(({ id }) => id), edges);

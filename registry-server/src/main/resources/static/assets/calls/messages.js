@@ -1,4 +1,4 @@
-// The words about who calls whom.
+// Messages for the call graph and the callers' reports.
 
 import { addMessages } from '../i18n.js';
 

@@ -1,4 +1,4 @@
-// What callers report of a service and its instances, in words.
+// Turns the callers' reports about services and instances into text.
 
 import { html, nothing } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
@@ -9,13 +9,13 @@ import './messages.js';
 const STATES = ['NO_INSTANCE', 'FAILING', 'EJECTED', 'WELL'];
 /** The reasons that have a translation. */
 const REASONS = new Map([['no answer', 'calls.silent'], ['no connection', 'calls.unreachable'], ['gRPC errors', 'calls.grpc'], ['no instance', 'calls.NO_INSTANCE'], ['', 'calls.errors']]);
-/** The server lists at most so many applications for a failure or an ejection. */
+/** The maximum number of applications that the server lists for a failure or an ejection. */
 const MAX_APPLICATIONS = 20;
 
 function worstFirst(calls = []) {
 	return calls.toSorted((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state) || b.instances - a.instances);
 }
-/** A report has an IPv6 address in brackets. */
+/** Compares a reported address with an endpoint. Reports enclose an IPv6 address in brackets. */
 const isSameEndpoint = (address, place) => address.replace(/[[\]]/g, '') === place;
 const formatAge = (since) => formatDuration(Date.now() - Date.parse(since));
 /** Joins the names up to the limit, and appends how many were omitted. */
@@ -44,11 +44,12 @@ function messageValues(report) {
 export const callsTo = (service) => worstFirst(liveData.calls.to.get(service));
 export const callsFrom = (service) => worstFirst(liveData.calls.from.get(service));
 
+/** Returns whether most callers have ejected the instance at an endpoint. */
 export function isSick(service, place) {
 	return liveData.calls.ejections.get(service)?.some(({ address, sick }) => sick && isSameEndpoint(address, place));
 }
 
-/** The trouble that only callers see in a service of so many instances, in a few words; null if there is none. */
+/** Returns a short description of a service's problem that only its callers see, or null if there is none. */
 export function describeCallProblem(service, instanceCount) {
 	if (liveData.calls.failures.has(service)) {
 		return t('calls.share', liveData.calls.failures.get(service));
@@ -73,7 +74,7 @@ export function renderFailureNote(service) {
 	return html`<p class="note bad failure">${t('attention.failure', messageValues(failure))}</p>`;
 }
 
-/** What needs attention: {failures, sick, cutOff, failing, missing}, each with the values of its text. A lane never does. */
+/** Returns the reported problems that need attention: {failures, sick, cutOff, failing, missing}. Each item has the values for its message. Lanes never need attention. */
 export function callFindings() {
 	const outsideLanes = (byService) => [...byService].filter(([name]) => !parseLaneName(name)).flatMap(([, reports]) => reports);
 	const servicesWithCallState = (wanted) => {
@@ -92,7 +93,7 @@ export function callFindings() {
 	};
 }
 
-/** What its callers see of an instance, beside its status. */
+/** Renders what callers report about an instance, for display beside its status. */
 export function renderCallerReports(service, { place, up }) {
 	const ejection = liveData.calls.ejections.get(service)?.find(({ address }) => isSameEndpoint(address, place));
 	const cut = liveData.calls.cutOff.get(service)?.find(({ instance }) => isSameEndpoint(instance, place));
@@ -117,7 +118,7 @@ function renderEjection(ejection) {
 	return html`<span class="pill ${tone}">${t('calls.ejected', ejection)}</span><small>${t('calls.why', messageValues(ejection))}</small>`;
 }
 
-/** Says what the reports lack; empty if they are complete. */
+/** Describes what the reports lack. Returns an empty string if they are complete. */
 export function describeReportGaps() {
 	const { unknown, truncated } = liveData.calls;
 	const sentences = [];
@@ -130,7 +131,7 @@ export function describeReportGaps() {
 	return sentences.join(' ');
 }
 
-/** Says whose requests fail without a service. */
+/** Returns a sentence that names the callers whose requests would fail without the service. */
 export function describeCallers(service) {
 	const callers = callsTo(service).map((call) => t('calls.caller', call));
 	if (callers.length === 0) {

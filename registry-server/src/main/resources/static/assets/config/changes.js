@@ -1,4 +1,4 @@
-// Writes and deletes properties; each asks first, and goes by the version that was seen.
+// Dialogs that write and delete properties. Each change is conditional on the version that the user saw.
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
@@ -10,7 +10,7 @@ import { renderDiff } from '../shared/diff.js';
 import { principalName } from '../shared/author.js';
 
 const propertyPath = (application, key) => apiPath`config/${application}/${key}`;
-/** Another program than Roster leaves no name. */
+/** Returns the display name of a value's author. Programs other than Roster record no author. */
 export const writerName = ({ by }) => (by === null) ? t('config.other') : principalName(by);
 const ifMatch = (version) => ({ 'If-Match': '"' + version + '"' });
 const IF_ABSENT = { 'If-None-Match': '*' };
@@ -57,6 +57,7 @@ function describeEdit(application, key, edit) {
 	return t('config.deleted');
 }
 
+/** Writes the edited value. On a version conflict, stores the current property in edit.now (null if it was deleted) and rethrows the error. */
 async function write(edit, body, onChanged) {
 	const { application, key, base } = edit;
 	try {
@@ -72,6 +73,7 @@ async function write(edit, body, onChanged) {
 	onChanged();
 }
 
+/** Renders a concurrent change, with a button that makes it the base version of the edit. */
 function renderConflict(edit) {
 	const { base, now } = edit;
 	const acceptAsBase = () => { edit.base = now; edit.now = undefined; redraw(); };
@@ -97,7 +99,7 @@ export function askRemove(application, key, { version }, onChanged) {
 	});
 }
 
-/** Asks whether an old value is to be written again, over the current one. */
+/** Asks for confirmation, and then writes an old value over the current one. */
 export function askRollBack(application, key, old, current, onChanged) {
 	openDialog({
 		title: t('config.back.title', { key }), text: t('config.back.text', { at: formatTime(old.at) }), confirm: t('config.back.confirm'),

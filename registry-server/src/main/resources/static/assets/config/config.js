@@ -1,4 +1,4 @@
-// The configuration of applications: their properties, who wrote them when, and what they were before.
+// The configuration view: the properties of each application, with their authors and history.
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
@@ -14,9 +14,9 @@ import { renderValues } from './values.js';
 import { renderAnonymousNote } from '../shared/author.js';
 import './messages.js';
 
-/** The stream tells what is changed through this server; this is for the rest. */
+/** The stream reports changes made through this server. Polling detects all others. */
 const POLL_INTERVAL_MS = 5_000;
-/** Many properties may be written at once. */
+/** Delay that combines the events of many simultaneous writes into one reload. */
 const RELOAD_DELAY_MS = 200;
 
 let applications = null;
@@ -27,7 +27,7 @@ let pollTimer = null;
 let reloadTimer = null;
 let latestRequestId = 0;
 
-/** Asks the server; only the answer to the last question counts. */
+/** Loads the data for the current route. Ignores the response if a newer request has been sent. */
 async function load() {
 	const requestId = ++latestRequestId;
 	const [application, key] = state.route.parts;
@@ -53,7 +53,7 @@ async function load() {
 		error = failure;
 	}
 	redraw();
-	// The history is below all properties.
+	// Scroll to the history, which is below all the properties.
 	if (key && keyChanged) {
 		requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('versions')?.scrollIntoView({ block: 'nearest' })));
 	}
@@ -77,12 +77,13 @@ export function leave() {
 }
 
 export function onEvent(event) {
-	// The path of what changed may hold for all that is shown: the list of applications counts properties.
+	// A change at any path may affect the page, because the list of applications shows property counts.
 	if (event === 'config' && state.route.view === 'config') {
 		reloadTimer ??= setTimeout(() => { reloadTimer = null; load(); }, RELOAD_DELAY_MS);
 	}
 }
 
+/** Describes which applications and profile a configuration name applies to. Returns an empty string for a plain application name. */
 function describeScope(name) {
 	const [application, profile] = name.split(',');
 	if (name === 'application') {

@@ -1,4 +1,4 @@
-// The versions of a property, and what differs between two of them.
+// The history of a property, and the comparison of two of its versions.
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
@@ -7,7 +7,7 @@ import { navigateTo } from '../router.js';
 import { renderDiff } from '../shared/diff.js';
 import { askRollBack, writerName } from './changes.js';
 
-/** Who wrote a value, and why. */
+/** Renders the author of a value and the reason for the change. */
 export const renderWriter = (entry) => html`${writerName(entry)}${renderReason(entry)}`;
 
 function renderReason(entry) {

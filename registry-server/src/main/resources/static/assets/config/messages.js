@@ -1,4 +1,4 @@
-// The words of the view of the configuration.
+// Messages for the configuration view.
 
 import { addMessages } from '../i18n.js';
 

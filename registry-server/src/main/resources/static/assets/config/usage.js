@@ -1,4 +1,4 @@
-// Which running instances use a value, and why others do not.
+// Shows which running instances use a value, and why others do not.
 
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
@@ -11,7 +11,7 @@ const TONES = {
 
 export const STATES = Object.keys(TONES);
 
-/** A newer server may report a state that this console does not know. */
+/** Maps a state that only a newer server knows to UNKNOWN. */
 const normalizeState = (state) => STATES.includes(state) ? state : 'UNKNOWN';
 
 function describeCount({ state, count }, total) {
@@ -82,6 +82,7 @@ export function renderKeptValues({ application, deleted = {} }) {
 	return repeat(Object.keys(deleted), (key) => key, (key) => renderKeptValue(application, key, deleted[key]));
 }
 
+/** Renders a note if no running instance imports the configuration, suggesting a similar name if there is one. */
 export function renderUnusedNote({ application, instances, nearest }) {
 	if (instances !== 0) {
 		return nothing;

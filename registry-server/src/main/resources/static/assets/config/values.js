@@ -22,6 +22,7 @@ const KEY_COLLATOR = new Intl.Collator('en', { numeric: true });
 /** The filter and the open rows. They last until the user selects another application. */
 let viewState = null;
 
+/** Returns the sort position of a property's worst state. Problems have the lowest positions. */
 function rank({ usage }) {
 	const index = PROBLEMS.indexOf(worstState(usage));
 	return (index >= 0) ? index : PROBLEMS.length;
@@ -143,7 +144,7 @@ function renderTable(application, found, onChanged) {
 	</table>`;
 }
 
-/** Shows the values of an application. Calls done after the user has changed a value. */
+/** Renders the values of an application. Calls onChanged after the user has changed a value. */
 export function renderValues({ application, properties }, onChanged) {
 	if (viewState?.application !== application) {
 		viewState = { application, words: '', state: '', open: new Set() };

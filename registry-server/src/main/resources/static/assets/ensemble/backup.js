@@ -1,4 +1,4 @@
-// Saves all znodes in a file, and brings them back.
+// Downloads a backup of all znodes, and restores such a backup.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t, formatTime } from '../i18n.js';
@@ -30,7 +30,7 @@ addMessages({
 
 const MAX_LISTED_PATHS = 10;
 
-/** Milliseconds for a large backup. */
+/** A timeout that is long enough for a large backup. */
 const RESTORE_TIMEOUT_MS = 600_000;
 
 let saving = false;
@@ -61,13 +61,14 @@ function restore(file, dryRun, reason = '') {
 	return callApi('POST', 'ensemble/restore?' + new URLSearchParams({ dryRun, reason }), { file });
 }
 
+/** Asks for a backup file, and previews its restoration in a dry run. */
 function askFile() {
 	openDialog({
 		title: t('backup.which'), text: t('backup.first'), confirm: t('backup.look'), wait: RESTORE_TIMEOUT_MS,
 		content: html`<label>${t('backup.file')} <input name="file" type="file" required></label>`,
 		action: async ({ file }) => {
 			const plan = await restore(file, true);
-			// The next question comes when this one has gone.
+			// Open the next dialog after this one has closed.
 			setTimeout(() => askRestore(file, plan));
 		},
 	});
@@ -108,7 +109,7 @@ function renderPath(outcome, reasons, path) {
 	return html`<li>${path}${suffix}</li>`;
 }
 
-/** For operators alone: a backup has what others may not see. */
+/** Renders the backup card, for operators only: a backup contains data that other roles may not see. */
 export function renderBackupCard() {
 	if (!hasRole('operator')) {
 		return nothing;

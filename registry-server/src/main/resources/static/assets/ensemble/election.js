@@ -1,5 +1,4 @@
-// The rule of ZooKeeper's elections, step by step: the greatest epoch, then the greatest zxid, then the greatest id,
-// by a strict majority. Who wins in a simulation is said by the server; this shows the way to it.
+// Explains ZooKeeper's election rule step by step: given a strict majority, the greatest epoch wins, then the greatest zxid, then the greatest id. The server determines the winner of a simulation; this module only shows the steps.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, currentLanguage, t } from '../i18n.js';
@@ -28,7 +27,7 @@ addMessages({
 
 const CRITERIA = ['epoch', 'zxid', 'id'];
 
-/** What the rule makes of candidates {id, epoch, zxid}: whether there is a quorum, each round, and who is left. */
+/** Applies the election rule to candidates {id, epoch, zxid}. Returns {majority, quorum, rounds, winner}. Each round has its criterion (by), the best value, the ids that remain (stay), and whether all candidates remain. */
 export function decideElection(voterCount, candidates) {
 	const majority = Math.floor(voterCount / 2) + 1;
 	const rounds = [];
@@ -50,12 +49,12 @@ export function decideElection(voterCount, candidates) {
 const joinMembers = (ids) => ids.map((id) => t('election.m', { id })).join(t('list.and'));
 const formatCriterion = (by, value) => (by === 'zxid') ? parseZxid(value).hex : String(value);
 
-/** Why somebody won, in few words. */
+/** Returns a short explanation of why the winner was elected. */
 export function describeWinReason({ rounds }) {
 	return t('election.why.' + (rounds.at(-1)?.by ?? 'alone'));
 }
 
-/** The story as a list of steps. */
+/** Renders an election as a list of steps. */
 export function renderElectionSteps(voterCount, candidates, { winner, epoch }) {
 	const { majority, quorum, rounds } = decideElection(voterCount, candidates);
 	const quorumKey = quorum ? 'election.quorum' : 'election.noquorum';
@@ -81,11 +80,12 @@ function renderRound({ by, best, stay, all }) {
 	return html`<li>${t('election.by' + by + suffix, values)}</li>`;
 }
 
+/** Replaces the last comma of an English list with 'and'. */
 function withFinalAnd(text) {
 	return (currentLanguage() === 'en') ? text.replace(/, ([^,]*)$/, ' and $1') : text;
 }
 
-/** Who stood with what; the cell that put one out says so. */
+/** Renders the table of candidates, marking the value that eliminated each loser. */
 export function renderCandidates(voterCount, candidates, winner) {
 	const reported = candidates.filter((candidate) => candidate.epoch !== null && candidate.zxid !== null);
 	const { rounds } = decideElection(voterCount, reported);

@@ -1,4 +1,4 @@
-// The ensemble: its members, the elections seen, elections to be thought through, and its settings.
+// The ensemble view: members, observed elections, the election simulator, and settings.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, currentLanguage, t, formatTime } from '../i18n.js';
@@ -27,11 +27,11 @@ addMessages({
 	},
 });
 
-/** An election is noticed so long after its leader stopped, or so much earlier than that. */
+/** How long after, or before, the leader's failure an election may be noticed and still be attributed to that failure. */
 const MAX_ELECTION_LAG_MS = 120_000;
 const MAX_ELECTION_LEAD_MS = 10_000;
 
-/** Milliseconds from one question to the next where the stream does not tell. */
+/** The polling interval for data that the stream does not deliver. */
 const POLL_INTERVAL_MS = 2_000;
 
 const MAX_EVENTS = 20;
@@ -40,7 +40,7 @@ const TABS = ['members', 'elections', 'simulator', 'configuration'];
 let ensemble = null;
 let elections = null;
 let configuration = null;
-/** What could not be read last, and why: {where, failure}. */
+/** The path and the error of the last failed request: {where, failure}. */
 let error = null;
 let lastStreamedAt = 0;
 let timer = null;
@@ -58,7 +58,7 @@ async function load(path, onLoaded) {
 	redraw();
 }
 
-/** Asks again until there is an answer, as long as somebody looks. */
+/** Loads the settings, retrying until they arrive or the user leaves their tab. */
 async function loadSettings() {
 	await load('ensemble/configuration', (body) => { configuration = body; });
 	if (!configuration && state.route.view === 'ensemble' && state.route.parts[0] === 'configuration') {
@@ -100,13 +100,13 @@ export function onEvent(event, data) {
 	else if (event === 'elections') {
 		elections = data;
 	}
-	// These come only when something has changed: whoever tells the state of the stream tells them too.
+	// Ensemble events are sent only on a change. A stream that sends state events would deliver those as well.
 	if (['ensemble', 'state'].includes(event)) {
 		lastStreamedAt = Date.now();
 	}
 }
 
-/** What the failure of further members would mean. Without a quorum, what has stopped working. */
+/** Describes how many more members may fail or, without a quorum, what has stopped working. */
 function describeFaultTolerance({ serving, unknown, needed }) {
 	if (ensemble.quorum === false) {
 		return t('ensemble.readonly');
@@ -140,7 +140,7 @@ function describeObservers(observers) {
 	return t('ensemble.observers', { there: observers.filter(isResponding).length, count: observers.length });
 }
 
-/** Why there was an election: what became of the leader before. */
+/** Renders the cause of an election, that is, what happened to the previous leader. */
 function renderCause({ before, winner, at }) {
 	const { leader } = before;
 	const noticed = Date.parse(at);
@@ -208,6 +208,7 @@ function renderElectionItem(openEpoch, election) {
 	return html`<a href=${link('ensemble', ['elections', election.epoch])}>${t('story.title', election)}</a> <small>${t('story.at', { at: formatTime(election.at) })}</small>`;
 }
 
+/** Renders a warning about members without settings. The problem is 'roleless' for members that respond without a role, and 'unreachable' for members that do not respond. */
 function renderMissingSettings(problem) {
 	const problemOf = (member) => isResponding(member) ? 'roleless' : 'unreachable';
 	const names = (ensemble?.members ?? []).filter((member) => member.role === 'unreachable' && problemOf(member) === problem).map(memberLabel);

@@ -1,15 +1,16 @@
-// The settings that the members go by, what they mean, and what is unsound in them.
+// The settings of the members, with explanations and warnings.
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
 import { memberLabel } from '../shared/members.js';
 
-// The server says it in English; what is known here by its name is said in one's own language.
+/** Returns the message for a key, or the server's English text if the console has no such message. */
 function translateOr(key, fallback, values) {
 	const text = t(key, values);
 	return (text === key) ? fallback : text;
 }
 
+/** Renders the warnings, merging those with the same text. */
 function renderWarnings(warnings) {
 	const merged = new Map();
 	for (const warning of warnings) {
@@ -43,6 +44,7 @@ function renderValue({ value, effective }) {
 	return html`<code>${value}</code>${suffix}`;
 }
 
+/** Renders a single value if all members agree, and otherwise the value of each member. */
 function renderValues(entries) {
 	const reported = entries.filter((entry) => entry.value !== null);
 	const alike = new Set(reported.map((entry) => entry.value)).size <= 1;

@@ -1,4 +1,4 @@
-// An election to be thought through: who would win, and why.
+// The election simulator, which shows who would win an election and why.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
@@ -52,7 +52,7 @@ function copyMembers(all) {
 	return all.map((member) => ({ ...member }));
 }
 
-// 1:0:0x8 is a member with its epoch and zxid, 1:0:0x8:out one that does not take part.
+// Encodes members for the URL as id:epoch:zxid, such as 1:0:0x8. The suffix :out marks a member that does not take part.
 const formatMembers = (all) => all.map(formatMember).join(',');
 
 function formatMember({ id, epoch, zxid, part }) {
@@ -67,7 +67,7 @@ function parseMembers(text) {
 	});
 }
 
-/** Takes up what the address says, and asks the server for it. */
+/** Reads the members or the preset from the URL's query, and schedules a simulation. */
 export function enterSimulator({ example, members: encodedMembers }) {
 	if (encodedMembers !== undefined) {
 		preset = null;
@@ -83,7 +83,7 @@ export function enterSimulator({ example, members: encodedMembers }) {
 	timer = setTimeout(simulate, DEBOUNCE_MS);
 }
 
-/** Asks the server; only the answer to the last question counts. */
+/** Runs the simulation on the server. Ignores the response if a newer request has been sent. */
 async function simulate() {
 	const requestId = ++latestRequestId;
 	const candidates = members.filter((member) => member.part).map(({ id, epoch, zxid }) => ({ id, epoch: /^\d{1,15}$/.test(epoch) ? Number(epoch) : epoch, zxid }));
@@ -102,7 +102,7 @@ async function simulate() {
 	redraw();
 }
 
-// What was set stands in the address, and comes back from there.
+/** Runs a function that changes the members, and stores them in the URL. enterSimulator() then reads them back. */
 function applyEdit(change) {
 	preset = null;
 	change();

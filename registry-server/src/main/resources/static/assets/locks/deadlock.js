@@ -1,4 +1,4 @@
-// A deadlock as a ring: an owner, the lock that he waits for, the owner who is in front of him.
+// Draws a deadlock as a ring. Each arrow leads from a waiting owner to an owner ahead of it in a lock's queue.
 
 import { html, nothing, svg } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
@@ -25,7 +25,7 @@ function renderWaitArrows({ owner, lock, for: others }, owners) {
 		const [x2, y2] = pointOnRing(owners.indexOf(other), owners.length, 120);
 		const [dx, dy] = [x2 - x1, y2 - y1];
 		const length = Math.hypot(dx, dy) || 1;
-		// To the side, so that two who wait for each other have two arrows.
+		// Bend the arrow sideways, so that two owners that wait for each other have separate arrows.
 		const [offsetX, offsetY] = [-dy / length * 40, dx / length * 40];
 		const [controlX, controlY] = [(x1 + x2) / 2 + 2 * offsetX, (y1 + y2) / 2 + 2 * offsetY];
 		const [labelX, labelY] = [(x1 + x2) / 2 + 1.4 * offsetX, (y1 + y2) / 2 + 1.4 * offsetY];
@@ -48,7 +48,7 @@ function renderRing({ owners, waits }) {
 		${circles}</svg>`;
 }
 
-/** The place is looked up when it is removed: it may have moved, or be gone. */
+/** Removes an owner from a lock's 'holders' or 'waiters'. Reads the queue first, because the entry may have moved or disappeared. Throws if the owner is gone or ambiguous. */
 async function removeOwner(list, owner, lock, reason) {
 	const queue = await callApi('GET', apiPath`lock-service/locks/${lock}`);
 	const entries = (queue)[list].filter((entry) => entry.owner === owner);
@@ -61,7 +61,7 @@ async function removeOwner(list, owner, lock, reason) {
 	return removeFromQueue(lock, entries[0], reason);
 }
 
-/** What an ended deadlock leaves behind, with the way out. */
+/** Renders the locks that remain blocked after a deadlock was broken, each with a button to take the lock away. */
 export function renderBlockedLocks() {
 	return locksBlockedAfterDeadlock().map(renderBlockedLock);
 }

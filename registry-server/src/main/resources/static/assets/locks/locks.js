@@ -1,4 +1,4 @@
-// The locks, and one of them as a queue.
+// The locks view: the list of locks, and the queue of a single lock.
 
 import { html, nothing, repeat } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
@@ -18,12 +18,13 @@ const POLL_INTERVAL_MS = 5_000;
 
 export const paged = true;
 
-/** {available, trouble, reason} once it has been told, and the locks by name: of very many, those with the longest waits. */
+/** The status of the lock service: {available, trouble, reason}, or null until received. */
 let lockService = null;
+/** The locks by name. If there are very many, only those with the longest waits. */
 let locks = new Map();
 let counts = { locks: 0 };
 let deadlocks = [];
-/** The queue that is looked at, as it was read last, and why it could not be. */
+/** The most recently loaded queue, and the error if loading failed. */
 let queue = null;
 let error = null;
 let loading = false;
@@ -66,7 +67,7 @@ export function enter(route) {
 		error = null;
 	}
 	clearInterval(timer);
-	// Renewals move no queue, but the end of a lease.
+	// Poll, because a renewal changes the expiry of a lease without changing the queue.
 	timer = setInterval(loadQueue, POLL_INTERVAL_MS);
 	searchOwners(route.query.q ?? '');
 	loadQueue();
@@ -77,7 +78,7 @@ export function leave() {
 	searchOwners('');
 }
 
-/** One at a time: what changes while it is read is read again. No more of it than is shown: a queue may have thousands. */
+/** Loads the selected queue. Only one request runs at a time; a call during a request causes another load afterwards. Requests only the visible entries, because a queue may have thousands. */
 async function loadQueue() {
 	const name = selectedLockName();
 	if (name === undefined || lockService?.available !== true) {
@@ -117,7 +118,7 @@ function renderHolder({ holders, holder: name }) {
 
 const age = (since) => since ? Date.now() - since : 0;
 
-/** Where the owner stands that is searched for, if the row does not say it. */
+/** Renders the queue position of the owner that matches the search, unless the row already shows that owner as the holder. */
 function renderMatchedOwner({ name, holder }) {
 	const { owner, place } = matchedOwner(name) ?? {};
 	if (owner && owner !== holder) {
@@ -146,7 +147,7 @@ const COLUMNS = ['name', 'holder', 'held', 'waiting', 'oldest', 'kind'];
 
 const taskCount = () => counts.tasks ?? 0;
 
-/** The locks and tasks that match a search. */
+/** Returns the locks and tasks that match a search. */
 function findMatches(searchText) {
 	const needsServerResults = (searchText && counts.locks + taskCount() > locks.size);
 	const all = needsServerResults ? new Map([...foundLocks(), ...locks]) : locks;
@@ -243,7 +244,7 @@ function renderTaskWaiters(loadedQueue) {
 }
 
 export function view(route) {
-	// Who searches wants to see what is found.
+	// During a search, the results come before the deadlocks.
 	const { q = '' } = route.query;
 	const title = html`<h1>${t('view.locks')}</h1>`;
 	if (lockService === null) {

@@ -1,4 +1,4 @@
-// The words of the locks.
+// Messages for the locks view.
 
 import { addMessages } from '../i18n.js';
 

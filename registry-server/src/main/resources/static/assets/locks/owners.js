@@ -1,4 +1,4 @@
-// Finds locks by their names, and by the owners who hold them or wait for them. Only the lock service knows all.
+// Searches for locks by name, or by an owner that holds or waits for them. The lock service runs the search, because only it knows all locks and owners.
 
 import { callApi } from '../api.js';
 import { redraw } from '../store.js';
@@ -7,15 +7,15 @@ const DEBOUNCE_MS = 250;
 const POLL_INTERVAL_MS = 2_000;
 
 let searchText = '';
-/** By lock, the owner that was found and his place among the waiters: {owner, place}; a holder has none of these places. */
+/** The matching owner of each lock: {owner, place}. The place counts waiters from 1, and is 0 or less for a holder. */
 let ownersByLock = new Map();
-/** The locks that were found, by name, and how many there are in all. */
+/** The matching locks by name, followed by the total numbers of matches. */
 let locksByName = new Map();
 let count = 0;
 let taskCount = 0;
 let timer = null;
 
-/** Searches for a part of a name until another one is wanted; '' ends it. */
+/** Searches for a part of a name, and repeats the search until the text changes. An empty text stops the search. */
 export function searchOwners(text) {
 	if (text !== searchText) {
 		searchText = text;
@@ -30,7 +30,7 @@ export function searchOwners(text) {
 
 async function runSearch() {
 	const text = searchText;
-	// Without an answer the locks are found by their names alone.
+	// If the request fails, the view still matches the locks by name.
 	const path = 'lock-service/locks?search=' + encodeURIComponent(text);
 	const { locks, all } = await callApi('GET', path).catch(() => ({ locks: [] }));
 	if (text === searchText) {
@@ -45,17 +45,17 @@ async function runSearch() {
 	}
 }
 
-/** Whether an owner of that name stands in the queue of a lock. */
+/** Returns whether the lock service's search has found the lock, by its name or by an owner in its queue. */
 export const hasOwner = (lock) => ownersByLock.has(lock);
 
-/** Where that owner stands. */
+/** Returns the matching owner of a lock with its queue position, if any: {owner, place}. */
 export const matchedOwner = (lock) => ownersByLock.get(lock);
 
-/** The locks that were found, as the console's stream tells them. */
+/** Returns the matching locks by name, in the format of the console's stream. */
 export const foundLocks = () => locksByName;
 
-/** How many there are: more than were found, if they are very many. */
+/** Returns the total number of matching locks, which exceeds the number listed if there are very many. */
 export const foundCount = () => count;
 
-/** The number of scheduled tasks that match. They do not count as locks. */
+/** Returns the number of matching scheduled tasks. They do not count as locks. */
 export const foundTaskCount = () => taskCount;

@@ -1,4 +1,4 @@
-// One lock drawn as what it is: those who hold it, and those who wait, in order.
+// Renders the queue of one lock: its holders, and its waiters in order.
 
 import { html, nothing, repeat } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
@@ -10,7 +10,7 @@ import './messages.js';
 
 const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
-/** '1m30s' in milliseconds. */
+/** Converts a duration such as '1m30s' to milliseconds. */
 function parseDuration(text) {
 	let ms = 0;
 	for (const [, count, unit] of text.matchAll(/(\d+)(ms|s|m|h)/g)) {
@@ -34,7 +34,7 @@ function renderLease(queue, entry) {
 	return html`<span class="lease ${level}"><i style="width: ${percent}%"></i></span> <small>${text}</small>`;
 }
 
-/** Asks for a reason, and ends a place with it. */
+/** Renders a button that ends a queue entry. The button asks for a reason, and passes it to the action. The key is the prefix of the dialog's message keys. */
 export function renderEndButton(key, values, action, text = t(key + '.text', values)) {
 	const confirmAction = () => openDialog({
 		title: t(key + '.title', values), text, confirm: t(key + '.do'), danger: true,
@@ -44,7 +44,7 @@ export function renderEndButton(key, values, action, text = t(key + '.text', val
 	return html`<button class="small harm" @click=${confirmAction}>${t(key + '.do')}</button>`;
 }
 
-/** Takes a place out of its queue. */
+/** Removes a holder or waiter from the queue of a lock. */
 export function removeFromQueue(name, entry, reason) {
 	return callApi('DELETE', (entryPath(name, entry))
 		+ '?reason=' + encodeURIComponent(reason));
@@ -146,12 +146,12 @@ function renderListElement(tag, rows) {
 }
 
 /**
- * The queue, with as many places as are shown at once.
- * @param counts how many holders and waiters there are in all, where it is known
+ * Renders the holders and the waiters of a lock, each up to the limit.
+ * @param counts the total numbers of holders and waiters, if known
  */
 export function renderQueueCard(queue, counts, limit, onShowMore) {
 	const { holders, permits, kind } = queue;
-	// Only so many are read: those that were not are known by their number.
+	// Entries beyond the limit are not loaded, so a full list takes its total from the counts.
 	const totalOf = (name) => {
 		if (queue[name].length < limit) {
 			return queue[name].length;
@@ -177,8 +177,8 @@ function renderHolders(queue, limit, holders, held) {
 }
 
 /**
- * The waiters of a queue.
- * @param more shows more places, if there are any
+ * Renders the waiters of a queue.
+ * @param onShowMore the callback that shows more entries, if there are any
  */
 export function renderWaitersCard(queue, waiting, limit, onShowMore) {
 	return html`<section class="card" aria-labelledby="waiters"><h2 id="waiters">${t('queue.waiters')} <small>${waiting}</small></h2>

@@ -7,7 +7,7 @@ import { hasRole } from '../session.js';
 import { renderEndButton, removeFromQueue } from './queue.js';
 import './messages.js';
 
-/** The end of the lock's name, which distinguishes tasks with the same name. */
+/** Returns the suffix of a lock's name, which distinguishes tasks with the same name. */
 const hashOf = (lock) => lock.slice(lock.lastIndexOf(':') + 1);
 
 function renderRow({ name, task }) {
@@ -16,9 +16,9 @@ function renderRow({ name, task }) {
 }
 
 /**
- * The list of tasks.
+ * Renders the list of tasks.
  * @param tasks the locks that store claims
- * @param count the number of all tasks, including those that a long list omits
+ * @param count the total number of tasks, including those that a long list omits
  */
 export function renderTasksCard(tasks, count) {
 	if (tasks.length === 0 && count === 0) {
@@ -52,7 +52,7 @@ function renderClaim(queue, entry) {
 		<div class="actions">${hasRole('operator') && entry.node ? removeButton : nothing}</div></li>`;
 }
 
-/** The claims of one task. */
+/** Renders the claims of one task. */
 export function renderClaimsCard(queue) {
 	return html`<section class="card tasks" aria-labelledby="claims"><h2 id="claims">${t('claim.title')}</h2>
 		<p class="soft">${t('claim.text')}</p>

@@ -1,4 +1,4 @@
-// A wait as a bar. The longest wait on the page fills its bar.
+// Renders a waiting time as a bar. The longest wait on the page fills its bar.
 
 import { html } from '../lib.js';
 

@@ -1,4 +1,4 @@
-// What somebody should look at, found in what is known; the worst first. Things that are alike are one line.
+// Finds the problems that need an operator's attention. Similar problems are combined into one line.
 
 import { callApi } from '../api.js';
 import { addMessages, formatDuration, t, formatTime } from '../i18n.js';
@@ -51,15 +51,15 @@ addMessages({
 
 const HOUR = 3_600_000;
 const LONG_WAIT_MS = 60_000;
-/** So many holders of locks have a line of their own. */
+/** The number of lock holders that get a line of their own. */
 const MAX_SEPARATE_HOLDERS = 3;
-/** So many failing services have a line of their own. */
+/** The number of failing services that get a line of their own. */
 const MAX_SEPARATE_FAILURES = 3;
 
-/** What the server warns of, in English. Only operators may read it. */
+/** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
 
-/** Asks the server what is open. Without an answer, the last one stays. */
+/** Loads the warnings about unprotected access. Keeps the previous warnings if the request fails. */
 export async function loadAccessWarnings() {
 	try {
 		if (hasRole('operator')) {
@@ -75,7 +75,7 @@ export async function loadAccessWarnings() {
 	}
 }
 
-/** One line for all things of a sort, {name, href} and what the text needs; none for no thing. */
+/** Combines items of one kind into a single problem. Returns an array with that problem, or an empty array if there are no items. Each item has a name, an href, and the values for its message. */
 function summarize(tone, kind, items, moreHref) {
 	if (items.length === 0) {
 		return [];
@@ -87,13 +87,13 @@ function summarize(tone, kind, items, moreHref) {
 	return [{ kind, tone, text, items, moreHref }];
 }
 
-/** All of it, the worst first: {sort, tone, text, href}, or {sort, tone, text, things, all} where all leads to the rest. */
+/** Returns all problems, worst first. A single problem is {kind, tone, text, href}. A combined problem is {kind, tone, text, items, moreHref}, where moreHref links to the full list. */
 export function findProblems() {
 	const found = [...ensembleProblems(), ...serviceProblems(), ...callProblems(), ...reserveProblems(), ...importProblems(), ...lockProblems(), ...configurationProblems(), ...accessProblems()];
 	return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
 }
 
-/** The server names only the first of many refused values. */
+/** Returns the problem of refused values. Uses the server's count, because the server lists only the first of many values. */
 function configurationProblems() {
 	const { count, properties } = liveData.refusals;
 	const items = properties.map((property) => ({ name: t(property.deleted ? 'attention.deletion' : 'attention.value', property), instances: property.instances, reason: property.reason ?? t('author.noreason'), href: link('config', [property.application]) }));
@@ -138,7 +138,7 @@ function ensembleProblems() {
 	const { all } = countVoters(members);
 	const ended = liveData.activity.find((entry) => entry.change === 'QUORUM_BACK' && Date.now() - entry.at < HOUR);
 	const began = ended && liveData.activity.find((entry) => entry.change === 'QUORUM_AWAY' && entry.since <= ended.at);
-	// A notice needs no attention. The view of the ensemble shows it.
+	// A finding without a tone is only a notice, which the ensemble view shows.
 	const found = ensembleFindings(liveData.ensemble).filter(({ tone }) => tone).map(({ key, tone, detail, action }) => ({ kind: key, tone, text: detail + ' ' + action, href: link('ensemble') }));
 	const problems = [...found, ...staleData];
 	if (quorum && began) {
@@ -174,7 +174,7 @@ function lockProblems() {
 		...blockingHolders().slice(0, MAX_SEPARATE_HOLDERS).flatMap((holder) => summarize('warn', 'wait', [holder])), ...summarize('warn', 'wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks'))];
 }
 
-/** Who keeps others waiting, the longest wait first. The locks of a deadlock are told with the deadlock. */
+/** Returns the holders that keep others waiting, longest wait first. Omits the locks of a deadlock, which is reported separately. */
 function blockingHolders() {
 	const deadlocked = new Set(liveData.deadlocks.flatMap(({ locks }) => locks));
 	const waited = ({ waitingSince }) => waitingSince ? Date.now() - waitingSince : 0;
@@ -196,7 +196,7 @@ function blockingHolders() {
 
 const describeCause = ({ cause }) => t('cause.LEFT.' + cause);
 
-/** Instances that an operator has taken out, and that get no requests until somebody puts them back. */
+/** Returns the instances that an operator has taken out. They receive no requests until they are put back. */
 function takenOutInstances(name, endpoints) {
 	return endpoints.flatMap((endpoint) => {
 		const author = takenOutBy(endpoint);
@@ -211,7 +211,7 @@ function hasLostInstance(name) {
 	return liveData.byService.get(name)?.some(({ change }) => change === 'LEFT');
 }
 
-/** A service that only runs elsewhere needs nobody. */
+/** Returns the problems of reserves that are in use or stale. A service that only runs in another data centre needs no attention. */
 function reserveProblems() {
 	const isTroubled = (name) => hasLostInstance(name) || endpointsOf(name).some(({ up }) => !up);
 	const used = [...liveData.reserves.values()].flat().filter(({ name, inUse }) => inUse && isTroubled(name)).map((reserve) => ({ ...reserve, note: reserve.centre, href: link('services', [reserve.name]) }));
@@ -236,13 +236,13 @@ function serviceProblems() {
 		if (before > 1) {
 			onlyOneUp.push({ name, before, href });
 		}
-		// Of the last one it is enough to say that none is up.
+		// A single suspect is the last instance, so reporting that none is up is enough.
 		if (suspectCount > 1) {
 			suspects.push({ name, suspects: suspectCount, href });
 		}
 		out.push(...takenOutInstances(name, endpoints));
 	}
-	// Who leaves in good order needs nobody.
+	// A service that stopped normally needs no attention.
 	const lost = lostServices();
 	const flapping = flappingInstances();
 	const moreHref = link('services');

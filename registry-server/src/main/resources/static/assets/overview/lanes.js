@@ -1,4 +1,4 @@
-// The last hour at a glance: a lane each for instances, the ensemble, locks and configuration. Ten minutes of it fill the width on request.
+// A chart of the last hour, with one track each for instances, the ensemble, locks and configuration. The user can zoom in on ten minutes.
 
 import { html, nothing, svg } from '../lib.js';
 import { addMessages, formatClock, formatRange, t, formatTime } from '../i18n.js';
@@ -16,7 +16,7 @@ const TEN_MINUTES = 10 * MINUTE;
 const LONG_WAIT_MS = MINUTE;
 const KINDS = ['services', 'ensemble', 'locks', 'config'];
 
-/** What is shown: ten minutes that begin at query.from, or the last hour. */
+/** Returns the period to show: the ten minutes that begin at query.from, or else the last hour. */
 export function selectedPeriod({ from }) {
 	const end = Math.ceil(Date.now() / TEN_MINUTES) * TEN_MINUTES;
 	if (from) {
@@ -25,7 +25,7 @@ export function selectedPeriod({ from }) {
 	return { from: end - 7 * TEN_MINUTES, to: end };
 }
 
-/** Events of a lane by minute: how many, and how bad the worst is. */
+/** Returns the number of events of a kind and their worst tone for each minute, as [time, {count, tone}]. */
 function marksByMinute(kind, { from, to }) {
 	const found = new Map();
 	for (const entry of liveData.activity.filter((candidate) => candidate.kind === kind)) {
@@ -40,7 +40,7 @@ function marksByMinute(kind, { from, to }) {
 	return [...found];
 }
 
-/** What lasts: waits that are long, and members that do not answer. */
+/** Returns the intervals of long lock waits or of outages in the ensemble, depending on the kind: {from, to, title}. */
 function lastingProblems(kind) {
 	if (kind === 'locks') {
 		return (liveData.locks?.locks ?? []).filter((entry) => entry.waitingSince && Date.now() - entry.waitingSince > LONG_WAIT_MS)

@@ -1,4 +1,4 @@
-// What an operator wants to know first: whether all is well, and what happened.
+// The overview, which shows whether anything needs attention and what has happened.
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, t } from '../i18n.js';

@@ -1,5 +1,4 @@
-// The last hour of a service: how many instances it had, and when there was one at each address. A restarted instance has
-// another number and the same address.
+// A chart of a service's last hour: the number of instances, and when each address had an instance. A restarted instance has a new id, but the same address.
 
 import { html, nothing, svg } from '../lib.js';
 import { addMessages, formatRange, t } from '../i18n.js';
@@ -18,7 +17,7 @@ addMessages({
 const HOUR = 3_600_000;
 const MAX_BARS = 12;
 
-/** By address, the times {id, from, to, up, lost} in which an instance was there, or had a status; lost says that it did not end in good order. */
+/** Returns the intervals in which an instance was registered, by endpoint: {id, from, to, up, lost}. A new interval begins when the instance goes up or down. An interval is lost if it did not end with a normal stop. */
 function intervalsByEndpoint(instances, events, now) {
 	const found = new Map();
 	const intervalsOf = (instanceOrEvent) => {
@@ -55,7 +54,7 @@ function intervalsByEndpoint(instances, events, now) {
 	}
 	for (const intervals of found.values()) {
 		intervals.sort((a, b) => a.from - b.from);
-		// The next instance may be known before the event that says that this one has left.
+		// The successor of an instance may be known before the event that reports its departure.
 		intervals.forEach((interval, i) => { interval.to ??= instances.has(interval.id) ? now : intervals[i + 1]?.from ?? now; });
 	}
 	return found;
@@ -85,13 +84,13 @@ function renderBar(name, [place, intervals], now) {
 }
 
 /**
- * Draws how many there were, and below it a bar for each address; those that came and went most are first.
- * @param name the service
- * @param instances those that are registered, by id
- * @param events of the last hour, the oldest first
+ * Renders the number of instances over time, and below it a bar for each address. The addresses with the most changes come first.
+ * @param name the name of the service
+ * @param instances the registered instances, by id
+ * @param events the events of the last hour, oldest first
  */
 export function renderServiceChart(name, instances, events) {
-	// Nothing moves until the next column begins.
+	// Round the time up, so that the chart only moves when a new column begins.
 	const now = Math.ceil(Date.now() / COLUMN_MS) * COLUMN_MS;
 	const endpoints = [...intervalsByEndpoint(instances, events, now)].sort(mostChangesFirst);
 	const upIntervals = endpoints.flatMap(([, intervals]) => intervals.filter(({ up }) => up));

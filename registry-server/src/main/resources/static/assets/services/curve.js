@@ -1,4 +1,4 @@
-// How many instances a service had in the last hour, small enough for a row.
+// A sparkline of a service's instance count over the last hour, small enough for a table row.
 
 import { html, svg } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
@@ -15,7 +15,7 @@ export function renderSparkline(name) {
 	const counts = instanceCountsByMinute(name);
 	const most = Math.max(1, ...counts);
 	const y = (level) => HEIGHT - 2 - (HEIGHT - 4) * level / most;
-	// Only where the number changes: there is a curve in each of a hundred rows.
+	// Add points only where the count changes, because each of a hundred rows has a sparkline.
 	let points = '';
 	for (const [i, level] of counts.entries()) {
 		if (level !== counts[i - 1]) {

@@ -1,4 +1,4 @@
-// The lanes of a service: the header that leads into each, and its share.
+// The lanes of a service, each with the header that selects it and its share of the requests.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
@@ -21,7 +21,7 @@ addMessages({
 
 const shareOf = (lane) => liveData.shares.get(lane.toLowerCase()) ?? 0;
 
-/** Beside the name of a service, in a list. */
+/** Renders links to lanes, for display beside the name of their service in a list. */
 export function renderLanePills(lanes = []) {
 	return lanes.map(({ name, lane }) => {
 	const percent = shareOf(lane) > 0 ? ` ${shareOf(lane)}%` : '';
@@ -29,7 +29,7 @@ export function renderLanePills(lanes = []) {
 });
 }
 
-/** The lines about the shares of a service's lanes. */
+/** Returns the activity entries for changes to the shares of a service's lanes. */
 export function shareActivity(service) {
 	const laneNames = (lanesByService().get(service) ?? []).map(({ lane }) => lane.toLowerCase());
 	return liveData.activity.filter(({ change, subject }) => change === 'SHARE' && laneNames.includes(subject[0].toLowerCase()));

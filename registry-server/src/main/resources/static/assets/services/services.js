@@ -1,4 +1,4 @@
-// The services, and one of them with its instances.
+// The services view: the list of services, and the page of a service with its instances.
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, currentLanguage, formatDuration, t, formatTime } from '../i18n.js';
@@ -32,7 +32,7 @@ export const paged = true;
 
 let rowLimit = PAGE_SIZE;
 
-/** What happened to the instances of the service that is shown, the oldest first. */
+/** The instance events of the selected service, oldest first. */
 let history = { name: null, events: [] };
 
 export function enter(route) {
@@ -40,6 +40,7 @@ export function enter(route) {
 	loadHistory(route.parts[0]);
 }
 
+/** Loads the new events of a service, page by page. Stops if another service is selected meanwhile. */
 async function loadHistory(name) {
 	if (!name) {
 		return;
@@ -66,7 +67,7 @@ export function onEvent(event, data) {
 	}
 }
 
-/** What there is to be said of the places of a service at a glance: [key of the text, tone]. */
+/** Summarizes the endpoints of a service as [message key, tone]. */
 function conditionOf(endpoints) {
 	const up = endpoints.filter((endpoint) => endpoint.up).length;
 	const steady = endpoints.filter((endpoint) => endpoint.state !== 'FLAPPING').length;
@@ -88,7 +89,7 @@ function conditionOf(endpoints) {
 	return ['state.up', 'good'];
 }
 
-/** What callers see, although the instances are up. */
+/** Renders a problem that callers report although the instances are up. */
 function renderProblemPill(trouble) {
 	if (!trouble) {
 		return nothing;
@@ -121,7 +122,7 @@ function showMore() { rowLimit += PAGE_SIZE; redraw(); }
 
 const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
-/** All services, those in trouble first; who lost everybody stays for an hour. */
+/** Returns a row for each service, those with problems first. A service that has lost all instances stays listed for an hour. */
 function serviceRows() {
 	const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({ name, lastDeparture, condition: (lastDeparture.cause === 'CLOSED') ? ['state.left', ''] : ['state.lost', 'bad'] }));
 	const running = [...endpointsByService()].map(([name, endpoints]) => ({ name, endpoints, condition: conditionOf(endpoints), trouble: describeCallProblem(name, endpoints.length) }));
@@ -190,7 +191,7 @@ function describeInstances(endpoints, lastDeparture) {
 	return describeUpCount(endpoints);
 }
 
-/** What happened at one address alone. */
+/** Restricts activity entries to one endpoint. Returns all entries if no endpoint is given. */
 function activityAt(entries, place) {
 	if (!place) {
 		return entries;
@@ -199,7 +200,7 @@ function activityAt(entries, place) {
 	.map((entry) => ({ ...entry, count: entry.places[place], places: { [place]: entry.places[place] }, placeCount: 1 }));
 }
 
-/** A service, or what is and was at one of its addresses: an instance that restarts has another id, and the same page. */
+/** Renders the page of a service, or of one of its addresses if place is given. A restarted instance has a new id, but keeps its page. */
 function renderServicePage(name, place) {
 	const isHere = (endpoint) => !place || endpoint.place === place;
 	const endpoints = endpointsOf(name).filter(isHere);
@@ -263,13 +264,13 @@ function renderConditionPill(endpoints, lastDeparture, text, tone) {
 
 const STATE_TONES = { UP: 'good', DRAINING: 'warn', SUSPECT: 'warn', LEFT: '' };
 
-/** By address, each with a key: a restarted instance has another id, and stays in its row. */
+/** Sorts endpoints by address and gives each a row key. The first key at an address omits the instance id, so that a restarted instance keeps its row. */
 function sortAndAssignKeys(endpoints) {
 	const keyed = endpoints.map((endpoint) => ({ ...endpoint, key: endpoint.place + ' ' + (endpoint.instance?.id ?? '') })).sort((a, b) => (a.key < b.key) ? -1 : 1);
 	return keyed.map((endpoint, i) => (endpoint.place === keyed[i - 1]?.place) ? endpoint : { ...endpoint, key: endpoint.place });
 }
 
-/** Names in every language. */
+/** Display names of the clients, which are the same in every language. */
 const CLIENTS = { rest: 'HTTP', eureka: 'Eureka', consul: 'Consul' };
 
 function renderStatus(endpoint) {
@@ -354,12 +355,12 @@ function renderMetadata(instance) {
 /** The key of a button's texts ('drain.do' and others in shared/service-messages.js), and the status that it sets. */
 const STATUS_BUTTONS = [['drain', 'DRAINING'], ['out', 'OUT_OF_SERVICE'], ['up', 'UP']];
 
-/** Whether the button would change nothing. A status that only the application has set can still be set by an operator. */
+/** Returns whether setting the status would change nothing. An operator can still set a status that only the application has set. */
 function isSet(instance, status) {
 	return instance?.status === status && (status === 'UP' || statusAuthor(instance) !== null);
 }
 
-/** Warns if no instance that works stays up without this one. */
+/** Returns an array with a warning if no other working instance would stay up, and otherwise an empty array. */
 function lastInstanceWarnings(name, place) {
 	const others = endpointsOf(name).filter((endpoint) => endpoint.up && endpoint.place !== place);
 	if (!others.every((endpoint) => isSick(name, endpoint.place))) {
@@ -369,7 +370,7 @@ function lastInstanceWarnings(name, place) {
 	return [t(key, { name }) + ' ' + describeCallers(name)];
 }
 
-/** Somebody else may change the instance while the dialog is open, and it may restart: what counts is what is at the place then. */
+/** Asks for confirmation, and then sets the status of an instance. The instance may be changed or restarted while the dialog is open, so the action applies to the instance that is at the address on confirmation. */
 function askStatus(name, { place, instance: selected }, key, status) {
 	const currentEntry = () => {
 		const here = endpointsOf(name).filter((endpoint) => endpoint.place === place);
@@ -411,7 +412,7 @@ function askStatus(name, { place, instance: selected }, key, status) {
 	});
 }
 
-/** All of them, always: a button that disappears puts another one under the pointer. */
+/** Renders all status buttons, disabling those that do not apply. Hiding a button would move another one under the pointer. */
 function renderActions(name, endpoint) {
 	return STATUS_BUTTONS.map(([key, status]) => html`<button class="small ${status === 'UP' ? 'quiet' : 'harm'}" ?disabled=${isSet(endpoint.instance, status)} @click=${() => askStatus(name, endpoint, key, status)}>${t(key + '.do')}</button>`);
 }

@@ -1,4 +1,4 @@
-// How many instances a service had in the last hour, and when they came and went.
+// A chart of a service's instance count over the last hour, with marks where instances joined and left.
 
 import { html, svg } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
@@ -9,13 +9,13 @@ const HEIGHT = 72;
 const TOP = 10;
 const FLOOR = 58;
 
-/** The hour is drawn in columns of so many milliseconds: thousands of instances may have come and gone. */
+/** The duration of a column. The hour is drawn in columns because thousands of instances may have joined and left. */
 export const COLUMN_MS = 15_000;
 const COLUMNS = HOUR / COLUMN_MS;
 
-/** The greatest number of instances in each column. */
+/** Returns the greatest number of instances in each column. */
 function peakCounts(intervals, columnOf, now) {
-	// Who leaves is counted before who comes at the same moment.
+	// At equal times, count a departure before an arrival.
 	const edges = intervals.flatMap(({ from, to }) => [{ at: from, step: 1 }, { at: to, step: -1 }]).sort((a, b) => (a.at - b.at) || (a.step - b.step));
 	const peaks = Array(COLUMNS).fill(0);
 	let level = 0;
@@ -30,11 +30,11 @@ function peakCounts(intervals, columnOf, now) {
 }
 
 /**
- * Draws it as the first line of the chart.
- * @param times when there was an instance: {from, to}
- * @param count how many there are now
- * @param events of the last hour
- * @param now where the hour ends
+ * Renders the instance count as the first row of the service's chart.
+ * @param intervals the intervals in which an instance was up: {from, to}
+ * @param count the current number of instances
+ * @param events the events of the last hour
+ * @param now the end of the hour
  */
 export function renderTimeline(intervals, count, events, now) {
 	const columnOf = (at) => Math.min(COLUMNS - 1, Math.max(0, Math.floor((at - now + HOUR) / COLUMN_MS)));

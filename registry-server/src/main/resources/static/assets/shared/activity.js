@@ -1,4 +1,4 @@
-// What happened, a line for events that are alike.
+// The activity list. Each entry summarizes similar events.
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, formatRange, formatDuration, t, formatTime } from '../i18n.js';
@@ -24,13 +24,14 @@ addMessages({
 
 const MINUTE = 60_000;
 const TEN_MINUTES = 10 * MINUTE;
-/** So many services are told together, and so many of them by name. */
+/** The number of services from which their entries are grouped into one row. */
 const MIN_GROUP_SIZE = 4;
+/** The number of services that such a row lists by name. */
 const MAX_NAMED_SERVICES = 8;
 const TONES = { JOINED: 'good', BACK: 'good', QUORUM_BACK: 'good', UPDATED: 'warn', ELECTED: 'warn', WRITTEN: 'warn', SHARE: 'warn', DELETED: 'warn', REMOVED: 'warn', REVOKED: 'warn', FORCED: 'warn' };
 const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
-/** How bad a line is: good, warn, bad for what somebody must look at, or nothing for a normal stop. */
+/** Returns the severity of an entry: 'good', 'warn', 'bad' if it needs attention, or '' for a normal stop. */
 export function toneOf(entry) {
 	const { change, cause } = entry;
 	if (cause === 'CLOSED') {
@@ -42,10 +43,9 @@ export function toneOf(entry) {
 	return TONES[change] ?? 'bad';
 }
 
-/** The worst of some tones. */
 export const worstTone = (tones) => TONES_WORST_FIRST.find((tone) => tones.includes(tone));
 
-/** Says what the colours of a chart mean: for each mark, the text prefix + mark. */
+/** Renders the legend of a chart's colours. The message key of each mark is prefix + mark. */
 export function renderLegend(prefix, marks) {
 	return html`<p class="legend soft">${marks.map((mark) => html`<span><i class="mark ${mark}"></i> ${t(prefix + mark)}</span> `)}</p>`;
 }
@@ -78,6 +78,7 @@ function subjectName(entry) {
 	return t('activity.member', { id: subject[0] });
 }
 
+/** Renders the instance addresses or lock owners that an entry concerns. */
 function renderPlaces({ kind, subject, places, placeCount }) {
 	const shown = Object.entries(places);
 	const renderPlace = (place) => {
@@ -166,10 +167,7 @@ function renderValueChange(kind, before, value) {
 	return nothing;
 }
 
-/**
- * Lines that belong together become one: what many services do in good order, as in a deployment, and a member that did
- * not answer and answers again.
- */
+/** Merges related entries. The outage of a member or of the quorum absorbs its recovery (field back). Normal starts or stops of many services, as in a deployment, become one entry (field together). */
 export function groupActivity(all) {
 	const recoveries = new Set(all.filter(({ change }) => change.endsWith('AWAY')).map(findRecovery));
 	const entries = all.filter((entry) => !recoveries.has(entry)).map((entry) => entry.change.endsWith('AWAY') ? { ...entry, back: findRecovery(entry) } : entry);
@@ -190,7 +188,7 @@ function isRoutine({ kind, cause, count, placeCount }) {
 	return kind === 'services' && count === placeCount && ['REGISTERED', 'CLOSED'].includes(cause);
 }
 
-/** The part of a line between two times, if there is one. */
+/** Returns an array with the part of an entry between two times, or an empty array if there is no such part. */
 export function clipToPeriod(entry, from, to) {
 	if (entry.since >= from && entry.at < to) {
 		return [entry];
@@ -204,14 +202,14 @@ export function clipToPeriod(entry, from, to) {
 	return [{ ...entry, count, places, minutes: Object.fromEntries(minutes), since: Math.max(entry.since, from), at: Math.min(entry.at, to) }];
 }
 
-/** What goes on stays on top, all in the order in which it began: nobody can read rows that swap places, or an effect before its cause. */
+/** Sorts ongoing entries first, and otherwise by their start, newest first. Sorting by the latest event would make rows swap places, and could put an effect before its cause. */
 function sortForDisplay(entries) {
 	const isOngoing = ({ count, at }) => count > 1 && Date.now() - at < MINUTE;
 	const rank = (entry) => isOngoing(entry) ? 0 : 1;
 	return entries.toSorted((a, b) => rank(a) - rank(b) || b.since - a.since);
 }
 
-/** A list of lines, the newest first. */
+/** Renders a list of activity entries, newest first. */
 export function renderActivityList(entries) {
 	if (entries.length === 0) {
 		return html`<p class="soft">${t('activity.none')}</p>`;

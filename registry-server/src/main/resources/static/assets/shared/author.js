@@ -1,4 +1,4 @@
-// Who changed something, and why.
+// Shows who made a change, and why.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t, formatTime } from '../i18n.js';
@@ -10,21 +10,18 @@ addMessages({
 	zh: { 'author.unknown': '未知', 'author.anonymous': '匿名', 'author.open': '此服务器未启用登录，在这里操作的人显示为“匿名”。', 'author.by': '操作员：{by}', 'author.noreason': '未说明原因' },
 });
 
-/** The name of a principal. Without credentials it is anonymous, as in the command and the API. */
+/** Returns the display name of a principal. Without credentials the principal is anonymous, as on the command line and in the API. */
 export function principalName(by) {
 	return (by === 'anonymous') ? t('author.anonymous') : by || t('author.unknown');
 }
 
-/** Both in one line, beside the change. */
+/** Renders the author and the reason of a change in one line. */
 export function renderAuthor({ by, reason }) {
 	const suffix = reason ? html` · ${reason}` : nothing;
 	return html`<small class="author">${t('author.by', { by: principalName(by) })}${suffix}</small>`;
 }
 
-/**
- * How an operator set the status of an instance: {status, at, by, why, reason}; null if none did. A status that an earlier
- * version has set names nobody: the change does.
- */
+/** Returns which operator set the status of an instance: {status, at, by, why, reason}, or null if none did. A status set by an earlier version has no author, so the recorded change is used instead. */
 export function statusAuthor(instance) {
 	const change = liveData.changes.find((entry) => entry.registration === instance.registration && entry.detail);
 	const matchingChange = ((change?.detail === instance.status) ? change : null);
@@ -32,12 +29,12 @@ export function statusAuthor(instance) {
 	return setting && { status: t('status.' + instance.status), at: formatTime(setting.at), by: principalName(setting.by), why: setting.reason ?? t('author.noreason'), reason: setting.reason };
 }
 
-/** The operator who took an instance out of the requests, if one did: of model.js's places(), what statusAuthor says. */
+/** Returns the statusAuthor() of an endpoint from endpointsOf() if an operator has taken its instance out, and otherwise a falsy value. */
 export function takenOutBy({ instance, registered }) {
 	return registered && instance.status !== 'UP' && statusAuthor(instance);
 }
 
-/** Says why names are unknown, and where the others come from. */
+/** Renders a note, on a server without credentials, that explains why changes are anonymous and where named authors come from. */
 export function renderAnonymousNote() {
 	if (state.caller.credentials) {
 		return nothing;

@@ -1,4 +1,4 @@
-// What differs between two texts, line by line.
+// Compares two texts line by line.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
@@ -8,10 +8,10 @@ addMessages({
 	zh: { 'diff.label': '差异', 'diff.added': '新增', 'diff.removed': '删除', 'diff.same': '没有差异。' },
 });
 
-/** Beyond this the middle is shown as replaced, because the table of all pairs of lines grows too large. */
+/** Above this size the table of all pairs of lines is too large, and the differing part is shown as replaced. */
 const MAX_LINE_PAIRS = 1_000_000;
 
-/** The lines as {sign: ' ' | '-' | '+', text}, by the longest common subsequence. */
+/** Returns the difference as lines {sign: ' ' | '-' | '+', text}, based on the longest common subsequence. */
 export function diffLines(before, after) {
 	const oldLines = before.split('\n');
 	const newLines = after.split('\n');
@@ -28,6 +28,7 @@ export function diffLines(before, after) {
 		...oldLines.slice(oldLines.length - end).map(unchanged)];
 }
 
+/** Compares the lines that remain between the common prefix and the common suffix. */
 function diffMiddle(oldLines, newLines) {
 	if (oldLines.length * newLines.length > MAX_LINE_PAIRS) {
 		return [...oldLines.map((text) => ({ sign: '-', text })), ...newLines.map((text) => ({ sign: '+', text }))];
@@ -60,7 +61,7 @@ function diffMiddle(oldLines, newLines) {
 
 const SCREEN_READER_KEYS = { '-': 'diff.removed', '+': 'diff.added' };
 
-/** The difference as a picture; what is added and removed is told by a sign and a word too, not by colour alone. */
+/** Renders the difference. Added and removed lines are marked by a sign and a word, not by colour alone. */
 export function renderDiff(before, after) {
 	if (before === after) {
 		return html`<p class="soft">${t('diff.same')}</p>`;

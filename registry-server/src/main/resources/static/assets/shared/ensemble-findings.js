@@ -32,7 +32,7 @@ function translateOr(key, english, values) {
 	return (text === key) ? english : text;
 }
 
-/** The findings in the reader's language, the worst first: {key, tone, detail, action}. A notice has no tone. */
+/** Returns the findings in the user's language, worst first: {key, tone, detail, action}. A notice has no tone. */
 export function ensembleFindings({ findings = [] }) {
 	return findings.map(({ code, severity, detail, action, values }) => ({
 		key: code + (values.member ?? ''),

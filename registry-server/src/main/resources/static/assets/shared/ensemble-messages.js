@@ -1,4 +1,4 @@
-// The words of the view of the ensemble.
+// Messages for the ensemble view.
 
 import { addMessages } from '../i18n.js';
 

@@ -1,4 +1,4 @@
-// The members: a drawing of who follows whom, and what each one says of itself.
+// The members of the ensemble: a diagram of the leader and its followers, and a table of what each member reports.
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
@@ -13,7 +13,7 @@ export function memberLabel(member) {
 	return t('election.m', { id: member.id });
 }
 
-/** The role of a member that serves, and the state of any other member. An older server reports no state. */
+/** Returns the role of a serving member, and the state of any other member. An older server reports no state. */
 function stateOf(member) {
 	if (member.state === undefined) {
 		return (member.role === 'unreachable') ? 'unknown' : member.role;
@@ -25,16 +25,16 @@ export function membersInState(members, ...states) {
 	return members.filter((member) => states.includes(stateOf(member)));
 }
 
-/** Whether a member answers. An older server reports only the role. */
+/** Returns whether a member responds. An older server reports only the role. */
 export const isResponding = (member) => member.answers ?? member.role !== 'unreachable';
 
-/** How many vote, how many of them answer, serve in the ensemble or are unknown, and how many are needed. */
+/** Counts the voting members: all of them, those that respond (there), serve or have an unknown state, and the number needed for a quorum. */
 export function countVoters(members) {
 	const voters = members.filter((member) => member.voter);
 	return { all: voters.length, there: voters.filter(isResponding).length, serving: membersInState(voters, 'leader', 'follower', 'standalone').length, unknown: membersInState(voters, 'unknown').length, needed: Math.floor(voters.length / 2) + 1 };
 }
 
-/** 'quorum', 'noquorum' or 'unsure', as in the keys of the messages. */
+/** Returns 'quorum', 'noquorum' or 'unsure', for use in message keys. */
 export function quorumKey({ quorum }) {
 	if (quorum === null) {
 		return 'unsure';
@@ -90,6 +90,7 @@ function renderFollowers(leader, followers) {
 			<ul class="follows">${followers.map((member) => html`<li>${renderBox(member)}</li>`)}</ul>`;
 }
 
+/** Renders how many transactions a member is behind the leader, if both are in the same epoch. */
 function renderLag(member, leader) {
 	if (!leader || member === leader || member.zxid === null || leader.zxid === null) {
 		return nothing;

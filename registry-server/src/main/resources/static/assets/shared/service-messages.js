@@ -1,4 +1,4 @@
-// The words about services and instances.
+// Messages about services and instances.
 
 import { addMessages } from '../i18n.js';
 

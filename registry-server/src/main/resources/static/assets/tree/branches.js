@@ -1,5 +1,4 @@
-// The tree itself: branches are read when they are opened. A treeitem is a link to its znode; the keys are those of
-// the ARIA Authoring Practices' tree view.
+// The tree of znodes. A branch is loaded when it is expanded, and each item links to its znode. The keyboard controls follow the tree view of the ARIA Authoring Practices.
 
 import { html, nothing, repeat } from '../lib.js';
 import { callApi } from '../api.js';
@@ -9,7 +8,7 @@ import { link } from '../router.js';
 
 const PAGE_SIZE = 200;
 
-/** What has been read: path to {children}, sorted. */
+/** The loaded znodes by path, each with its sorted {children}. */
 const loadedZnodes = new Map();
 const expandedPaths = new Set(['/']);
 const limits = new Map();
@@ -23,7 +22,7 @@ export function childPath(path, name) {
 }
 export const znodeLink = (path, query) => link('tree', path.split('/').filter(Boolean), query);
 
-/** Reads a znode; remembers its children, or that it is gone. */
+/** Loads and returns a znode, and caches its children. If the znode does not exist, removes it from the tree and rethrows the error. */
 export async function loadZnode(path, signal) {
 	try {
 		const znode = await callApi('GET', 'znodes?path=' + encodeURIComponent(path), { signal });
@@ -54,12 +53,12 @@ function evictSubtree(path) {
 	}
 }
 
-/** What is known of a znode's children; undefined before it was read. */
+/** Returns the cached children of a znode, or undefined if it has not been loaded. */
 export function childrenOf(path) {
 	return loadedZnodes.get(path)?.children;
 }
 
-/** Opens what is above a path, so that it is seen. */
+/** Expands the ancestors of a path, so that its znode is visible. */
 export async function reveal(path) {
 	focusedPath = path;
 	const ancestors = [];
@@ -76,7 +75,7 @@ export async function reveal(path) {
 	redraw();
 }
 
-/** Reads the open branches again; nobody tells what happens in those that are not looked at. */
+/** Reloads the expanded branches, because only the selected znode is watched for changes. */
 export async function refresh() {
 	for (const row of visibleRows().filter((candidate) => candidate.open)) {
 		await loadZnode(row.path).catch(() => {});
@@ -187,7 +186,7 @@ function expanderSymbol(row) {
 	return '▸';
 }
 
-/** The tree, with one znode marked as the one that is shown. */
+/** Renders the tree, marking the selected znode. */
 export function renderBranches(selected) {
 	const rows = visibleRows();
 	if (!rows.some((row) => row.path === focusedPath)) {

@@ -1,6 +1,6 @@
-// Data as text, JSON and hexadecimal.
+// Formats data as JSON or as a hex dump.
 
-/** The bytes of a znode's data as the API writes it. */
+/** Decodes the data of a znode from the API's representation into bytes. */
 export function bytesOf({ data, encoding }) {
 	if (encoding === 'base64') {
 		return Uint8Array.from(atob(data ?? ''), (c) => c.charCodeAt(0));
@@ -8,7 +8,7 @@ export function bytesOf({ data, encoding }) {
 	return new TextEncoder().encode(data ?? '');
 }
 
-/** The classic picture: offset, sixteen bytes, and what of them is ASCII. */
+/** Returns a hex dump. Each line has an offset, sixteen bytes, and their printable ASCII characters. */
 export function hexDump(bytes) {
 	const lines = [];
 	for (let offset = 0; offset < bytes.length; offset += 16) {
@@ -20,7 +20,7 @@ export function hexDump(bytes) {
 	return lines.join('\n');
 }
 
-/** JSON with line breaks, or null for what is no object or array. Its numbers stay as they are written: they may have 64 bits. */
+/** Pretty-prints JSON. Returns null if the text is not a JSON object or array. Numbers are copied verbatim, because they may have 64 bits. */
 export function indentJson(text) {
 	try {
 		const value = JSON.parse(text);

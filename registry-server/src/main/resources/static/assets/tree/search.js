@@ -1,4 +1,4 @@
-// Finds znodes by a part of their path. The server searches.
+// Searches for znodes by a part of their path. The server runs the search.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
@@ -22,7 +22,7 @@ addMessages({
 const DEBOUNCE_MS = 250;
 
 let searchText = '';
-/** {paths, searched, complete}, or null until the server answers. */
+/** The search result {paths, searched, complete}, or null until the server responds. */
 let result = null;
 let error = null;
 let controller = null;
@@ -35,7 +35,7 @@ function onSearchInput(event) {
 	replaceRoute('tree', page.route.parts, query);
 }
 
-/** Searches for what the address says. */
+/** Schedules a search for the text from the URL, if that text has changed. */
 export function search(find = '') {
 	if (find !== searchText) {
 		stopSearch();

@@ -1,4 +1,4 @@
-// The znodes: a tree, one znode with what it holds, and what happens to it.
+// The tree view: the tree of znodes, and the content and changes of the selected znode.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';

@@ -1,4 +1,4 @@
-// Makes, writes and deletes znodes; each asks first, says what it will do, and goes by the version that was seen.
+// Dialogs that create, write and delete znodes. Each describes its change first. Writes and deletions are conditional on the version that the user saw.
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
@@ -15,7 +15,7 @@ const znodeApiPath = (path, parameters = '') => 'znodes?path=' + encodeURICompon
 const forceParameter = (fields) => fields.force ? '&force=true' : '';
 const ifMatch = (version) => ({ 'If-Match': '"' + version + '"' });
 
-/** What applications use is changed only by somebody who confirms it. The server decides. */
+/** Renders the warning and the checkbox that confirms a change to a path that applications use. The server enforces the protection. */
 function renderForceCheckbox(guard) {
 	if (!guard) {
 		return nothing;
@@ -25,7 +25,7 @@ function renderForceCheckbox(guard) {
 		<label class="check"><input type="checkbox" name="force" required>${t('guard.meant')}</label>`;
 }
 
-// The roots can be set: a path may be protected though it does not look so.
+/** Runs an action, and adds the confirmation checkbox if the server rejects the path as protected. The roots are configurable, so the console cannot recognize every protected path. */
 async function runGuarded(state, action) {
 	try {
 		return await action();
@@ -79,6 +79,7 @@ export function askWrite(znode) {
 	});
 }
 
+/** Writes the edited data. On a version conflict, stores the current znode in state.now and rethrows the error. */
 async function write(state, fields) {
 	try {
 		await callApi('PUT', znodeApiPath(state.path, forceParameter(fields)), { body: { data: restoreLineEndings(fields.data, state.base.data), encoding: fields.encoding, reason: fields.reason }, headers: ifMatch(state.base.stat.version) });
@@ -92,6 +93,7 @@ async function write(state, fields) {
 	await loadZnode(state.path).catch(() => {});
 }
 
+/** Renders a concurrent change, with a button that makes it the base version of the edit. */
 function renderConflict(state) {
 	const { base, now } = state;
 	const heading = t('write.meanwhile', { version: now.stat.version, at: formatTime(now.stat.mtime) });

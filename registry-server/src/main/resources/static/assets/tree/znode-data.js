@@ -1,4 +1,4 @@
-// The data of a znode as text, JSON or hexadecimal; each has its own address.
+// Shows the data of a znode as text, JSON or a hex dump. Each format has its own URL.
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
@@ -9,7 +9,7 @@ const MAX_HEX_BYTES = 16_384;
 
 let cachedFormats = { znode: null };
 
-// It is drawn every second, and data may have a megabyte.
+/** Returns the data in all formats. The result is cached, because the page is redrawn every second and the data may be a megabyte long. */
 function formatsOf(znode) {
 	if (cachedFormats.znode !== znode) {
 		const text = (znode.encoding === 'utf-8') ? znode.data : null;

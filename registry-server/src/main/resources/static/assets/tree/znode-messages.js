@@ -1,4 +1,4 @@
-// The words of the view of a znode.
+// Messages for the view of a znode.
 
 import { addMessages } from '../i18n.js';
 

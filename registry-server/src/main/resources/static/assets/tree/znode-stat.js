@@ -1,10 +1,10 @@
-// What ZooKeeper keeps about a znode, and what that means.
+// Shows the stat of a znode, with an explanation of each field.
 
 import { html } from '../lib.js';
 import { formatDuration, t, formatTime } from '../i18n.js';
 import { parseZxid } from '../shared/zxid.js';
 
-/** What kind a znode is, as far as its stat and its name tell: names for people, the first one with an explanation. */
+/** Derives the kind of a znode from its stat and its name: {ephemeral, names}. The names are suffixes of message keys, and the first one also has an explanation. */
 export function kindOf({ path, stat: { ephemeralOwner } }) {
 	const ephemeral = ephemeralOwner !== '0';
 	const lifetime = ephemeral ? 'ephemeral' : 'persistent';
@@ -13,7 +13,7 @@ export function kindOf({ path, stat: { ephemeralOwner } }) {
 
 const PROTECTED_ROOTS = ['servers', 'services', 'locks', 'config', 'roster'];
 
-/** Which rule protects a path from accidents, by the default roots; the server knows the ones that are set. */
+/** Returns the rule that protects a path from accidental changes: 'never' if it is read-only, the name of its root, or null. Assumes the default roots, because only the server knows the configured ones. */
 export function protectionOf(path) {
 	const root = path.split('/')[1];
 	if (root === 'zookeeper') {
@@ -36,7 +36,7 @@ function renderZxid(value) {
 }
 
 function renderTime(value) {
-	// The root and what the members made with it have no time.
+	// The root and the znodes that ZooKeeper created with it have no timestamp.
 	if (Date.parse(value) === 0) {
 		return '–';
 	}

@@ -1,4 +1,4 @@
-// One znode: its data, its stat, its children, and what happens to it while one looks.
+// The selected znode: its data, its stat, its children, and its live changes.
 
 import { html, nothing } from '../lib.js';
 import { formatTime, t } from '../i18n.js';
@@ -21,7 +21,7 @@ const RELOAD_DELAY_MS = 100;
 let selected = null;
 let recursive = false;
 
-/** Shows a znode and watches it until another one is shown. */
+/** Selects a znode, and watches it until another one is selected. */
 export function select(path) {
 	if (selected?.path === path) {
 		return;
@@ -63,7 +63,7 @@ function watch(selection) {
 			redraw();
 		}
 	}, (status) => {
-		// What happened while nobody told it is read.
+		// After a reconnection, reload to pick up the changes that were missed.
 		if (status === 'live') {
 			if (selection.wasConnected) {
 				scheduleReload(selection);
@@ -76,7 +76,7 @@ function watch(selection) {
 	});
 }
 
-// Many events at once are one reading.
+/** Schedules a reload, so that a burst of events causes only one request. */
 function scheduleReload(selection) {
 	selection.timer ??= setTimeout(() => {
 		selection.timer = null;
@@ -202,7 +202,7 @@ function eventTone(event) {
 	return '';
 }
 
-/** The znode that is shown. */
+/** Renders the selected znode. Returns null if the path is not selected. */
 export function renderZnode(path, query) {
 	if (selected?.path !== path) {
 		return null;
