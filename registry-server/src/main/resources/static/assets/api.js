@@ -1,4 +1,5 @@
-// Client for the server's HTTP API. A failed request throws an ApiError with the server's problem details.
+// Client for the server's HTTP API. A failed request throws an ApiError with the server's problem
+// details.
 
 const TOKEN_KEY = 'roster.token';
 
@@ -13,37 +14,37 @@ const RENEWAL_RETRY_MS = 10_000;
 
 /** Error for a response other than 2xx. The status is 0 if there was no response. */
 export class ApiError extends Error {
-	constructor(status, problem) {
-		super(problem.detail || problem.title || 'HTTP ' + status);
-		this.status = status;
-		this.problem = problem;
-	}
+  constructor(status, problem) {
+    super(problem.detail || problem.title || 'HTTP ' + status);
+    this.status = status;
+    this.problem = problem;
+  }
 }
 
 /** The credentials of this tab. The browser discards them when the tab is closed. */
 export const credentials = {
-	get: () => sessionStorage.getItem(TOKEN_KEY),
-	set: (token, signOut = '') => {
-		sessionStorage.setItem(TOKEN_KEY, token);
-		sessionStorage.setItem(SIGN_OUT_URL_KEY, signOut);
-		sessionStorage.removeItem(RENEWAL_KEY);
-	},
-	/** Stores the session from the response to a sign-in or a renewal. */
-	setSession: ({ token, renewal, renewInMs, signOut }) => {
-		credentials.set(token, signOut ?? sessionStorage.getItem(SIGN_OUT_URL_KEY) ?? '');
-		if (renewal) {
-			const schedule = { renewal, at: Date.now() + renewInMs, latest: Date.now() + 2 * renewInMs };
-			sessionStorage.setItem(RENEWAL_KEY, JSON.stringify(schedule));
-		}
-	},
-	/** Deletes the credentials. Returns the issuer's sign-out URL if the user signed in there. */
-	clear: () => {
-		const signOut = sessionStorage.getItem(SIGN_OUT_URL_KEY);
-		sessionStorage.removeItem(TOKEN_KEY);
-		sessionStorage.removeItem(SIGN_OUT_URL_KEY);
-		sessionStorage.removeItem(RENEWAL_KEY);
-		return signOut;
-	},
+  get: () => sessionStorage.getItem(TOKEN_KEY),
+  set: (token, signOut = '') => {
+    sessionStorage.setItem(TOKEN_KEY, token);
+    sessionStorage.setItem(SIGN_OUT_URL_KEY, signOut);
+    sessionStorage.removeItem(RENEWAL_KEY);
+  },
+  /** Stores the session from the response to a sign-in or a renewal. */
+  setSession: ({ token, renewal, renewInMs, signOut }) => {
+    credentials.set(token, signOut ?? sessionStorage.getItem(SIGN_OUT_URL_KEY) ?? '');
+    if (renewal) {
+      const schedule = { renewal, at: Date.now() + renewInMs, latest: Date.now() + 2 * renewInMs };
+      sessionStorage.setItem(RENEWAL_KEY, JSON.stringify(schedule));
+    }
+  },
+  /** Deletes the credentials. Returns the issuer's sign-out URL if the user signed in there. */
+  clear: () => {
+    const signOut = sessionStorage.getItem(SIGN_OUT_URL_KEY);
+    sessionStorage.removeItem(TOKEN_KEY);
+    sessionStorage.removeItem(SIGN_OUT_URL_KEY);
+    sessionStorage.removeItem(RENEWAL_KEY);
+    return signOut;
+  },
 };
 
 let refusalHandler = () => {};
@@ -53,105 +54,137 @@ let pendingRenewal = null;
 /** The error of the last renewal, or null if it succeeded. */
 let renewalError = null;
 
-/** Sets the handler to call when the server rejects the credentials. The handler receives the error of a failed renewal, if any. */
+/**
+ * Sets the handler to call when the server rejects the credentials. The handler receives the error
+ * of a failed renewal, if any.
+ */
 export function onRefusedCredentials(handler) {
-	refusalHandler = handler;
+  refusalHandler = handler;
 }
 
-/** Sets the handler to call after a session has been renewed. The new token may have a different role. */
+/**
+ * Sets the handler to call after a session has been renewed. The new token may have a different
+ * role.
+ */
 export function onRenewal(handler) {
-	renewalHandler = handler;
+  renewalHandler = handler;
 }
 
-/** Renews the session's token if the renewal is due. The server obtains the token from the issuer. */
+/**
+ * Renews the session's token if the renewal is due. The server obtains the token from the issuer.
+ */
 async function renewIfDue() {
-	const stored = sessionStorage.getItem(RENEWAL_KEY);
-	const { renewal, at, latest } = JSON.parse(stored ?? '{}');
-	const isDue = Date.now() >= at;
-	if (!isDue) {
-		return;
-	}
-	// The user may sign out while the request is in progress.
-	const isCurrent = () => sessionStorage.getItem(RENEWAL_KEY) === stored;
-	try {
-		const session = await callApi('POST', 'sign-in/renew', { body: { token: renewal }, anonymous: true, signal: AbortSignal.timeout(30_000) });
-		renewalError = null;
-		if (isCurrent()) {
-			credentials.setSession(session);
-			renewalHandler();
-		}
-	}
-	catch (error) {
-		renewalError = error;
-		if (isCurrent() && error.status === 403) {
-			refusalHandler(error);
-		}
-		else if (isCurrent()) {
-			sessionStorage.setItem(RENEWAL_KEY, JSON.stringify({ renewal, at: Date.now() + RENEWAL_RETRY_MS, latest }));
-		}
-	}
+  const stored = sessionStorage.getItem(RENEWAL_KEY);
+  const { renewal, at, latest } = JSON.parse(stored ?? '{}');
+  const isDue = Date.now() >= at;
+  if (!isDue) {
+    return;
+  }
+  // The user may sign out while the request is in progress.
+  const isCurrent = () => sessionStorage.getItem(RENEWAL_KEY) === stored;
+  try {
+    const session = await callApi('POST', 'sign-in/renew', {
+      body: { token: renewal },
+      anonymous: true,
+      signal: AbortSignal.timeout(30_000),
+    });
+    renewalError = null;
+    if (isCurrent()) {
+      credentials.setSession(session);
+      renewalHandler();
+    }
+  } catch (error) {
+    renewalError = error;
+    if (isCurrent() && error.status === 403) {
+      refusalHandler(error);
+    } else if (isCurrent()) {
+      sessionStorage.setItem(
+        RENEWAL_KEY,
+        JSON.stringify({ renewal, at: Date.now() + RENEWAL_RETRY_MS, latest }),
+      );
+    }
+  }
 }
 
-/** Builds an API path from a tagged template, URL-encoding each value: apiPath`services/${name}`. */
+/**
+ * Builds an API path from a tagged template, URL-encoding each value: apiPath`services/${name}`.
+ */
 export function apiPath(strings, ...names) {
-	return strings.reduce((result, part, i) => result + encodeURIComponent(names[i - 1]) + part);
+  return strings.reduce((result, part, i) => result + encodeURIComponent(names[i - 1]) + part);
 }
 
-/** Sends a request to the API, optionally with a JSON body or a file. Returns the response without reading its body. Unless the request is anonymous, adds the credentials and renews them when due. */
-export async function sendRequest(method, path, { body, file, headers = {}, signal, anonymous = false } = {}) {
-	if (!anonymous) {
-		pendingRenewal ??= renewIfDue().finally(() => { pendingRenewal = null; });
-		// Requests do not wait for the issuer while the current token is still valid.
-		const renewalDeadline = JSON.parse(sessionStorage.getItem(RENEWAL_KEY))?.latest;
-		if (Date.now() >= renewalDeadline) {
-			await pendingRenewal;
-		}
-	}
-	const token = anonymous ? null : credentials.get();
-	let response;
-	try {
-		const defaultHeaders = {};
-		if (token) {
-			defaultHeaders.Authorization = 'Bearer ' + token;
-		}
-		if (body !== undefined) {
-			defaultHeaders['Content-Type'] = 'application/json';
-		}
-		if (file) {
-			defaultHeaders['Content-Type'] = 'application/octet-stream';
-		}
-		response = await fetch('api/v1/' + path, { method, signal, cache: 'no-store', headers: { ...defaultHeaders, ...headers }, body: file ?? JSON.stringify(body) });
-	}
-	catch (error) {
-		if (signal?.aborted) {
-			throw error;
-		}
-		throw new ApiError(0, { title: 'No answer', detail: String(error.message) });
-	}
-	if (!response.ok) {
-		// The lock service may reject a user whom this server accepts. The user may also have signed in since the request was sent.
-		const isRejectedHere = response.status === 401 && !path.startsWith('lock-service/');
-		if (isRejectedHere && credentials.get() === token && !anonymous) {
-			refusalHandler(renewalError);
-			renewalError = null;
-		}
-		throw new ApiError(response.status, await readProblem(response));
-	}
-	return response;
+/**
+ * Sends a request to the API, optionally with a JSON body or a file. Returns the response without
+ * reading its body. Unless the request is anonymous, adds the credentials and renews them when due.
+ */
+export async function sendRequest(
+  method,
+  path,
+  { body, file, headers = {}, signal, anonymous = false } = {},
+) {
+  if (!anonymous) {
+    pendingRenewal ??= renewIfDue().finally(() => {
+      pendingRenewal = null;
+    });
+    // Requests do not wait for the issuer while the current token is still valid.
+    const renewalDeadline = JSON.parse(sessionStorage.getItem(RENEWAL_KEY))?.latest;
+    if (Date.now() >= renewalDeadline) {
+      await pendingRenewal;
+    }
+  }
+  const token = anonymous ? null : credentials.get();
+  let response;
+  try {
+    const defaultHeaders = {};
+    if (token) {
+      defaultHeaders.Authorization = 'Bearer ' + token;
+    }
+    if (body !== undefined) {
+      defaultHeaders['Content-Type'] = 'application/json';
+    }
+    if (file) {
+      defaultHeaders['Content-Type'] = 'application/octet-stream';
+    }
+    response = await fetch('api/v1/' + path, {
+      method,
+      signal,
+      cache: 'no-store',
+      headers: { ...defaultHeaders, ...headers },
+      body: file ?? JSON.stringify(body),
+    });
+  } catch (error) {
+    if (signal?.aborted) {
+      throw error;
+    }
+    throw new ApiError(0, { title: 'No answer', detail: String(error.message) });
+  }
+  if (!response.ok) {
+    // The lock service may reject a user whom this server accepts. The user may also have signed in
+    // since the request was sent.
+    const isRejectedHere = response.status === 401 && !path.startsWith('lock-service/');
+    if (isRejectedHere && credentials.get() === token && !anonymous) {
+      refusalHandler(renewalError);
+      renewalError = null;
+    }
+    throw new ApiError(response.status, await readProblem(response));
+  }
+  return response;
 }
 
-/** Sends a request to the API. Returns the parsed JSON of the response, or null if the body is empty. */
+/**
+ * Sends a request to the API. Returns the parsed JSON of the response, or null if the body is
+ * empty.
+ */
 export async function callApi(method, path, options) {
-	const response = await sendRequest(method, path, options);
-	const text = await response.text();
-	return text ? JSON.parse(text) : null;
+  const response = await sendRequest(method, path, options);
+  const text = await response.text();
+  return text ? JSON.parse(text) : null;
 }
 
 async function readProblem(response) {
-	try {
-		return await response.json();
-	}
-	catch {
-		return { title: 'HTTP ' + response.status };
-	}
+  try {
+    return await response.json();
+  } catch {
+    return { title: 'HTTP ' + response.status };
+  }
 }

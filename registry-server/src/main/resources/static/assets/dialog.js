@@ -1,4 +1,5 @@
-// The confirmation dialog that precedes every change. It describes the change, and shows the error if the server rejects it.
+// The confirmation dialog that precedes every change. It describes the change, and shows the error
+// if the server rejects it.
 
 import { html, nothing } from './lib.js';
 import { ApiError } from './api.js';
@@ -6,8 +7,21 @@ import { addMessages, t } from './i18n.js';
 import { redraw } from './store.js';
 
 addMessages({
-	en: { 'dialog.keep': 'Change nothing', 'dialog.reason': 'Reason (optional)', 'dialog.needed': 'Reason (required), for the audit trail', 'dialog.refused': 'The server refused', 'dialog.failed': 'The server did not answer. The change may have been made: look before you repeat it.' },
-	zh: { 'dialog.keep': '不做更改', 'dialog.reason': '原因（选填）', 'dialog.needed': '原因（必填，写入审计日志）', 'dialog.refused': '服务器拒绝了请求', 'dialog.failed': '服务器无响应，更改可能已经生效：重试前请先确认。' },
+  en: {
+    'dialog.keep': 'Change nothing',
+    'dialog.reason': 'Reason (optional)',
+    'dialog.needed': 'Reason (required), for the audit trail',
+    'dialog.refused': 'The server refused',
+    'dialog.failed': 'The server did not answer. The change may have been made: look before you ' +
+      'repeat it.',
+  },
+  zh: {
+    'dialog.keep': '不做更改',
+    'dialog.reason': '原因（选填）',
+    'dialog.needed': '原因（必填，写入审计日志）',
+    'dialog.refused': '服务器拒绝了请求',
+    'dialog.failed': '服务器无响应，更改可能已经生效：重试前请先确认。',
+  },
 });
 
 /** How long a dialog waits for the server. */
@@ -16,7 +30,8 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 let currentQuestion = null;
 
 /**
- * Asks the operator to confirm an action, and then runs it. If the action fails, the dialog stays open and shows the error. A dialog whose action is still running is not replaced.
+ * Asks the operator to confirm an action, and then runs it. If the action fails, the dialog stays
+ * open and shows the error. A dialog whose action is still running is not replaced.
  * @param question.title the action, phrased as a short question
  * @param question.text the exact effect of the action
  * @param question.content a template with form fields, or a function that returns one
@@ -26,114 +41,140 @@ let currentQuestion = null;
  * @param question.wait the timeout in milliseconds, if the default is too short
  */
 export function openDialog(question) {
-	if (!currentQuestion?.busy) {
-		currentQuestion = { ...question, busy: false, error: null, from: document.activeElement };
-	}
-	show();
+  if (!currentQuestion?.busy) {
+    currentQuestion = { ...question, busy: false, error: null, from: document.activeElement };
+  }
+  show();
 }
 
 function show() {
-	redraw();
-	requestAnimationFrame(() => requestAnimationFrame(() => {
-		const dialog = document.querySelector('dialog.ask');
-		if (dialog && !dialog.open) {
-			dialog.showModal();
-		}
-	}));
+  redraw();
+  requestAnimationFrame(() =>
+    requestAnimationFrame(() => {
+      const dialog = document.querySelector('dialog.ask');
+      if (dialog && !dialog.open) {
+        dialog.showModal();
+      }
+    }),
+  );
 }
 
-/** Closes the dialog, unless its action is still running: the user must see whether the change was made. */
+/**
+ * Closes the dialog, unless its action is still running: the user must see whether the change was
+ * made.
+ */
 function close() {
-	if (currentQuestion?.busy) {
-		return;
-	}
-	document.querySelector('dialog.ask')?.close();
-	const from = currentQuestion?.from;
-	currentQuestion = null;
-	redraw();
-	if (from?.isConnected) {
-		from.focus();
-	}
+  if (currentQuestion?.busy) {
+    return;
+  }
+  document.querySelector('dialog.ask')?.close();
+  const from = currentQuestion?.from;
+  currentQuestion = null;
+  redraw();
+  if (from?.isConnected) {
+    from.focus();
+  }
 }
 
 function rejectAfter(wait = DEFAULT_TIMEOUT_MS) {
-	return new Promise((_, reject) => setTimeout(() => reject(new ApiError(0, { title: 'No answer' })), wait));
+  return new Promise((_, reject) =>
+    setTimeout(() => reject(new ApiError(0, { title: 'No answer' })), wait),
+  );
 }
 
 async function submit(event) {
-	event.preventDefault();
-	const question = currentQuestion;
-	if (!question || question.busy) {
-		return;
-	}
-	question.busy = true;
-	question.error = null;
-	redraw();
-	try {
-		const fields = Object.fromEntries(new FormData(event.target));
-		await Promise.race([question.action(fields), rejectAfter(question.wait)]);
-	}
-	catch (error) {
-		question.error = error;
-	}
-	question.busy = false;
-	if (question.error) {
-		// Reopen the dialog: browsers always close it if Escape is pressed twice.
-		show();
-	}
-	else {
-		close();
-	}
+  event.preventDefault();
+  const question = currentQuestion;
+  if (!question || question.busy) {
+    return;
+  }
+  question.busy = true;
+  question.error = null;
+  redraw();
+  try {
+    const fields = Object.fromEntries(new FormData(event.target));
+    await Promise.race([question.action(fields), rejectAfter(question.wait)]);
+  } catch (error) {
+    question.error = error;
+  }
+  question.busy = false;
+  if (question.error) {
+    // Reopen the dialog: browsers always close it if Escape is pressed twice.
+    show();
+  } else {
+    close();
+  }
 }
 
-/** Renders the input for the reason that is recorded with a change. Destructive changes require a reason that is not blank. */
+/**
+ * Renders the input for the reason that is recorded with a change. Destructive changes require a
+ * reason that is not blank.
+ */
 export function renderReasonField(required = false) {
-	const label = t(required ? 'dialog.needed' : 'dialog.reason');
-	return html`<label>${label} <input name="reason" ?required=${required} pattern=${required ? '.*\\S.*' : nothing} title=${required ? label : nothing} maxlength="200" autocomplete="off"></label>`;
+  const label = t(required ? 'dialog.needed' : 'dialog.reason');
+  return html`<label>
+    ${label}
+    <input
+      name="reason"
+      ?required=${required}
+      pattern=${required ? '.*\\S.*' : nothing}
+      title=${required ? label : nothing}
+      maxlength="200"
+      autocomplete="off"
+    />
+  </label>`;
 }
 
-/** Renders an error from the server, or from a check that the console made before sending a request. */
+/**
+ * Renders an error from the server, or from a check that the console made before sending a request.
+ */
 export function renderError(error) {
-	return html`<div class="note bad" role="alert">
-		${renderErrorTitle(error)}
-		<p>${error.status === 0 ? t('dialog.failed') : error.message}</p>
-	</div>`;
+  return html`<div class="note bad" role="alert">
+    ${renderErrorTitle(error)}
+    <p>${error.status === 0 ? t('dialog.failed') : error.message}</p>
+  </div>`;
 }
 
 function renderErrorTitle(error) {
-	if (error.status === undefined) {
-		return nothing;
-	}
-	return html`<strong>${error.problem?.title ?? t('dialog.refused')}</strong>`;
+  if (error.status === undefined) {
+    return nothing;
+  }
+  return html`<strong>${error.problem?.title ?? t('dialog.refused')}</strong>`;
 }
 
 export function renderDialog() {
-	if (!currentQuestion) {
-		return nothing;
-	}
-	const { title, text, content, confirm, danger, busy, error } = currentQuestion;
-	const fields = typeof content === 'function' ? content() : content ?? nothing;
-	return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${onCancel}>
-		<form @submit=${submit}>
-			<h2 id="ask-title">${title}</h2>
-			${text ? html`<p>${text}</p>` : nothing}
-			${fields}
-			${error ? renderError(error) : nothing}
-			<div class="buttons">
-				<button type="button" class="quiet" ?disabled=${busy} @click=${close}>${t('dialog.keep')}</button>
-				<button class=${danger ? 'danger' : ''} ?disabled=${busy}>${confirm}</button>
-			</div>
-		</form>
-	</dialog>`;
+  if (!currentQuestion) {
+    return nothing;
+  }
+  const { title, text, content, confirm, danger, busy, error } = currentQuestion;
+  const fields = typeof content === 'function' ? content() : (content ?? nothing);
+  return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${onCancel}>
+    <form @submit=${submit}>
+      <h2 id="ask-title">${title}</h2>
+      ${text ? html`<p>${text}</p>` : nothing} ${fields} ${error ? renderError(error) : nothing}
+      <div class="buttons">
+        <button type="button" class="quiet" ?disabled=${busy} @click=${close}>
+          ${t('dialog.keep')}
+        </button>
+        <button class=${danger ? 'danger' : ''} ?disabled=${busy}>${confirm}</button>
+      </div>
+    </form>
+  </dialog>`;
 }
 
-function onCancel(event) { event.preventDefault(); close(); }
+function onCancel(event) {
+  event.preventDefault();
+  close();
+}
 
-/** Restores CRLF line endings if the original text used them throughout. A text area converts all line endings to LF. */
+/**
+ * Restores CRLF line endings if the original text used them throughout. A text area converts all
+ * line endings to LF.
+ */
 export function restoreLineEndings(text, original) {
-	const usedCrLf = (original?.includes('\r\n') && !/[^\r]\n/.test(original));
-	if (usedCrLf) {
-		return text.replaceAll('\n', '\r\n');
-	}
-	return text;
+  const usedCrLf = original?.includes('\r\n') && !/[^\r]\n/.test(original);
+  if (usedCrLf) {
+    return text.replaceAll('\n', '\r\n');
+  }
+  return text;
 }

@@ -1,34 +1,41 @@
-// Maps URL fragments to routes. For example, #/services/bikesvc?tab=metadata has the view 'services', the parts ['bikesvc'] and the query {tab: 'metadata'}.
+// Maps URL fragments to routes. For example, #/services/bikesvc?tab=metadata has the view
+// 'services', the parts ['bikesvc'] and the query {tab: 'metadata'}.
 
 export function parseRoute(hash) {
-	const [path, search = ''] = hash.replace(/^#\/?/, '').split('?');
-	const [view = '', ...parts] = path.split('/').filter(Boolean).map(decode);
-	return { view: view || 'overview', parts, query: Object.fromEntries(new URLSearchParams(search)) };
+  const [path, search = ''] = hash.replace(/^#\/?/, '').split('?');
+  const [view = '', ...parts] = path.split('/').filter(Boolean).map(decode);
+  return {
+    view: view || 'overview',
+    parts,
+    query: Object.fromEntries(new URLSearchParams(search)),
+  };
 }
 
 /** Returns the URL of a view, for use in an href attribute. */
 export function link(view, parts = [], query = {}) {
-	const search = new URLSearchParams(query).toString();
-	const suffix = (search ? '?' + search : '');
-	return '#/' + [view, ...parts].map(encodeURIComponent).join('/') + suffix;
+  const search = new URLSearchParams(query).toString();
+  const suffix = search ? '?' + search : '';
+  return '#/' + [view, ...parts].map(encodeURIComponent).join('/') + suffix;
 }
 
 /** Navigates to a view, adding an entry to the browser's history. */
 export function navigateTo(view, parts, query) {
-	location.hash = link(view, parts, query);
+  location.hash = link(view, parts, query);
 }
 
-/** Navigates to a view without adding a history entry, so that the back button does not visit each letter of a search. */
+/**
+ * Navigates to a view without adding a history entry, so that the back button does not visit each
+ * letter of a search.
+ */
 export function replaceRoute(view, parts, query) {
-	location.replace(link(view, parts, query));
+  location.replace(link(view, parts, query));
 }
 
 /** Decodes a URL segment. Returns a malformed segment unchanged. */
 function decode(part) {
-	try {
-		return decodeURIComponent(part);
-	}
-	catch {
-		return part;
-	}
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return part;
+  }
 }

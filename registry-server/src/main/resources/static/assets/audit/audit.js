@@ -14,124 +14,176 @@ const PAGE_SIZE = 100;
 
 const SHOW_OPTIONS = ['operators', 'EXPIRED', 'GRANTED', 'all'];
 const AREAS = ['', 'LOCK', 'INSTANCE', 'CONFIGURATION', 'LANE', 'ZNODE'];
-const TONE = { FORCED: 'warn', DELETED: 'warn', REMOVED: 'warn', REVOKED: 'warn', EXPIRED: 'warn', CREATED: 'good' };
+const TONE = {
+  FORCED: 'warn',
+  DELETED: 'warn',
+  REMOVED: 'warn',
+  REVOKED: 'warn',
+  EXPIRED: 'warn',
+  CREATED: 'good',
+};
 
 let loaded = false;
 let rowLimit = PAGE_SIZE;
 let timer = null;
 
 async function reload() {
-	await loadRecords().catch(() => {});
-	loaded = true;
-	redraw();
+  await loadRecords().catch(() => {});
+  loaded = true;
+  redraw();
 }
 
 export function enter() {
-	rowLimit = PAGE_SIZE;
-	reload();
-	timer ??= setInterval(() => { if (!document.hidden) {
-		reload();
-	} }, POLL_INTERVAL_MS);
+  rowLimit = PAGE_SIZE;
+  reload();
+  timer ??= setInterval(() => {
+    if (!document.hidden) {
+      reload();
+    }
+  }, POLL_INTERVAL_MS);
 }
 
 export function leave() {
-	clearInterval(timer);
-	timer = null;
+  clearInterval(timer);
+  timer = null;
 }
 
 export function onEvent(event) {
-	if (event === 'changes' && state.route.view === 'audit') {
-		reload();
-	}
+  if (event === 'changes' && state.route.view === 'audit') {
+    reload();
+  }
 }
 
 function matches(record, { show = 'operators', area = '', q = '' }) {
-	const texts = [record.subject, record.detail, record.by, record.reason].filter(Boolean).join('\n').toLowerCase();
-	const matchesKind = (show === 'operators') ? record.operator : record.what === show;
-	const matchesArea = area === '' || record.area === area;
-	return (show === 'all' || matchesKind) && matchesArea && texts.includes(q.toLowerCase());
+  const texts = [record.subject, record.detail, record.by, record.reason]
+    .filter(Boolean)
+    .join('\n')
+    .toLowerCase();
+  const matchesKind = show === 'operators' ? record.operator : record.what === show;
+  const matchesArea = area === '' || record.area === area;
+  return (show === 'all' || matchesKind) && matchesArea && texts.includes(q.toLowerCase());
 }
 
 function renderFilters(query) {
-	const setFilter = (name) => (event) => {
-		const { [name]: _, ...others } = query;
-		rowLimit = PAGE_SIZE;
-		const newQuery = event.target.value ? { ...others, [name]: event.target.value } : others;
-		replaceRoute('audit', [], newQuery);
-	};
-	const renderSelect = (name, options, chosen) => html`<label>${t('audit.' + name)} <select @change=${setFilter(name)}>${options.map((option) => html`
-		<option value=${option} ?selected=${option === chosen}>${t('audit.' + name + '.' + (option || 'all'))}</option>`)}</select></label>`;
-	return html`<div class="filters">${renderSelect('show', SHOW_OPTIONS, query.show ?? 'operators')} ${renderSelect('area', AREAS, query.area ?? '')}
-		<label>${t('audit.search')} <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${setFilter('q')}></label></div>`;
+  const setFilter = (name) => (event) => {
+    const { [name]: _, ...others } = query;
+    rowLimit = PAGE_SIZE;
+    const newQuery = event.target.value ? { ...others, [name]: event.target.value } : others;
+    replaceRoute('audit', [], newQuery);
+  };
+  const renderSelect = (name, options, chosen) =>
+    html`<label>
+      ${t('audit.' + name)}
+      <select @change=${setFilter(name)}>
+        ${options.map(
+          (option) =>
+            html` <option value=${option} ?selected=${option === chosen}>
+              ${t('audit.' + name + '.' + (option || 'all'))}
+            </option>`,
+        )}
+      </select>
+    </label>`;
+  return html`<div class="filters">
+    ${renderSelect('show', SHOW_OPTIONS, query.show ?? 'operators')}
+    ${renderSelect('area', AREAS, query.area ?? '')}
+    <label>
+      ${t('audit.search')}
+      <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${setFilter('q')} />
+    </label>
+  </div>`;
 }
 
 function renderRow(record) {
-	const reason = record.operator ? record.reason ?? t('author.noreason') : '–';
-	return html`<tr><td class="brief" data-label=${t('audit.at')}><time datetime=${new Date(record.at).toISOString()}>${formatTime(record.at)}</time></td>
-		<td class="brief" data-label=${t('audit.what')}><span class="pill ${TONE[record.what] ?? ''}">${t('audit.did.' + record.what)}</span></td>
-		<td data-label=${t('audit.subject')}><a href=${record.href}>${record.subject}</a> <small>${t('audit.area.' + record.area)}</small></td>
-		<td class=${record.detail ? '' : 'none'} data-label=${t('audit.detail')}>${describeDetail(record)}</td>
-		<td data-label=${t('audit.by')}>${record.operator ? principalName(record.by) : '–'}</td><td class=${record.operator ? '' : 'none'} data-label=${t('audit.reason')}>${reason}</td></tr>`;
+  const reason = record.operator ? (record.reason ?? t('author.noreason')) : '–';
+  return html`<tr>
+    <td class="brief" data-label=${t('audit.at')}>
+      <time datetime=${new Date(record.at).toISOString()}>${formatTime(record.at)}</time>
+    </td>
+    <td class="brief" data-label=${t('audit.what')}>
+      <span class="pill ${TONE[record.what] ?? ''}">${t('audit.did.' + record.what)}</span>
+    </td>
+    <td data-label=${t('audit.subject')}>
+      <a href=${record.href}>${record.subject}</a> <small>${t('audit.area.' + record.area)}</small>
+    </td>
+    <td class=${record.detail ? '' : 'none'} data-label=${t('audit.detail')}>
+      ${describeDetail(record)}
+    </td>
+    <td data-label=${t('audit.by')}>${record.operator ? principalName(record.by) : '–'}</td>
+    <td class=${record.operator ? '' : 'none'} data-label=${t('audit.reason')}>${reason}</td>
+  </tr>`;
 }
 
 function describeDetail(record) {
-	if (record.area === 'INSTANCE' && record.detail) {
-		return t('status.' + record.detail);
-	}
-	return record.detail ?? '–';
+  if (record.area === 'INSTANCE' && record.detail) {
+    return t('status.' + record.detail);
+  }
+  return record.detail ?? '–';
 }
 
 const COLUMNS = ['at', 'what', 'subject', 'detail', 'by', 'reason'];
 
 function renderTable(found) {
-	return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.audit')}><table class="stack">
-		<thead><tr>${COLUMNS.map((column) => html`<th scope="col">${t('audit.' + column)}</th>`)}</tr></thead>
-		<tbody>${repeat(found.slice(0, rowLimit), recordKey, renderRow)}</tbody></table></div>
-		${renderMoreButton(found)}`;
+  return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.audit')}>
+      <table class="stack">
+        <thead>
+          <tr>
+            ${COLUMNS.map((column) => html`<th scope="col">${t('audit.' + column)}</th>`)}
+          </tr>
+        </thead>
+        <tbody>
+          ${repeat(found.slice(0, rowLimit), recordKey, renderRow)}
+        </tbody>
+      </table>
+    </div>
+    ${renderMoreButton(found)}`;
 }
 
 function renderMoreButton(found) {
-	if (found.length > rowLimit) {
-		return html`<div class="buttons"><button class="quiet" @click=${showMore}>${t('audit.more')}</button></div>`;
-	}
-	return nothing;
+  if (found.length > rowLimit) {
+    return html`<div class="buttons">
+      <button class="quiet" @click=${showMore}>${t('audit.more')}</button>
+    </div>`;
+  }
+  return nothing;
 }
 
-function showMore() { rowLimit += PAGE_SIZE; redraw(); }
+function showMore() {
+  rowLimit += PAGE_SIZE;
+  redraw();
+}
 
 function recordKey(record) {
-	return record.revision + record.area + record.subject + record.what + record.detail;
+  return record.revision + record.area + record.subject + record.what + record.detail;
 }
 
 export function view({ query }) {
-	const found = allRecords().filter((record) => matches(record, query));
-	return html`<h1>${t('view.audit')}</h1><p class="soft">${t('audit.about')}</p>
-		${renderAnonymousNote()}
-		${renderLockAuditError()}
-		<div class="card">${renderFilters(query)}
-			${renderRecords(found)}</div>`;
+  const found = allRecords().filter((record) => matches(record, query));
+  return html`<h1>${t('view.audit')}</h1>
+    <p class="soft">${t('audit.about')}</p>
+    ${renderAnonymousNote()} ${renderLockAuditError()}
+    <div class="card">${renderFilters(query)} ${renderRecords(found)}</div>`;
 }
 
 function renderRecords(found) {
-	if (!loaded) {
-		return html`<p class="empty reading">${t('audit.reading')}</p>`;
-	}
-	if (found.length === 0) {
-		return html`<p class="empty">${t('audit.none')}</p>`;
-	}
-	return renderTable(found);
+  if (!loaded) {
+    return html`<p class="empty reading">${t('audit.reading')}</p>`;
+  }
+  if (found.length === 0) {
+    return html`<p class="empty">${t('audit.none')}</p>`;
+  }
+  return renderTable(found);
 }
 
 function renderLockAuditError() {
-	if (!lockAuditError) {
-		return nothing;
-	}
-	return html`<p class="note warn" role="status">${describeLockAuditError()}</p>`;
+  if (!lockAuditError) {
+    return nothing;
+  }
+  return html`<p class="note warn" role="status">${describeLockAuditError()}</p>`;
 }
 
 function describeLockAuditError() {
-	if (lockAuditError.status === 403) {
-		return t('audit.operators');
-	}
-	return t('audit.nolocks', { reason: lockAuditError.message });
+  if (lockAuditError.status === 403) {
+    return t('audit.operators');
+  }
+  return t('audit.nolocks', { reason: lockAuditError.message });
 }

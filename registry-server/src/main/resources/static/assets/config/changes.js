@@ -1,4 +1,5 @@
-// Dialogs that write and delete properties. Each change is conditional on the version that the user saw.
+// Dialogs that write and delete properties. Each change is conditional on the version that the user
+// saw.
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
@@ -11,103 +12,151 @@ import { principalName } from '../shared/author.js';
 
 const propertyPath = (application, key) => apiPath`config/${application}/${key}`;
 /** Returns the display name of a value's author. Programs other than Roster record no author. */
-export const writerName = ({ by }) => (by === null) ? t('config.other') : principalName(by);
+export const writerName = ({ by }) => (by === null ? t('config.other') : principalName(by));
 const ifMatch = (version) => ({ 'If-Match': '"' + version + '"' });
 const IF_ABSENT = { 'If-None-Match': '*' };
 
 function renderValueField(value) {
-	return html`<label>${t('config.value')} <textarea name="value" spellcheck="false" .value=${value}></textarea></label>`;
+  return html`<label>
+    ${t('config.value')} <textarea name="value" spellcheck="false" .value=${value}></textarea>
+  </label>`;
 }
 
 export function askAdd(application, onChanged) {
-	openDialog({
-		title: t('config.add.title'), text: t('config.add.text'), confirm: t('config.add.confirm'),
-		content: () => renderAddFields(application),
-		action: async (fields) => {
-			await callApi('PUT', propertyPath(fields.application, fields.key), { body: { value: fields.value, reason: fields.reason }, headers: IF_ABSENT });
-			navigateTo('config', [fields.application]);
-			onChanged();
-		},
-	});
+  openDialog({
+    title: t('config.add.title'),
+    text: t('config.add.text'),
+    confirm: t('config.add.confirm'),
+    content: () => renderAddFields(application),
+    action: async (fields) => {
+      await callApi('PUT', propertyPath(fields.application, fields.key), {
+        body: { value: fields.value, reason: fields.reason },
+        headers: IF_ABSENT,
+      });
+      navigateTo('config', [fields.application]);
+      onChanged();
+    },
+  });
 }
 
 function renderAddFields(application) {
-	return html`<label>${t('config.application')} <input name="application" required autocomplete="off" spellcheck="false" .value=${application ?? ''}></label>
-			<label>${t('config.key')} <input name="key" required autocomplete="off" spellcheck="false" placeholder="ride.price"></label>${renderValueField('')}${renderReasonField()}`;
+  return html`<label>
+      ${t('config.application')}
+      <input
+        name="application"
+        required
+        autocomplete="off"
+        spellcheck="false"
+        .value=${application ?? ''}
+      />
+    </label>
+    <label>
+      ${t('config.key')}
+      <input
+        name="key"
+        required
+        autocomplete="off"
+        spellcheck="false"
+        placeholder="ride.price"
+      /> </label
+    >${renderValueField('')}${renderReasonField()}`;
 }
 
 /** Asks for a value and writes it over the version that is shown. */
 export function askEdit(application, key, property, onChanged) {
-	const edit = { application, key, base: property, now: undefined };
-	openDialog({
-		title: t('config.edit.title', { key }), confirm: t('config.edit.confirm'),
-		content: () => {
-			const conflictNote = edit.now === undefined ? nothing : renderConflict(edit);
-			return html`<p>${describeEdit(application, key, edit)}</p>
-			${renderValueField(property.value)}${renderReasonField()}${conflictNote}`;
-		},
-		action: ({ value, reason }) => write(edit, { value: restoreLineEndings(value, property.value), reason }, onChanged),
-	});
+  const edit = { application, key, base: property, now: undefined };
+  openDialog({
+    title: t('config.edit.title', { key }),
+    confirm: t('config.edit.confirm'),
+    content: () => {
+      const conflictNote = edit.now === undefined ? nothing : renderConflict(edit);
+      return html`<p>${describeEdit(application, key, edit)}</p>
+        ${renderValueField(property.value)}${renderReasonField()}${conflictNote}`;
+    },
+    action: ({ value, reason }) =>
+      write(edit, { value: restoreLineEndings(value, property.value), reason }, onChanged),
+  });
 }
 
 function describeEdit(application, key, edit) {
-	if (edit.base) {
-		return t('config.edit.text', { key, application, version: edit.base.version });
-	}
-	return t('config.deleted');
+  if (edit.base) {
+    return t('config.edit.text', { key, application, version: edit.base.version });
+  }
+  return t('config.deleted');
 }
 
-/** Writes the edited value. On a version conflict, stores the current property in edit.now (null if it was deleted) and rethrows the error. */
+/**
+ * Writes the edited value. On a version conflict, stores the current property in edit.now (null if
+ * it was deleted) and rethrows the error.
+ */
 async function write(edit, body, onChanged) {
-	const { application, key, base } = edit;
-	try {
-		const headers = base ? ifMatch(base.version) : IF_ABSENT;
-		await callApi('PUT', propertyPath(application, key), { body, headers });
-	}
-	catch (error) {
-		if (error.status === 412) {
-			edit.now = (await callApi('GET', apiPath`config/${application}`)).properties[key] ?? null;
-		}
-		throw error;
-	}
-	onChanged();
+  const { application, key, base } = edit;
+  try {
+    const headers = base ? ifMatch(base.version) : IF_ABSENT;
+    await callApi('PUT', propertyPath(application, key), { body, headers });
+  } catch (error) {
+    if (error.status === 412) {
+      edit.now = (await callApi('GET', apiPath`config/${application}`)).properties[key] ?? null;
+    }
+    throw error;
+  }
+  onChanged();
 }
 
 /** Renders a concurrent change, with a button that makes it the base version of the edit. */
 function renderConflict(edit) {
-	const { base, now } = edit;
-	const acceptAsBase = () => { edit.base = now; edit.now = undefined; redraw(); };
-	return html`<section class="note warn" role="alert"><strong>${describeConflict(now)}</strong>
-		${now ? renderDiff(base?.value ?? '', now.value) : nothing}
-		<button type="button" class="quiet" @click=${acceptAsBase}>${t('config.goon')}</button></section>`;
+  const { base, now } = edit;
+  const acceptAsBase = () => {
+    edit.base = now;
+    edit.now = undefined;
+    redraw();
+  };
+  return html`<section class="note warn" role="alert">
+    <strong>${describeConflict(now)}</strong>
+    ${now ? renderDiff(base?.value ?? '', now.value) : nothing}
+    <button type="button" class="quiet" @click=${acceptAsBase}>${t('config.goon')}</button>
+  </section>`;
 }
 
 function describeConflict(now) {
-	if (now) {
-		return t('config.meanwhile', { by: writerName(now), at: formatTime(now.at) });
-	}
-	return t('config.deleted');
+  if (now) {
+    return t('config.meanwhile', { by: writerName(now), at: formatTime(now.at) });
+  }
+  return t('config.deleted');
 }
 
 export function askRemove(application, key, { version }, onChanged) {
-	openDialog({
-		title: t('config.delete.title', { key }), text: t('config.delete.text', { key, application, version }), confirm: t('config.delete'), danger: true, content: renderReasonField(true),
-		action: async ({ reason }) => {
-			await callApi('DELETE', propertyPath(application, key) + '?reason=' + encodeURIComponent(reason), { headers: ifMatch(version) });
-			onChanged();
-		},
-	});
+  openDialog({
+    title: t('config.delete.title', { key }),
+    text: t('config.delete.text', { key, application, version }),
+    confirm: t('config.delete'),
+    danger: true,
+    content: renderReasonField(true),
+    action: async ({ reason }) => {
+      await callApi(
+        'DELETE',
+        propertyPath(application, key) + '?reason=' + encodeURIComponent(reason),
+        { headers: ifMatch(version) },
+      );
+      onChanged();
+    },
+  });
 }
 
 /** Asks for confirmation, and then writes an old value over the current one. */
 export function askRollBack(application, key, old, current, onChanged) {
-	openDialog({
-		title: t('config.back.title', { key }), text: t('config.back.text', { at: formatTime(old.at) }), confirm: t('config.back.confirm'),
-		content: () => html`${renderDiff(current?.value ?? '', old.value)}${renderReasonField()}`,
-		action: async ({ reason }) => {
-			const headers = current?.value != null ? ifMatch(current.version) : IF_ABSENT;
-			await callApi('PUT', propertyPath(application, key), { body: { value: old.value, reason }, headers });
-			onChanged();
-		},
-	});
+  openDialog({
+    title: t('config.back.title', { key }),
+    text: t('config.back.text', { at: formatTime(old.at) }),
+    confirm: t('config.back.confirm'),
+    content: () => html`${renderDiff(current?.value ?? '', old.value)}${renderReasonField()}`,
+    action: async ({ reason }) => {
+      const headers = current?.value != null ? ifMatch(current.version) : IF_ABSENT;
+      await callApi('PUT', propertyPath(application, key), {
+        body: { value: old.value, reason },
+        headers,
+      });
+      onChanged();
+    },
+  });
 }

@@ -10,7 +10,10 @@ import { askEdit, askRemove } from './changes.js';
 import { renderWriter } from './history.js';
 import { STATES, renderUsageBadge, renderInstancesByState, worstState } from './usage.js';
 
-/** The states that come first. PENDING is left out: every write passes through it, so the row would jump. */
+/**
+ * The states that come first. PENDING is left out: every write passes through it, so the row would
+ * jump.
+ */
 const PROBLEMS = ['REFUSED', 'RESTART', 'OVERRIDDEN', 'UNREAD'];
 
 /** The number of characters of a value that a closed row shows at most. */
@@ -24,143 +27,181 @@ let viewState = null;
 
 /** Returns the sort position of a property's worst state. Problems have the lowest positions. */
 function rank({ usage }) {
-	const index = PROBLEMS.indexOf(worstState(usage));
-	return (index >= 0) ? index : PROBLEMS.length;
+  const index = PROBLEMS.indexOf(worstState(usage));
+  return index >= 0 ? index : PROBLEMS.length;
 }
 
 function problemsFirst(a, b) {
-	return rank(a) - rank(b) || KEY_COLLATOR.compare(a.key, b.key);
+  return rank(a) - rank(b) || KEY_COLLATOR.compare(a.key, b.key);
 }
 
 function matches({ key, value, usage }) {
-	if (viewState.state && viewState.state !== worstState(usage)) {
-		return false;
-	}
-	const text = `${key}=${value}`.toLowerCase();
-	return viewState.words.toLowerCase().split(/\s+/).every((word) => text.includes(word));
+  if (viewState.state && viewState.state !== worstState(usage)) {
+    return false;
+  }
+  const text = `${key}=${value}`.toLowerCase();
+  return viewState.words
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
 }
 
 function updateFilter(change) {
-	Object.assign(viewState, change);
-	redraw();
+  Object.assign(viewState, change);
+  redraw();
 }
 
 function toggleRow(key) {
-	if (!viewState.open.delete(key)) {
-		viewState.open.add(key);
-	}
-	redraw();
+  if (!viewState.open.delete(key)) {
+    viewState.open.add(key);
+  }
+  redraw();
 }
 
 function renderStateOption(state, all) {
-	const count = all.filter(({ usage }) => worstState(usage) === state).length;
-	return html`<option value=${state} .selected=${state === viewState.state}>
-		${t('config.state.' + state)} (${count})
-	</option>`;
+  const count = all.filter(({ usage }) => worstState(usage) === state).length;
+  return html`<option value=${state} .selected=${state === viewState.state}>
+    ${t('config.state.' + state)} (${count})
+  </option>`;
 }
 
 function renderFilters(all, found) {
-	return html`<div class="filters">
-		<label>${t('config.filter')}
-			<input type="search" autocomplete="off" autocapitalize="off" spellcheck="false" .value=${viewState.words}
-				@input=${({ target }) => updateFilter({ words: target.value })}>
-		</label>
-		<label>${t('config.state')}
-			<select @change=${({ target }) => updateFilter({ state: target.value })}>
-				<option value="" .selected=${!viewState.state}>${t('config.state.all')}</option>
-				${STATES.map((state) => renderStateOption(state, all))}
-			</select>
-		</label>
-		<p class="soft" role="status">${t('config.found', { found: found.length, all: all.length })}</p>
-	</div>`;
+  return html`<div class="filters">
+    <label>
+      ${t('config.filter')}
+      <input
+        type="search"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        .value=${viewState.words}
+        @input=${({ target }) => updateFilter({ words: target.value })}
+      />
+    </label>
+    <label>
+      ${t('config.state')}
+      <select @change=${({ target }) => updateFilter({ state: target.value })}>
+        <option value="" .selected=${!viewState.state}>${t('config.state.all')}</option>
+        ${STATES.map((state) => renderStateOption(state, all))}
+      </select>
+    </label>
+    <p class="soft" role="status">${t('config.found', { found: found.length, all: all.length })}</p>
+  </div>`;
 }
 
 function renderValue(value, isOpen) {
-	const start = breakable(value.slice(0, PREVIEW_LENGTH));
-	if (isOpen) {
-		return html`<code class="expanded" tabindex="0">${start}${value.slice(PREVIEW_LENGTH)}</code>`;
-	}
-	return html`<code class="preview">${start}${value.length > PREVIEW_LENGTH ? '…' : nothing}</code>`;
+  const start = breakable(value.slice(0, PREVIEW_LENGTH));
+  if (isOpen) {
+    return html`<code class="expanded" tabindex="0">${start}${value.slice(PREVIEW_LENGTH)}</code>`;
+  }
+  return html`<code class="preview"
+    >${start}${value.length > PREVIEW_LENGTH ? '…' : nothing}</code
+  >`;
 }
 
 function renderOperatorButton(label, key, style, action) {
-	if (!hasRole('operator')) {
-		return nothing;
-	}
-	return html`<button class="small ${style}" aria-label="${label}: ${key}" @click=${action}>${label}</button>`;
+  if (!hasRole('operator')) {
+    return nothing;
+  }
+  return html`<button class="small ${style}" aria-label="${label}: ${key}" @click=${action}>
+    ${label}
+  </button>`;
 }
 
 function renderDetails(application, property, onChanged) {
-	const { key } = property;
-	const onDelete = () => askRemove(application, key, property, onChanged);
-	return html`<tr class="details"><td colspan="4"><div>
-		<div>
-			<dl class="facts">
-				<dt>${t('config.by')}</dt><dd>${renderWriter(property)}</dd>
-				<dt>${t('config.at')}</dt><dd>${formatTime(property.at)}</dd>
-				<dt>${t('config.version')}</dt><dd><code>${property.version}</code></dd>
-			</dl>
-			<div class="buttons">
-				<a class="button quiet small" href=${link('config', [application, key])}
-					aria-label="${t('config.history')}: ${key}">${t('config.history')}</a>
-				${renderOperatorButton(t('config.delete'), key, 'harm', onDelete)}
-			</div>
-		</div>
-		${renderInstancesByState(property.usage)}
-	</div></td></tr>`;
+  const { key } = property;
+  const onDelete = () => askRemove(application, key, property, onChanged);
+  return html`<tr class="details">
+    <td colspan="4">
+      <div>
+        <div>
+          <dl class="facts">
+            <dt>${t('config.by')}</dt>
+            <dd>${renderWriter(property)}</dd>
+            <dt>${t('config.at')}</dt>
+            <dd>${formatTime(property.at)}</dd>
+            <dt>${t('config.version')}</dt>
+            <dd><code>${property.version}</code></dd>
+          </dl>
+          <div class="buttons">
+            <a
+              class="button quiet small"
+              href=${link('config', [application, key])}
+              aria-label="${t('config.history')}: ${key}"
+              >${t('config.history')}</a
+            >
+            ${renderOperatorButton(t('config.delete'), key, 'harm', onDelete)}
+          </div>
+        </div>
+        ${renderInstancesByState(property.usage)}
+      </div>
+    </td>
+  </tr>`;
 }
 
 function renderRow(application, property, onChanged) {
-	const { key, value, usage, refused } = property;
-	const isOpen = viewState.open.has(key);
-	const onEdit = () => askEdit(application, key, property, onChanged);
-	return html`<tr class=${isOpen ? 'open' : nothing}>
-		<th scope="row"><a href=${link('config', [application, key])}><code>${breakable(key)}</code></a></th>
-		<td class="value">
-			${renderValue(value, isOpen)}
-			${refused?.reasons.length ? html`<p class="reason">${refused.reasons[0]}</p>` : nothing}
-		</td>
-		<td>
-			<button class="disclose" aria-expanded=${isOpen} title=${t('config.details')} @click=${() => toggleRow(key)}>
-				${renderUsageBadge(usage)}
-			</button>
-		</td>
-		<td class="acts">
-			${renderOperatorButton(t('config.edit'), key, 'quiet', onEdit)}
-		</td>
-	</tr>
-	${isOpen ? renderDetails(application, property, onChanged) : nothing}`;
+  const { key, value, usage, refused } = property;
+  const isOpen = viewState.open.has(key);
+  const onEdit = () => askEdit(application, key, property, onChanged);
+  return html`<tr class=${isOpen ? 'open' : nothing}>
+      <th scope="row">
+        <a href=${link('config', [application, key])}><code>${breakable(key)}</code></a>
+      </th>
+      <td class="value">
+        ${renderValue(value, isOpen)}
+        ${refused?.reasons.length ? html`<p class="reason">${refused.reasons[0]}</p>` : nothing}
+      </td>
+      <td>
+        <button
+          class="disclose"
+          aria-expanded=${isOpen}
+          title=${t('config.details')}
+          @click=${() => toggleRow(key)}
+        >
+          ${renderUsageBadge(usage)}
+        </button>
+      </td>
+      <td class="acts">${renderOperatorButton(t('config.edit'), key, 'quiet', onEdit)}</td>
+    </tr>
+    ${isOpen ? renderDetails(application, property, onChanged) : nothing}`;
 }
 
 function renderTable(application, found, onChanged) {
-	return html`<table class="values" aria-label=${application}>
-		<thead><tr>
-			<th scope="col">${t('config.key')}</th>
-			<th scope="col">${t('config.value')}</th>
-			<th scope="col">${t('config.state')}</th>
-			<th scope="col"><span class="unseen">${t('config.actions')}</span></th>
-		</tr></thead>
-		<tbody>${repeat(found, ({ key }) => key, (property) => renderRow(application, property, onChanged))}</tbody>
-	</table>`;
+  return html`<table class="values" aria-label=${application}>
+    <thead>
+      <tr>
+        <th scope="col">${t('config.key')}</th>
+        <th scope="col">${t('config.value')}</th>
+        <th scope="col">${t('config.state')}</th>
+        <th scope="col"><span class="unseen">${t('config.actions')}</span></th>
+      </tr>
+    </thead>
+    <tbody>
+      ${repeat(
+        found,
+        ({ key }) => key,
+        (property) => renderRow(application, property, onChanged),
+      )}
+    </tbody>
+  </table>`;
 }
 
 /** Renders the values of an application. Calls onChanged after the user has changed a value. */
 export function renderValues({ application, properties }, onChanged) {
-	if (viewState?.application !== application) {
-		viewState = { application, words: '', state: '', open: new Set() };
-	}
-	const all = Object.entries(properties).map(([key, property]) => ({ ...property, key }));
-	if (all.length === 0) {
-		return html`<p class="soft">${t('config.empty', { application })}</p>`;
-	}
-	const found = all.filter(matches).sort(problemsFirst);
-	return html`${renderFilters(all, found)}
-		${renderMatches(application, onChanged, found)}`;
+  if (viewState?.application !== application) {
+    viewState = { application, words: '', state: '', open: new Set() };
+  }
+  const all = Object.entries(properties).map(([key, property]) => ({ ...property, key }));
+  if (all.length === 0) {
+    return html`<p class="soft">${t('config.empty', { application })}</p>`;
+  }
+  const found = all.filter(matches).sort(problemsFirst);
+  return html`${renderFilters(all, found)} ${renderMatches(application, onChanged, found)}`;
 }
 
 function renderMatches(application, onChanged, found) {
-	if (found.length) {
-		return renderTable(application, found, onChanged);
-	}
-	return html`<p class="empty">${t('config.found.none')}</p>`;
+  if (found.length) {
+    return renderTable(application, found, onChanged);
+  }
+  return html`<p class="empty">${t('config.found.none')}</p>`;
 }

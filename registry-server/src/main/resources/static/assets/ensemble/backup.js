@@ -8,24 +8,49 @@ import { hasRole } from '../session.js';
 import { redraw } from '../store.js';
 
 addMessages({
-	en: {
-		'backup.title': 'Backup', 'backup.save': 'Save a backup', 'backup.saving': 'Reading all znodes …', 'backup.restore': 'Restore a backup',
-		'backup.text': 'A backup has the configuration, and all secrets that applications keep in ZooKeeper.',
-		'backup.which': 'Which backup?', 'backup.first': 'First you see what would change.', 'backup.file': 'File', 'backup.look': 'Compare',
-		'backup.sure': 'Restore this backup?', 'backup.stays': 'What was created since stays, and so do instances and held locks.',
-		'backup.newest': 'The newest of its {znodes} {znodes|znode|znodes} was written at {at}.', 'backup.tokens': 'The fencing tokens are raised.',
-		'backup.created': 'Missing, and created: {count}', 'backup.changed': 'Changed. What was written since is lost: {count}', 'backup.refused': 'Cannot be restored: {count}',
-		'backup.partial': 'Save without them', 'backup.same': 'No znode needs to be written.', 'backup.done': 'The backup was restored.',
-	},
-	zh: {
-		'backup.title': '备份', 'backup.save': '下载备份', 'backup.saving': '正在读取所有 znode…', 'backup.restore': '恢复备份',
-		'backup.text': '备份包含配置，以及应用保存在 ZooKeeper 中的所有机密信息。',
-		'backup.which': '选择备份', 'backup.first': '会先显示将要更改的内容。', 'backup.file': '文件', 'backup.look': '比较',
-		'backup.sure': '恢复此备份？', 'backup.stays': '备份之后新建的内容、实例和已持有的锁保持不变。',
-		'backup.newest': '备份中有 {znodes} 个 znode，最近一次写入是 {at}。', 'backup.tokens': '会提高 fencing token。',
-		'backup.created': '缺失，将创建：{count}', 'backup.changed': '有更改，之后写入的内容将丢失：{count}', 'backup.refused': '无法恢复：{count}',
-		'backup.partial': '不含这些 znode 下载', 'backup.same': '没有需要写入的 znode。', 'backup.done': '备份已恢复。',
-	},
+  en: {
+    'backup.title': 'Backup',
+    'backup.save': 'Save a backup',
+    'backup.saving': 'Reading all znodes …',
+    'backup.restore': 'Restore a backup',
+    'backup.text': 'A backup has the configuration, and all secrets that applications keep in ' +
+      'ZooKeeper.',
+    'backup.which': 'Which backup?',
+    'backup.first': 'First you see what would change.',
+    'backup.file': 'File',
+    'backup.look': 'Compare',
+    'backup.sure': 'Restore this backup?',
+    'backup.stays': 'What was created since stays, and so do instances and held locks.',
+    'backup.newest': 'The newest of its {znodes} {znodes|znode|znodes} was written at {at}.',
+    'backup.tokens': 'The fencing tokens are raised.',
+    'backup.created': 'Missing, and created: {count}',
+    'backup.changed': 'Changed. What was written since is lost: {count}',
+    'backup.refused': 'Cannot be restored: {count}',
+    'backup.partial': 'Save without them',
+    'backup.same': 'No znode needs to be written.',
+    'backup.done': 'The backup was restored.',
+  },
+  zh: {
+    'backup.title': '备份',
+    'backup.save': '下载备份',
+    'backup.saving': '正在读取所有 znode…',
+    'backup.restore': '恢复备份',
+    'backup.text': '备份包含配置，以及应用保存在 ZooKeeper 中的所有机密信息。',
+    'backup.which': '选择备份',
+    'backup.first': '会先显示将要更改的内容。',
+    'backup.file': '文件',
+    'backup.look': '比较',
+    'backup.sure': '恢复此备份？',
+    'backup.stays': '备份之后新建的内容、实例和已持有的锁保持不变。',
+    'backup.newest': '备份中有 {znodes} 个 znode，最近一次写入是 {at}。',
+    'backup.tokens': '会提高 fencing token。',
+    'backup.created': '缺失，将创建：{count}',
+    'backup.changed': '有更改，之后写入的内容将丢失：{count}',
+    'backup.refused': '无法恢复：{count}',
+    'backup.partial': '不含这些 znode 下载',
+    'backup.same': '没有需要写入的 znode。',
+    'backup.done': '备份已恢复。',
+  },
 });
 
 const MAX_LISTED_PATHS = 10;
@@ -38,102 +63,129 @@ let restored = false;
 let error = null;
 
 async function downloadBackup(partial) {
-	saving = true;
-	restored = false;
-	error = null;
-	redraw();
-	try {
-		const link = document.createElement('a');
-		const response = await sendRequest('GET', 'ensemble/backup?partial=' + partial);
-		link.href = URL.createObjectURL(await (response).blob());
-		link.download = `roster-${new Date().toISOString().slice(0, 16).replaceAll(':', '')}.snapshot`;
-		link.click();
-		setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-	}
-	catch (failure) {
-		error = failure;
-	}
-	saving = false;
-	redraw();
+  saving = true;
+  restored = false;
+  error = null;
+  redraw();
+  try {
+    const link = document.createElement('a');
+    const response = await sendRequest('GET', 'ensemble/backup?partial=' + partial);
+    link.href = URL.createObjectURL(await response.blob());
+    link.download = `roster-${new Date().toISOString().slice(0, 16).replaceAll(':', '')}.snapshot`;
+    link.click();
+    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  } catch (failure) {
+    error = failure;
+  }
+  saving = false;
+  redraw();
 }
 
 function restore(file, dryRun, reason = '') {
-	return callApi('POST', 'ensemble/restore?' + new URLSearchParams({ dryRun, reason }), { file });
+  return callApi('POST', 'ensemble/restore?' + new URLSearchParams({ dryRun, reason }), { file });
 }
 
 /** Asks for a backup file, and previews its restoration in a dry run. */
 function askFile() {
-	openDialog({
-		title: t('backup.which'), text: t('backup.first'), confirm: t('backup.look'), wait: RESTORE_TIMEOUT_MS,
-		content: html`<label>${t('backup.file')} <input name="file" type="file" required></label>`,
-		action: async ({ file }) => {
-			const plan = await restore(file, true);
-			// Open the next dialog after this one has closed.
-			setTimeout(() => askRestore(file, plan));
-		},
-	});
+  openDialog({
+    title: t('backup.which'),
+    text: t('backup.first'),
+    confirm: t('backup.look'),
+    wait: RESTORE_TIMEOUT_MS,
+    content: html`<label> ${t('backup.file')} <input name="file" type="file" required /> </label>`,
+    action: async ({ file }) => {
+      const plan = await restore(file, true);
+      // Open the next dialog after this one has closed.
+      setTimeout(() => askRestore(file, plan));
+    },
+  });
 }
 
 function askRestore(file, plan) {
-	const isSame = plan.created.count + plan.changed.count + plan.refused.count === 0;
-	openDialog({
-		title: t('backup.sure'), text: t('backup.stays'), confirm: t('backup.restore'), danger: true, wait: RESTORE_TIMEOUT_MS,
-		content: renderRestorePlan(plan, isSame),
-		action: async ({ reason }) => {
-			const { refused } = await restore(file, false, reason);
-			if (refused.count > 0) {
-				throw new Error(t('backup.refused', refused) + ' ' + refused.paths.slice(0, MAX_LISTED_PATHS).join(', '));
-			}
-			restored = true;
-		},
-	});
+  const isSame = plan.created.count + plan.changed.count + plan.refused.count === 0;
+  openDialog({
+    title: t('backup.sure'),
+    text: t('backup.stays'),
+    confirm: t('backup.restore'),
+    danger: true,
+    wait: RESTORE_TIMEOUT_MS,
+    content: renderRestorePlan(plan, isSame),
+    action: async ({ reason }) => {
+      const { refused } = await restore(file, false, reason);
+      if (refused.count > 0) {
+        throw new Error(
+          t('backup.refused', refused) + ' ' + refused.paths.slice(0, MAX_LISTED_PATHS).join(', '),
+        );
+      }
+      restored = true;
+    },
+  });
 }
 
 function renderRestorePlan(plan, isSame) {
-	const pathLists = ['changed', 'created', 'refused'].map((outcome) => renderPaths(outcome, plan[outcome], plan.reasons));
-	return html`<p>${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })} ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}</p>
-			${pathLists}${renderReasonField()}`;
+  const pathLists = ['changed', 'created', 'refused'].map((outcome) =>
+    renderPaths(outcome, plan[outcome], plan.reasons),
+  );
+  return html`<p>
+      ${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })}
+      ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}
+    </p>
+    ${pathLists}${renderReasonField()}`;
 }
 
 function renderPaths(outcome, { count, paths }, reasons) {
-	if (count > 0) {
-		const items = paths.slice(0, MAX_LISTED_PATHS).map((path) => renderPath(outcome, reasons, path));
-		return html`<p>${t('backup.' + outcome, { count })}</p>
-	<ul class="code">${items}${count > MAX_LISTED_PATHS ? html`<li>…</li>` : nothing}</ul>`;
-	}
-	return nothing;
+  if (count > 0) {
+    const items = paths
+      .slice(0, MAX_LISTED_PATHS)
+      .map((path) => renderPath(outcome, reasons, path));
+    return html`<p>${t('backup.' + outcome, { count })}</p>
+      <ul class="code">
+        ${items}${count > MAX_LISTED_PATHS ? html`<li>…</li>` : nothing}
+      </ul>`;
+  }
+  return nothing;
 }
 
 function renderPath(outcome, reasons, path) {
-	const suffix = outcome === 'refused' && reasons?.[path] ? ': ' + reasons[path] : nothing;
-	return html`<li>${path}${suffix}</li>`;
+  const suffix = outcome === 'refused' && reasons?.[path] ? ': ' + reasons[path] : nothing;
+  return html`<li>${path}${suffix}</li>`;
 }
 
-/** Renders the backup card, for operators only: a backup contains data that other roles may not see. */
+/**
+ * Renders the backup card, for operators only: a backup contains data that other roles may not see.
+ */
 export function renderBackupCard() {
-	if (!hasRole('operator')) {
-		return nothing;
-	}
-	return html`<section class="card"><div class="title"><h2>${t('backup.title')}</h2>
-	<button class="quiet small" ?disabled=${saving} @click=${() => downloadBackup(false)}>${t('backup.save')}</button>
-	<button class="quiet small" @click=${askFile}>${t('backup.restore')}</button></div>
-	<p class="soft" role="status">${t(statusMessageKey())}</p>${error ? renderError(error) : nothing}
-	${renderPartialBackupButton()}</section>`;
+  if (!hasRole('operator')) {
+    return nothing;
+  }
+  return html`<section class="card">
+    <div class="title">
+      <h2>${t('backup.title')}</h2>
+      <button class="quiet small" ?disabled=${saving} @click=${() => downloadBackup(false)}>
+        ${t('backup.save')}
+      </button>
+      <button class="quiet small" @click=${askFile}>${t('backup.restore')}</button>
+    </div>
+    <p class="soft" role="status">${t(statusMessageKey())}</p>
+    ${error ? renderError(error) : nothing} ${renderPartialBackupButton()}
+  </section>`;
 }
 
 function renderPartialBackupButton() {
-	if (error?.problem?.type !== 'urn:roster:problem:backup-partial') {
-		return nothing;
-	}
-	return html`<button class="quiet small" @click=${() => downloadBackup(true)}>${t('backup.partial')}</button>`;
+  if (error?.problem?.type !== 'urn:roster:problem:backup-partial') {
+    return nothing;
+  }
+  return html`<button class="quiet small" @click=${() => downloadBackup(true)}>
+    ${t('backup.partial')}
+  </button>`;
 }
 
 function statusMessageKey() {
-	if (saving) {
-		return 'backup.saving';
-	}
-	if (restored) {
-		return 'backup.done';
-	}
-	return 'backup.text';
+  if (saving) {
+    return 'backup.saving';
+  }
+  if (restored) {
+    return 'backup.done';
+  }
+  return 'backup.text';
 }

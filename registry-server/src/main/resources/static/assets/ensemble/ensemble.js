@@ -6,28 +6,51 @@ import { callApi } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link } from '../router.js';
 import { renderError } from '../dialog.js';
-import { decideElection, describeWinReason, renderCandidates, renderElectionSteps } from './election.js';
+import {
+  decideElection,
+  describeWinReason,
+  renderCandidates,
+  renderElectionSteps,
+} from './election.js';
 import { findRecovery, liveData } from '../model.js';
 import { renderActivityList, groupActivity } from '../shared/activity.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
-import { isResponding, renderTopology, memberLabel, renderMemberTable, quorumKey, countVoters } from '../shared/members.js';
+import {
+  isResponding,
+  renderTopology,
+  memberLabel,
+  renderMemberTable,
+  quorumKey,
+  countVoters,
+} from '../shared/members.js';
 import { renderBackupCard } from './backup.js';
 import { renderSettings } from './settings.js';
 import { enterSimulator, renderSimulator } from './simulator.js';
 import '../shared/ensemble-messages.js';
 
 addMessages({
-	en: {
-		'story.away': 'Member {leader}, the leader until then, stopped answering at {at}.', 'story.back': 'It has answered again since {at}.', 'story.stillaway': 'It does not answer yet.',
-		'story.noaway': 'Member {leader} led until then. No failure of it was seen: it was restarted within seconds, or had no connection to the other members.', 'story.happened': 'What happened to the ensemble',
-	},
-	zh: {
-		'story.away': '此前的 Leader 成员 {leader} 在 {at} 停止响应。', 'story.back': '它在 {at} 恢复响应。', 'story.stillaway': '它仍未恢复响应。',
-		'story.noaway': '此前由成员 {leader} 担任 Leader。没有观测到它的故障：它可能在几秒内重启，或与其他成员断开了连接。', 'story.happened': '集群事件',
-	},
+  en: {
+    'story.away': 'Member {leader}, the leader until then, stopped answering at {at}.',
+    'story.back': 'It has answered again since {at}.',
+    'story.stillaway': 'It does not answer yet.',
+    'story.noaway': 'Member {leader} led until then. No failure of it was seen: it was restarted ' +
+      'within seconds, or had no connection to the other members.',
+    'story.happened': 'What happened to the ensemble',
+  },
+  zh: {
+    'story.away': '此前的 Leader 成员 {leader} 在 {at} 停止响应。',
+    'story.back': '它在 {at} 恢复响应。',
+    'story.stillaway': '它仍未恢复响应。',
+    'story.noaway': '此前由成员 {leader} 担任 Leader。没有观测到它的故障：它可能在几秒内重启，' +
+      '或与其他成员断开了连接。',
+    'story.happened': '集群事件',
+  },
 });
 
-/** How long after, or before, the leader's failure an election may be noticed and still be attributed to that failure. */
+/**
+ * How long after, or before, the leader's failure an election may be noticed and still be
+ * attributed to that failure.
+ */
 const MAX_ELECTION_LAG_MS = 120_000;
 const MAX_ELECTION_LEAD_MS = 10_000;
 
@@ -46,216 +69,279 @@ let lastStreamedAt = 0;
 let timer = null;
 
 async function load(path, onLoaded) {
-	try {
-		onLoaded(await callApi('GET', path));
-		if (error?.where === path) {
-			error = null;
-		}
-	}
-	catch (failure) {
-		error = { where: path, failure };
-	}
-	redraw();
+  try {
+    onLoaded(await callApi('GET', path));
+    if (error?.where === path) {
+      error = null;
+    }
+  } catch (failure) {
+    error = { where: path, failure };
+  }
+  redraw();
 }
 
 /** Loads the settings, retrying until they arrive or the user leaves their tab. */
 async function loadSettings() {
-	await load('ensemble/configuration', (body) => { configuration = body; });
-	if (!configuration && state.route.view === 'ensemble' && state.route.parts[0] === 'configuration') {
-		setTimeout(loadSettings, POLL_INTERVAL_MS);
-	}
+  await load('ensemble/configuration', (body) => {
+    configuration = body;
+  });
+  if (
+    !configuration &&
+    state.route.view === 'ensemble' &&
+    state.route.parts[0] === 'configuration'
+  ) {
+    setTimeout(loadSettings, POLL_INTERVAL_MS);
+  }
 }
 
 export function enter(route) {
-	error = null;
-	loadEnsemble();
-	timer ??= setInterval(() => {
-		const hasRecentEvent = Date.now() - lastStreamedAt < 5 * POLL_INTERVAL_MS;
-		if (!hasRecentEvent || state.connection.status !== 'live') {
-			loadEnsemble();
-		}
-	}, POLL_INTERVAL_MS);
-	if (route.parts[0] === 'configuration') {
-		loadSettings();
-	}
-	if (route.parts[0] === 'simulator') {
-		enterSimulator(route.query);
-	}
+  error = null;
+  loadEnsemble();
+  timer ??= setInterval(() => {
+    const hasRecentEvent = Date.now() - lastStreamedAt < 5 * POLL_INTERVAL_MS;
+    if (!hasRecentEvent || state.connection.status !== 'live') {
+      loadEnsemble();
+    }
+  }, POLL_INTERVAL_MS);
+  if (route.parts[0] === 'configuration') {
+    loadSettings();
+  }
+  if (route.parts[0] === 'simulator') {
+    enterSimulator(route.query);
+  }
 }
 
 export function leave() {
-	clearInterval(timer);
-	timer = null;
+  clearInterval(timer);
+  timer = null;
 }
 
 function loadEnsemble() {
-	load('ensemble', (body) => { ensemble = body; });
-	load('ensemble/elections', (body) => { elections = body; });
+  load('ensemble', (body) => {
+    ensemble = body;
+  });
+  load('ensemble/elections', (body) => {
+    elections = body;
+  });
 }
 
 export function onEvent(event, data) {
-	if (event === 'ensemble') {
-		ensemble = data;
-	}
-	else if (event === 'elections') {
-		elections = data;
-	}
-	// Ensemble events are sent only on a change. A stream that sends state events would deliver those as well.
-	if (['ensemble', 'state'].includes(event)) {
-		lastStreamedAt = Date.now();
-	}
+  if (event === 'ensemble') {
+    ensemble = data;
+  } else if (event === 'elections') {
+    elections = data;
+  }
+  // Ensemble events are sent only on a change. A stream that sends state events would deliver those
+  // as well.
+  if (['ensemble', 'state'].includes(event)) {
+    lastStreamedAt = Date.now();
+  }
 }
 
 /** Describes how many more members may fail or, without a quorum, what has stopped working. */
 function describeFaultTolerance({ serving, unknown, needed }) {
-	if (ensemble.quorum === false) {
-		return t('ensemble.readonly');
-	}
-	if (unknown > 0 || ensemble.quorum === null) {
-		return (unknown > 0) ? t('ensemble.unknown', { count: unknown }) : nothing;
-	}
-	if (serving > needed) {
-		return t('ensemble.spare', { count: serving - needed });
-	}
-	return t('ensemble.nospare');
+  if (ensemble.quorum === false) {
+    return t('ensemble.readonly');
+  }
+  if (unknown > 0 || ensemble.quorum === null) {
+    return unknown > 0 ? t('ensemble.unknown', { count: unknown }) : nothing;
+  }
+  if (serving > needed) {
+    return t('ensemble.spare', { count: serving - needed });
+  }
+  return t('ensemble.nospare');
 }
 
 function renderHealth() {
-	const counts = countVoters(ensemble.members);
-	const observers = ensemble.members.filter((member) => !member.voter);
-	return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">${t('ensemble.' + quorumKey(ensemble))}
-		<span>${t('ensemble.there', counts)} ${describeFaultTolerance(counts)}
-		${describeObservers(observers)}</span></p>
-		${ensembleFindings(ensemble).map(renderFinding)}`;
+  const counts = countVoters(ensemble.members);
+  const observers = ensemble.members.filter((member) => !member.voter);
+  return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">
+      ${t('ensemble.' + quorumKey(ensemble))}
+      <span
+        >${t('ensemble.there', counts)} ${describeFaultTolerance(counts)}
+        ${describeObservers(observers)}</span
+      >
+    </p>
+    ${ensembleFindings(ensemble).map(renderFinding)}`;
 }
 
 function renderFinding({ tone, detail, action }) {
-	return html`<p class="note finding ${tone}"><strong>${detail}</strong> ${action}</p>`;
+  return html`<p class="note finding ${tone}"><strong>${detail}</strong> ${action}</p>`;
 }
 
 function describeObservers(observers) {
-	if (observers.length === 0) {
-		return nothing;
-	}
-	return t('ensemble.observers', { there: observers.filter(isResponding).length, count: observers.length });
+  if (observers.length === 0) {
+    return nothing;
+  }
+  return t('ensemble.observers', {
+    there: observers.filter(isResponding).length,
+    count: observers.length,
+  });
 }
 
 /** Renders the cause of an election, that is, what happened to the previous leader. */
 function renderCause({ before, winner, at }) {
-	const { leader } = before;
-	const noticed = Date.parse(at);
-	const outage = liveData.activity.find((entry) => entry.change === 'AWAY' && entry.subject[0] === String(leader) && entry.at < noticed + MAX_ELECTION_LEAD_MS && entry.at > noticed - MAX_ELECTION_LAG_MS);
-	const recovery = outage && findRecovery(outage);
-	if (outage) {
-		return html`<p><strong>${t('story.away', { leader, at: formatTime(outage.at) })}</strong> ${describeRecovery(recovery)}</p>`;
-	}
-	if (leader === winner) {
-		return nothing;
-	}
-	return html`<p>${t('story.noaway', { leader })}</p>`;
+  const { leader } = before;
+  const noticed = Date.parse(at);
+  const outage = liveData.activity.find(
+    (entry) =>
+      entry.change === 'AWAY' &&
+      entry.subject[0] === String(leader) &&
+      entry.at < noticed + MAX_ELECTION_LEAD_MS &&
+      entry.at > noticed - MAX_ELECTION_LAG_MS,
+  );
+  const recovery = outage && findRecovery(outage);
+  if (outage) {
+    return html`<p>
+      <strong>${t('story.away', { leader, at: formatTime(outage.at) })}</strong>
+      ${describeRecovery(recovery)}
+    </p>`;
+  }
+  if (leader === winner) {
+    return nothing;
+  }
+  return html`<p>${t('story.noaway', { leader })}</p>`;
 }
 
 function describeRecovery(recovery) {
-	return recovery ? t('story.back', { at: formatTime(recovery.at) }) : t('story.stillaway');
+  return recovery ? t('story.back', { at: formatTime(recovery.at) }) : t('story.stillaway');
 }
 
 function renderElection(election) {
-	const { epoch, winner, voters: members, before, candidates, explained, at } = election;
-	const reported = candidates.filter((member) => member.epoch !== null && member.zxid !== null);
-	let explanation = t('story.unexplained');
-	if (explained) {
-		explanation = t('story.short', { winner, why: describeWinReason(decideElection(members, reported)) });
-	} else if (currentLanguage() === 'en') {
-		explanation = election.why;
-	}
-	return html`<h3><a href=${link('ensemble', ['elections', epoch])}>${t('story.title', { epoch, winner })}</a> <small>${t('story.at', { at: formatTime(at) })}</small></h3>
-		${renderCause(election)}
-		<p>${explanation}</p>
-		<p>${before.leader === winner ? t('story.again', before) : t('story.before', before)}</p>
-		${explained ? renderElectionSteps(members, reported, { winner, epoch }) : nothing}
-		<h3>${t('story.stood')}</h3>${renderCandidates(members, candidates, winner)}
-		<p class="soft"><small>${t('story.note')}</small></p>`;
+  const { epoch, winner, voters: members, before, candidates, explained, at } = election;
+  const reported = candidates.filter((member) => member.epoch !== null && member.zxid !== null);
+  let explanation = t('story.unexplained');
+  if (explained) {
+    explanation = t('story.short', {
+      winner,
+      why: describeWinReason(decideElection(members, reported)),
+    });
+  } else if (currentLanguage() === 'en') {
+    explanation = election.why;
+  }
+  return html`<h3>
+      <a href=${link('ensemble', ['elections', epoch])}>${t('story.title', { epoch, winner })}</a>
+      <small>${t('story.at', { at: formatTime(at) })}</small>
+    </h3>
+    ${renderCause(election)}
+    <p>${explanation}</p>
+    <p>${before.leader === winner ? t('story.again', before) : t('story.before', before)}</p>
+    ${explained ? renderElectionSteps(members, reported, { winner, epoch }) : nothing}
+    <h3>${t('story.stood')}</h3>
+    ${renderCandidates(members, candidates, winner)}
+    <p class="soft"><small>${t('story.note')}</small></p>`;
 }
 
 function renderMembers() {
-	const latest = elections?.elections[0];
-	const events = groupActivity(liveData.activity.filter(({ kind }) => kind === 'ensemble')).slice(0, MAX_EVENTS);
-	return html`${renderHealth()}
-		<section class="card"><h2>${t('ensemble.members')}</h2>${renderTopology(ensemble)}${renderMemberTable(ensemble.members)}</section>
-		<section class="card" aria-live="polite"><h2>${t('story.latest')}</h2>${latest ? renderElection(latest) : html`<p class="soft">${t('story.none')}</p>`}</section>
-		<section class="card"><h2>${t('story.happened')}</h2>${renderActivityList(events)}</section>
-		${renderBackupCard()}`;
+  const latest = elections?.elections[0];
+  const events = groupActivity(liveData.activity.filter(({ kind }) => kind === 'ensemble')).slice(
+    0,
+    MAX_EVENTS,
+  );
+  return html`${renderHealth()}
+    <section class="card">
+      <h2>${t('ensemble.members')}</h2>
+      ${renderTopology(ensemble)}${renderMemberTable(ensemble.members)}
+    </section>
+    <section class="card" aria-live="polite">
+      <h2>${t('story.latest')}</h2>
+      ${latest ? renderElection(latest) : html`<p class="soft">${t('story.none')}</p>`}
+    </section>
+    <section class="card">
+      <h2>${t('story.happened')}</h2>
+      ${renderActivityList(events)}
+    </section>
+    ${renderBackupCard()}`;
 }
 
 function renderAllElections([, requestedEpoch]) {
-	const all = elections?.elections ?? [];
-	const openEpoch = requestedEpoch ?? all[0]?.epoch;
-	return html`<section class="card" aria-live="polite"><h2>${t('story.all')}</h2>${renderElectionList(all, openEpoch)}</section>`;
+  const all = elections?.elections ?? [];
+  const openEpoch = requestedEpoch ?? all[0]?.epoch;
+  return html`<section class="card" aria-live="polite">
+    <h2>${t('story.all')}</h2>
+    ${renderElectionList(all, openEpoch)}
+  </section>`;
 }
 
 function renderElectionList(all, openEpoch) {
-	if (all.length === 0) {
-		return html`<p class="soft">${t('story.none')}</p>`;
-	}
-	return html`<ol class="elections">${all.map((election) => html`<li>
-		${renderElectionItem(openEpoch, election)}</li>`)}</ol>`;
+  if (all.length === 0) {
+    return html`<p class="soft">${t('story.none')}</p>`;
+  }
+  return html`<ol class="elections">
+    ${all.map((election) => html`<li>${renderElectionItem(openEpoch, election)}</li>`)}
+  </ol>`;
 }
 
 function renderElectionItem(openEpoch, election) {
-	if (String(election.epoch) === String(openEpoch)) {
-		return renderElection(election);
-	}
-	return html`<a href=${link('ensemble', ['elections', election.epoch])}>${t('story.title', election)}</a> <small>${t('story.at', { at: formatTime(election.at) })}</small>`;
+  if (String(election.epoch) === String(openEpoch)) {
+    return renderElection(election);
+  }
+  return html`<a href=${link('ensemble', ['elections', election.epoch])}
+      >${t('story.title', election)}</a
+    >
+    <small>${t('story.at', { at: formatTime(election.at) })}</small>`;
 }
 
-/** Renders a warning about members without settings. The problem is 'roleless' for members that respond without a role, and 'unreachable' for members that do not respond. */
+/**
+ * Renders a warning about members without settings. The problem is 'roleless' for members that
+ * respond without a role, and 'unreachable' for members that do not respond.
+ */
 function renderMissingSettings(problem) {
-	const problemOf = (member) => isResponding(member) ? 'roleless' : 'unreachable';
-	const names = (ensemble?.members ?? []).filter((member) => member.role === 'unreachable' && problemOf(member) === problem).map(memberLabel);
-	if (names.length === 0) {
-		return nothing;
-	}
-	return html`<p class="note warn" role="status">${t('settings.' + problem, { count: names.length, names: names.join(t('list.and')) })}</p>`;
+  const problemOf = (member) => (isResponding(member) ? 'roleless' : 'unreachable');
+  const names = (ensemble?.members ?? [])
+    .filter((member) => member.role === 'unreachable' && problemOf(member) === problem)
+    .map(memberLabel);
+  if (names.length === 0) {
+    return nothing;
+  }
+  return html`<p class="note warn" role="status">
+    ${t('settings.' + problem, { count: names.length, names: names.join(t('list.and')) })}
+  </p>`;
 }
 
 function renderTab(route) {
-	const tab = route.parts[0];
-	if (tab === 'simulator') {
-		return renderSimulator();
-	}
-	const data = tab ? { configuration, elections }[tab] : ensemble;
-	if (!data) {
-		if (error) {
-			return nothing;
-		}
-		return html`<p class="soft reading">${t('ensemble.reading')}</p>`;
-	}
-	if (tab === 'elections') {
-		return renderAllElections(route.parts);
-	}
-	if (tab === 'configuration') {
-		return renderSettings(configuration);
-	}
-	return renderMembers();
+  const tab = route.parts[0];
+  if (tab === 'simulator') {
+    return renderSimulator();
+  }
+  const data = tab ? { configuration, elections }[tab] : ensemble;
+  if (!data) {
+    if (error) {
+      return nothing;
+    }
+    return html`<p class="soft reading">${t('ensemble.reading')}</p>`;
+  }
+  if (tab === 'elections') {
+    return renderAllElections(route.parts);
+  }
+  if (tab === 'configuration') {
+    return renderSettings(configuration);
+  }
+  return renderMembers();
 }
 
 export function view(route) {
-	const currentTab = route.parts[0] ?? 'members';
-	return html`<h1>${t('view.ensemble')}</h1>
-		<nav class="segments" aria-label=${t('ensemble.parts')}>${TABS.map((tab) => renderTabLink(currentTab, tab))}</nav>
-		${error ? renderError(error.failure) : nothing}
-		${renderSettingsWarnings(currentTab)}
-		${renderTab(route)}`;
+  const currentTab = route.parts[0] ?? 'members';
+  return html`<h1>${t('view.ensemble')}</h1>
+    <nav class="segments" aria-label=${t('ensemble.parts')}>
+      ${TABS.map((tab) => renderTabLink(currentTab, tab))}
+    </nav>
+    ${error ? renderError(error.failure) : nothing} ${renderSettingsWarnings(currentTab)}
+    ${renderTab(route)}`;
 }
 
 function renderSettingsWarnings(currentTab) {
-	if (currentTab !== 'configuration') {
-		return nothing;
-	}
-	return ['unreachable', 'roleless'].map(renderMissingSettings);
+  if (currentTab !== 'configuration') {
+    return nothing;
+  }
+  return ['unreachable', 'roleless'].map(renderMissingSettings);
 }
 
 function renderTabLink(currentTab, tab) {
-	const parts = tab === 'members' ? [] : [tab];
-	return html`<a href=${link('ensemble', parts)} aria-current=${tab === currentTab ? 'true' : nothing}>${t('ensemble.' + tab)}</a>`;
+  const parts = tab === 'members' ? [] : [tab];
+  return html`<a
+    href=${link('ensemble', parts)}
+    aria-current=${tab === currentTab ? 'true' : nothing}
+    >${t('ensemble.' + tab)}</a
+  >`;
 }

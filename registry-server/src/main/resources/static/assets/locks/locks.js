@@ -7,7 +7,14 @@ import { redraw, state } from '../store.js';
 import { link, replaceRoute } from '../router.js';
 import { renderError } from '../dialog.js';
 import { renderDeadlock, renderBlockedLocks } from './deadlock.js';
-import { foundCount, foundLocks, foundTaskCount, hasOwner, matchedOwner, searchOwners } from './owners.js';
+import {
+  foundCount,
+  foundLocks,
+  foundTaskCount,
+  hasOwner,
+  matchedOwner,
+  searchOwners,
+} from './owners.js';
 import { renderQueueCard, renderWaitersCard } from './queue.js';
 import { renderClaimsCard, renderTasksCard } from './tasks.js';
 import { renderWaitBar } from './wait.js';
@@ -32,115 +39,137 @@ let reloadRequested = false;
 let rowLimit = PAGE_SIZE;
 let timer = null;
 
-const selectedLockName = () => (state.route.view === 'locks') ? state.route.parts[0] : undefined;
+const selectedLockName = () => (state.route.view === 'locks' ? state.route.parts[0] : undefined);
 
 export function onEvent(event, data) {
-	if (event === 'locks') {
-		lockService = data;
-		locks = new Map(data.locks.map((lock) => [lock.name, lock]));
-		counts = data.counts;
-		deadlocks = data.available ? deadlocks : [];
-		loadQueue();
-	}
-	else if (event === 'lock') {
-		if (data.holders + data.waiters > 0) {
-			locks.set(data.name, data);
-		}
-		else {
-			locks.delete(data.name);
-		}
-		if (data.name === selectedLockName()) {
-			loadQueue();
-		}
-	}
-	else if (event === 'lock-counts') {
-		counts = data;
-	}
-	else if (event === 'deadlocks') {
-		deadlocks = data.deadlocks;
-	}
+  if (event === 'locks') {
+    lockService = data;
+    locks = new Map(data.locks.map((lock) => [lock.name, lock]));
+    counts = data.counts;
+    deadlocks = data.available ? deadlocks : [];
+    loadQueue();
+  } else if (event === 'lock') {
+    if (data.holders + data.waiters > 0) {
+      locks.set(data.name, data);
+    } else {
+      locks.delete(data.name);
+    }
+    if (data.name === selectedLockName()) {
+      loadQueue();
+    }
+  } else if (event === 'lock-counts') {
+    counts = data;
+  } else if (event === 'deadlocks') {
+    deadlocks = data.deadlocks;
+  }
 }
 
 export function enter(route) {
-	if (queue?.name !== route.parts[0]) {
-		rowLimit = PAGE_SIZE;
-		error = null;
-	}
-	clearInterval(timer);
-	// Poll, because a renewal changes the expiry of a lease without changing the queue.
-	timer = setInterval(loadQueue, POLL_INTERVAL_MS);
-	searchOwners(route.query.q ?? '');
-	loadQueue();
+  if (queue?.name !== route.parts[0]) {
+    rowLimit = PAGE_SIZE;
+    error = null;
+  }
+  clearInterval(timer);
+  // Poll, because a renewal changes the expiry of a lease without changing the queue.
+  timer = setInterval(loadQueue, POLL_INTERVAL_MS);
+  searchOwners(route.query.q ?? '');
+  loadQueue();
 }
 
 export function leave() {
-	clearInterval(timer);
-	searchOwners('');
+  clearInterval(timer);
+  searchOwners('');
 }
 
-/** Loads the selected queue. Only one request runs at a time; a call during a request causes another load afterwards. Requests only the visible entries, because a queue may have thousands. */
+/**
+ * Loads the selected queue. Only one request runs at a time; a call during a request causes another
+ * load afterwards. Requests only the visible entries, because a queue may have thousands.
+ */
 async function loadQueue() {
-	const name = selectedLockName();
-	if (name === undefined || lockService?.available !== true) {
-		return;
-	}
-	if (loading) {
-		reloadRequested = true;
-		return;
-	}
-	loading = true;
-	try {
-		const response = await callApi('GET', apiPath`lock-service/locks/${name}` + '?limit=' + rowLimit);
-		if (name === selectedLockName()) {
-			queue = { ...response, readAt: Date.now() };
-			error = null;
-		}
-	}
-	catch (failure) {
-		error = failure;
-	}
-	loading = false;
-	redraw();
-	if (reloadRequested || name !== selectedLockName()) {
-		reloadRequested = false;
-		loadQueue();
-	}
+  const name = selectedLockName();
+  if (name === undefined || lockService?.available !== true) {
+    return;
+  }
+  if (loading) {
+    reloadRequested = true;
+    return;
+  }
+  loading = true;
+  try {
+    const response = await callApi(
+      'GET',
+      apiPath`lock-service/locks/${name}` + '?limit=' + rowLimit,
+    );
+    if (name === selectedLockName()) {
+      queue = { ...response, readAt: Date.now() };
+      error = null;
+    }
+  } catch (failure) {
+    error = failure;
+  }
+  loading = false;
+  redraw();
+  if (reloadRequested || name !== selectedLockName()) {
+    reloadRequested = false;
+    loadQueue();
+  }
 }
 
-function showMore() { rowLimit += PAGE_SIZE; loadQueue(); redraw(); }
+function showMore() {
+  rowLimit += PAGE_SIZE;
+  loadQueue();
+  redraw();
+}
 
 function renderHolder({ holders, holder: name }) {
-	if (holders === 0) {
-		return html`<span class="soft">${t('locks.free')}</span>`;
-	}
-	return html`${name ?? t('place.unknown')} ${holders > 1 ? html`<small>${t('locks.others', { count: holders - 1 })}</small>` : nothing}`;
+  if (holders === 0) {
+    return html`<span class="soft">${t('locks.free')}</span>`;
+  }
+  return html`${name ?? t('place.unknown')}
+  ${holders > 1 ? html`<small>${t('locks.others', { count: holders - 1 })}</small>` : nothing}`;
 }
 
-const age = (since) => since ? Date.now() - since : 0;
+const age = (since) => (since ? Date.now() - since : 0);
 
-/** Renders the queue position of the owner that matches the search, unless the row already shows that owner as the holder. */
+/**
+ * Renders the queue position of the owner that matches the search, unless the row already shows
+ * that owner as the holder.
+ */
 function renderMatchedOwner({ name, holder }) {
-	const { owner, place } = matchedOwner(name) ?? {};
-	if (owner && owner !== holder) {
-		const key = place > 0 ? 'locks.waits' : 'locks.holds';
-		return html`<br><small>${t(key, { owner, place })}</small>`;
-	}
-	return nothing;
+  const { owner, place } = matchedOwner(name) ?? {};
+  if (owner && owner !== holder) {
+    const key = place > 0 ? 'locks.waits' : 'locks.holds';
+    return html`<br /><small>${t(key, { owner, place })}</small>`;
+  }
+  return nothing;
 }
 
 function renderRow(lock, longest) {
-	return html`<tr><th scope="row"><a href=${link('locks', [lock.name])}>${lock.name}</a>${renderMatchedOwner(lock)}</th>
-		<td data-label=${t('locks.holder')}>${renderHolder(lock)}</td><td data-label=${t('locks.held')}>${lock.heldSince ? formatDuration(age(lock.heldSince)) : '–'}</td>
-		<td class="number ${lock.waiters ? '' : 'none'}" data-label=${t('locks.waiting')}>${lock.waiters > 0 ? html`<strong>${lock.waiters}</strong>` : 0}</td>
-		<td class=${lock.waitingSince ? '' : 'none'} data-label=${t('locks.oldest')}>${renderLongestWait(lock, longest)}</td>
-		<td class=${lock.kind === 'MUTEX' ? 'none' : ''} data-label=${t('locks.kind')}>${t('kind.' + lock.kind)}</td></tr>`;
+  return html`<tr>
+    <th scope="row">
+      <a href=${link('locks', [lock.name])}>${lock.name}</a>${renderMatchedOwner(lock)}
+    </th>
+    <td data-label=${t('locks.holder')}>${renderHolder(lock)}</td>
+    <td data-label=${t('locks.held')}>
+      ${lock.heldSince ? formatDuration(age(lock.heldSince)) : '–'}
+    </td>
+    <td class="number ${lock.waiters ? '' : 'none'}" data-label=${t('locks.waiting')}>
+      ${lock.waiters > 0 ? html`<strong>${lock.waiters}</strong>` : 0}
+    </td>
+    <td class=${lock.waitingSince ? '' : 'none'} data-label=${t('locks.oldest')}>
+      ${renderLongestWait(lock, longest)}
+    </td>
+    <td class=${lock.kind === 'MUTEX' ? 'none' : ''} data-label=${t('locks.kind')}>
+      ${t('kind.' + lock.kind)}
+    </td>
+  </tr>`;
 }
 
 function renderLongestWait(lock, longest) {
-	if (lock.waitingSince) {
-		return renderWaitBar(age(lock.waitingSince), longest, formatDuration(age(lock.waitingSince)));
-	}
-	return '–';
+  if (lock.waitingSince) {
+    return renderWaitBar(age(lock.waitingSince), longest, formatDuration(age(lock.waitingSince)));
+  }
+  return '–';
 }
 
 const COLUMNS = ['name', 'holder', 'held', 'waiting', 'oldest', 'kind'];
@@ -149,121 +178,156 @@ const taskCount = () => counts.tasks ?? 0;
 
 /** Returns the locks and tasks that match a search. */
 function findMatches(searchText) {
-	const needsServerResults = (searchText && counts.locks + taskCount() > locks.size);
-	const all = needsServerResults ? new Map([...foundLocks(), ...locks]) : locks;
-	return [...all.values()].filter(({ name }) => name.toLowerCase().includes(searchText.toLowerCase()) || hasOwner(name));
+  const needsServerResults = searchText && counts.locks + taskCount() > locks.size;
+  const all = needsServerResults ? new Map([...foundLocks(), ...locks]) : locks;
+  return [...all.values()].filter(
+    ({ name }) => name.toLowerCase().includes(searchText.toLowerCase()) || hasOwner(name),
+  );
 }
 
 function renderTasks(searchText) {
-	const found = findMatches(searchText).filter(({ task }) => task);
-	const count = searchText ? foundTaskCount() : taskCount();
-	return renderTasksCard(found, count);
+  const found = findMatches(searchText).filter(({ task }) => task);
+  const count = searchText ? foundTaskCount() : taskCount();
+  return renderTasksCard(found, count);
 }
 
 function renderLockList(searchText) {
-	const found = findMatches(searchText).filter(({ task }) => !task)
-			.sort(longestWaitFirst);
-	const longest = age(found[0]?.waitingSince);
-	const listed = [...locks.values()].filter(({ task }) => !task).length;
-	const count = Math.max(counts.locks, listed);
-	let summary = t('locks.count', { count });
-	let isPartial = count > listed;
-	if (searchText) {
-		summary = t('locks.found', { found: Math.max(found.length, foundCount()), count });
-		isPartial = foundCount() > found.length;
-	}
-	const partialNote = isPartial ? t('locks.part', { shown: found.length }) : nothing;
-	return html`<div class="card">
-		<label class="find">${t('locks.search')} <input type="search" .value=${searchText} autocomplete="off" @input=${onSearchInput}></label>
-		<p class="soft" role="status">${summary} ${partialNote}</p>
-		${renderLockTable(found, longest, count)}</div>`;
+  const found = findMatches(searchText)
+    .filter(({ task }) => !task)
+    .sort(longestWaitFirst);
+  const longest = age(found[0]?.waitingSince);
+  const listed = [...locks.values()].filter(({ task }) => !task).length;
+  const count = Math.max(counts.locks, listed);
+  let summary = t('locks.count', { count });
+  let isPartial = count > listed;
+  if (searchText) {
+    summary = t('locks.found', { found: Math.max(found.length, foundCount()), count });
+    isPartial = foundCount() > found.length;
+  }
+  const partialNote = isPartial ? t('locks.part', { shown: found.length }) : nothing;
+  return html`<div class="card">
+    <label class="find">
+      ${t('locks.search')}
+      <input type="search" .value=${searchText} autocomplete="off" @input=${onSearchInput} />
+    </label>
+    <p class="soft" role="status">${summary} ${partialNote}</p>
+    ${renderLockTable(found, longest, count)}
+  </div>`;
 }
 
 function renderLockTable(found, longest, count) {
-	if (found.length === 0) {
-		const key = count === 0 ? 'locks.none' : 'locks.nothing';
-		return html`<p class="empty">${t(key)}</p>`;
-	}
-	return html`
-		<div class="scroll" tabindex="0" role="region" aria-label=${t('view.locks')}><table class="unbroken stack">
-			<thead><tr>${COLUMNS.map(renderHeading)}</tr></thead>
-			<tbody>${repeat(found.slice(0, rowLimit), ({ name }) => name, (lock) => renderRow(lock, longest))}</tbody></table></div>
-		${renderMoreButton(found)}`;
+  if (found.length === 0) {
+    const key = count === 0 ? 'locks.none' : 'locks.nothing';
+    return html`<p class="empty">${t(key)}</p>`;
+  }
+  return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.locks')}>
+      <table class="unbroken stack">
+        <thead>
+          <tr>
+            ${COLUMNS.map(renderHeading)}
+          </tr>
+        </thead>
+        <tbody>
+          ${repeat(
+            found.slice(0, rowLimit),
+            ({ name }) => name,
+            (lock) => renderRow(lock, longest),
+          )}
+        </tbody>
+      </table>
+    </div>
+    ${renderMoreButton(found)}`;
 }
 
 function renderMoreButton(found) {
-	if (found.length > rowLimit) {
-		return html`<div class="buttons"><button class="quiet" @click=${showMore}>${t('locks.more')}</button></div>`;
-	}
-	return nothing;
+  if (found.length > rowLimit) {
+    return html`<div class="buttons">
+      <button class="quiet" @click=${showMore}>${t('locks.more')}</button>
+    </div>`;
+  }
+  return nothing;
 }
 
 function renderHeading(column) {
-	return html`<th scope="col" class=${column === 'waiting' ? 'number' : ''}>${t('locks.' + column)}</th>`;
+  return html`<th scope="col" class=${column === 'waiting' ? 'number' : ''}>
+    ${t('locks.' + column)}
+  </th>`;
 }
 
-function onSearchInput(event) { rowLimit = PAGE_SIZE; const query = event.target.value ? { q: event.target.value } : {};
-replaceRoute('locks', [], query); }
+function onSearchInput(event) {
+  rowLimit = PAGE_SIZE;
+  const query = event.target.value ? { q: event.target.value } : {};
+  replaceRoute('locks', [], query);
+}
 
 function longestWaitFirst(a, b) {
-	const byName = (a.name < b.name) ? -1 : 1;
-	return age(b.waitingSince) - age(a.waitingSince) || b.waiters - a.waiters || byName;
+  const byName = a.name < b.name ? -1 : 1;
+  return age(b.waitingSince) - age(a.waitingSince) || b.waiters - a.waiters || byName;
 }
 
 function renderLockPage(name) {
-	const loadedQueue = (queue?.name === name) ? queue : null;
-	const backLink = html`<p><a href=${link('locks')}>← ${t('locks.back')}</a></p>`;
-	if (loadedQueue?.task) {
-		const errorNote = error ? renderError(error) : nothing;
-		return html`${backLink}<h1>${loadedQueue.task.name} <span class="pill">${t('tasks.kind')}</span></h1>
-			${errorNote}${renderClaimsCard(loadedQueue)}${renderTaskWaiters(loadedQueue)}`;
-	}
-	const deadlockCards = deadlocks.filter(({ locks: involved }) => involved.includes(name)).map(renderDeadlock);
-	return html`${backLink}
-		<h1>${name} ${loadedQueue ? html`<span class="pill">${t('kind.' + loadedQueue.kind)}</span>` : nothing}</h1>
-		${error ? renderError(error) : nothing}
-		${deadlockCards}${renderBlockedLocks()}
-		${renderQueueIfLoaded(name, loadedQueue)}`;
+  const loadedQueue = queue?.name === name ? queue : null;
+  const backLink = html`<p><a href=${link('locks')}>← ${t('locks.back')}</a></p>`;
+  if (loadedQueue?.task) {
+    const errorNote = error ? renderError(error) : nothing;
+    return html`${backLink}
+      <h1>${loadedQueue.task.name} <span class="pill">${t('tasks.kind')}</span></h1>
+      ${errorNote}${renderClaimsCard(loadedQueue)}${renderTaskWaiters(loadedQueue)}`;
+  }
+  const deadlockCards = deadlocks
+    .filter(({ locks: involved }) => involved.includes(name))
+    .map(renderDeadlock);
+  return html`${backLink}
+    <h1>
+      ${name}
+      ${loadedQueue ? html`<span class="pill">${t('kind.' + loadedQueue.kind)}</span>` : nothing}
+    </h1>
+    ${error ? renderError(error) : nothing} ${deadlockCards}${renderBlockedLocks()}
+    ${renderQueueIfLoaded(name, loadedQueue)}`;
 }
 
 function renderQueueIfLoaded(name, loadedQueue) {
-	if (loadedQueue) {
-		return renderQueueCard(loadedQueue, locks.get(name), rowLimit, showMore);
-	}
-	if (error) {
-		return nothing;
-	}
-	return html`<p class="empty reading">${t('queue.reading')}</p>`;
+  if (loadedQueue) {
+    return renderQueueCard(loadedQueue, locks.get(name), rowLimit, showMore);
+  }
+  if (error) {
+    return nothing;
+  }
+  return html`<p class="empty reading">${t('queue.reading')}</p>`;
 }
 
 function renderTaskWaiters(loadedQueue) {
-	if (loadedQueue.waiters.length === 0) {
-		return nothing;
-	}
-	return renderWaitersCard(loadedQueue, loadedQueue.waiters.length, rowLimit);
+  if (loadedQueue.waiters.length === 0) {
+    return nothing;
+  }
+  return renderWaitersCard(loadedQueue, loadedQueue.waiters.length, rowLimit);
 }
 
 export function view(route) {
-	// During a search, the results come before the deadlocks.
-	const { q = '' } = route.query;
-	const title = html`<h1>${t('view.locks')}</h1>`;
-	if (lockService === null) {
-		return html`${title}<p class="empty reading">${t('locks.loading')}</p>`;
-	}
-	if (!lockService.available) {
-		return html`${title}<div class="note warn" role="alert"><strong>${t('locks.trouble.' + lockService.trouble)}</strong>${renderUnavailableReason()}</div>`;
-	}
-	if (route.parts.length > 0) {
-		return renderLockPage(route.parts[0]);
-	}
-	const above = q ? nothing : [deadlocks.map(renderDeadlock), renderBlockedLocks()];
-	const below = q ? deadlocks.map(renderDeadlock) : nothing;
-	return html`${title}${above}${renderLockList(q)}${renderTasks(q)}${below}`;
+  // During a search, the results come before the deadlocks.
+  const { q = '' } = route.query;
+  const title = html`<h1>${t('view.locks')}</h1>`;
+  if (lockService === null) {
+    return html`${title}
+      <p class="empty reading">${t('locks.loading')}</p>`;
+  }
+  if (!lockService.available) {
+    return html`${title}
+      <div class="note warn" role="alert">
+        <strong>${t('locks.trouble.' + lockService.trouble)}</strong>${renderUnavailableReason()}
+      </div>`;
+  }
+  if (route.parts.length > 0) {
+    return renderLockPage(route.parts[0]);
+  }
+  const above = q ? nothing : [deadlocks.map(renderDeadlock), renderBlockedLocks()];
+  const below = q ? deadlocks.map(renderDeadlock) : nothing;
+  return html`${title}${above}${renderLockList(q)}${renderTasks(q)}${below}`;
 }
 
 function renderUnavailableReason() {
-	if (lockService.trouble === 'none') {
-		return nothing;
-	}
-	return html`<p><code>${lockService.reason}</code></p>`;
+  if (lockService.trouble === 'none') {
+    return nothing;
+  }
+  return html`<p><code>${lockService.reason}</code></p>`;
 }

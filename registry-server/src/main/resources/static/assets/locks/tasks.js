@@ -1,4 +1,5 @@
-// Scheduled tasks. The lock service stores their claims as shared leases, with the due time as the owner.
+// Scheduled tasks. The lock service stores their claims as shared leases, with the due time as the
+// owner.
 
 import { html, nothing, repeat } from '../lib.js';
 import { formatFullTime, t } from '../i18n.js';
@@ -11,8 +12,14 @@ import './messages.js';
 const hashOf = (lock) => lock.slice(lock.lastIndexOf(':') + 1);
 
 function renderRow({ name, task }) {
-	return html`<tr><th scope="row"><a href=${link('locks', [name])}>${task.name}</a> <small>${hashOf(name)}</small></th>
-		<td data-label=${t('tasks.due')}><time datetime=${task.due}>${formatFullTime(task.due)}</time></td></tr>`;
+  return html`<tr>
+    <th scope="row">
+      <a href=${link('locks', [name])}>${task.name}</a> <small>${hashOf(name)}</small>
+    </th>
+    <td data-label=${t('tasks.due')}>
+      <time datetime=${task.due}>${formatFullTime(task.due)}</time>
+    </td>
+  </tr>`;
 }
 
 /**
@@ -21,41 +28,60 @@ function renderRow({ name, task }) {
  * @param count the total number of tasks, including those that a long list omits
  */
 export function renderTasksCard(tasks, count) {
-	if (tasks.length === 0 && count === 0) {
-		return nothing;
-	}
-	const sorted = [...tasks].sort((a, b) => a.name.localeCompare(b.name));
-	const table = html`<table class="stack">
-		<thead><tr><th scope="col">${t('tasks.name')}</th><th scope="col">${t('tasks.due')}</th></tr></thead>
-		<tbody>${repeat(sorted, ({ name }) => name, renderRow)}</tbody></table>`;
-	return html`<section class="card tasks" aria-labelledby="tasks"><h2 id="tasks">${t('tasks.title')}</h2>
-		${renderPartialNote(tasks, count)}
-		${tasks.length > 0 ? table : nothing}</section>`;
+  if (tasks.length === 0 && count === 0) {
+    return nothing;
+  }
+  const sorted = [...tasks].sort((a, b) => a.name.localeCompare(b.name));
+  const table = html`<table class="stack">
+    <thead>
+      <tr>
+        <th scope="col">${t('tasks.name')}</th>
+        <th scope="col">${t('tasks.due')}</th>
+      </tr>
+    </thead>
+    <tbody>
+      ${repeat(sorted, ({ name }) => name, renderRow)}
+    </tbody>
+  </table>`;
+  return html`<section class="card tasks" aria-labelledby="tasks">
+    <h2 id="tasks">${t('tasks.title')}</h2>
+    ${renderPartialNote(tasks, count)} ${tasks.length > 0 ? table : nothing}
+  </section>`;
 }
 
 function renderPartialNote(tasks, count) {
-	if (count > tasks.length) {
-		return html`<p class="soft">${t('tasks.part', { shown: tasks.length, count })}</p>`;
-	}
-	return nothing;
+  if (count > tasks.length) {
+    return html`<p class="soft">${t('tasks.part', { shown: tasks.length, count })}</p>`;
+  }
+  return nothing;
 }
 
 function formatDueTime({ owner = t('place.unknown') }) {
-	return Number.isNaN(Date.parse(owner)) ? owner : formatFullTime(owner);
+  return Number.isNaN(Date.parse(owner)) ? owner : formatFullTime(owner);
 }
 
 function renderClaim(queue, entry) {
-	const values = { name: queue.task.name, due: formatDueTime(entry) };
-	const removeButton = renderEndButton('unclaim', values, (reason) => removeFromQueue(queue.name, entry, reason));
-	return html`<li class="place"><div><strong>${t('claim.due', values)}</strong></div>
-		<div class="soft">${entry.principal ? t('place.principal', { principal: entry.principal }) : nothing}</div>
-		<div class="actions">${hasRole('operator') && entry.node ? removeButton : nothing}</div></li>`;
+  const values = { name: queue.task.name, due: formatDueTime(entry) };
+  const removeButton = renderEndButton('unclaim', values, (reason) =>
+    removeFromQueue(queue.name, entry, reason),
+  );
+  return html`<li class="place">
+    <div><strong>${t('claim.due', values)}</strong></div>
+    <div class="soft">
+      ${entry.principal ? t('place.principal', { principal: entry.principal }) : nothing}
+    </div>
+    <div class="actions">${hasRole('operator') && entry.node ? removeButton : nothing}</div>
+  </li>`;
 }
 
 /** Renders the claims of one task. */
 export function renderClaimsCard(queue) {
-	return html`<section class="card tasks" aria-labelledby="claims"><h2 id="claims">${t('claim.title')}</h2>
-		<p class="soft">${t('claim.text')}</p>
-		<ul class="queue">${queue.holders.map((entry) => renderClaim(queue, entry))}</ul>
-		<p class="soft">${t('claim.stored')} <code>${queue.name}</code></p></section>`;
+  return html`<section class="card tasks" aria-labelledby="claims">
+    <h2 id="claims">${t('claim.title')}</h2>
+    <p class="soft">${t('claim.text')}</p>
+    <ul class="queue">
+      ${queue.holders.map((entry) => renderClaim(queue, entry))}
+    </ul>
+    <p class="soft">${t('claim.stored')} <code>${queue.name}</code></p>
+  </section>`;
 }

@@ -3,6 +3,6 @@
 import { html } from '../lib.js';
 
 export function renderWaitBar(ms, longest, text) {
-	const percent = Math.max(2, Math.round(100 * ms / Math.max(1, longest)));
-	return html`<span class="wait"><i style="width: ${percent}%"></i></span> <span>${text}</span>`;
+  const percent = Math.max(2, Math.round((100 * ms) / Math.max(1, longest)));
+  return html`<span class="wait"><i style="width: ${percent}%"></i></span> <span>${text}</span>`;
 }

@@ -1,11 +1,21 @@
-// Finds the problems that need an operator's attention. Similar problems are combined into one line.
+// Finds the problems that need an operator's attention. Similar problems are combined into one
+// line.
 
 import { callApi } from '../api.js';
 import { addMessages, formatDuration, t, formatTime } from '../i18n.js';
 import { link } from '../router.js';
 import { hasRole } from '../session.js';
 import { redraw } from '../store.js';
-import { vanishedServices, flappingEndpoints, parseLaneName, liveData, locksBlockedAfterDeadlock, instanceCountsByMinute, endpointsOf, endpointsByService } from '../model.js';
+import {
+  vanishedServices,
+  flappingEndpoints,
+  parseLaneName,
+  liveData,
+  locksBlockedAfterDeadlock,
+  instanceCountsByMinute,
+  endpointsOf,
+  endpointsByService,
+} from '../model.js';
 import { callFindings } from '../calls/reports.js';
 import { takenOutBy } from '../shared/author.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
@@ -13,40 +23,86 @@ import { countVoters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 
 addMessages({
-	en: {
-		'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known state.',
-		'attention.outage': 'The ensemble had no quorum from {from} to {to}.', 'attention.even': '{count} members tolerate no more failures than {fewer}: use an odd number.',
-		'attention.down': '{name}: 0 of {all} {all|instance|instances} up.', 'attention.down.many': '{count} services have instances, but 0 up:',
-		'attention.deserted': '{name}: 0 up since {at} ({why}).', 'attention.deserted.many': '{count} services have lost all instances:',
-		'attention.last': '{name}: only 1 up, of {before} in the last hour.', 'attention.last.many': '{count} services have only 1 instance up:',
-		'attention.suspects': '{name}: {suspects} instances may be gone. Their znodes disappeared at the same time, so Roster still lists them.', 'attention.suspects.many': '{count} services have instances that may be gone:',
-		'attention.flapping': '{name} comes and goes: it left {times} times since {at} ({why}).', 'attention.flapping.many': '{count} instances come and go:',
-		'attention.out': '{name}: {status} since {at}, by {by} ({why}).', 'attention.out.many': 'Operators took {count} instances out:',
-		'attention.nolocks': 'The lock service does not answer: {reason}', 'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.', 'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.', 'attention.wait.many': '{count} more owners hold locks that others wait for:', 'attention.locks': '{count} locks',
-		'attention.deadlock': 'Deadlock: {name} wait for each other.', 'attention.deadlock.many': '{count} deadlocks:', 'attention.more': 'and {count} more',
-		'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: {reason}', 'attention.refused.many': 'Instances refuse {count} changes of the configuration:', 'attention.value': '{application}: {key}', 'attention.deletion': '{application}: the deletion of {key}',
-		'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here.', 'attention.reserve.many': '{count} services live on their reserve:',
-		'attention.centre': 'The reserve in {name} is stale since {at}: its last instances stay.', 'attention.centre.many': '{count} reserves are stale:',
-		'attention.import': 'The import of {name} fails: {reason}. Its last instances stay.', 'attention.import.many': '{count} imports fail:', 'attention.source': '{service} from {url}', 'attention.source.all': 'all services from {url}',
-		'attention.open': 'Open access: {detail} {action}',
-	},
-	zh: {
-		'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
-		'attention.outage': '{from} 至 {to} 集群未达到法定人数。', 'attention.even': '{count} 个成员能容忍的故障数并不多于 {fewer} 个：建议使用奇数个成员。',
-		'attention.down': '{name}：无可用实例（共 {all} 个）。', 'attention.down.many': '{count} 个服务无可用实例：',
-		'attention.deserted': '{name}：自 {at} 起无可用实例（{why}）。', 'attention.deserted.many': '{count} 个服务的实例已全部下线：',
-		'attention.last': '{name}：仅 1 个可用，最近一小时内曾有 {before} 个。', 'attention.last.many': '{count} 个服务仅有 1 个可用实例：',
-		'attention.suspects': '{name}：{suspects} 个实例可能已下线。它们的节点同时消失，Roster 暂时保留这些实例。', 'attention.suspects.many': '{count} 个服务有可能已下线的实例：',
-		'attention.flapping': '{name} 反复上下线：自 {at} 起下线 {times} 次（{why}）。', 'attention.flapping.many': '{count} 个实例反复上下线：',
-		'attention.out': '{name}：自 {at} 起{status}，操作员：{by}（{why}）。', 'attention.out.many': '{count} 个实例已由操作员摘除：',
-		'attention.nolocks': '锁服务无响应：{reason}', 'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。', 'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。', 'attention.wait.many': '另有 {count} 个持有者让他人等待：', 'attention.locks': '{count} 把锁',
-		'attention.deadlock': '死锁：{name} 互相等待。', 'attention.deadlock.many': '{count} 个死锁：', 'attention.more': '另有 {count} 个',
-		'attention.refused': '{name} 被 {instances} 个实例拒绝：{reason}', 'attention.refused.many': '实例拒绝了 {count} 项配置变更：', 'attention.value': '{application}：{key}', 'attention.deletion': '{application}：{key} 的删除',
-		'attention.reserve': '{name} 正在使用 {centre} 的备用实例：本地没有可用实例。', 'attention.reserve.many': '{count} 个服务正在使用备用实例：',
-		'attention.centre': '{name} 的备用实例列表自 {at} 起未更新：保留最后已知的实例。', 'attention.centre.many': '{count} 个备用实例列表未更新：',
-		'attention.import': '导入失败：{name}（{reason}）。保留最后已知的实例。', 'attention.import.many': '{count} 项导入失败：', 'attention.source': '{url} 的 {service}', 'attention.source.all': '{url} 的所有服务',
-		'attention.open': '访问未受保护：{detail} {action}',
-	},
+  en: {
+    'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known ' +
+      'state.',
+    'attention.outage': 'The ensemble had no quorum from {from} to {to}.',
+    'attention.even': '{count} members tolerate no more failures than {fewer}: use an odd number.',
+    'attention.down': '{name}: 0 of {all} {all|instance|instances} up.',
+    'attention.down.many': '{count} services have instances, but 0 up:',
+    'attention.deserted': '{name}: 0 up since {at} ({why}).',
+    'attention.deserted.many': '{count} services have lost all instances:',
+    'attention.last': '{name}: only 1 up, of {before} in the last hour.',
+    'attention.last.many': '{count} services have only 1 instance up:',
+    'attention.suspects': '{name}: {suspects} instances may be gone. Their znodes disappeared at ' +
+      'the same time, so Roster still lists them.',
+    'attention.suspects.many': '{count} services have instances that may be gone:',
+    'attention.flapping': '{name} comes and goes: it left {times} times since {at} ({why}).',
+    'attention.flapping.many': '{count} instances come and go:',
+    'attention.out': '{name}: {status} since {at}, by {by} ({why}).',
+    'attention.out.many': 'Operators took {count} instances out:',
+    'attention.nolocks': 'The lock service does not answer: {reason}',
+    'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.',
+    'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.',
+    'attention.wait.many': '{count} more owners hold locks that others wait for:',
+    'attention.locks': '{count} locks',
+    'attention.deadlock': 'Deadlock: {name} wait for each other.',
+    'attention.deadlock.many': '{count} deadlocks:',
+    'attention.more': 'and {count} more',
+    'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: ' +
+      '{reason}',
+    'attention.refused.many': 'Instances refuse {count} changes of the configuration:',
+    'attention.value': '{application}: {key}',
+    'attention.deletion': '{application}: the deletion of {key}',
+    'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here.',
+    'attention.reserve.many': '{count} services live on their reserve:',
+    'attention.centre': 'The reserve in {name} is stale since {at}: its last instances stay.',
+    'attention.centre.many': '{count} reserves are stale:',
+    'attention.import': 'The import of {name} fails: {reason}. Its last instances stay.',
+    'attention.import.many': '{count} imports fail:',
+    'attention.source': '{service} from {url}',
+    'attention.source.all': 'all services from {url}',
+    'attention.open': 'Open access: {detail} {action}',
+  },
+  zh: {
+    'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
+    'attention.outage': '{from} 至 {to} 集群未达到法定人数。',
+    'attention.even': '{count} 个成员能容忍的故障数并不多于 {fewer} 个：建议使用奇数个成员。',
+    'attention.down': '{name}：无可用实例（共 {all} 个）。',
+    'attention.down.many': '{count} 个服务无可用实例：',
+    'attention.deserted': '{name}：自 {at} 起无可用实例（{why}）。',
+    'attention.deserted.many': '{count} 个服务的实例已全部下线：',
+    'attention.last': '{name}：仅 1 个可用，最近一小时内曾有 {before} 个。',
+    'attention.last.many': '{count} 个服务仅有 1 个可用实例：',
+    'attention.suspects': '{name}：{suspects} 个实例可能已下线。它们的节点同时消失，Roster ' +
+      '暂时保留这些实例。',
+    'attention.suspects.many': '{count} 个服务有可能已下线的实例：',
+    'attention.flapping': '{name} 反复上下线：自 {at} 起下线 {times} 次（{why}）。',
+    'attention.flapping.many': '{count} 个实例反复上下线：',
+    'attention.out': '{name}：自 {at} 起{status}，操作员：{by}（{why}）。',
+    'attention.out.many': '{count} 个实例已由操作员摘除：',
+    'attention.nolocks': '锁服务无响应：{reason}',
+    'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。',
+    'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。',
+    'attention.wait.many': '另有 {count} 个持有者让他人等待：',
+    'attention.locks': '{count} 把锁',
+    'attention.deadlock': '死锁：{name} 互相等待。',
+    'attention.deadlock.many': '{count} 个死锁：',
+    'attention.more': '另有 {count} 个',
+    'attention.refused': '{name} 被 {instances} 个实例拒绝：{reason}',
+    'attention.refused.many': '实例拒绝了 {count} 项配置变更：',
+    'attention.value': '{application}：{key}',
+    'attention.deletion': '{application}：{key} 的删除',
+    'attention.reserve': '{name} 正在使用 {centre} 的备用实例：本地没有可用实例。',
+    'attention.reserve.many': '{count} 个服务正在使用备用实例：',
+    'attention.centre': '{name} 的备用实例列表自 {at} 起未更新：保留最后已知的实例。',
+    'attention.centre.many': '{count} 个备用实例列表未更新：',
+    'attention.import': '导入失败：{name}（{reason}）。保留最后已知的实例。',
+    'attention.import.many': '{count} 项导入失败：',
+    'attention.source': '{url} 的 {service}',
+    'attention.source.all': '{url} 的所有服务',
+    'attention.open': '访问未受保护：{detail} {action}',
+  },
 });
 
 const HOUR = 3_600_000;
@@ -59,201 +115,344 @@ const MAX_SEPARATE_FAILURES = 3;
 /** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
 
-/** Loads the warnings about unprotected access. Keeps the previous warnings if the request fails. */
+/**
+ * Loads the warnings about unprotected access. Keeps the previous warnings if the request fails.
+ */
 export async function loadAccessWarnings() {
-	try {
-		if (hasRole('operator')) {
-			const access = await callApi('GET', 'access');
-			accessWarnings = access.findings.filter(({ severity }) => severity === 'warning');
-		} else {
-			accessWarnings = [];
-		}
-		redraw();
-	}
-	catch {
-		// The state of the connection is shown elsewhere.
-	}
+  try {
+    if (hasRole('operator')) {
+      const access = await callApi('GET', 'access');
+      accessWarnings = access.findings.filter(({ severity }) => severity === 'warning');
+    } else {
+      accessWarnings = [];
+    }
+    redraw();
+  } catch {
+    // The state of the connection is shown elsewhere.
+  }
 }
 
-/** Combines items of one kind into a single problem. Returns an array with that problem, or an empty array if there are no items. Each item has a name, an href, and the values for its message. */
+/**
+ * Combines items of one kind into a single problem. Returns an array with that problem, or an empty
+ * array if there are no items. Each item has a name, an href, and the values for its message.
+ */
 function summarize(tone, kind, items, moreHref) {
-	if (items.length === 0) {
-		return [];
-	}
-	if (items.length === 1) {
-		return [{ kind, tone, text: t('attention.' + kind, items[0]), href: items[0].href }];
-	}
-	const text = t('attention.' + kind + '.many', { count: items.length });
-	return [{ kind, tone, text, items, moreHref }];
+  if (items.length === 0) {
+    return [];
+  }
+  if (items.length === 1) {
+    return [{ kind, tone, text: t('attention.' + kind, items[0]), href: items[0].href }];
+  }
+  const text = t('attention.' + kind + '.many', { count: items.length });
+  return [{ kind, tone, text, items, moreHref }];
 }
 
-/** Returns all problems, worst first. A single problem is {kind, tone, text, href}. A combined problem is {kind, tone, text, items, moreHref}, where moreHref links to the full list. */
+/**
+ * Returns all problems, worst first. A single problem is {kind, tone, text, href}. A combined
+ * problem is {kind, tone, text, items, moreHref}, where moreHref links to the full list.
+ */
 export function findProblems() {
-	const found = [...ensembleProblems(), ...serviceProblems(), ...callProblems(), ...reserveProblems(), ...importProblems(), ...lockProblems(), ...configurationProblems(), ...accessProblems()];
-	return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
+  const found = [
+    ...ensembleProblems(),
+    ...serviceProblems(),
+    ...callProblems(),
+    ...reserveProblems(),
+    ...importProblems(),
+    ...lockProblems(),
+    ...configurationProblems(),
+    ...accessProblems(),
+  ];
+  return [
+    ...found.filter(({ tone }) => tone === 'bad'),
+    ...found.filter(({ tone }) => tone !== 'bad'),
+  ];
 }
 
-/** Returns the problem of refused values. Uses the server's count, because the server lists only the first of many values. */
+/**
+ * Returns the problem of refused values. Uses the server's count, because the server lists only the
+ * first of many values.
+ */
 function configurationProblems() {
-	const { count, properties } = liveData.refusals;
-	const items = properties.map((property) => ({ name: t(property.deleted ? 'attention.deletion' : 'attention.value', property), instances: property.instances, reason: property.reason ?? t('author.noreason'), href: link('config', [property.application]) }));
-	return summarize('warn', 'refused', items, link('config')).map((problem) => {
-		if (problem.items) {
-			return { ...problem, count, text: t('attention.refused.many', { count }) };
-		}
-		return problem;
-	});
+  const { count, properties } = liveData.refusals;
+  const items = properties.map((property) => ({
+    name: t(property.deleted ? 'attention.deletion' : 'attention.value', property),
+    instances: property.instances,
+    reason: property.reason ?? t('author.noreason'),
+    href: link('config', [property.application]),
+  }));
+  return summarize('warn', 'refused', items, link('config')).map((problem) => {
+    if (problem.items) {
+      return { ...problem, count, text: t('attention.refused.many', { count }) };
+    }
+    return problem;
+  });
 }
 
 function callProblems() {
-	const { failures, sick, cutOff, failing, missing } = callFindings();
-	const moreHref = link('services');
-	return [...failures.slice(0, MAX_SEPARATE_FAILURES).flatMap((failure) => summarize('bad', 'failure', [failure])), ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), moreHref),
-		...summarize('bad', 'sick', sick, moreHref), ...summarize('bad', 'cutoff', cutOff, moreHref), ...summarize('bad', 'failing', failing, moreHref), ...summarize('bad', 'missing', missing, moreHref)];
+  const { failures, sick, cutOff, failing, missing } = callFindings();
+  const moreHref = link('services');
+  return [
+    ...failures
+      .slice(0, MAX_SEPARATE_FAILURES)
+      .flatMap((failure) => summarize('bad', 'failure', [failure])),
+    ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), moreHref),
+    ...summarize('bad', 'sick', sick, moreHref),
+    ...summarize('bad', 'cutoff', cutOff, moreHref),
+    ...summarize('bad', 'failing', failing, moreHref),
+    ...summarize('bad', 'missing', missing, moreHref),
+  ];
 }
 
 function importProblems() {
-	const items = liveData.failingImports.map((source) => {
-		const key = source.service === '*' ? 'attention.source.all' : 'attention.source';
-		const parts = source.service === '*' ? [] : [source.service];
-		return ({ name: t(key, source), reason: source.reason, note: source.reason, href: link('services', parts) });
-	});
-	return summarize('warn', 'import', items, link('services'));
+  const items = liveData.failingImports.map((source) => {
+    const key = source.service === '*' ? 'attention.source.all' : 'attention.source';
+    const parts = source.service === '*' ? [] : [source.service];
+    return {
+      name: t(key, source),
+      reason: source.reason,
+      note: source.reason,
+      href: link('services', parts),
+    };
+  });
+  return summarize('warn', 'import', items, link('services'));
 }
 
 function accessProblems() {
-	if (!hasRole('operator')) {
-		return [];
-	}
-	return accessWarnings.map((warning) => ({ kind: warning.code, tone: 'warn', text: t('attention.open', warning) }));
+  if (!hasRole('operator')) {
+    return [];
+  }
+  return accessWarnings.map((warning) => ({
+    kind: warning.code,
+    tone: 'warn',
+    text: t('attention.open', warning),
+  }));
 }
 
 function ensembleProblems() {
-	const { stale, ageMs, at } = liveData.freshness;
-	const staleData = staleDataProblems(stale, ageMs, at);
-	if (!liveData.ensemble) {
-		return staleData;
-	}
-	const { members, quorum } = liveData.ensemble;
-	const { all } = countVoters(members);
-	const ended = liveData.activity.find((entry) => entry.change === 'QUORUM_BACK' && Date.now() - entry.at < HOUR);
-	const began = ended && liveData.activity.find((entry) => entry.change === 'QUORUM_AWAY' && entry.since <= ended.at);
-	// A finding without a tone is only a notice, which the ensemble view shows.
-	const found = ensembleFindings(liveData.ensemble).filter(({ tone }) => tone).map(({ key, tone, detail, action }) => ({ kind: key, tone, text: detail + ' ' + action, href: link('ensemble') }));
-	const problems = [...found, ...staleData];
-	if (quorum && began) {
-		const outage = { from: formatTime(began.since), to: formatTime(ended.at), href: link('ensemble') };
-		problems.push(...summarize('warn', 'outage', [outage]));
-	}
-	if (all > 0 && all % 2 === 0) {
-		const evenSize = { count: all, fewer: all - 1, href: link('ensemble', ['configuration']) };
-		problems.push(...summarize('warn', 'even', [evenSize]));
-	}
-	return problems;
+  const { stale, ageMs, at } = liveData.freshness;
+  const staleData = staleDataProblems(stale, ageMs, at);
+  if (!liveData.ensemble) {
+    return staleData;
+  }
+  const { members, quorum } = liveData.ensemble;
+  const { all } = countVoters(members);
+  const ended = liveData.activity.find(
+    (entry) => entry.change === 'QUORUM_BACK' && Date.now() - entry.at < HOUR,
+  );
+  const began =
+    ended &&
+    liveData.activity.find((entry) => entry.change === 'QUORUM_AWAY' && entry.since <= ended.at);
+  // A finding without a tone is only a notice, which the ensemble view shows.
+  const found = ensembleFindings(liveData.ensemble)
+    .filter(({ tone }) => tone)
+    .map(({ key, tone, detail, action }) => ({
+      kind: key,
+      tone,
+      text: detail + ' ' + action,
+      href: link('ensemble'),
+    }));
+  const problems = [...found, ...staleData];
+  if (quorum && began) {
+    const outage = {
+      from: formatTime(began.since),
+      to: formatTime(ended.at),
+      href: link('ensemble'),
+    };
+    problems.push(...summarize('warn', 'outage', [outage]));
+  }
+  if (all > 0 && all % 2 === 0) {
+    const evenSize = { count: all, fewer: all - 1, href: link('ensemble', ['configuration']) };
+    problems.push(...summarize('warn', 'even', [evenSize]));
+  }
+  return problems;
 }
 
 function staleDataProblems(stale, ageMs, at) {
-	if (!stale) {
-		return [];
-	}
-	return [{ kind: 'stale', tone: 'bad', text: t('attention.stale', { span: formatDuration(ageMs + Date.now() - at) }), href: link('ensemble') }];
+  if (!stale) {
+    return [];
+  }
+  return [
+    {
+      kind: 'stale',
+      tone: 'bad',
+      text: t('attention.stale', { span: formatDuration(ageMs + Date.now() - at) }),
+      href: link('ensemble'),
+    },
+  ];
 }
 
 function lockProblems() {
-	if (liveData.locks === null) {
-		return [];
-	}
-	if (!liveData.locks.available) {
-		if (liveData.locks.trouble === 'none') {
-			return [];
-		}
-		return [{ kind: 'nolocks', tone: 'warn', text: t('attention.nolocks', { reason: liveData.locks.reason }), href: link('locks') }];
-	}
-	const deadlocks = liveData.deadlocks.map(({ owners }) => ({ name: owners.join(t('list.and')), href: link('locks') }));
-	return [...summarize('bad', 'deadlock', deadlocks, link('locks')),
-		...blockingHolders().slice(0, MAX_SEPARATE_HOLDERS).flatMap((holder) => summarize('warn', 'wait', [holder])), ...summarize('warn', 'wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks'))];
+  if (liveData.locks === null) {
+    return [];
+  }
+  if (!liveData.locks.available) {
+    if (liveData.locks.trouble === 'none') {
+      return [];
+    }
+    return [
+      {
+        kind: 'nolocks',
+        tone: 'warn',
+        text: t('attention.nolocks', { reason: liveData.locks.reason }),
+        href: link('locks'),
+      },
+    ];
+  }
+  const deadlocks = liveData.deadlocks.map(({ owners }) => ({
+    name: owners.join(t('list.and')),
+    href: link('locks'),
+  }));
+  return [
+    ...summarize('bad', 'deadlock', deadlocks, link('locks')),
+    ...blockingHolders()
+      .slice(0, MAX_SEPARATE_HOLDERS)
+      .flatMap((holder) => summarize('warn', 'wait', [holder])),
+    ...summarize('warn', 'wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks')),
+  ];
 }
 
-/** Returns the holders that keep others waiting, longest wait first. Omits the locks of a deadlock, which is reported separately. */
+/**
+ * Returns the holders that keep others waiting, longest wait first. Omits the locks of a deadlock,
+ * which is reported separately.
+ */
 function blockingHolders() {
-	const deadlocked = new Set(liveData.deadlocks.flatMap(({ locks }) => locks));
-	const waited = ({ waitingSince }) => waitingSince ? Date.now() - waitingSince : 0;
-	const stillBlocked = new Set(locksBlockedAfterDeadlock().map(({ lock }) => lock));
-	const blocked = liveData.locks.locks.filter((queue) => waited(queue) > LONG_WAIT_MS || stillBlocked.has(queue.name)).filter((queue) => !deadlocked.has(queue.name)).sort((a, b) => waited(b) - waited(a));
-	return [...Map.groupBy(blocked, ({ holder }) => holder)].map(([holder, queues]) => {
-		const lock = queues[0].name;
-		const longest = formatDuration(waited(queues[0]));
-		let subject = lock;
-		let href = link('locks', [lock]);
-		if (queues.length > 1) {
-			const query = holder ? { q: holder } : {};
-			subject = t('attention.locks', { count: queues.length });
-			href = link('locks', [], query);
-		}
-		return { name: holder ?? t('place.unknown'), count: queues.length, lock, span: longest, note: subject + t('list.and') + longest, href };
-	});
+  const deadlocked = new Set(liveData.deadlocks.flatMap(({ locks }) => locks));
+  const waited = ({ waitingSince }) => (waitingSince ? Date.now() - waitingSince : 0);
+  const stillBlocked = new Set(locksBlockedAfterDeadlock().map(({ lock }) => lock));
+  const blocked = liveData.locks.locks
+    .filter((queue) => waited(queue) > LONG_WAIT_MS || stillBlocked.has(queue.name))
+    .filter((queue) => !deadlocked.has(queue.name))
+    .sort((a, b) => waited(b) - waited(a));
+  return [...Map.groupBy(blocked, ({ holder }) => holder)].map(([holder, queues]) => {
+    const lock = queues[0].name;
+    const longest = formatDuration(waited(queues[0]));
+    let subject = lock;
+    let href = link('locks', [lock]);
+    if (queues.length > 1) {
+      const query = holder ? { q: holder } : {};
+      subject = t('attention.locks', { count: queues.length });
+      href = link('locks', [], query);
+    }
+    return {
+      name: holder ?? t('place.unknown'),
+      count: queues.length,
+      lock,
+      span: longest,
+      note: subject + t('list.and') + longest,
+      href,
+    };
+  });
 }
 
 const describeCause = ({ cause }) => t('cause.LEFT.' + cause);
 
-/** Returns the instances that an operator has taken out. They receive no requests until they are put back. */
+/**
+ * Returns the instances that an operator has taken out. They receive no requests until they are put
+ * back.
+ */
 function takenOutInstances(name, endpoints) {
-	return endpoints.flatMap((endpoint) => {
-		const author = takenOutBy(endpoint);
-		if (!author) {
-			return [];
-		}
-		return [{ name: name + ' ' + endpoint.place, ...author, note: author.reason, href: link('services', [name]) }];
-	});
+  return endpoints.flatMap((endpoint) => {
+    const author = takenOutBy(endpoint);
+    if (!author) {
+      return [];
+    }
+    return [
+      {
+        name: name + ' ' + endpoint.place,
+        ...author,
+        note: author.reason,
+        href: link('services', [name]),
+      },
+    ];
+  });
 }
 
 function hasLostInstance(name) {
-	return liveData.byService.get(name)?.some(({ change }) => change === 'LEFT');
+  return liveData.byService.get(name)?.some(({ change }) => change === 'LEFT');
 }
 
-/** Returns the problems of reserves that are in use or stale. A service that only runs in another data centre needs no attention. */
+/**
+ * Returns the problems of reserves that are in use or stale. A service that only runs in another
+ * data centre needs no attention.
+ */
 function reserveProblems() {
-	const isTroubled = (name) => hasLostInstance(name) || endpointsOf(name).some(({ up }) => !up);
-	const used = [...liveData.reserves.values()].flat().filter(({ name, inUse }) => inUse && isTroubled(name)).map((reserve) => ({ ...reserve, note: reserve.centre, href: link('services', [reserve.name]) }));
-	const stale = liveData.centres.filter(({ staleSince }) => staleSince).map(({ name, staleSince }) => ({ name, at: formatTime(staleSince), href: link('services') }));
-	return [...summarize('warn', 'reserve', used, link('services')), ...summarize('warn', 'centre', stale, link('services'))];
+  const isTroubled = (name) => hasLostInstance(name) || endpointsOf(name).some(({ up }) => !up);
+  const used = [...liveData.reserves.values()]
+    .flat()
+    .filter(({ name, inUse }) => inUse && isTroubled(name))
+    .map((reserve) => ({
+      ...reserve,
+      note: reserve.centre,
+      href: link('services', [reserve.name]),
+    }));
+  const stale = liveData.centres
+    .filter(({ staleSince }) => staleSince)
+    .map(({ name, staleSince }) => ({ name, at: formatTime(staleSince), href: link('services') }));
+  return [
+    ...summarize('warn', 'reserve', used, link('services')),
+    ...summarize('warn', 'centre', stale, link('services')),
+  ];
 }
 
 function serviceProblems() {
-	const down = [];
-	const onlyOneUp = [];
-	const suspects = [];
-	const out = [];
-	for (const [name, endpoints] of endpointsByService()) {
-		const up = endpoints.filter((endpoint) => endpoint.up).length;
-		const suspectCount = endpoints.filter(({ state }) => state === 'SUSPECT').length;
-		const href = link('services', [name]);
-		const mayHaveShrunk = (up === 1 && hasLostInstance(name) && flappingEndpoints(name).length === 0);
-		const before = mayHaveShrunk ? Math.max(...instanceCountsByMinute(name)) : 0;
-		if (up === 0) {
-			down.push({ name, all: endpoints.length, href });
-		}
-		if (before > 1) {
-			onlyOneUp.push({ name, before, href });
-		}
-		// A single suspect is the last instance, so reporting that none is up is enough.
-		if (suspectCount > 1) {
-			suspects.push({ name, suspects: suspectCount, href });
-		}
-		out.push(...takenOutInstances(name, endpoints));
-	}
-	// A service that stopped normally needs no attention.
-	const lost = lostServices();
-	const flapping = flappingInstances();
-	const moreHref = link('services');
-	return [...summarize('bad', 'deserted', lost, moreHref), ...summarize('bad', 'down', down, moreHref), ...summarize('warn', 'flapping', flapping, moreHref), ...summarize('warn', 'last', onlyOneUp, moreHref), ...summarize('warn', 'suspects', suspects, moreHref), ...summarize('warn', 'out', out, moreHref)];
+  const down = [];
+  const onlyOneUp = [];
+  const suspects = [];
+  const out = [];
+  for (const [name, endpoints] of endpointsByService()) {
+    const up = endpoints.filter((endpoint) => endpoint.up).length;
+    const suspectCount = endpoints.filter(({ state }) => state === 'SUSPECT').length;
+    const href = link('services', [name]);
+    const mayHaveShrunk = up === 1 && hasLostInstance(name) && flappingEndpoints(name).length === 0;
+    const before = mayHaveShrunk ? Math.max(...instanceCountsByMinute(name)) : 0;
+    if (up === 0) {
+      down.push({ name, all: endpoints.length, href });
+    }
+    if (before > 1) {
+      onlyOneUp.push({ name, before, href });
+    }
+    // A single suspect is the last instance, so reporting that none is up is enough.
+    if (suspectCount > 1) {
+      suspects.push({ name, suspects: suspectCount, href });
+    }
+    out.push(...takenOutInstances(name, endpoints));
+  }
+  // A service that stopped normally needs no attention.
+  const lost = lostServices();
+  const flapping = flappingInstances();
+  const moreHref = link('services');
+  return [
+    ...summarize('bad', 'deserted', lost, moreHref),
+    ...summarize('bad', 'down', down, moreHref),
+    ...summarize('warn', 'flapping', flapping, moreHref),
+    ...summarize('warn', 'last', onlyOneUp, moreHref),
+    ...summarize('warn', 'suspects', suspects, moreHref),
+    ...summarize('warn', 'out', out, moreHref),
+  ];
 }
 
 function flappingInstances() {
-	return [...liveData.byService.keys()].filter((name) => !parseLaneName(name)).flatMap((name) => flappingEndpoints(name)
-		.map((endpoint) => ({ name: name + ' ' + endpoint.place, times: endpoint.count, at: formatTime(endpoint.since), why: describeCause(endpoint), href: link('services', [name, endpoint.place]) })));
+  return [...liveData.byService.keys()]
+    .filter((name) => !parseLaneName(name))
+    .flatMap((name) =>
+      flappingEndpoints(name).map((endpoint) => ({
+        name: name + ' ' + endpoint.place,
+        times: endpoint.count,
+        at: formatTime(endpoint.since),
+        why: describeCause(endpoint),
+        href: link('services', [name, endpoint.place]),
+      })),
+    );
 }
 
 function lostServices() {
-	return [...vanishedServices()].filter(([, departure]) => departure.cause !== 'CLOSED').map(([name, departure]) => ({ name, at: formatTime(departure.at, 'short'), why: describeCause(departure), note: formatTime(departure.at, 'short'), href: link('services', [name]) }));
+  return [...vanishedServices()]
+    .filter(([, departure]) => departure.cause !== 'CLOSED')
+    .map(([name, departure]) => ({
+      name,
+      at: formatTime(departure.at, 'short'),
+      why: describeCause(departure),
+      note: formatTime(departure.at, 'short'),
+      href: link('services', [name]),
+    }));
 }

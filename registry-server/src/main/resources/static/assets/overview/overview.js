@@ -15,20 +15,58 @@ import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
 
 addMessages({
-	en: {
-		'overview.attention': 'What needs attention', 'overview.well': 'Nothing needs attention.', 'overview.happened': 'What happened', 'overview.all': 'All', 'overview.filter': 'Show only', 'overview.find': 'Search by name, address or principal', 'overview.more': 'Show more', 'overview.unknown': 'not known yet',
-		'overview.services': '{count|service|services}', 'overview.instances': '{count|instance|instances}', 'overview.up': 'of them up', 'overview.lost': 'of them with 0 up',
-		'overview.nomatch': 'No event matches {q}.', 'overview.inlocks': 'Search the locks for {q}', 'overview.members': '{there} of {all}', 'overview.quorum': '{all|member|members}, a quorum', 'overview.noquorum': '{all|member|members}, no quorum',
-		'overview.unsure': '{all|member|members}, quorum unknown',
-		'overview.leads': '{leader} leads, epoch {epoch}', 'overview.alone': 'a single member', 'overview.held': 'held', 'overview.waiting': 'waiting', 'overview.locks': '{count|lock|locks} in use', 'overview.nolocks': 'The lock service does not answer.',
-	},
-	zh: {
-		'overview.attention': '需要关注', 'overview.well': '一切正常。', 'overview.happened': '事件', 'overview.all': '全部', 'overview.filter': '只显示', 'overview.find': '按名称、地址或操作员搜索', 'overview.more': '显示更多', 'overview.unknown': '尚未获知',
-		'overview.services': '服务', 'overview.instances': '实例', 'overview.up': '可用', 'overview.lost': '无可用实例',
-		'overview.nomatch': '没有与 {q} 匹配的事件。', 'overview.inlocks': '在锁中搜索 {q}', 'overview.members': '{there}/{all}', 'overview.quorum': '成员在线，达到法定人数', 'overview.noquorum': '成员在线，未达到法定人数',
-		'overview.unsure': '成员响应，法定人数未知',
-		'overview.leads': '{leader} 为 Leader，epoch {epoch}', 'overview.alone': '单成员，没有 Follower', 'overview.held': '持有', 'overview.waiting': '等待', 'overview.locks': '使用中的锁', 'overview.nolocks': '锁服务无响应。',
-	},
+  en: {
+    'overview.attention': 'What needs attention',
+    'overview.well': 'Nothing needs attention.',
+    'overview.happened': 'What happened',
+    'overview.all': 'All',
+    'overview.filter': 'Show only',
+    'overview.find': 'Search by name, address or principal',
+    'overview.more': 'Show more',
+    'overview.unknown': 'not known yet',
+    'overview.services': '{count|service|services}',
+    'overview.instances': '{count|instance|instances}',
+    'overview.up': 'of them up',
+    'overview.lost': 'of them with 0 up',
+    'overview.nomatch': 'No event matches {q}.',
+    'overview.inlocks': 'Search the locks for {q}',
+    'overview.members': '{there} of {all}',
+    'overview.quorum': '{all|member|members}, a quorum',
+    'overview.noquorum': '{all|member|members}, no quorum',
+    'overview.unsure': '{all|member|members}, quorum unknown',
+    'overview.leads': '{leader} leads, epoch {epoch}',
+    'overview.alone': 'a single member',
+    'overview.held': 'held',
+    'overview.waiting': 'waiting',
+    'overview.locks': '{count|lock|locks} in use',
+    'overview.nolocks': 'The lock service does not answer.',
+  },
+  zh: {
+    'overview.attention': '需要关注',
+    'overview.well': '一切正常。',
+    'overview.happened': '事件',
+    'overview.all': '全部',
+    'overview.filter': '只显示',
+    'overview.find': '按名称、地址或操作员搜索',
+    'overview.more': '显示更多',
+    'overview.unknown': '尚未获知',
+    'overview.services': '服务',
+    'overview.instances': '实例',
+    'overview.up': '可用',
+    'overview.lost': '无可用实例',
+    'overview.nomatch': '没有与 {q} 匹配的事件。',
+    'overview.inlocks': '在锁中搜索 {q}',
+    'overview.members': '{there}/{all}',
+    'overview.quorum': '成员在线，达到法定人数',
+    'overview.noquorum': '成员在线，未达到法定人数',
+    'overview.unsure': '成员响应，法定人数未知',
+    'overview.leads': '{leader} 为 Leader，epoch {epoch}',
+    'overview.alone': '单成员，没有 Follower',
+    'overview.held': '持有',
+    'overview.waiting': '等待',
+    'overview.locks': '使用中的锁',
+    'overview.nolocks': '锁服务无响应。',
+  },
 });
 
 const INITIAL_ROWS = 15;
@@ -39,183 +77,226 @@ let rowLimit = INITIAL_ROWS;
 let timer = null;
 
 export function enter() {
-	rowLimit = INITIAL_ROWS;
-	if (timer === null) {
-		loadAccessWarnings();
-		timer = setInterval(() => { if (!document.hidden) {
-			loadAccessWarnings();
-		} }, ACCESS_POLL_INTERVAL_MS);
-	}
+  rowLimit = INITIAL_ROWS;
+  if (timer === null) {
+    loadAccessWarnings();
+    timer = setInterval(() => {
+      if (!document.hidden) {
+        loadAccessWarnings();
+      }
+    }, ACCESS_POLL_INTERVAL_MS);
+  }
 }
 
 export function leave() {
-	clearInterval(timer);
-	timer = null;
+  clearInterval(timer);
+  timer = null;
 }
 
 function renderFigure(value, label, tone = '') {
-	return html`<div class="figure ${tone}"><strong>${value}</strong><span>${label}</span></div>`;
+  return html`<div class="figure ${tone}"><strong>${value}</strong><span>${label}</span></div>`;
 }
 
 function renderCard(viewName, content) {
-	return html`<section class="card overview-card" aria-labelledby="overview-${viewName}"><h2 id="overview-${viewName}"><a href=${link(viewName)}>${t('view.' + viewName)}</a></h2>${content}</section>`;
+  return html`<section class="card overview-card" aria-labelledby="overview-${viewName}">
+    <h2 id="overview-${viewName}"><a href=${link(viewName)}>${t('view.' + viewName)}</a></h2>
+    ${content}
+  </section>`;
 }
 
 function renderServiceFigures() {
-	const all = [...model.endpointsByService().values()];
-	const instances = all.flat();
-	const up = instances.filter((endpoint) => endpoint.up).length;
-	const lost = [...model.vanishedServices().values()].filter(({ cause }) => cause !== 'CLOSED').length;
-	const down = lost + all.filter((endpoints) => !endpoints.some((endpoint) => endpoint.up)).length;
-	if (!liveData.loaded) {
-		return html`<p class="soft">${t('overview.unknown')}</p>`;
-	}
-	const upTone = (up < instances.length) ? 'warn' : '';
-	return html`<div class="figures">
-		${renderFigure(all.length + lost, t('overview.services', { count: all.length + lost }))} ${down > 0 ? renderFigure(down, t('overview.lost'), 'bad') : nothing} ${renderFigure(instances.length, t('overview.instances', { count: instances.length }))} ${renderFigure(up, t('overview.up'), upTone)}</div>`;
+  const all = [...model.endpointsByService().values()];
+  const instances = all.flat();
+  const up = instances.filter((endpoint) => endpoint.up).length;
+  const lost = [...model.vanishedServices().values()].filter(
+    ({ cause }) => cause !== 'CLOSED',
+  ).length;
+  const down = lost + all.filter((endpoints) => !endpoints.some((endpoint) => endpoint.up)).length;
+  if (!liveData.loaded) {
+    return html`<p class="soft">${t('overview.unknown')}</p>`;
+  }
+  const upTone = up < instances.length ? 'warn' : '';
+  return html`<div class="figures">
+    ${renderFigure(all.length + lost, t('overview.services', { count: all.length + lost }))}
+    ${down > 0 ? renderFigure(down, t('overview.lost'), 'bad') : nothing}
+    ${renderFigure(instances.length, t('overview.instances', { count: instances.length }))}
+    ${renderFigure(up, t('overview.up'), upTone)}
+  </div>`;
 }
 
 function renderEnsembleFigures() {
-	if (liveData.ensemble === null) {
-		return html`<p class="soft">${t('overview.unknown')}</p>`;
-	}
-	const { members, quorum } = liveData.ensemble;
-	const { all, there, serving } = countVoters(members);
-	const leader = members.find((member) => member.role === 'leader');
-	const membersFigure = renderFigure(t('overview.members', { there, all }), t('overview.' + quorumKey(liveData.ensemble), { all }), ensembleTone(quorum, all, serving));
-	return html`<div class="figures">${membersFigure}</div>
-		<p class="soft">${describeLeader(members, leader)}</p>`;
+  if (liveData.ensemble === null) {
+    return html`<p class="soft">${t('overview.unknown')}</p>`;
+  }
+  const { members, quorum } = liveData.ensemble;
+  const { all, there, serving } = countVoters(members);
+  const leader = members.find((member) => member.role === 'leader');
+  const membersFigure = renderFigure(
+    t('overview.members', { there, all }),
+    t('overview.' + quorumKey(liveData.ensemble), { all }),
+    ensembleTone(quorum, all, serving),
+  );
+  return html`<div class="figures">${membersFigure}</div>
+    <p class="soft">${describeLeader(members, leader)}</p>`;
 }
 
 function describeLeader(members, leader) {
-	if (leader) {
-		return t('overview.leads', { leader: memberLabel(leader), epoch: leader.epoch });
-	}
-	if (membersInState(members, 'standalone').length > 0) {
-		return t('overview.alone');
-	}
-	return nothing;
+  if (leader) {
+    return t('overview.leads', { leader: memberLabel(leader), epoch: leader.epoch });
+  }
+  if (membersInState(members, 'standalone').length > 0) {
+    return t('overview.alone');
+  }
+  return nothing;
 }
 
 function ensembleTone(quorum, all, serving) {
-	if (!quorum) {
-		return 'bad';
-	}
-	if (serving < all) {
-		return 'warn';
-	}
-	return '';
+  if (!quorum) {
+    return 'bad';
+  }
+  if (serving < all) {
+    return 'warn';
+  }
+  return '';
 }
 
 function renderLockFigures() {
-	if (liveData.locks === null) {
-		return html`<p class="soft">${t('overview.unknown')}</p>`;
-	}
-	const { available, reason, counts } = liveData.locks;
-	if (!available) {
-		return html`<p class="soft">${t('overview.nolocks')}</p><p class="soft">${reason}</p>`;
-	}
-	return html`<div class="figures">
-		${renderFigure(counts.locks, t('overview.locks', { count: counts.locks }))} ${renderFigure(counts.holders, t('overview.held'))} ${renderFigure(counts.waiters, t('overview.waiting'))}</div>`;
+  if (liveData.locks === null) {
+    return html`<p class="soft">${t('overview.unknown')}</p>`;
+  }
+  const { available, reason, counts } = liveData.locks;
+  if (!available) {
+    return html`<p class="soft">${t('overview.nolocks')}</p>
+      <p class="soft">${reason}</p>`;
+  }
+  return html`<div class="figures">
+    ${renderFigure(counts.locks, t('overview.locks', { count: counts.locks }))}
+    ${renderFigure(counts.holders, t('overview.held'))}
+    ${renderFigure(counts.waiters, t('overview.waiting'))}
+  </div>`;
 }
 
 function renderProblem({ tone, text, href, items, moreHref, count = items?.length }) {
-	if (href === undefined && items === undefined) {
-		return html`<li class="note ${tone}">${text}</li>`;
-	}
-	if (items === undefined) {
-		return html`<li><a class="note ${tone}" href=${href}>${text}</a></li>`;
-	}
-	const moreLink = html`<a href=${moreHref}>${t('attention.more', { count: count - 3 })}</a>`;
-	return html`<li class="note ${tone}">${text}
-		${items.slice(0, 3).map(renderProblemItem)}
-		${count > 3 ? moreLink : nothing}</li>`;
+  if (href === undefined && items === undefined) {
+    return html`<li class="note ${tone}">${text}</li>`;
+  }
+  if (items === undefined) {
+    return html`<li><a class="note ${tone}" href=${href}>${text}</a></li>`;
+  }
+  const moreLink = html`<a href=${moreHref}>${t('attention.more', { count: count - 3 })}</a>`;
+  return html`<li class="note ${tone}">
+    ${text} ${items.slice(0, 3).map(renderProblemItem)} ${count > 3 ? moreLink : nothing}
+  </li>`;
 }
 
 function renderProblemItem(item) {
-	const note = item.note ? ` (${item.note})` : '';
-	return html`<a href=${item.href}>${item.name}${note}</a> `;
+  const note = item.note ? ` (${item.note})` : '';
+  return html`<a href=${item.href}>${item.name}${note}</a> `;
 }
 
 /** Returns the grouped activity entries that match the period, the kind and the search text. */
 function filterActivity(query, searchText) {
-	let entries = liveData.activity;
-	if (query.from) {
-		const { from, to } = selectedPeriod(query);
-		entries = entries.flatMap((entry) => clipToPeriod(entry, from, to));
-	}
-	if (query.kind) {
-		entries = entries.filter((entry) => entry.kind === query.kind);
-	}
-	const matchesSearch = (entry) => {
-		const texts = [...entry.subject, ...Object.keys(entry.places), entry.principal ?? ''];
-		return texts.some((text) => text.toLowerCase().includes(searchText));
-	};
-	return groupActivity(entries.filter(matchesSearch));
+  let entries = liveData.activity;
+  if (query.from) {
+    const { from, to } = selectedPeriod(query);
+    entries = entries.flatMap((entry) => clipToPeriod(entry, from, to));
+  }
+  if (query.kind) {
+    entries = entries.filter((entry) => entry.kind === query.kind);
+  }
+  const matchesSearch = (entry) => {
+    const texts = [...entry.subject, ...Object.keys(entry.places), entry.principal ?? ''];
+    return texts.some((text) => text.toLowerCase().includes(searchText));
+  };
+  return groupActivity(entries.filter(matchesSearch));
 }
 
 /** Returns a copy of the query with the parameter set, or removed if the value is empty. */
 function withParameter(query, name, value) {
-	const { [name]: _, ...others } = query;
-	return value ? { ...others, [name]: value } : others;
+  const { [name]: _, ...others } = query;
+  return value ? { ...others, [name]: value } : others;
 }
 
 function renderActivity(query) {
-	const searchText = (query.q ?? '').toLowerCase();
-	const found = filterActivity(query, searchText);
-	const onSearchInput = ({ target }) => replaceRoute('overview', [], withParameter(query, 'q', target.value));
-	return html`<section class="card" aria-labelledby="happened"><h2 id="happened">${t('overview.happened')}</h2>
-		<nav class="segments" aria-label=${t('overview.filter')}>${[undefined, ...KINDS].map((kind) => renderKindFilter(query, kind))}</nav>
-		<label class="find">${t('overview.find')} <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${onSearchInput}></label>
-		${renderMatches(query, searchText, found)}
-		${renderLockSearchLink(query, searchText)}
-		${renderMoreButton(found)}</section>`;
+  const searchText = (query.q ?? '').toLowerCase();
+  const found = filterActivity(query, searchText);
+  const onSearchInput = ({ target }) =>
+    replaceRoute('overview', [], withParameter(query, 'q', target.value));
+  return html`<section class="card" aria-labelledby="happened">
+    <h2 id="happened">${t('overview.happened')}</h2>
+    <nav class="segments" aria-label=${t('overview.filter')}>
+      ${[undefined, ...KINDS].map((kind) => renderKindFilter(query, kind))}
+    </nav>
+    <label class="find">
+      ${t('overview.find')}
+      <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${onSearchInput} />
+    </label>
+    ${renderMatches(query, searchText, found)} ${renderLockSearchLink(query, searchText)}
+    ${renderMoreButton(found)}
+  </section>`;
 }
 
 function renderMoreButton(found) {
-	if (found.length > rowLimit) {
-		return html`<div class="buttons"><button class="quiet" @click=${showMore}>${t('overview.more')}</button></div>`;
-	}
-	return nothing;
+  if (found.length > rowLimit) {
+    return html`<div class="buttons">
+      <button class="quiet" @click=${showMore}>${t('overview.more')}</button>
+    </div>`;
+  }
+  return nothing;
 }
 
-function showMore() { rowLimit += 5 * INITIAL_ROWS; redraw(); }
+function showMore() {
+  rowLimit += 5 * INITIAL_ROWS;
+  redraw();
+}
 
 function renderLockSearchLink(query, searchText) {
-	if (!searchText) {
-		return nothing;
-	}
-	return html`<p><a href=${link('locks', [], { q: query.q })}>${t('overview.inlocks', query)}</a></p>`;
+  if (!searchText) {
+    return nothing;
+  }
+  return html`<p>
+    <a href=${link('locks', [], { q: query.q })}>${t('overview.inlocks', query)}</a>
+  </p>`;
 }
 
 function renderMatches(query, searchText, found) {
-	if (searchText && found.length === 0) {
-		return html`<p class="soft">${t('overview.nomatch', query)}</p>`;
-	}
-	return renderActivityList(found.slice(0, rowLimit));
+  if (searchText && found.length === 0) {
+    return html`<p class="soft">${t('overview.nomatch', query)}</p>`;
+  }
+  return renderActivityList(found.slice(0, rowLimit));
 }
 
 function renderKindFilter(query, kind) {
-	return html`<a href=${link('overview', [], withParameter(query, 'kind', kind))} aria-current=${kind === query.kind ? 'true' : nothing}>${kind ? t('view.' + kind) : t('overview.all')}</a>`;
+  return html`<a
+    href=${link('overview', [], withParameter(query, 'kind', kind))}
+    aria-current=${kind === query.kind ? 'true' : nothing}
+    >${kind ? t('view.' + kind) : t('overview.all')}</a
+  >`;
 }
 
 export function view({ query }) {
-	const problems = findProblems();
-	return html`<h1>${t('view.overview')}</h1>
-		<section class="card" aria-labelledby="attention"><h2 id="attention">${t('overview.attention')}</h2>
-			<ul class="attention" aria-live="polite" aria-relevant="additions removals">${renderProblems(problems)}</ul></section>
-		${renderCallGraph(query)}
-		${renderActivityChart(query)}
-		<div class="cards">${renderCard('services', renderServiceFigures())} ${renderCard('ensemble', renderEnsembleFigures())} ${renderCard('locks', renderLockFigures())}</div>
-		${renderActivity(query)}`;
+  const problems = findProblems();
+  return html`<h1>${t('view.overview')}</h1>
+    <section class="card" aria-labelledby="attention">
+      <h2 id="attention">${t('overview.attention')}</h2>
+      <ul class="attention" aria-live="polite" aria-relevant="additions removals">
+        ${renderProblems(problems)}
+      </ul>
+    </section>
+    ${renderCallGraph(query)} ${renderActivityChart(query)}
+    <div class="cards">
+      ${renderCard('services', renderServiceFigures())}
+      ${renderCard('ensemble', renderEnsembleFigures())} ${renderCard('locks', renderLockFigures())}
+    </div>
+    ${renderActivity(query)}`;
 }
 
 function renderProblems(problems) {
-	if (problems.length > 0) {
-		return repeat(problems, ({ kind, href }) => kind + href, renderProblem);
-	}
-	if (!liveData.loaded) {
-		return html`<li class="soft">${t('overview.unknown')}</li>`;
-	}
-	return html`<li class="note good">${t('overview.well')}</li>`;
+  if (problems.length > 0) {
+    return repeat(problems, ({ kind, href }) => kind + href, renderProblem);
+  }
+  if (!liveData.loaded) {
+    return html`<li class="soft">${t('overview.unknown')}</li>`;
+  }
+  return html`<li class="note good">${t('overview.well')}</li>`;
 }

@@ -9,68 +9,116 @@ import { hasRole } from '../session.js';
 import { liveData, lanesByService, endpointsOf } from '../model.js';
 
 addMessages({
-	en: {
-		'lane.all': 'Lanes', 'lane.name': 'Lane', 'lane.header': 'Header', 'lane.share': 'Share', 'state.lanes': 'only in lanes',
-		'lane.do': 'Set the share', 'lane.title': 'Set the share of {lane}?', 'lane.text': 'Gateways send this part of their requests into the lane, for all its services. 0 ends it.', 'lane.percent': 'Percent',
-	},
-	zh: {
-		'lane.all': '泳道', 'lane.name': '泳道', 'lane.header': '请求头', 'lane.share': '流量比例', 'state.lanes': '仅在泳道中',
-		'lane.do': '设置比例', 'lane.title': '设置 {lane} 的流量比例？', 'lane.text': '网关会把这一比例的请求送入该泳道，对泳道中的所有服务生效。设为 0 即停止。', 'lane.percent': '百分比',
-	},
+  en: {
+    'lane.all': 'Lanes',
+    'lane.name': 'Lane',
+    'lane.header': 'Header',
+    'lane.share': 'Share',
+    'state.lanes': 'only in lanes',
+    'lane.do': 'Set the share',
+    'lane.title': 'Set the share of {lane}?',
+    'lane.text': 'Gateways send this part of their requests into the lane, for all its services. ' +
+      '0 ends it.',
+    'lane.percent': 'Percent',
+  },
+  zh: {
+    'lane.all': '泳道',
+    'lane.name': '泳道',
+    'lane.header': '请求头',
+    'lane.share': '流量比例',
+    'state.lanes': '仅在泳道中',
+    'lane.do': '设置比例',
+    'lane.title': '设置 {lane} 的流量比例？',
+    'lane.text': '网关会把这一比例的请求送入该泳道，对泳道中的所有服务生效。设为 0 即停止。',
+    'lane.percent': '百分比',
+  },
 });
 
 const shareOf = (lane) => liveData.shares.get(lane.toLowerCase()) ?? 0;
 
 /** Renders links to lanes, for display beside the name of their service in a list. */
 export function renderLanePills(lanes = []) {
-	return lanes.map(({ name, lane }) => {
-	const percent = shareOf(lane) > 0 ? ` ${shareOf(lane)}%` : '';
-	return html` <a class="pill" href=${link('services', [name])}>@${lane}${percent}</a>`;
-});
+  return lanes.map(({ name, lane }) => {
+    const percent = shareOf(lane) > 0 ? ` ${shareOf(lane)}%` : '';
+    return html` <a class="pill" href=${link('services', [name])}>@${lane}${percent}</a>`;
+  });
 }
 
 /** Returns the activity entries for changes to the shares of a service's lanes. */
 export function shareActivity(service) {
-	const laneNames = (lanesByService().get(service) ?? []).map(({ lane }) => lane.toLowerCase());
-	return liveData.activity.filter(({ change, subject }) => change === 'SHARE' && laneNames.includes(subject[0].toLowerCase()));
+  const laneNames = (lanesByService().get(service) ?? []).map(({ lane }) => lane.toLowerCase());
+  return liveData.activity.filter(
+    ({ change, subject }) => change === 'SHARE' && laneNames.includes(subject[0].toLowerCase()),
+  );
 }
 
 export function renderLaneCard(service) {
-	const lanes = lanesByService().get(service) ?? [];
-	if (lanes.length === 0) {
-		return nothing;
-	}
-	return html`<section class="card" aria-labelledby="lanes"><h2 id="lanes">${t('lane.all')}</h2>
-		<div class="scroll" tabindex="0" role="group" aria-labelledby="lanes"><table class="stack">
-			<thead><tr><th scope="col">${t('lane.name')}</th><th scope="col">${t('services.instances')}</th><th scope="col">${t('lane.header')}</th><th scope="col">${t('lane.share')}</th></tr></thead>
-			<tbody>${lanes.map(renderRow)}</tbody>
-		</table></div></section>`;
+  const lanes = lanesByService().get(service) ?? [];
+  if (lanes.length === 0) {
+    return nothing;
+  }
+  return html`<section class="card" aria-labelledby="lanes">
+    <h2 id="lanes">${t('lane.all')}</h2>
+    <div class="scroll" tabindex="0" role="group" aria-labelledby="lanes">
+      <table class="stack">
+        <thead>
+          <tr>
+            <th scope="col">${t('lane.name')}</th>
+            <th scope="col">${t('services.instances')}</th>
+            <th scope="col">${t('lane.header')}</th>
+            <th scope="col">${t('lane.share')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          ${lanes.map(renderRow)}
+        </tbody>
+      </table>
+    </div>
+  </section>`;
 }
 
 function renderRow({ name, lane }) {
-	const endpoints = endpointsOf(name);
-	const up = endpoints.filter((endpoint) => endpoint.up).length;
-	return html`<tr data-lane=${lane}><th scope="row"><a href=${link('services', [name])}>${lane}</a></th>
-		<td data-label=${t('services.instances')}>${t('services.up', { up, all: endpoints.length })}</td>
-		<td data-label=${t('lane.header')}><code class="whole">baggage: lane=${lane}</code></td>
-		<td data-label=${t('lane.share')}>${shareOf(lane)}% ${renderShareButton(lane)}</td></tr>`;
+  const endpoints = endpointsOf(name);
+  const up = endpoints.filter((endpoint) => endpoint.up).length;
+  return html`<tr data-lane=${lane}>
+    <th scope="row"><a href=${link('services', [name])}>${lane}</a></th>
+    <td data-label=${t('services.instances')}>
+      ${t('services.up', { up, all: endpoints.length })}
+    </td>
+    <td data-label=${t('lane.header')}><code class="whole">baggage: lane=${lane}</code></td>
+    <td data-label=${t('lane.share')}>${shareOf(lane)}% ${renderShareButton(lane)}</td>
+  </tr>`;
 }
 
 function renderShareButton(lane) {
-	if (!hasRole('operator')) {
-		return nothing;
-	}
-	return html`<button class="small quiet" @click=${() => askShare(lane)}>${t('lane.do')}</button>`;
+  if (!hasRole('operator')) {
+    return nothing;
+  }
+  return html`<button class="small quiet" @click=${() => askShare(lane)}>${t('lane.do')}</button>`;
 }
 
 function askShare(lane) {
-	openDialog({
-		title: t('lane.title', { lane }), text: t('lane.text'), confirm: t('lane.do'),
-		content: renderShareFields(lane),
-		action: ({ percent, reason }) => callApi('PUT', apiPath`lanes/${lane}/share`, { body: { percent: Number(percent), reason } }),
-	});
+  openDialog({
+    title: t('lane.title', { lane }),
+    text: t('lane.text'),
+    confirm: t('lane.do'),
+    content: renderShareFields(lane),
+    action: ({ percent, reason }) =>
+      callApi('PUT', apiPath`lanes/${lane}/share`, { body: { percent: Number(percent), reason } }),
+  });
 }
 
 function renderShareFields(lane) {
-	return html`<label>${t('lane.percent')} <input name="percent" type="number" min="0" max="100" step="0.01" required .value=${String(shareOf(lane))}></label>${renderReasonField(false)}`;
+  return html`<label>
+      ${t('lane.percent')}
+      <input
+        name="percent"
+        type="number"
+        min="0"
+        max="100"
+        step="0.01"
+        required
+        .value=${String(shareOf(lane))}
+      /> </label
+    >${renderReasonField(false)}`;
 }

@@ -5,24 +5,32 @@ import { addMessages, t, formatTime } from '../i18n.js';
 import { liveData } from '../model.js';
 
 addMessages({
-	en: {
-		'reserve.used': 'on its reserve in {centre}', 'reserve.stale': 'The list is stale since {at}.',
-		'reserve.ready': 'The reserve in {centre} has {instances} {instances|instance|instances}. Callers use it while no instance here is usable.',
-	},
-	zh: {
-		'reserve.used': '正在使用 {centre} 的备用实例', 'reserve.stale': '该列表自 {at} 起未更新。',
-		'reserve.ready': '{centre} 有 {instances} 个备用实例。本地没有可用实例时，调用方会使用它们。',
-	},
+  en: {
+    'reserve.used': 'on its reserve in {centre}',
+    'reserve.stale': 'The list is stale since {at}.',
+    'reserve.ready': 'The reserve in {centre} has {instances} {instances|instance|instances}. ' +
+      'Callers use it while no instance here is usable.',
+  },
+  zh: {
+    'reserve.used': '正在使用 {centre} 的备用实例',
+    'reserve.stale': '该列表自 {at} 起未更新。',
+    'reserve.ready': '{centre} 有 {instances} 个备用实例。本地没有可用实例时，调用方会使用它们。',
+  },
 });
 
 const reservesOf = (service) => liveData.reserves.get(service) ?? [];
 
 export function renderReservePills(service) {
-	return reservesOf(service).filter(({ inUse }) => inUse).map((reserve) => html` <span class="pill warn">${t('reserve.used', reserve)}</span>`);
+  return reservesOf(service)
+    .filter(({ inUse }) => inUse)
+    .map((reserve) => html` <span class="pill warn">${t('reserve.used', reserve)}</span>`);
 }
 
 export const renderReserveNotes = (service) => reservesOf(service).map(renderReserveNote);
 
 function renderReserveNote(reserve) {
-	return html`<p class="note ${reserve.staleSince ? 'warn' : ''}">${t('reserve.ready', reserve)} ${reserve.staleSince ? t('reserve.stale', { at: formatTime(reserve.staleSince) }) : nothing}</p>`;
+  return html`<p class="note ${reserve.staleSince ? 'warn' : ''}">
+    ${t('reserve.ready', reserve)}
+    ${reserve.staleSince ? t('reserve.stale', { at: formatTime(reserve.staleSince) }) : nothing}
+  </p>`;
 }

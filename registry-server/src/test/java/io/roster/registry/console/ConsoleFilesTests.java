@@ -27,7 +27,7 @@ class ConsoleFilesTests {
 	private static final Pattern DEFINED = Pattern.compile("(?<=[{,]\\s{1,9})'([\\w.-]+)': ['\"]");
 
 	/** The key of a message, where it is said. */
-	private static final Pattern SAID = Pattern.compile("\\bt\\('([^']+)'[,)]");
+	private static final Pattern SAID = Pattern.compile("\\bt\\(\\s*'([^']+)'[,)]");
 
 	private static final Pattern IMPORTED = Pattern.compile("(?m)^import [^']*'([^']+)';");
 
