@@ -183,7 +183,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	private Path target() throws IOException {
 		Path target = Path.of(this.file).toAbsolutePath();
 		if (this.file.endsWith("/") || existsButIsNotRegularFile(target)) {
-			throw new Failure(Failure.USAGE, this.file + " is no file");
+			throw new Failure(Failure.USAGE, this.file + " is not a file");
 		}
 		return Files.exists(target) ? target.toRealPath() : target;
 	}

@@ -33,7 +33,7 @@ final class InspectCommand extends Subcommand implements Runnable {
 			backup = SnapshotFile.read(in, this::take);
 		}
 		catch (IOException ex) {
-			throw new Failure(Failure.REFUSED, "%s is no whole backup: %s".formatted(this.file, ex.getMessage()));
+			throw new Failure(Failure.REFUSED, "%s is not a whole backup: %s".formatted(this.file, ex.getMessage()));
 		}
 		if (backup.znodes() == 0) {
 			throw new Failure(Failure.REFUSED, this.file + " has no znodes: the server could not read any");

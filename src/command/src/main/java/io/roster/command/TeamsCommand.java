@@ -159,7 +159,7 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	private static long bytes(String text) {
 		Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
 		if (!size.matches()) {
-			throw new Failure(Failure.USAGE, "'" + text + "' is no size such as 500KB, 100MB or 1GB");
+			throw new Failure(Failure.USAGE, "'" + text + "' is not a size such as 500KB, 100MB or 1GB");
 		}
 		return new BigDecimal(size.group(1)).movePointRight(3 * UNITS.indexOf(size.group(2))).longValueExact();
 	}

@@ -172,8 +172,8 @@ class ServerTests {
 			409 | {'title':'Conflict'}       | 1  | Conflict
 			429 | {}                         | 1  | status 429
 			503 | {'detail':'No quorum.'}    | 69 | No quorum.
-			502 | <html>Bad gateway</html>   | 69 | no server of Roster: status 502
-			200 | <html>Welcome</html>       | 69 | no server of Roster: status 200
+			502 | <html>Bad gateway</html>   | 69 | not a server of Roster: status 502
+			200 | <html>Welcome</html>       | 69 | not a server of Roster: status 200
 			""")
 	void anErrorGoesToTheStandardErrorAlsoWithJson(int status, String body, int code, String message) {
 		this.server.answer("GET /services", status, body);

@@ -161,7 +161,7 @@ final class SignIn {
 	CompletableFuture<Void> signOut(String token, HttpServletRequest http) {
 		Session session = this.sessions.find(token);
 		if (session == null) {
-			throw new InvalidRequestException("token", "token is no session of this service.");
+			throw new InvalidRequestException("token", "token is not a session of this service.");
 		}
 		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
 		return this.signOuts.add(session).thenRun(() -> log.info("{} has signed out", session.name()));

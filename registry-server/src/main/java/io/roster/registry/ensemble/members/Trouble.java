@@ -69,7 +69,7 @@ enum Trouble {
 
 	ADDRESS_UNLISTED(Severity.WARNING,
 			"ZooKeeper does not serve at {member}, and the members' own list does not have this address.",
-			"If it is no other name of a member, remove it from spring.cloud.zookeeper.connect-string."),
+			"If it is not another name of a member, remove it from spring.cloud.zookeeper.connect-string."),
 
 	MEMBER_INDIRECT(Severity.NOTICE,
 			"ZooKeeper member {member} cannot be reached from this server, but still has a session in the ensemble.",

@@ -82,7 +82,7 @@ record RegistrationBody(
 			Problem.requireCharacters("metadata", value);
 			if (key.equals(InstanceData.STATUS_KEY)) {
 				throw new InvalidRequestException("metadata",
-						InstanceData.STATUS_KEY + " is no entry of metadata: PATCH changes the status.");
+						InstanceData.STATUS_KEY + " is not allowed in metadata: PATCH changes the status.");
 			}
 		});
 		return Map.copyOf(this.metadata);

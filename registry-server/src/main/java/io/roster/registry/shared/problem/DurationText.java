@@ -23,7 +23,7 @@ public final class DurationText {
 	public static Duration parse(String field, String text) {
 		return Durations.parse(text)
 			.orElseThrow(
-					() -> new InvalidRequestException(field, "'" + text + "' is no duration such as 30s or PT30S."));
+					() -> new InvalidRequestException(field, "'" + text + "' is not a duration such as 30s or PT30S."));
 	}
 
 	/**

@@ -272,7 +272,7 @@ public enum Problem implements ProblemType {
 	 */
 	public static void requireCharacters(String field, String text) {
 		if (HALF_PAIR.matcher(text).find()) {
-			throw new InvalidRequestException(field, field + " has half a surrogate pair, which is no character.");
+			throw new InvalidRequestException(field, field + " has half a surrogate pair, which is not a character.");
 		}
 	}
 

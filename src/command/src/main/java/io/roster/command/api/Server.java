@@ -109,7 +109,7 @@ public final class Server {
 		catch (IllegalArgumentException ex) {
 			// The message below is clearer.
 		}
-		throw new Failure(Failure.USAGE, "'" + text + "' is no address of a server, such as " + HERE);
+		throw new Failure(Failure.USAGE, "'" + text + "' is not the address of a server, such as " + HERE);
 	}
 
 	/**

@@ -17,7 +17,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
 		return Durations.parse(text)
 			.filter((duration) -> !duration.isNegative())
 			.orElseThrow(() -> new TypeConversionException(
-					"'" + text + "' is no duration with a unit, such as 30s, 500ms or 1h30m"));
+					"'" + text + "' is not a duration with a unit, such as 30s, 500ms or 1h30m"));
 	}
 
 }

@@ -185,7 +185,7 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 
 	private static IllegalArgumentException notAnEntry(String text) {
 		return new IllegalArgumentException("'" + text
-				+ "' is no ACL entry: it must be scheme:id:permissions, such as digest:backup:7mX2n4w9=:r or world:anyone:cdrwa");
+				+ "' is not an ACL entry: it must be scheme:id:permissions, such as digest:backup:7mX2n4w9=:r or world:anyone:cdrwa");
 	}
 
 }

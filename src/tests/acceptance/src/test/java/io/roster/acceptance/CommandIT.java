@@ -295,7 +295,7 @@ class CommandIT {
 			assertThat(wrong.errors()).contains("Did you mean: roster services");
 		});
 		assertThat(roster("lock", "a", "ls", "--all").errors()).contains("LOCK -- COMMAND");
-		assertThat(roster("lock", "a", "--ttl", "soon", "--", "ls").errors()).contains("'soon' is no duration");
+		assertThat(roster("lock", "a", "--ttl", "soon", "--", "ls").errors()).contains("'soon' is not a duration");
 		assertThat(roster("services", "--url", "http://127.0.0.1:" + FreePorts.next()).code()).isEqualTo(69);
 		assertThat(roster("status", "--url", "http://127.0.0.1:" + FreePorts.next()).code()).isEqualTo(2);
 	}

@@ -160,7 +160,7 @@ class TeamsCommandIT {
 			assertThat(answer.json().path("field").asString()).isEqualTo("name");
 		}
 		assertRefused(this.roster.run("teams", "add", "small", "--max-znodes", "0"), "at least 100, and not 0");
-		assertRefused(this.roster.run("teams", "add", "small", "--max-data", "much"), "'much' is no size");
+		assertRefused(this.roster.run("teams", "add", "small", "--max-data", "much"), "'much' is not a size");
 		assertRefused(this.roster.run("teams", "remove", "..", "--yes"), "there is no team ..");
 		assertRefused(this.roster.run("teams", "remove", "old/one", "--yes"), "roster.zookeeper.teams");
 		assertThat(topsAndTeams()).isEqualTo(before);

@@ -79,9 +79,9 @@ final class ApiKeys {
 	private static Role role(String property, @Nullable String role) {
 		String value = (role != null) ? role : "";
 		return Role.find(value)
-			.orElseThrow(
-					() -> new FailureAnalyzedException("%s.role is '%s', which is no role.".formatted(property, value),
-							"Set it to viewer, client or operator."));
+			.orElseThrow(() -> new FailureAnalyzedException(
+					"%s.role is '%s', which is not a role.".formatted(property, value),
+					"Set it to viewer, client or operator."));
 	}
 
 	/**

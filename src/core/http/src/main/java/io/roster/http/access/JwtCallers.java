@@ -47,7 +47,7 @@ final class JwtCallers {
 		if (jwt.hasClaim("cnf")) {
 			// RFC 7800 requires proof that the sender has the key, which this service
 			// does not verify.
-			throw new InvalidBearerTokenException("The token is bound to a key (cnf), and is no bearer token");
+			throw new InvalidBearerTokenException("The token is bound to a key (cnf), and is not a bearer token");
 		}
 		if (isIdToken(jwt)) {
 			throw new InvalidBearerTokenException("The token is an ID token of a sign-in. Send an access token");

@@ -69,7 +69,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 			HttpStatusCode status, WebRequest request) {
 		String name = String.valueOf(ex.getPropertyName());
 		String expected = (ex.getRequiredType() == boolean.class) ? "true or false" : "number";
-		return invalid(name, "%s has the wrong type: '%s' is no %s.".formatted(name, ex.getValue(), expected));
+		return invalid(name, "%s has the wrong type: '%s' is not a valid %s.".formatted(name, ex.getValue(), expected));
 	}
 
 	/**
