@@ -26,8 +26,8 @@ class EnsembleHealthIndicator implements HealthIndicator {
 
 	@Override
 	public Health health() {
-		Health.Builder health = this.locks.available() ? Health.up() : Health.down();
-		String refusal = this.locks.refusal();
+		Health.Builder health = this.locks.isAvailable() ? Health.up() : Health.down();
+		String refusal = this.locks.unavailableReason();
 		if (refusal != null) {
 			health.withDetail("refusal", refusal);
 		}

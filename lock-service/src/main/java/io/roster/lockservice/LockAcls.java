@@ -27,14 +27,14 @@ import org.springframework.stereotype.Component;
 @ConditionalOnProperty("roster.zookeeper.username")
 class LockAcls {
 
-	private static final Pattern RANDOM = Pattern.compile("[0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+	private static final Pattern RANDOM_ID = Pattern.compile("[0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
 	private final Subscription subscription;
 
 	LockAcls(Coordination coordination, ZooKeeperLocks locks, LockServiceProperties properties) {
 		AclPlan plan = AclPlan.of(coordination.access()).withTree(properties.root(), ZnodeGrant.SHARED, 1);
 		AclKeeper keeper = new AclKeeper(coordination, plan);
-		this.subscription = locks.onZnodes(keeper.listener(LockAcls::mayBeGuessed));
+		this.subscription = locks.subscribeToZnodes(keeper.listener(LockAcls::mayBeGuessed));
 		CompletableFuture<AclKeeper.Summary> unused = keeper.converge();
 	}
 
@@ -42,7 +42,7 @@ class LockAcls {
 	 * Returns whether the name of the znode contains neither a UUID nor 32 hex digits.
 	 */
 	private static boolean mayBeGuessed(String path) {
-		return !RANDOM.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
+		return !RANDOM_ID.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
 	}
 
 	@PreDestroy

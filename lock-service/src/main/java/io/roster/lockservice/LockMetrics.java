@@ -30,9 +30,9 @@ import org.springframework.stereotype.Component;
 @Lazy(false)
 class LockMetrics {
 
-	private final Timer wait;
+	private final Timer waitTimer;
 
-	private final Timer hold;
+	private final Timer holdTimer;
 
 	private final Counter handovers;
 
@@ -47,23 +47,23 @@ class LockMetrics {
 	private final Map<LockEvent.Outcome, Counter> acquires = new EnumMap<>(LockEvent.Outcome.class);
 
 	LockMetrics(ZooKeeperLocks locks, MeterRegistry registry) {
-		gauge(registry, "roster.locks.known", "Locks that have a znode", () -> locks.counts().locks());
-		gauge(registry, "roster.locks.held", "Leases and ZooKeeper clients that hold a lock",
+		registerGauge(registry, "roster.locks.known", "Locks that have a znode", () -> locks.counts().locks());
+		registerGauge(registry, "roster.locks.held", "Leases and ZooKeeper clients that hold a lock",
 				() -> locks.counts().held());
-		gauge(registry, "roster.locks.waiting", "Leases and ZooKeeper clients that wait for a lock",
+		registerGauge(registry, "roster.locks.waiting", "Leases and ZooKeeper clients that wait for a lock",
 				() -> locks.counts().waiting());
 		TimeGauge.builder("roster.locks.waiting.longest", () -> locks.longestWait().toMillis(), TimeUnit.MILLISECONDS)
 			.description("Time that the oldest waiting lease has waited so far")
 			.register(registry);
-		gauge(registry, "roster.locks.deadlocks", "Deadlocks between owners", locks::deadlockCount);
-		this.wait = timer(registry, "roster.locks.wait", "Time that a granted lease waited for its lock",
+		registerGauge(registry, "roster.locks.deadlocks", "Deadlocks between owners", locks::deadlockCount);
+		this.waitTimer = registerTimer(registry, "roster.locks.wait", "Time that a granted lease waited for its lock",
 				Duration.ofMinutes(5));
-		this.hold = timer(registry, "roster.locks.hold", "Time that a lock was held", Duration.ofHours(1));
-		this.handovers = counter(registry, "roster.locks.handovers", "Locks that were granted to a waiter");
-		this.expiries = counter(registry, "roster.locks.expiries", "Leases that expired without a renewal");
-		this.forced = counter(registry, "roster.locks.forced", "Holders and waiters that an operator removed");
-		this.revoked = counter(registry, "roster.locks.revoked", "Leases that an operator revoked");
-		this.renewalsRefused = counter(registry, "roster.locks.renewals.refused",
+		this.holdTimer = registerTimer(registry, "roster.locks.hold", "Time that a lock was held", Duration.ofHours(1));
+		this.handovers = registerCounter(registry, "roster.locks.handovers", "Locks that were granted to a waiter");
+		this.expiries = registerCounter(registry, "roster.locks.expiries", "Leases that expired without a renewal");
+		this.forced = registerCounter(registry, "roster.locks.forced", "Holders and waiters that an operator removed");
+		this.revoked = registerCounter(registry, "roster.locks.revoked", "Leases that an operator revoked");
+		this.renewalsRefused = registerCounter(registry, "roster.locks.renewals.refused",
 				"Rejected renewals: the lease had ended, was revoked or belongs to another principal");
 		for (LockEvent.Outcome outcome : LockEvent.Outcome.values()) {
 			this.acquires.put(outcome,
@@ -72,10 +72,10 @@ class LockMetrics {
 						.tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
 						.register(registry));
 		}
-		locks.listen(this::count);
+		locks.addListener(this::recordEvent);
 	}
 
-	private static void gauge(MeterRegistry registry, String name, String description, Supplier<Number> value) {
+	private static void registerGauge(MeterRegistry registry, String name, String description, Supplier<Number> value) {
 		Gauge.builder(name, value).description(description).register(registry);
 	}
 
@@ -83,7 +83,7 @@ class LockMetrics {
 	 * Registers a timer whose histogram ranges from one millisecond to the given
 	 * duration.
 	 */
-	private static Timer timer(MeterRegistry registry, String name, String description, Duration longest) {
+	private static Timer registerTimer(MeterRegistry registry, String name, String description, Duration longest) {
 		return Timer.builder(name)
 			.description(description)
 			.publishPercentileHistogram()
@@ -92,16 +92,16 @@ class LockMetrics {
 			.register(registry);
 	}
 
-	private static Counter counter(MeterRegistry registry, String name, String description) {
+	private static Counter registerCounter(MeterRegistry registry, String name, String description) {
 		return Counter.builder(name).description(description).register(registry);
 	}
 
 	/**
 	 * Updates the counters and timers that the event affects.
 	 */
-	private void count(LockEvent event) {
+	private void recordEvent(LockEvent event) {
 		if (event instanceof LockEvent.Granted granted) {
-			this.wait.record(granted.waited());
+			this.waitTimer.record(granted.waited());
 			if (granted.queued()) {
 				this.handovers.increment();
 			}
@@ -110,7 +110,7 @@ class LockMetrics {
 			Objects.requireNonNull(this.acquires.get(answered.outcome())).increment();
 		}
 		else if (event instanceof LockEvent.Ended ended) {
-			ended(ended);
+			recordEnd(ended);
 		}
 		else if (event instanceof LockEvent.Revoked) {
 			this.revoked.increment();
@@ -124,9 +124,9 @@ class LockMetrics {
 	 * Records how long the lock was held, if at all, and counts an expiry or a forced
 	 * release.
 	 */
-	private void ended(LockEvent.Ended ended) {
+	private void recordEnd(LockEvent.Ended ended) {
 		if (ended.held() != null) {
-			this.hold.record(ended.held());
+			this.holdTimer.record(ended.held());
 		}
 		if (ended.cause() == LockEvent.Cause.EXPIRED) {
 			this.expiries.increment();

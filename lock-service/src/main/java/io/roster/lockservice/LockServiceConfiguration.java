@@ -8,7 +8,7 @@ import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.StreamProperties;
 import io.roster.locks.api.LockProblem;
 import io.roster.locks.replica.ZooKeeperLocks;
-import io.roster.lockservice.problem.Problem;
+import io.roster.lockservice.problem.LockProblemType;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,11 +27,11 @@ class LockServiceConfiguration {
 	 * The bytes to reserve for a waiting call, which uses about 54 KB including its
 	 * connection.
 	 */
-	private static final int WAITING_CALL = 64 * 1024;
+	private static final int WAITING_CALL_BYTES = 64 * 1024;
 
 	@Bean
 	CuratorFrameworkCustomizer quickReconnects() {
-		return (builder) -> builder.zookeeperFactory(QuickReconnects.clients(System::nanoTime));
+		return (builder) -> builder.zookeeperFactory(QuickReconnects.createClientFactory(System::nanoTime));
 	}
 
 	@Bean
@@ -42,7 +42,7 @@ class LockServiceConfiguration {
 
 	@Bean
 	ZooKeeperLocks zooKeeperLocks(Coordination coordination, LockServiceProperties properties) {
-		return ZooKeeperLocks.over(coordination, properties.toOptions());
+		return ZooKeeperLocks.create(coordination, properties.toOptions());
 	}
 
 	/**
@@ -58,10 +58,10 @@ class LockServiceConfiguration {
 		}
 		int total = streams.maxOpen();
 		if (total <= 0) {
-			total = OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
+			total = OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL_BYTES, server);
 		}
-		return new OpenRequestLimit(perPrincipal, total, new Problem(LockProblem.TOO_MANY_WAITS),
-				new Problem(LockProblem.TOO_MANY_WAITS_IN_ALL));
+		return new OpenRequestLimit(perPrincipal, total, new LockProblemType(LockProblem.TOO_MANY_WAITS),
+				new LockProblemType(LockProblem.TOO_MANY_WAITS_IN_ALL));
 	}
 
 }

@@ -39,11 +39,11 @@ final class QuickReconnects implements HostProvider {
 	 * The period after a disconnect in which the pauses are skipped. The lost connection
 	 * must also have lasted at least this long.
 	 */
-	static final Duration QUICK = Duration.ofSeconds(3);
+	static final Duration QUICK_PERIOD = Duration.ofSeconds(3);
 
-	private static final Duration BETWEEN_TRIES = Duration.ofMillis(20);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
-	private final HostProvider hosts;
+	private final HostProvider delegate;
 
 	private final LongSupplier ticker;
 
@@ -64,7 +64,7 @@ final class QuickReconnects implements HostProvider {
 	 * provider.
 	 * @param ticker a monotonic clock, in nanoseconds
 	 */
-	static HandleFactory clients(LongSupplier ticker) {
+	static HandleFactory createClientFactory(LongSupplier ticker) {
 		return new HandleFactory((connectString, config) -> new QuickReconnects(
 				HostProviderFactory.create(new ConnectStringParser(connectString), config), ticker));
 	}
@@ -77,21 +77,21 @@ final class QuickReconnects implements HostProvider {
 	@Override
 	public InetSocketAddress next(long spinDelay) {
 		long now = this.ticker.getAsLong();
-		boolean lostStableConnection = this.connectedAt != null && now - this.connectedAt >= QUICK.toNanos();
+		boolean lostStableConnection = this.connectedAt != null && now - this.connectedAt >= QUICK_PERIOD.toNanos();
 		if (lostStableConnection) {
-			this.quickUntil = now + QUICK.toNanos();
+			this.quickUntil = now + QUICK_PERIOD.toNanos();
 		}
 		this.connectedAt = null;
 		if (this.quickUntil != null && now - this.quickUntil < 0) {
 			setPausing(false);
-			LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
-			return this.hosts.next(0);
+			LockSupport.parkNanos(RETRY_DELAY.toNanos());
+			return this.delegate.next(0);
 		}
 		if (this.quickUntil != null) {
 			this.quickUntil = null;
 			setPausing(true);
 		}
-		return this.hosts.next(spinDelay);
+		return this.delegate.next(spinDelay);
 	}
 
 	/**
@@ -103,9 +103,9 @@ final class QuickReconnects implements HostProvider {
 	private static void setPausing(boolean pausing) {
 		Thread sender = Thread.currentThread();
 		try {
-			Field first = sender.getClass().getDeclaredField("isFirstConnect");
-			first.setAccessible(true);
-			first.setBoolean(sender, !pausing);
+			Field firstConnectField = sender.getClass().getDeclaredField("isFirstConnect");
+			firstConnectField.setAccessible(true);
+			firstConnectField.setBoolean(sender, !pausing);
 		}
 		catch (ReflectiveOperationException | RuntimeException ex) {
 			log.debug("This version of ZooKeeper's client keeps its pause before each try", ex);
@@ -115,22 +115,22 @@ final class QuickReconnects implements HostProvider {
 	@Override
 	public void onConnected() {
 		this.connectedAt = this.ticker.getAsLong();
-		this.hosts.onConnected();
+		this.delegate.onConnected();
 	}
 
 	@Override
 	public int size() {
-		return this.hosts.size();
+		return this.delegate.size();
 	}
 
 	@Override
 	public boolean updateServerList(Collection<InetSocketAddress> addresses, InetSocketAddress current) {
-		return this.hosts.updateServerList(addresses, current);
+		return this.delegate.updateServerList(addresses, current);
 	}
 
 	@Override
 	public void close() {
-		this.hosts.close();
+		this.delegate.close();
 	}
 
 }

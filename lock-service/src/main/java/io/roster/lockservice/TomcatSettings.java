@@ -18,11 +18,12 @@ class TomcatSettings implements WebServerFactoryCustomizer<TomcatServletWebServe
 	 * The size of the write buffer in bytes. Nearly all responses of this API are
 	 * smaller.
 	 */
-	private static final String BUFFER = "1024";
+	private static final String WRITE_BUFFER_BYTES = "1024";
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		factory.addConnectorCustomizers((connector) -> connector.setProperty("socket.appWriteBufSize", BUFFER));
+		factory.addConnectorCustomizers(
+				(connector) -> connector.setProperty("socket.appWriteBufSize", WRITE_BUFFER_BYTES));
 		factory.addContextCustomizers((context) -> context.addApplicationListener(WsContextListener.class.getName()));
 	}
 

@@ -95,7 +95,7 @@ class EntrancesTests {
 							new String[] { "roster.access.max-body-size=" + BODY_LIMIT + "B" })
 					.flatMap(Stream::of)
 					.toArray(String[]::new));
-		await().atMost(BOUND).until(replica.bean(ZooKeeperLocks.class)::available);
+		await().atMost(BOUND).until(replica.bean(ZooKeeperLocks.class)::isAvailable);
 		return replica;
 	}
 

@@ -69,7 +69,7 @@ class GoneClientTests {
 		tls = Replica.start(shared.connectString(), "server.ssl.key-store=" + store,
 				"server.ssl.key-store-password=for-this-test", "server.ssl.key-store-type=PKCS12",
 				"roster.access.plain-port=" + plainPortOfTls);
-		await().atMost(BOUND).until(tls.bean(ZooKeeperLocks.class)::available);
+		await().atMost(BOUND).until(tls.bean(ZooKeeperLocks.class)::isAvailable);
 	}
 
 	private static void makeKey(Path store) throws Exception {

@@ -232,7 +232,7 @@ class LockClientConnectionTests {
 	void aReplicaWithoutZooKeeperClosesItsConnections() throws Exception {
 		connected().close();
 		zooKeeper.keepAnswers();
-		await().atMost(BOUND).until(() -> !replica.bean(ZooKeeperLocks.class).available());
+		await().atMost(BOUND).until(() -> !replica.bean(ZooKeeperLocks.class).isAvailable());
 		CompletableFuture<Optional<HeldLock>> next = this.client.tryAcquireAsync(this.lock, PATIENT);
 		awaitConnections(0);
 		zooKeeper.mend();

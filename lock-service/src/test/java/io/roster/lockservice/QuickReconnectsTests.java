@@ -46,7 +46,7 @@ class QuickReconnectsTests {
 		this.closing = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 		new Thread(this::closeEachConnection).start();
 		String servers = this.ensemble.connectString() + ",127.0.0.1:" + this.closing.getLocalPort();
-		this.client = QuickReconnects.clients(() -> {
+		this.client = QuickReconnects.createClientFactory(() -> {
 			this.sender = Thread.currentThread();
 			return this.time.get();
 		}).newZooKeeper(servers, 60_000, (event) -> {
@@ -75,14 +75,14 @@ class QuickReconnectsTests {
 
 	@Test
 	void theClientPausesOnlyAfterTheFirstSeconds() {
-		this.time.addAndGet(QuickReconnects.QUICK.toNanos());
+		this.time.addAndGet(QuickReconnects.QUICK_PERIOD.toNanos());
 		this.tries.set(0);
 		this.ensemble.stop(1);
 		await().pollInterval(Duration.ofMillis(5))
 			.atMost(BOUND)
 			.failFast("the client pauses", this::pauses)
 			.until(() -> this.tries.get() >= 3);
-		this.time.addAndGet(QuickReconnects.QUICK.toNanos());
+		this.time.addAndGet(QuickReconnects.QUICK_PERIOD.toNanos());
 		await().pollInterval(Duration.ofMillis(5)).atMost(BOUND).until(() -> sleepsIn("startConnect"));
 	}
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.locks.api.LockProblem;
-import io.roster.lockservice.problem.Problem;
+import io.roster.lockservice.problem.LockProblemType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -29,8 +29,8 @@ class WaitLimitTests {
 
 	private static final String LEFT = "Further calls may wait here again";
 
-	private final OpenRequestLimit limit = new OpenRequestLimit(100, 4, new Problem(LockProblem.TOO_MANY_WAITS),
-			new Problem(LockProblem.TOO_MANY_WAITS_IN_ALL));
+	private final OpenRequestLimit limit = new OpenRequestLimit(100, 4, new LockProblemType(LockProblem.TOO_MANY_WAITS),
+			new LockProblemType(LockProblem.TOO_MANY_WAITS_IN_ALL));
 
 	private final List<CompletableFuture<String>> waiting = new ArrayList<>();
 

@@ -22,13 +22,13 @@ class RegistryAccessRules {
 	/**
 	 * The paths under which Eureka clients address an application.
 	 */
-	private static final List<String> EUREKA = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
+	private static final List<String> EUREKA_APP_PATHS = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
 
 	/**
 	 * The paths that Consul clients call to change their registrations.
 	 */
-	private static final List<String> CONSUL = List.of("/service/register", "/service/deregister/{*id}",
-			"/service/maintenance/{*id}", "/check/register", "/check/deregister/{*check}");
+	private static final List<String> CONSUL_REGISTRATION_PATHS = List.of("/service/register",
+			"/service/deregister/{*id}", "/service/maintenance/{*id}", "/check/register", "/check/deregister/{*check}");
 
 	/**
 	 * The paths that Consul clients call periodically to report the status of a check.
@@ -41,9 +41,9 @@ class RegistryAccessRules {
 	 * them, so that the response reports a missing endpoint rather than a missing
 	 * permission.
 	 */
-	private static final List<String> NOT_OF_CONSUL = List.of("/kv/**", "/session/**", "/txn", "/event/**", "/query/**",
-			"/acl/**", "/connect/**", "/config/**", "/agent/connect/**", "/agent/force-leave/**", "/agent/health/**",
-			"/agent/host", "/agent/join/**", "/agent/leave", "/agent/maintenance", "/agent/members",
+	private static final List<String> UNSUPPORTED_CONSUL_PATHS = List.of("/kv/**", "/session/**", "/txn", "/event/**",
+			"/query/**", "/acl/**", "/connect/**", "/config/**", "/agent/connect/**", "/agent/force-leave/**",
+			"/agent/health/**", "/agent/host", "/agent/join/**", "/agent/leave", "/agent/maintenance", "/agent/members",
 			"/agent/metrics/**", "/agent/monitor", "/agent/reload", "/agent/token/**", "/agent/version",
 			"/catalog/connect/**", "/catalog/deregister", "/catalog/gateway-services/**", "/catalog/node/**",
 			"/catalog/node-services/**", "/catalog/register", "/coordinate/**", "/discovery-chain/**",
@@ -65,13 +65,13 @@ class RegistryAccessRules {
 			// A simulation does not change anything.
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")
 			.renewal(HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
-			.open("/", "/index.html", "/favicon.ico", "/assets/**", "/webjars/**", "/swagger-ui.html", "/swagger-ui/**",
-					"/api/v1/sign-in")
-			.open(HttpMethod.POST, "/api/v1/sign-in")
-			.open(HttpMethod.POST, "/api/v1/sign-in/renew")
+			.permitAll("/", "/index.html", "/favicon.ico", "/assets/**", "/webjars/**", "/swagger-ui.html",
+					"/swagger-ui/**", "/api/v1/sign-in")
+			.permitAll(HttpMethod.POST, "/api/v1/sign-in")
+			.permitAll(HttpMethod.POST, "/api/v1/sign-in/renew")
 			.renewal(HttpMethod.POST, "/api/v1/sign-in/renew")
-			.open(HttpMethod.POST, "/api/v1/sign-out");
-		for (String app : EUREKA) {
+			.permitAll(HttpMethod.POST, "/api/v1/sign-out");
+		for (String app : EUREKA_APP_PATHS) {
 			String instance = app + "/{id}";
 			rules = rules.require(Role.CLIENT, HttpMethod.POST, app)
 				.require(Role.CLIENT, HttpMethod.PUT, instance)
@@ -81,20 +81,20 @@ class RegistryAccessRules {
 				.require(Role.CLIENT, HttpMethod.PUT, instance + "/metadata")
 				.renewal(HttpMethod.PUT, instance);
 		}
-		for (String call : CONSUL) {
+		for (String call : CONSUL_REGISTRATION_PATHS) {
 			rules = rules.require(Role.CLIENT, HttpMethod.PUT, "/v1/agent" + call);
 		}
 		for (String call : CONSUL_HEARTBEATS) {
 			rules = rules.require(Role.CLIENT, HttpMethod.PUT, "/v1/agent" + call)
 				.renewal(HttpMethod.PUT, "/v1/agent" + call);
 		}
-		for (String path : NOT_OF_CONSUL) {
+		for (String path : UNSUPPORTED_CONSUL_PATHS) {
 			for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.POST, HttpMethod.DELETE)) {
 				rules = rules.require(Role.CLIENT, method, "/v1" + path);
 			}
 		}
 		// Without credentials, these endpoints reveal nothing about services.
-		rules = rules.open("/v1/status/leader", "/v1/catalog/services");
+		rules = rules.permitAll("/v1/status/leader", "/v1/catalog/services");
 		// Nearly everything that a Eureka server replicates to its peers is a heartbeat.
 		return rules.renewal(HttpMethod.POST, "/eureka/peerreplication/batch/");
 	}

@@ -150,7 +150,7 @@ class OutageTests {
 				await().atMost(Duration.ofSeconds(30))
 					.until(() -> api.get("/actuator/prometheus").body().contains("roster_streams_open 1.0"));
 				await().atMost(Duration.ofSeconds(30))
-					.untilAsserted(() -> assertThat(app.getBean("longPolls")).extracting("open")
+					.untilAsserted(() -> assertThat(app.getBean("longPolls")).extracting("openPolls")
 						.asInstanceOf(InstanceOfAssertFactories.ITERABLE)
 						.hasSize(1));
 				long begin = System.nanoTime();

@@ -27,14 +27,14 @@ class BikeStore {
 
 	private final JdbcClient jdbc;
 
-	private final JdbcOperations connections;
+	private final JdbcOperations jdbcOperations;
 
 	private final FencingGuard guard;
 
 	/**
 	 * Returns all bikes with their current riders, ordered by id.
 	 */
-	List<Bike> bikes() {
+	List<Bike> findAll() {
 		return this.jdbc.sql("""
 				select bike.id, bike.model, rental.rider from bike
 				left join rental on rental.bike = bike.id and rental.returned_at is null
@@ -52,7 +52,7 @@ class BikeStore {
 	 */
 	@Transactional
 	Rental addFenced(HeldLock lock, Rental rental) {
-		this.connections.execute((Connection connection) -> {
+		this.jdbcOperations.execute((Connection connection) -> {
 			this.guard.check(connection, lock.lock(), lock.fencingToken());
 			return true;
 		});
@@ -81,9 +81,9 @@ class BikeStore {
 	 * Ends a rental by storing the time at which the bike was returned.
 	 * @return {@code false} if the rental does not exist or has already ended
 	 */
-	boolean giveBack(String bike, UUID rental, Instant at) {
+	boolean endRental(String bike, UUID rental, Instant returnedAt) {
 		return this.jdbc.sql("update rental set returned_at = ? where id = ? and bike = ? and returned_at is null")
-			.params(Timestamp.from(at), rental, bike)
+			.params(Timestamp.from(returnedAt), rental, bike)
 			.update() > 0;
 	}
 

@@ -48,7 +48,7 @@ class BikesController {
 	 */
 	@ModelAttribute
 	void failIfSick() {
-		if (this.sickness.sick()) {
+		if (this.sickness.isSick()) {
 			String id = servedBy();
 			throw new ProblemException(HttpStatus.INTERNAL_SERVER_ERROR, "sick-instance", "This instance is sick",
 					id + " simulates a fault. To end it, send {\"sick\":false} to PUT /sickness.")
@@ -59,7 +59,7 @@ class BikesController {
 	@GetMapping
 	@Operation(summary = "Shows the bikes, and which instance has answered")
 	BikesView bikes() {
-		return new BikesView(servedBy(), this.desk.price(), this.store.bikes());
+		return new BikesView(servedBy(), this.desk.price(), this.store.findAll());
 	}
 
 	@PostMapping("/{id}/rentals")
@@ -84,14 +84,14 @@ class BikesController {
 			rental = this.desk.rent(id, rider);
 		}
 		return ResponseEntity.created(URI.create("/bikes/" + id + "/rentals/" + rental.id()))
-			.body(new RentalView(servedBy(), RentalDesk.lockOf(id), rental));
+			.body(new RentalView(servedBy(), RentalDesk.lockName(id), rental));
 	}
 
 	@DeleteMapping("/{id}/rentals/{rental}")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@Operation(summary = "Gives a bike back")
 	void giveBack(@PathVariable String id, @PathVariable UUID rental) {
-		if (!this.store.giveBack(id, rental, this.clock.instant())) {
+		if (!this.store.endRental(id, rental, this.clock.instant())) {
 			throw unknownBike("Bike " + id + " has no rental " + rental
 					+ " in the database of this instance, or it has been given back.");
 		}

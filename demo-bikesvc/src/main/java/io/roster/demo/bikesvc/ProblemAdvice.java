@@ -39,32 +39,32 @@ class ProblemAdvice extends PlainProblemAdvice {
 	@ExceptionHandler({ DataAccessException.class, TransactionException.class })
 	ResponseEntity<Object> onDatabase(RuntimeException ex) {
 		log.warn("The database failed", ex);
-		return later("database-unavailable", "The database gave no answer",
+		return retryLater("database-unavailable", "The database gave no answer",
 				"Whether anything was written is unknown: GET /bikes shows it. Try again.");
 	}
 
 	@ExceptionHandler
 	ResponseEntity<Object> onLockTimeout(LockTimeoutException ex) {
-		return later("lock-busy", "Others are renting this bike",
+		return retryLater("lock-busy", "Others are renting this bike",
 				ex.getMessage() + ". Try again, or wait longer: \"wait\" takes up to 30 s.");
 	}
 
 	@ExceptionHandler
 	ResponseEntity<Object> onLockExpired(LeaseLostException ex) {
-		return later("lock-expired", "The lock did not last", ex.getMessage());
+		return retryLater("lock-expired", "The lock did not last", ex.getMessage());
 	}
 
 	@ExceptionHandler
 	ResponseEntity<Object> onLockUnavailable(LockException ex) {
 		log.warn("A bike could not be rented: {}", ex.getMessage());
-		return later("lock-unavailable", "The lock service gave no lock",
+		return retryLater("lock-unavailable", "The lock service gave no lock",
 				ex.getMessage() + ". Nothing was rented; try again.");
 	}
 
 	/**
 	 * Creates a response with status 503 that asks the client to retry after one second.
 	 */
-	private static ResponseEntity<Object> later(String name, String title, @Nullable String detail) {
+	private static ResponseEntity<Object> retryLater(String name, String title, @Nullable String detail) {
 		ProblemDetail problem = ProblemType.describe(HttpStatus.SERVICE_UNAVAILABLE, name, title, detail);
 		return new ProblemException(problem, 1).toResponse();
 	}

@@ -35,7 +35,7 @@ class RentalDesk {
 	/**
 	 * Returns the name of the lock that protects the given bike.
 	 */
-	static String lockOf(String bike) {
+	static String lockName(String bike) {
 		return "bike-" + bike;
 	}
 
@@ -56,7 +56,7 @@ class RentalDesk {
 	@WithLock(value = "bike-#{#bike}", fenced = true)
 	@Transactional
 	Rental rent(String bike, String rider) {
-		return this.store.add(rental(bike, rider, CurrentLock.get()));
+		return this.store.add(createRental(bike, rider, CurrentLock.get()));
 	}
 
 	/**
@@ -73,7 +73,7 @@ class RentalDesk {
 		if (times.isPaused()) {
 			options = options.withoutRenewal();
 		}
-		try (HeldLock lock = this.locks.acquire(lockOf(bike), options)) {
+		try (HeldLock lock = this.locks.acquire(lockName(bike), options)) {
 			TimeUnit.MILLISECONDS.sleep(times.hold().toMillis());
 			if (!lock.isHeld()) {
 				throw new LeaseLostException("Lock " + lock.lock() + " expired, and nothing was written. Try again.");
@@ -81,7 +81,7 @@ class RentalDesk {
 			// Any process can be paused here, and then resumes as if it still held the
 			// lock.
 			TimeUnit.MILLISECONDS.sleep(times.pause().toMillis());
-			return this.store.addFenced(lock, rental(bike, rider, lock));
+			return this.store.addFenced(lock, createRental(bike, rider, lock));
 		}
 	}
 
@@ -89,7 +89,7 @@ class RentalDesk {
 	 * Creates a rental with a random id, the current price and the token of the lock.
 	 * Does not store it.
 	 */
-	private Rental rental(String bike, String rider, HeldLock lock) {
+	private Rental createRental(String bike, String rider, HeldLock lock) {
 		return new Rental(UUID.randomUUID(), bike, rider, price(), Long.toString(lock.fencingToken()),
 				this.clock.instant());
 	}

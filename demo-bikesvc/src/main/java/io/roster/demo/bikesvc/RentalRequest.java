@@ -23,7 +23,7 @@ import org.springframework.boot.convert.DurationStyle;
 record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable String waitTime, @Nullable String hold,
 		@Nullable String pause) {
 
-	private static final int LONGEST_RIDER = 60;
+	private static final int MAX_RIDER_LENGTH = 60;
 
 	private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
 
@@ -32,8 +32,8 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 	 * @throws InvalidRequestException if the name is missing, blank or too long
 	 */
 	String checkedRider() {
-		if (this.rider == null || this.rider.isBlank() || this.rider.length() > LONGEST_RIDER) {
-			throw new InvalidRequestException("rider", "rider must have 1 to " + LONGEST_RIDER + " characters.");
+		if (this.rider == null || this.rider.isBlank() || this.rider.length() > MAX_RIDER_LENGTH) {
+			throw new InvalidRequestException("rider", "rider must have 1 to " + MAX_RIDER_LENGTH + " characters.");
 		}
 		return this.rider.strip();
 	}
@@ -51,9 +51,9 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 	 * limit
 	 */
 	RentalTimes checkedTimes(BikesvcProperties limits) {
-		return new RentalTimes(duration("wait", this.waitTime, DEFAULT_WAIT, limits.maxWait()),
-				duration("hold", this.hold, Duration.ZERO, limits.maxHold()),
-				duration("pause", this.pause, Duration.ZERO, limits.maxHold()));
+		return new RentalTimes(parseDuration("wait", this.waitTime, DEFAULT_WAIT, limits.maxWait()),
+				parseDuration("hold", this.hold, Duration.ZERO, limits.maxHold()),
+				parseDuration("pause", this.pause, Duration.ZERO, limits.maxHold()));
 	}
 
 	/**
@@ -61,13 +61,13 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 	 * text is {@code null}.
 	 * @throws InvalidRequestException if the duration is malformed or out of range
 	 */
-	private static Duration duration(String field, @Nullable String text, Duration otherwise, Duration longest) {
+	private static Duration parseDuration(String field, @Nullable String text, Duration defaultValue, Duration max) {
 		if (text == null) {
-			return otherwise;
+			return defaultValue;
 		}
 		try {
 			Duration parsed = DurationStyle.detectAndParse(text.toLowerCase(Locale.ROOT));
-			if (!parsed.isNegative() && parsed.compareTo(longest) <= 0) {
+			if (!parsed.isNegative() && parsed.compareTo(max) <= 0) {
 				return parsed;
 			}
 		}
@@ -75,7 +75,7 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 			// Reported below, with a clearer message.
 		}
 		throw new InvalidRequestException(field, "%s must be a time such as \"5s\", from \"0s\" to \"%ds\", not \"%s\"."
-			.formatted(field, longest.toSeconds(), text));
+			.formatted(field, max.toSeconds(), text));
 	}
 
 }

@@ -23,14 +23,14 @@ final class Sickness {
 	/**
 	 * Returns whether the simulated fault is active.
 	 */
-	boolean sick() {
+	boolean isSick() {
 		return this.endNanos - this.ticker.getAsLong() > 0;
 	}
 
 	/**
 	 * Starts the simulated fault for {@link #MAX_DURATION}, or ends it immediately.
 	 */
-	void sick(boolean sick) {
+	void setSick(boolean sick) {
 		long durationNanos = sick ? MAX_DURATION.toNanos() : 0;
 		this.endNanos = this.ticker.getAsLong() + durationNanos;
 	}

@@ -22,13 +22,13 @@ class SicknessController {
 	@GetMapping
 	@Operation(summary = "Shows whether this instance is sick")
 	SicknessView sickness() {
-		return new SicknessView(this.sickness.sick());
+		return new SicknessView(this.sickness.isSick());
 	}
 
 	@PutMapping
 	@Operation(summary = "Makes this instance well, or sick for two minutes: it stays UP, and /bikes answers 500")
 	SicknessView change(@RequestBody SicknessView wanted) {
-		this.sickness.sick(wanted.checkedSick());
+		this.sickness.setSick(wanted.checkedSick());
 		return sickness();
 	}
 

@@ -13,12 +13,12 @@ class SicknessTests {
 	void aSicknessEndsByItself() {
 		AtomicLong nanos = new AtomicLong(-1);
 		Sickness sickness = new Sickness(nanos::get);
-		assertThat(sickness.sick()).isFalse();
-		sickness.sick(true);
+		assertThat(sickness.isSick()).isFalse();
+		sickness.setSick(true);
 		nanos.addAndGet(Sickness.MAX_DURATION.toNanos() - 1);
-		assertThat(sickness.sick()).isTrue();
+		assertThat(sickness.isSick()).isTrue();
 		nanos.incrementAndGet();
-		assertThat(sickness.sick()).isFalse();
+		assertThat(sickness.isSick()).isFalse();
 	}
 
 }

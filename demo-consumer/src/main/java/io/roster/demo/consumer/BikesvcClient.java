@@ -40,22 +40,22 @@ class BikesvcClient {
 		try {
 			JsonNode bikes = this.client.get().uri("/bikes").retrieve().body(JsonNode.class);
 			JsonNode answer = (bikes != null) ? bikes : MissingNode.getInstance();
-			this.tally.served(servedBy(answer));
+			this.tally.recordSuccess(servedBy(answer));
 			return answer;
 		}
 		catch (RestClientResponseException ex) {
-			throw noRide(servedBy(problemOf(ex)), ex);
+			throw recordFailure(servedBy(parseProblem(ex)), ex);
 		}
 		catch (RestClientException | IllegalStateException ex) {
-			throw noRide(UNKNOWN, ex);
+			throw recordFailure(UNKNOWN, ex);
 		}
 	}
 
 	/**
 	 * Counts a failed call for the given instance and returns the exception to throw.
 	 */
-	private ProblemException noRide(String instance, RuntimeException cause) {
-		this.tally.failed(instance);
+	private ProblemException recordFailure(String instance, RuntimeException cause) {
+		this.tally.recordFailure(instance);
 		return new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, "no-ride", "Nobody has a bike for you",
 				"No instance of bikesvc has answered: " + cause.getMessage()
 						+ ". GET /servers shows the instances that are known; try again.");
@@ -72,7 +72,7 @@ class BikesvcClient {
 	 * Parses the body of an error response. Returns a {@link MissingNode} if it is not
 	 * JSON.
 	 */
-	private static JsonNode problemOf(RestClientResponseException failure) {
+	private static JsonNode parseProblem(RestClientResponseException failure) {
 		try {
 			return JsonMapper.shared().readTree(failure.getResponseBodyAsByteArray());
 		}

@@ -47,19 +47,19 @@ class LiveController {
 
 	private final AsyncTaskExecutor applicationTaskExecutor;
 
-	private final Semaphore pages = new Semaphore(MAX_PAGES);
+	private final Semaphore pagePermits = new Semaphore(MAX_PAGES);
 
 	private final CountDownLatch stopped = new CountDownLatch(1);
 
 	@GetMapping(path = "/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	@Operation(summary = "Streams what the page shows, as server-sent events 'state'")
 	SseEmitter live() {
-		if (!this.pages.tryAcquire()) {
+		if (!this.pagePermits.tryAcquire()) {
 			throw new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, "too-many-pages", "Too many pages are open",
 					MAX_PAGES + " pages are open, which is the limit. Close one of them.");
 		}
 		SseEmitter page = new SseEmitter(0L);
-		this.applicationTaskExecutor.execute(() -> feed(page));
+		this.applicationTaskExecutor.execute(() -> streamState(page));
 		return page;
 	}
 
@@ -67,10 +67,10 @@ class LiveController {
 	 * Sends the state periodically until the page is closed or the application stops, and
 	 * then releases the page's permit.
 	 */
-	private void feed(SseEmitter page) {
+	private void streamState(SseEmitter page) {
 		try {
 			do {
-				page.send(SseEmitter.event().name("state").data(state(), MediaType.APPLICATION_JSON));
+				page.send(SseEmitter.event().name("state").data(currentState(), MediaType.APPLICATION_JSON));
 			}
 			while (!this.stopped.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS));
 			page.complete();
@@ -84,11 +84,11 @@ class LiveController {
 			page.complete();
 		}
 		finally {
-			this.pages.release();
+			this.pagePermits.release();
 		}
 	}
 
-	private LiveState state() {
+	private LiveState currentState() {
 		Coordination.Status connection = this.coordination.status();
 		Map<String, Long> failed = this.tally.failed();
 		long failures = failed.values().stream().mapToLong(Long::longValue).sum();

@@ -34,7 +34,7 @@ class LoadController {
 			throw new InvalidRequestException("perSecond",
 					"perSecond must be from 0 to " + LoadGenerator.MAX_PER_SECOND + ", not " + rate + ".");
 		}
-		this.generator.perSecond(rate);
+		this.generator.setPerSecond(rate);
 		return load();
 	}
 

@@ -34,10 +34,10 @@ class LoadGenerator {
 
 	private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
 
-	private final ScheduledExecutorService clock = Executors
+	private final ScheduledExecutorService scheduler = Executors
 		.newSingleThreadScheduledExecutor(new DaemonThreads("load"));
 
-	private @Nullable Future<?> ticking;
+	private @Nullable Future<?> periodicTask;
 
 	private int perSecond;
 
@@ -52,16 +52,17 @@ class LoadGenerator {
 	 * Sets the number of requests per second, where 0 switches the load off. Has no
 	 * effect once the application has begun to stop.
 	 */
-	synchronized void perSecond(int rate) {
-		if (this.clock.isShutdown()) {
+	synchronized void setPerSecond(int rate) {
+		if (this.scheduler.isShutdown()) {
 			return;
 		}
-		if (this.ticking != null) {
-			this.ticking.cancel(false);
+		if (this.periodicTask != null) {
+			this.periodicTask.cancel(false);
 		}
 		if (rate > 0) {
 			long periodMicros = TimeUnit.SECONDS.toMicros(1) / rate;
-			this.ticking = this.clock.scheduleAtFixedRate(this::request, 0, periodMicros, TimeUnit.MICROSECONDS);
+			this.periodicTask = this.scheduler.scheduleAtFixedRate(this::submitRequest, 0, periodMicros,
+					TimeUnit.MICROSECONDS);
 		}
 		this.perSecond = rate;
 	}
@@ -69,10 +70,10 @@ class LoadGenerator {
 	/**
 	 * Submits one request to the executor, unless too many requests are in flight.
 	 */
-	private void request() {
+	private void submitRequest() {
 		if (this.inFlight.tryAcquire()) {
 			try {
-				this.applicationTaskExecutor.execute(this::ride);
+				this.applicationTaskExecutor.execute(this::sendRequest);
 			}
 			catch (RuntimeException | Error ex) {
 				// Skip this request. An exception would cancel the periodic task.
@@ -84,7 +85,7 @@ class LoadGenerator {
 	/**
 	 * Calls bikesvc, ignoring a failed call, and releases the in-flight permit.
 	 */
-	private void ride() {
+	private void sendRequest() {
 		try {
 			this.bikesvc.bikes();
 		}
@@ -98,8 +99,8 @@ class LoadGenerator {
 
 	@EventListener(ContextClosedEvent.class)
 	synchronized void stop() {
-		perSecond(0);
-		this.clock.shutdownNow();
+		setPerSecond(0);
+		this.scheduler.shutdownNow();
 	}
 
 }

@@ -22,12 +22,12 @@ class Tally {
 
 	private final ConcurrentMap<String, Long> failed = new ConcurrentHashMap<>();
 
-	void served(String instance) {
-		count(this.served, instance);
+	void recordSuccess(String instance) {
+		increment(this.served, instance);
 	}
 
-	void failed(String instance) {
-		count(this.failed, instance);
+	void recordFailure(String instance) {
+		increment(this.failed, instance);
 	}
 
 	/**
@@ -48,7 +48,7 @@ class Tally {
 	 * Increments the count of the instance, or the count of {@code "others"} once the map
 	 * is full.
 	 */
-	private static void count(ConcurrentMap<String, Long> counts, String instance) {
+	private static void increment(ConcurrentMap<String, Long> counts, String instance) {
 		String name = (counts.size() < MAX_NAMES) ? instance : "others";
 		counts.merge(name, 1L, Long::sum);
 	}

@@ -22,12 +22,12 @@ import org.springframework.web.context.request.async.DeferredResult;
 class AsyncAnswers {
 
 	/**
-	 * The value that disables Spring MVC's timeout. {@link LeaseCalls} applies its own
-	 * timeout to each call.
+	 * The value that disables Spring MVC's timeout. {@link LeaseCallHandler} applies its
+	 * own timeout to each call.
 	 */
-	private static final long UNBOUNDED = 0;
+	private static final long NO_TIMEOUT = 0;
 
-	private final LeaseCalls calls;
+	private final LeaseCallHandler calls;
 
 	private final WaitingConnections connections;
 
@@ -40,50 +40,52 @@ class AsyncAnswers {
 	 * Responds with the converted outcome, or with a problem if the outcome fails or
 	 * times out. The outcome is canceled if the request ends first.
 	 */
-	<T> Object answer(CompletableFuture<T> outcome, Function<T, ResponseEntity<Object>> toResponse) {
-		return answer(outcome, toResponse, Duration.ZERO);
+	<T> Object respond(CompletableFuture<T> outcome, Function<T, ResponseEntity<Object>> toResponse) {
+		return respond(outcome, toResponse, Duration.ZERO);
 	}
 
 	/**
 	 * Responds with the converted outcome, extending the usual timeout by the given time.
 	 */
-	<T> Object answer(CompletableFuture<T> outcome, Function<T, ResponseEntity<Object>> toResponse,
+	<T> Object respond(CompletableFuture<T> outcome, Function<T, ResponseEntity<Object>> toResponse,
 			Duration extraTime) {
-		return send(this.calls.answer(outcome, toResponse, extraTime), () -> outcome.cancel(false));
+		return toReturnValue(this.calls.toResponseWithTimeout(outcome, toResponse, extraTime),
+				() -> outcome.cancel(false));
 	}
 
 	/**
 	 * Responds with the result of a lease call. The call is interrupted if the client
 	 * disconnects.
 	 */
-	Object answer(LeaseCalls.Pending pending) {
-		return answer(pending, Function.identity());
+	Object respond(LeaseCallHandler.PendingCall pending) {
+		return respond(pending, Function.identity());
 	}
 
 	/**
 	 * Responds with the result of a lease call, transformed by the given function. The
 	 * call is interrupted if the client disconnects.
 	 */
-	Object answer(LeaseCalls.Pending pending, Function<ResponseEntity<Object>, ResponseEntity<Object>> adapt) {
-		Runnable forget = this.connections.add(this.http, pending::interrupt);
+	Object respond(LeaseCallHandler.PendingCall pending,
+			Function<ResponseEntity<Object>, ResponseEntity<Object>> adapt) {
+		Runnable stopMonitoring = this.connections.add(this.http, pending::interrupt);
 		CompletableFuture<ResponseEntity<Object>> adapted = pending.response()
-			.whenComplete((response, failure) -> forget.run())
+			.whenComplete((response, failure) -> stopMonitoring.run())
 			.thenApply(adapt);
-		return send(adapted, pending::interrupt);
+		return toReturnValue(adapted, pending::interrupt);
 	}
 
 	/**
 	 * Returns the response if it is available. Otherwise returns a {@link DeferredResult}
 	 * for it, which runs the callback when the request ends.
 	 */
-	private static Object send(CompletableFuture<ResponseEntity<Object>> response, Runnable requestEnded) {
+	private static Object toReturnValue(CompletableFuture<ResponseEntity<Object>> response, Runnable requestEnded) {
 		if (response.isDone()) {
 			return response.join();
 		}
-		DeferredResult<ResponseEntity<Object>> later = new DeferredResult<>(UNBOUNDED);
-		later.onCompletion(requestEnded);
-		CompletableFuture<?> unused = response.thenAccept(later::setResult);
-		return later;
+		DeferredResult<ResponseEntity<Object>> deferred = new DeferredResult<>(NO_TIMEOUT);
+		deferred.onCompletion(requestEnded);
+		CompletableFuture<?> unused = response.thenAccept(deferred::setResult);
+		return deferred;
 	}
 
 }

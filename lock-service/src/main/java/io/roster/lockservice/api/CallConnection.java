@@ -20,7 +20,7 @@ import io.roster.locks.LockNames;
 import io.roster.locks.api.LeaseRoute;
 import io.roster.locks.api.LockProblem;
 import io.roster.locks.replica.ZooKeeperLocks;
-import io.roster.lockservice.problem.Problem;
+import io.roster.lockservice.problem.LockProblemType;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.CloseReason.CloseCodes;
 import jakarta.websocket.Endpoint;
@@ -61,19 +61,19 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	/**
 	 * The idle timeout. Matches the web server's {@code keep-alive-timeout}.
 	 */
-	private static final Duration IDLE = Duration.ofSeconds(75);
+	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(75);
 
 	/**
 	 * The size in bytes of a reply that lists a hundred holders.
 	 */
-	private static final int LARGE_ANSWER = 32 * 1024;
+	private static final int LARGE_REPLY_BYTES = 32 * 1024;
 
 	/**
 	 * The soft limit on the number of unanswered calls across all connections.
 	 */
-	private static final int MAX_UNANSWERED = OpenRequestLimit.inHalfOfTheHeap(LARGE_ANSWER);
+	private static final int MAX_UNANSWERED = OpenRequestLimit.inHalfOfTheHeap(LARGE_REPLY_BYTES);
 
-	private final LeaseCalls calls;
+	private final LeaseCallHandler calls;
 
 	private final CallReports reports;
 
@@ -85,29 +85,29 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 
 	private final Caller caller;
 
-	private final String remote;
+	private final String remoteAddress;
 
 	private final OpenRequestLimit limit;
 
 	/**
 	 * The open connections of this replica. This connection adds and removes itself.
 	 */
-	private final Set<CallConnection> open;
+	private final Set<CallConnection> openConnections;
 
 	/**
 	 * The number of calls, across all connections, whose replies have not been written
 	 * yet.
 	 */
-	private final AtomicInteger unansweredInAll;
+	private final AtomicInteger totalUnanswered;
 
-	private final CompletableFuture<Void> ended = new CompletableFuture<>();
+	private final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
 
-	private final Set<LeaseCalls.Pending> waiting = ConcurrentHashMap.newKeySet();
+	private final Set<LeaseCallHandler.PendingCall> pendingCalls = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The parts of the current incoming message that have been received so far.
 	 */
-	private final StringBuilder message = new StringBuilder();
+	private final StringBuilder incomingMessage = new StringBuilder();
 
 	/**
 	 * Registers the connection and starts to receive messages, or closes the session if
@@ -117,16 +117,17 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	public void onOpen(Session opened, EndpointConfig config) {
 		this.sender.setSession(opened);
 		try {
-			CompletableFuture<?> unused = this.limit.admit(this.caller.principal().orElse(null), () -> this.ended);
+			CompletableFuture<?> unused = this.limit.admit(this.caller.principal().orElse(null),
+					() -> this.closeFuture);
 		}
 		catch (ProblemException ex) {
 			// Close before any call is answered, so that the client falls back to HTTP.
 			ReplySender.closeNow(opened, CloseCodes.TRY_AGAIN_LATER, "Too many connections are open.");
 			return;
 		}
-		opened.setMaxIdleTimeout(IDLE.toMillis());
+		opened.setMaxIdleTimeout(IDLE_TIMEOUT.toMillis());
 		opened.addMessageHandler(String.class, this);
-		this.open.add(this);
+		this.openConnections.add(this);
 	}
 
 	/**
@@ -138,14 +139,14 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		if (this.sender.isClosing()) {
 			return;
 		}
-		this.message.append(part);
-		if (this.message.length() > MAX_MESSAGE_CHARS) {
+		this.incomingMessage.append(part);
+		if (this.incomingMessage.length() > MAX_MESSAGE_CHARS) {
 			close(CloseCodes.TOO_BIG, "A message must not exceed %d characters.".formatted(MAX_MESSAGE_CHARS));
 		}
 		else if (last) {
-			String whole = this.message.toString();
-			this.message.setLength(0);
-			take(whole);
+			String text = this.incomingMessage.toString();
+			this.incomingMessage.setLength(0);
+			handleMessage(text);
 		}
 	}
 
@@ -153,34 +154,34 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	 * Starts the calls in a complete message. Closes the connection instead if the
 	 * credentials have expired, this replica is unavailable, or the message is malformed.
 	 */
-	private void take(String whole) {
+	private void handleMessage(String text) {
 		if (this.caller.isExpired(Instant.now())) {
 			close(CloseCodes.VIOLATED_POLICY, "The credentials have expired.");
 			return;
 		}
-		if (!this.calls.available()) {
+		if (!this.calls.isAvailable()) {
 			close(CloseCodes.TRY_AGAIN_LATER, "This replica is stopping, or cannot reach ZooKeeper.");
 			return;
 		}
-		List<ConnectionCall> taken = read(whole);
-		if (taken.contains(null)) {
+		List<ConnectionCall> parsedCalls = parseCalls(text);
+		if (parsedCalls.contains(null)) {
 			close(CloseCodes.CANNOT_ACCEPT, "A message must be a JSON array of calls.");
 			return;
 		}
-		this.sender.runAndFlush(() -> taken.forEach(this::begin));
+		this.sender.runAndFlush(() -> parsedCalls.forEach(this::startCall));
 	}
 
 	/**
 	 * Parses the calls in a message. The returned list contains {@code null} if the
 	 * message is malformed.
 	 */
-	private List<@Nullable ConnectionCall> read(String whole) {
+	private List<@Nullable ConnectionCall> parseCalls(String text) {
 		try {
-			ConnectionCall[] read = this.json.readValue(whole, ConnectionCall[].class);
-			if (read == null) {
+			ConnectionCall[] parsedCalls = this.json.readValue(text, ConnectionCall[].class);
+			if (parsedCalls == null) {
 				return Collections.singletonList(null);
 			}
-			return Arrays.asList(read);
+			return Arrays.asList(parsedCalls);
 		}
 		catch (JacksonException ex) {
 			log.debug("Failed to parse a message as a list of calls", ex);
@@ -193,33 +194,34 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	 * instead if this replica has too many unanswered calls and the connection has used
 	 * up its share. Ignores the call if the connection is closing.
 	 */
-	private void begin(ConnectionCall call) {
-		int unanswered = this.waiting.size() + this.sender.getQueueSize();
+	private void startCall(ConnectionCall call) {
+		int unanswered = this.pendingCalls.size() + this.sender.getQueueSize();
 		// A connection may exceed its share as long as there is memory left.
-		boolean replicaIsFull = this.unansweredInAll.get() >= MAX_UNANSWERED;
+		boolean replicaIsFull = this.totalUnanswered.get() >= MAX_UNANSWERED;
 		if (replicaIsFull && unanswered >= fairShare()) {
 			close(CloseCodes.TRY_AGAIN_LATER, "%d calls have no answer yet.".formatted(unanswered));
 		}
 		if (this.sender.isClosing()) {
 			return;
 		}
-		this.unansweredInAll.incrementAndGet();
+		this.totalUnanswered.incrementAndGet();
 		LeaseRoute route = LeaseRoute.parse(call.method(), call.path());
-		IntConsumer report = this.reports.begin(route, call.method(), call.path(), this.caller, this.remote);
+		IntConsumer report = this.reports.startRecording(route, call.method(), call.path(), this.caller,
+				this.remoteAddress);
 		if (route != null && call.method().equals("DELETE") && LockNames.isLease(route.lease())) {
 			// A client that releases a lease needs no notification of its end.
-			this.locks.forget(UUID.fromString(route.lease()));
+			this.locks.removeLeaseEndListener(UUID.fromString(route.lease()));
 		}
-		LeaseCalls.Pending pending = dispatch(call, route);
-		this.waiting.add(pending);
+		LeaseCallHandler.PendingCall pending = dispatch(call, route);
+		this.pendingCalls.add(pending);
 		CompletableFuture<?> unused = pending.response().thenAccept((response) -> {
-			this.waiting.remove(pending);
+			this.pendingCalls.remove(pending);
 			int status = response.getStatusCode().value();
 			if (status == HttpStatus.OK.value() && pending.lease() != null) {
-				listen(pending.lease());
+				subscribeToLeaseEnd(pending.lease());
 			}
 			this.sender.sendReply(call, response, () -> {
-				this.unansweredInAll.decrementAndGet();
+				this.totalUnanswered.decrementAndGet();
 				report.accept(status);
 			});
 		});
@@ -230,14 +232,14 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 
 	/** Returns this connection's equal share of the limit on unanswered calls. */
 	private int fairShare() {
-		return MAX_UNANSWERED / Math.max(1, this.open.size());
+		return MAX_UNANSWERED / Math.max(1, this.openConnections.size());
 	}
 
 	/** Passes the call on for execution, or rejects it with 404 if it has no route. */
-	private LeaseCalls.Pending dispatch(ConnectionCall call, @Nullable LeaseRoute route) {
+	private LeaseCallHandler.PendingCall dispatch(ConnectionCall call, @Nullable LeaseRoute route) {
 		if (route == null) {
 			String detail = "The call %s %s is not supported on a connection.".formatted(call.method(), call.path());
-			return this.calls.refuse(new Problem(LockProblem.NOT_FOUND).exception(detail));
+			return this.calls.refuse(new LockProblemType(LockProblem.NOT_FOUND).exception(detail));
 		}
 		return this.calls.begin(route, call::body, Requester.of(this.caller));
 	}
@@ -247,14 +249,14 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	 * closing. Must be called before the reply is sent: from then on the client may
 	 * release the lease, which has to cancel the subscription.
 	 */
-	private void listen(UUID lease) {
+	private void subscribeToLeaseEnd(UUID lease) {
 		if (this.sender.isClosing()) {
 			return;
 		}
-		this.locks.onEnd(lease, this);
+		this.locks.setLeaseEndListener(lease, this);
 		if (this.sender.isClosing()) {
 			// onClose may have removed the subscriptions before this one was added.
-			this.locks.forget(this);
+			this.locks.removeLeaseEndListener(this);
 		}
 	}
 
@@ -281,8 +283,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	/**
 	 * Returns a future that completes when the connection has been closed.
 	 */
-	CompletableFuture<Void> ended() {
-		return this.ended;
+	CompletableFuture<Void> whenClosed() {
+		return this.closeFuture;
 	}
 
 	/**
@@ -292,10 +294,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	@Override
 	public void onClose(Session closed, CloseReason reason) {
 		this.sender.markClosing();
-		this.open.remove(this);
-		this.ended.complete(null);
-		this.waiting.forEach(LeaseCalls.Pending::interrupt);
-		this.locks.forget(this);
+		this.openConnections.remove(this);
+		this.closeFuture.complete(null);
+		this.pendingCalls.forEach(LeaseCallHandler.PendingCall::interrupt);
+		this.locks.removeLeaseEndListener(this);
 	}
 
 	@Override

@@ -29,7 +29,7 @@ class CallReports {
 
 	private final ObservationProperties observations;
 
-	private final Map<Key, Timer> timers = new ConcurrentHashMap<>();
+	private final Map<TimerKey, Timer> timers = new ConcurrentHashMap<>();
 
 	/**
 	 * Starts to time a call.
@@ -37,20 +37,21 @@ class CallReports {
 	 * @return a callback that accepts the response status, records the duration, and
 	 * writes the audit log
 	 */
-	IntConsumer begin(@Nullable LeaseRoute route, String method, String path, Caller caller, String remote) {
-		long began = System.nanoTime();
+	IntConsumer startRecording(@Nullable LeaseRoute route, String method, String path, Caller caller,
+			String remoteAddress) {
+		long startNanos = System.nanoTime();
 		String template = (route != null) ? route.type().template() : "UNKNOWN";
 		return (status) -> {
-			this.timers.computeIfAbsent(new Key(method, template, status), this::timer)
-				.record(System.nanoTime() - began, TimeUnit.NANOSECONDS);
-			AuditLog.write(new AuditLog.Call(method, path, remote, template.endsWith("/renew")), caller, status);
+			this.timers.computeIfAbsent(new TimerKey(method, template, status), this::registerTimer)
+				.record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
+			AuditLog.write(new AuditLog.Call(method, path, remoteAddress, template.endsWith("/renew")), caller, status);
 		};
 	}
 
 	/**
 	 * Registers a timer with the name and tags that Spring uses for HTTP server requests.
 	 */
-	private Timer timer(Key key) {
+	private Timer registerTimer(TimerKey key) {
 		Timer.Builder timer = Timer.builder(this.observations.getHttp().getServer().getRequests().getName())
 			.tags("error", "none", "exception", "none", "method", key.method(), "outcome",
 					Outcome.forStatus(key.status()).name(), "status", Integer.toString(key.status()), "uri",
@@ -59,7 +60,7 @@ class CallReports {
 		return timer.register(this.meters);
 	}
 
-	private record Key(String method, String template, int status) {
+	private record TimerKey(String method, String template, int status) {
 	}
 
 }

@@ -49,27 +49,27 @@ class ConnectionController extends GracefulLifecycle {
 	/**
 	 * The ratio of this replica's limit on waiting calls to its limit on connections.
 	 */
-	private static final int SHARE = 3;
+	private static final int WAITING_CALLS_PER_CONNECTION = 3;
 
-	private final LeaseCalls calls;
+	private final LeaseCallHandler calls;
 
 	/**
 	 * The factory that creates the connection for a handshake request.
 	 */
 	private final Function<HttpServletRequest, CallConnection> factory;
 
-	private final Set<CallConnection> open = ConcurrentHashMap.newKeySet();
+	private final Set<CallConnection> openConnections = ConcurrentHashMap.newKeySet();
 
-	ConnectionController(LeaseCalls calls, CallReports reports, ZooKeeperLocks locks, WriterThreads writers,
+	ConnectionController(LeaseCallHandler calls, CallReports reports, ZooKeeperLocks locks, WriterThreads writers,
 			JsonMapper json, OpenRequestLimit openRequests, MeterRegistry meters) {
 		this.calls = calls;
 		AtomicInteger unanswered = new AtomicInteger();
 		// Count connections separately from waiting calls, because many clients share an
 		// API key.
-		OpenRequestLimit limit = openRequests.part(SHARE);
+		OpenRequestLimit limit = openRequests.dividedBy(WAITING_CALLS_PER_CONNECTION);
 		this.factory = (request) -> new CallConnection(calls, reports, locks, new ReplySender(writers, json), json,
-				Caller.of(request).orElseThrow(), request.getRemoteAddr(), limit, this.open, unanswered);
-		Gauge.builder("roster.locks.connections", this.open, Set::size)
+				Caller.of(request).orElseThrow(), request.getRemoteAddr(), limit, this.openConnections, unanswered);
+		Gauge.builder("roster.locks.connections", this.openConnections, Set::size)
 			.description("Open connections of lock clients")
 			.register(meters);
 	}
@@ -83,7 +83,7 @@ class ConnectionController extends GracefulLifecycle {
 	@GetMapping(PATH)
 	void connect(HttpServletRequest request, HttpServletResponse response) throws IOException, DeploymentException {
 		// Check both beans, because Spring stops this one before its dependency.
-		if (isStopping() || !this.calls.available()) {
+		if (isStopping() || !this.calls.isAvailable()) {
 			throw LocksUnavailableException.because("this replica is stopping, or cannot reach ZooKeeper");
 		}
 		ServerContainer container = (ServerContainer) request.getServletContext()
@@ -99,9 +99,9 @@ class ConnectionController extends GracefulLifecycle {
 	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
-		List<CallConnection> connections = List.copyOf(this.open);
+		List<CallConnection> connections = List.copyOf(this.openConnections);
 		connections.forEach((connection) -> connection.close(CloseCodes.GOING_AWAY, "This replica is stopping."));
-		return connections.stream().map(CallConnection::ended);
+		return connections.stream().map(CallConnection::whenClosed);
 	}
 
 	// The connections must be closed before the web server stops, at the latest.

@@ -46,7 +46,7 @@ class DeadlockController {
 	@SharedResponses.NotReadYet
 	@GetMapping
 	Object deadlocks() {
-		return this.answers.answer(this.locks.deadlocks(), ResponseEntity::<Object>ok);
+		return this.answers.respond(this.locks.deadlocks(), ResponseEntity::<Object>ok);
 	}
 
 }

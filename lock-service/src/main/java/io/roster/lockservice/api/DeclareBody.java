@@ -27,7 +27,7 @@ record DeclareBody(
 		if (this.kind == null) {
 			throw new InvalidRequestException("kind", "kind is missing: MUTEX, READ_WRITE or SEMAPHORE.");
 		}
-		return RequestText.constant("kind", this.kind, LockKind.MUTEX, "MUTEX, READ_WRITE or SEMAPHORE");
+		return RequestText.parseEnum("kind", this.kind, LockKind.MUTEX, "MUTEX, READ_WRITE or SEMAPHORE");
 	}
 
 	/**

@@ -34,8 +34,8 @@ import org.springframework.stereotype.Component;
 /**
  * Servlet filter that provides a fast path for acquire, renew and release requests, which
  * make up nearly all of the load. The filter authorizes them with {@link AccessCheck} and
- * passes them directly to {@link LeaseCalls}. This bypasses Spring Security's filters and
- * Spring MVC, which use more CPU time than the locks themselves.
+ * passes them directly to {@link LeaseCallHandler}. This bypasses Spring Security's
+ * filters and Spring MVC, which use more CPU time than the locks themselves.
  * <p>
  * All other requests continue along the filter chain. So does a request that is not
  * authorized, has query parameters, has a large or non-JSON body, or does not accept a
@@ -55,7 +55,7 @@ class LeaseCallFilter extends HttpFilter {
 
 	private final transient AccessCheck access;
 
-	private final transient LeaseCalls calls;
+	private final transient LeaseCallHandler calls;
 
 	private final transient CallReports reports;
 
@@ -66,18 +66,19 @@ class LeaseCallFilter extends HttpFilter {
 	@Override
 	protected void doFilter(HttpServletRequest received, HttpServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
-		HttpServletRequest request = withEncodedName(received);
+		HttpServletRequest request = withEncodedLockName(received);
 		String path = request.getRequestURI();
 		LeaseRoute route = LeaseRoute.parse(request.getMethod(), path.substring(request.getContextPath().length()));
 		Caller caller = null;
-		if (route != null && isUsual(request)) {
+		if (route != null && qualifiesForFastPath(request)) {
 			caller = this.access.admit(request);
 		}
 		if (route == null || caller == null) {
 			chain.doFilter(request, response);
 			return;
 		}
-		IntConsumer report = this.reports.begin(route, request.getMethod(), path, caller, request.getRemoteAddr());
+		IntConsumer report = this.reports.startRecording(route, request.getMethod(), path, caller,
+				request.getRemoteAddr());
 		ResponseHeaders.forbidCaching(response);
 		this.access.writeHeaders(request, response);
 		byte[] body;
@@ -89,7 +90,7 @@ class LeaseCallFilter extends HttpFilter {
 			report.accept(response.getStatus());
 			return;
 		}
-		LeaseCalls.Pending pending = this.calls.begin(route, () -> parseBody(body), Requester.of(caller));
+		LeaseCallHandler.PendingCall pending = this.calls.begin(route, () -> parseBody(body), Requester.of(caller));
 		new Exchange(request, pending, report).begin();
 	}
 
@@ -114,7 +115,7 @@ class LeaseCallFilter extends HttpFilter {
 	 * {@code %3B}. nginx decodes that sequence when it serves Roster below a path, but
 	 * both the access rules and the API need the encoded name.
 	 */
-	private static HttpServletRequest withEncodedName(HttpServletRequest request) {
+	private static HttpServletRequest withEncodedLockName(HttpServletRequest request) {
 		String path = request.getRequestURI();
 		Matcher name = NAME_WITH_SEMICOLON.matcher(path).region(request.getContextPath().length(), path.length());
 		if (!name.lookingAt()) {
@@ -133,7 +134,7 @@ class LeaseCallFilter extends HttpFilter {
 	 * Returns whether the request qualifies for the fast path: it has no query string,
 	 * its body is absent or is JSON of a known length, and it accepts a JSON response.
 	 */
-	private static boolean isUsual(HttpServletRequest request) {
+	private static boolean qualifiesForFastPath(HttpServletRequest request) {
 		return request.getQueryString() == null && hasKnownLength(request) && isJsonOrEmpty(request)
 				&& acceptsJson(request);
 	}
@@ -177,18 +178,18 @@ class LeaseCallFilter extends HttpFilter {
 	 */
 	private final class Exchange implements AsyncListener {
 
-		private final AsyncContext open;
+		private final AsyncContext asyncContext;
 
 		private final HttpServletResponse response;
 
-		private final LeaseCalls.Pending pending;
+		private final LeaseCallHandler.PendingCall pending;
 
 		private final IntConsumer report;
 
 		/**
 		 * The action that stops monitoring the connection for a disconnect.
 		 */
-		private final Runnable forget;
+		private final Runnable stopMonitoring;
 
 		/**
 		 * Whether the request has ended. From then on, Tomcat may reuse the response
@@ -196,12 +197,12 @@ class LeaseCallFilter extends HttpFilter {
 		 */
 		private boolean ended;
 
-		Exchange(HttpServletRequest request, LeaseCalls.Pending pending, IntConsumer report) {
-			this.open = request.startAsync();
-			this.response = (HttpServletResponse) this.open.getResponse();
+		Exchange(HttpServletRequest request, LeaseCallHandler.PendingCall pending, IntConsumer report) {
+			this.asyncContext = request.startAsync();
+			this.response = (HttpServletResponse) this.asyncContext.getResponse();
 			this.pending = pending;
 			this.report = report;
-			this.forget = LeaseCallFilter.this.connections.add(request, pending::interrupt);
+			this.stopMonitoring = LeaseCallFilter.this.connections.add(request, pending::interrupt);
 		}
 
 		/**
@@ -209,9 +210,9 @@ class LeaseCallFilter extends HttpFilter {
 		 * it is available.
 		 */
 		void begin() {
-			this.open.setTimeout(0);
-			this.open.addListener(this);
-			CompletableFuture<?> unused = this.pending.response().thenAccept(this::answer);
+			this.asyncContext.setTimeout(0);
+			this.asyncContext.addListener(this);
+			CompletableFuture<?> unused = this.pending.response().thenAccept(this::sendResponse);
 		}
 
 		/**
@@ -221,7 +222,7 @@ class LeaseCallFilter extends HttpFilter {
 		 * response buffer until Tomcat completes the request on one of its own threads. A
 		 * larger body is written by a Tomcat thread.
 		 */
-		private synchronized void answer(ResponseEntity<Object> answer) {
+		private synchronized void sendResponse(ResponseEntity<Object> answer) {
 			if (this.ended) {
 				return;
 			}
@@ -230,11 +231,11 @@ class LeaseCallFilter extends HttpFilter {
 			this.response.setContentType(MediaType.APPLICATION_JSON_VALUE);
 			answer.getHeaders().forEach((name, values) -> this.response.setHeader(name, values.get(0)));
 			if (text.length < this.response.getBufferSize()) {
-				complete(text);
+				writeAndComplete(text);
 			}
 			else {
 				this.response.setContentLength(text.length);
-				this.open.start(() -> complete(text));
+				this.asyncContext.start(() -> writeAndComplete(text));
 			}
 		}
 
@@ -242,10 +243,10 @@ class LeaseCallFilter extends HttpFilter {
 		 * Writes the body and completes the request. Ignores a failure caused by a
 		 * disconnected client.
 		 */
-		private void complete(byte[] text) {
+		private void writeAndComplete(byte[] text) {
 			try {
 				this.response.getOutputStream().write(text);
-				this.open.complete();
+				this.asyncContext.complete();
 			}
 			catch (IOException | IllegalStateException ex) {
 				// The client has disconnected, and Tomcat ends the request.
@@ -265,7 +266,7 @@ class LeaseCallFilter extends HttpFilter {
 				}
 				this.ended = true;
 			}
-			this.forget.run();
+			this.stopMonitoring.run();
 			this.pending.interrupt();
 			CompletableFuture<?> unused = this.pending.response()
 				.thenAccept((answer) -> this.report.accept(answer.getStatusCode().value()));
@@ -277,7 +278,7 @@ class LeaseCallFilter extends HttpFilter {
 		@Override
 		public void onError(AsyncEvent event) {
 			onComplete(event);
-			this.open.complete();
+			this.asyncContext.complete();
 		}
 
 		@Override

@@ -35,7 +35,7 @@ class LeaseController implements LeaseApi {
 
 	private final AsyncAnswers answers;
 
-	private final LeaseCalls calls;
+	private final LeaseCallHandler calls;
 
 	/**
 	 * Spring's proxy for the current request.
@@ -46,7 +46,7 @@ class LeaseController implements LeaseApi {
 	@PutMapping("/{lease}")
 	public Object acquire(String lock, String lease, @Nullable AcquireBody body) {
 		return this.answers
-			.answer(this.calls.acquire(body, lock, LockNames.parseLease(lease), Requester.of(this.http)));
+			.respond(this.calls.acquire(body, lock, LockNames.parseLease(lease), Requester.of(this.http)));
 	}
 
 	/**
@@ -60,7 +60,7 @@ class LeaseController implements LeaseApi {
 		URI location = UriComponentsBuilder.fromPath(this.http.getContextPath() + LeaseRoute.LEASE)
 			.encode()
 			.build(lock, lease);
-		return this.answers.answer(this.calls.acquire(body, lock, lease, Requester.of(this.http)),
+		return this.answers.respond(this.calls.acquire(body, lock, lease, Requester.of(this.http)),
 				(response) -> withLocation(location, response));
 	}
 
@@ -79,13 +79,13 @@ class LeaseController implements LeaseApi {
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lock, String lease, @Nullable RenewBody body) {
-		return this.answers.answer(this.calls.renew(body, claim(lock, lease)));
+		return this.answers.respond(this.calls.renew(body, createClaim(lock, lease)));
 	}
 
 	@Override
 	@GetMapping("/{lease}")
 	public Object find(String lock, String lease) {
-		return this.answers.answer(this.locks.find(claim(lock, lease)), LeaseResponses::found);
+		return this.answers.respond(this.locks.find(createClaim(lock, lease)), LeaseResponses::found);
 	}
 
 	/**
@@ -95,21 +95,21 @@ class LeaseController implements LeaseApi {
 	@Override
 	@DeleteMapping("/{lease}")
 	public Object release(String lock, String lease, @Nullable String force, @Nullable String reason) {
-		Claim claim = claim(lock, lease);
+		Claim claim = createClaim(lock, lease);
 		if (RevokeBody.isForced(force, reason)) {
-			return this.answers.answer(
-					this.locks.force(lock, claim.lease(), RevokeBody.check(reason), claim.principal()),
+			return this.answers.respond(
+					this.locks.force(lock, claim.lease(), RevokeBody.requireReason(reason), claim.principal()),
 					LeaseResponses::forced);
 		}
-		return this.answers.answer(this.calls.release(claim));
+		return this.answers.respond(this.calls.release(claim));
 	}
 
 	@Override
 	@PostMapping("/{lease}/revoke")
 	public Object revoke(String lock, String lease, RevokeBody body) {
-		Claim claim = claim(lock, lease);
-		return this.answers.answer(
-				this.locks.revoke(lock, claim.lease(), RevokeBody.check(body.reason()), claim.principal()),
+		Claim claim = createClaim(lock, lease);
+		return this.answers.respond(
+				this.locks.revoke(lock, claim.lease(), RevokeBody.requireReason(body.reason()), claim.principal()),
 				LeaseResponses::revoked);
 	}
 
@@ -117,8 +117,8 @@ class LeaseController implements LeaseApi {
 	 * Creates a {@link Claim} that identifies the lease and the principal of the current
 	 * request.
 	 */
-	private Claim claim(String lock, String lease) {
-		return Requester.of(this.http).claim(lock, lease);
+	private Claim createClaim(String lock, String lease) {
+		return Requester.of(this.http).createClaim(lock, lease);
 	}
 
 }

@@ -6,10 +6,10 @@ import io.roster.locks.EndResult;
 import io.roster.locks.FindResult;
 import io.roster.locks.LockKind;
 import io.roster.locks.ReleaseResult;
-import io.roster.locks.api.Answer;
-import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LockApiResponse;
+import io.roster.locks.api.LeaseResultMapper;
 import io.roster.locks.api.LockProblem;
-import io.roster.lockservice.problem.Problem;
+import io.roster.lockservice.problem.LockProblemType;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 import org.springframework.http.ProblemDetail;
@@ -28,12 +28,12 @@ final class LeaseResponses {
 	 * Converts an answer to a response. A refusal becomes a problem detail, with a
 	 * {@code Retry-After} header if the refusal specifies a delay.
 	 */
-	static ResponseEntity<Object> of(Answer answer) {
-		if (answer instanceof Answer.Success success) {
+	static ResponseEntity<Object> of(LockApiResponse answer) {
+		if (answer instanceof LockApiResponse.Success success) {
 			return ResponseEntity.status(success.status()).body(success.body());
 		}
-		Answer.Refusal refusal = (Answer.Refusal) answer;
-		ProblemDetail problem = new Problem(refusal.problem()).because(refusal.fact());
+		LockApiResponse.Refusal refusal = (LockApiResponse.Refusal) answer;
+		ProblemDetail problem = new LockProblemType(refusal.problem()).because(refusal.description());
 		refusal.members().forEach(problem::setProperty);
 		if (refusal.retryAfterSeconds() > 0) {
 			return new ProblemException(problem, refusal.retryAfterSeconds()).toResponse();
@@ -78,14 +78,14 @@ final class LeaseResponses {
 	 * Returns the response to the lookup of a lease.
 	 */
 	static ResponseEntity<Object> found(FindResult result) {
-		return of(LeaseAnswers.found(result));
+		return of(LeaseResultMapper.forFind(result));
 	}
 
 	/**
 	 * Returns the response to a release.
 	 */
 	static ResponseEntity<Object> released(ReleaseResult result) {
-		return of(LeaseAnswers.released(result));
+		return of(LeaseResultMapper.forRelease(result));
 	}
 
 	/**

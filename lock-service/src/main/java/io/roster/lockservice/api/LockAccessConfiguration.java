@@ -39,7 +39,7 @@ class LockAccessConfiguration {
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
 			.renewal(HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
 			.renewal(HttpMethod.POST, LEASE + "/renew")
-			.open("/swagger-ui.html", "/swagger-ui/**");
+			.permitAll("/swagger-ui.html", "/swagger-ui/**");
 	}
 
 	// Treats every value of the force parameter other than "false" as a forced release,

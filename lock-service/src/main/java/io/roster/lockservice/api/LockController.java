@@ -64,7 +64,7 @@ class LockController {
 
 	private static final String STALE = "The header Roster-Stale marks the answer of a replica without ZooKeeper.";
 
-	private static final int MOST_PLACES = 100_000;
+	private static final int MAX_LIMIT = 100_000;
 
 	private final ZooKeeperLocks locks;
 
@@ -97,19 +97,19 @@ class LockController {
 							+ "locks in use, holders and waiters. Scheduled tasks count only in all.tasks.",
 					schema = @Schema(type = "integer"),
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
-		int most = (int) RequestText.number("limit", limit, Integer.MAX_VALUE, 1, MOST_PLACES);
-		ResponseEntity.BodyBuilder ok = ok();
+		int maxResults = (int) RequestText.parseNumber("limit", limit, Integer.MAX_VALUE, 1, MAX_LIMIT);
+		ResponseEntity.BodyBuilder ok = createOkResponse();
 		boolean matchLockNames = search != null;
 		String filter = matchLockNames ? search : owner;
-		return this.answers.answer(this.locks.locks(filter, matchLockNames, most), ok::<Object>body);
+		return this.answers.respond(this.locks.locks(filter, matchLockNames, maxResults), ok::<Object>body);
 	}
 
 	/**
 	 * Returns a builder for a 200 response. Adds the {@code Roster-Stale} header if this
 	 * replica cannot reach ZooKeeper, and therefore responds with its last known state.
 	 */
-	private ResponseEntity.BodyBuilder ok() {
-		if (this.locks.available()) {
+	private ResponseEntity.BodyBuilder createOkResponse() {
+		if (this.locks.isAvailable()) {
 			return ResponseEntity.ok();
 		}
 		return ResponseEntity.ok().header("Roster-Stale", "true");
@@ -131,9 +131,10 @@ class LockController {
 					schema = @Schema(type = "integer"),
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
 		Requester requester = Requester.of(this.http);
-		int most = (int) RequestText.number("limit", limit, Integer.MAX_VALUE, 1, MOST_PLACES);
-		ResponseEntity.BodyBuilder ok = ok();
-		return this.answers.answer(this.locks.view(lock, most), (view) -> ok.<Object>body(requester.see(view)));
+		int maxResults = (int) RequestText.parseNumber("limit", limit, Integer.MAX_VALUE, 1, MAX_LIMIT);
+		ResponseEntity.BodyBuilder ok = createOkResponse();
+		return this.answers.respond(this.locks.view(lock, maxResults),
+				(view) -> ok.<Object>body(requester.conceal(view)));
 	}
 
 	@Operation(summary = "Declare the kind of a lock",
@@ -155,19 +156,20 @@ class LockController {
 		Requester requester = Requester.of(this.http);
 		CompletableFuture<ResponseEntity<Object>> answer = this.locks
 			.declare(lock, body.parseKind(), body.parsePermits())
-			.thenCompose((result) -> declared(lock, result, requester));
-		return this.answers.answer(answer, Function.identity(), this.properties.answerWithin());
+			.thenCompose((result) -> toDeclareResponse(lock, result, requester));
+		return this.answers.respond(answer, Function.identity(), this.properties.answerWithin());
 	}
 
 	/**
 	 * Returns the response to a declaration: an error if the lock is in use, and
 	 * otherwise the queue of the lock as the requester may see it.
 	 */
-	private CompletableFuture<ResponseEntity<Object>> declared(String lock, DeclareResult result, Requester requester) {
+	private CompletableFuture<ResponseEntity<Object>> toDeclareResponse(String lock, DeclareResult result,
+			Requester requester) {
 		if (result instanceof DeclareResult.InUse inUse) {
 			return CompletableFuture.completedFuture(LeaseResponses.inUse(inUse));
 		}
-		return this.locks.view(lock).thenApply((view) -> ResponseEntity.<Object>ok(requester.see(view)));
+		return this.locks.view(lock).thenApply((view) -> ResponseEntity.<Object>ok(requester.conceal(view)));
 	}
 
 }

@@ -7,8 +7,8 @@ import io.roster.http.problem.ProblemCatalog;
 import io.roster.http.problem.ProblemException;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LocksUnavailableException;
-import io.roster.locks.api.Answer;
-import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LockApiResponse;
+import io.roster.locks.api.LeaseResultMapper;
 import io.roster.locks.api.LockProblem;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
@@ -46,9 +46,9 @@ class LockProblems {
 			cause = failure.getCause();
 		}
 		if (cause instanceof InvalidRequestException invalid) {
-			return LeaseResponses.of(LeaseAnswers.invalid(invalid.field(), invalid.fact()));
+			return LeaseResponses.of(LeaseResultMapper.invalid(invalid.field(), invalid.reason()));
 		}
-		Answer known = LeaseAnswers.failed(cause);
+		LockApiResponse known = LeaseResultMapper.forException(cause);
 		if (known != null) {
 			return LeaseResponses.of(known);
 		}

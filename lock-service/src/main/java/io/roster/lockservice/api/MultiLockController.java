@@ -1,7 +1,7 @@
 package io.roster.lockservice.api;
 
 import io.roster.locks.Claim;
-import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LeaseResultMapper;
 import io.roster.locks.api.MultiLease;
 import io.roster.locks.replica.ZooKeeperLocks;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,7 +27,7 @@ class MultiLockController implements MultiLockApi {
 
 	private final AsyncAnswers answers;
 
-	private final LeaseCalls calls;
+	private final LeaseCallHandler calls;
 
 	/**
 	 * Spring's proxy for the current request.
@@ -37,34 +37,34 @@ class MultiLockController implements MultiLockApi {
 	@Override
 	@PostMapping
 	public Object acquire(MultiAcquireBody body) {
-		return this.answers.answer(this.calls.acquireSeveral(body, Requester.of(this.http)));
+		return this.answers.respond(this.calls.acquireSeveral(body, Requester.of(this.http)));
 	}
 
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lease, @Nullable RenewBody body) {
-		return this.answers.answer(this.calls.renew(body, claim(lease)));
+		return this.answers.respond(this.calls.renew(body, createClaim(lease)));
 	}
 
 	@Override
 	@GetMapping("/{lease}")
 	public Object find(String lease) {
-		return this.answers.answer(this.locks.find(claim(lease)),
-				(result) -> LeaseResponses.of(MultiLease.ifSeveral(true, LeaseAnswers.found(result))));
+		return this.answers.respond(this.locks.find(createClaim(lease)),
+				(result) -> LeaseResponses.of(MultiLease.convertIfMultiLock(true, LeaseResultMapper.forFind(result))));
 	}
 
 	@Override
 	@DeleteMapping("/{lease}")
 	public Object release(String lease) {
-		return this.answers.answer(this.calls.release(claim(lease)));
+		return this.answers.respond(this.calls.release(createClaim(lease)));
 	}
 
 	/**
 	 * Creates a {@link Claim}, without a lock name, that identifies the lease and the
 	 * principal of the current request.
 	 */
-	private Claim claim(String lease) {
-		return Requester.of(this.http).claim(null, lease);
+	private Claim createClaim(String lease) {
+		return Requester.of(this.http).createClaim(null, lease);
 	}
 
 }

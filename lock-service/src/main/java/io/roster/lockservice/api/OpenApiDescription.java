@@ -7,7 +7,7 @@ import java.util.Map;
 import io.roster.http.openapi.OperationDefaults;
 import io.roster.http.openapi.RequiredRoles;
 import io.roster.locks.api.LockProblem;
-import io.roster.lockservice.problem.Problem;
+import io.roster.lockservice.problem.LockProblemType;
 import io.swagger.v3.oas.annotations.OpenAPIDefinition;
 import io.swagger.v3.oas.annotations.info.Info;
 import io.swagger.v3.oas.annotations.info.License;
@@ -35,7 +35,7 @@ class OpenApiDescription {
 
 	@Bean
 	OperationDefaults operationDefaults() {
-		ProblemDetail problem = new Problem(LockProblem.INVALID_REQUEST)
+		ProblemDetail problem = new LockProblemType(LockProblem.INVALID_REQUEST)
 			.because("wait is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '10'", "field", "wait");
 		problem.setInstance(URI.create("/api/v1/locks/invoice-42/leases"));
 		return new OperationDefaults(problem,

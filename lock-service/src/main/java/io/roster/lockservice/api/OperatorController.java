@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class OperatorController {
 
-	private static final int MOST_RECORDS = 1000;
+	private static final int MAX_RECORDS = 1000;
 
 	private static final String PAGE = """
 			{"records":[{"revision":"4294967311","at":"2026-11-22T03:00:00Z","change":"GRANTED","lock":"invoice-42",\
@@ -86,9 +86,8 @@ class OperatorController {
 			throw new InvalidRequestException("force",
 					"Removing a holder or waiter requires force=true. To release a lease, use /leases/{lease}.");
 		}
-		return this.answers.answer(
-				this.locks.forcePlace(lock, node, RevokeBody.check(reason), Requester.of(this.http).principal()),
-				LeaseResponses::forced);
+		return this.answers.respond(this.locks.forcePlace(lock, node, RevokeBody.requireReason(reason),
+				Requester.of(this.http).principal()), LeaseResponses::forced);
 	}
 
 	@Operation(summary = "Read the audit trail",
@@ -114,9 +113,9 @@ class OperatorController {
 							+ "are returned together, so there may be a few more.",
 					schema = @Schema(type = "integer", defaultValue = "100")) @RequestParam(
 							required = false) @Nullable String limit) {
-		long revision = RequestText.number("after", after, -1, -1, Long.MAX_VALUE);
-		int most = (int) RequestText.number("limit", limit, 100, 1, MOST_RECORDS);
-		return this.answers.answer(this.locks.audit(lock, revision, most), ResponseEntity::<Object>ok);
+		long revision = RequestText.parseNumber("after", after, -1, -1, Long.MAX_VALUE);
+		int maxResults = (int) RequestText.parseNumber("limit", limit, 100, 1, MAX_RECORDS);
+		return this.answers.respond(this.locks.audit(lock, revision, maxResults), ResponseEntity::<Object>ok);
 	}
 
 }

@@ -39,7 +39,7 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 	 * @param lock the name of the lock, or {@code null} for a call to
 	 * {@code /multi-locks}
 	 */
-	Claim claim(@Nullable String lock, String lease) {
+	Claim createClaim(@Nullable String lock, String lease) {
 		return new Claim(lock, LockNames.parseLease(lease), this.principal, this.type);
 	}
 
@@ -47,8 +47,8 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 	 * Returns the queue without the lease ids, node names and fencing tokens that this
 	 * requester is not allowed to use. Operators see everything.
 	 */
-	LockView see(LockView view) {
-		return view.seen(this::see);
+	LockView conceal(LockView view) {
+		return view.seen(this::conceal);
 	}
 
 	/**
@@ -56,7 +56,7 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 	 * this requester owns the entry or is an operator. A lease without a principal is
 	 * also concealed, because anyone who knows its id could use it.
 	 */
-	Place see(Place place) {
+	Place conceal(Place place) {
 		boolean own = this.principal != null && this.principal.equals(place.principal())
 				&& !Claim.isStranger(place.principalType(), this.type);
 		if (own || this.operator) {

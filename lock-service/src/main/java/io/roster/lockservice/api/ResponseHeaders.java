@@ -49,7 +49,8 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 	@Override
 	public void addInterceptors(InterceptorRegistry registry) {
 		registry.addInterceptor(this).addPathPatterns("/api/**");
-		registry.addInterceptor(new JsonAccepted()).addPathPatterns("/api/v1/locks/**", "/api/v1/multi-locks/**");
+		registry.addInterceptor(new AcceptHeaderInterceptor())
+			.addPathPatterns("/api/v1/locks/**", "/api/v1/multi-locks/**");
 	}
 
 	@Override
@@ -67,7 +68,7 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 	 * status 406 if it does not accept JSON. Spring MVC would only do so after the call
 	 * has already changed a lock.
 	 */
-	private static final class JsonAccepted implements HandlerInterceptor {
+	private static final class AcceptHeaderInterceptor implements HandlerInterceptor {
 
 		private static final List<MediaType> JSON = List.of(MediaType.APPLICATION_JSON,
 				new MediaType("application", "*+json"));
@@ -108,7 +109,7 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 		protected void writeInternal(Object value, ResolvableType type, HttpOutputMessage message,
 				@Nullable Map<String, Object> hints) throws IOException {
 			FastByteArrayOutputStream body = new FastByteArrayOutputStream();
-			super.writeInternal(value, type, new Buffered(body, message.getHeaders()), hints);
+			super.writeInternal(value, type, new BufferedOutputMessage(body, message.getHeaders()), hints);
 			message.getHeaders().setContentLength(body.size());
 			body.writeTo(message.getBody());
 		}
@@ -119,7 +120,7 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 	 * An output message that writes to a buffer. The components are named so that their
 	 * accessors implement {@link HttpOutputMessage}.
 	 */
-	private record Buffered(OutputStream getBody, HttpHeaders getHeaders) implements HttpOutputMessage {
+	private record BufferedOutputMessage(OutputStream getBody, HttpHeaders getHeaders) implements HttpOutputMessage {
 
 	}
 

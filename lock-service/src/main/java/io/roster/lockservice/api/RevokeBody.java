@@ -16,7 +16,7 @@ record RevokeBody(@Schema(description = "The reason. The holder receives it, and
 	/**
 	 * Returns the reason, rejecting a missing or blank value.
 	 */
-	static String check(@Nullable String reason) {
+	static String requireReason(@Nullable String reason) {
 		if (reason == null || reason.isBlank()) {
 			throw new InvalidRequestException("reason",
 					"A reason is needed: the holder receives it, and the audit trail records it.");

@@ -136,40 +136,40 @@ class StreamController {
 		 */
 		@Override
 		public Runnable subscribe(Consumer<StreamEvent> events) {
-			return this.locks.watch(this.lock, this.lastEventId, (event) -> events.accept(told(event)))::close;
+			return this.locks.watch(this.lock, this.lastEventId, (event) -> events.accept(toStreamEvent(event)))::close;
 		}
 
 		/**
 		 * Converts a queue event to a stream event, concealing the details that the
 		 * requester may not see.
 		 */
-		private StreamEvent told(QueueEvent event) {
+		private StreamEvent toStreamEvent(QueueEvent event) {
 			if (event instanceof QueueEvent.Snapshot snapshot) {
-				return told("snapshot", event, this.requester.see(snapshot.view()));
+				return toStreamEvent("snapshot", event, this.requester.conceal(snapshot.view()));
 			}
 			if (event instanceof QueueEvent.AllLocks all) {
-				return told("snapshot", event, all.locks());
+				return toStreamEvent("snapshot", event, all.locks());
 			}
 			if (event instanceof QueueEvent.Added added) {
-				return told("added", event, this.requester.see(added.place()));
+				return toStreamEvent("added", event, this.requester.conceal(added.place()));
 			}
 			if (event instanceof QueueEvent.Updated updated) {
-				return told("updated", event, this.requester.see(updated.place()));
+				return toStreamEvent("updated", event, this.requester.conceal(updated.place()));
 			}
-			return told("removed", event, this.requester.see(((QueueEvent.Removed) event).place()));
+			return toStreamEvent("removed", event, this.requester.conceal(((QueueEvent.Removed) event).place()));
 		}
 
 		/**
 		 * Creates a stream event whose id is the revision of the queue event.
 		 */
-		private static StreamEvent told(String name, QueueEvent event, Object data) {
+		private static StreamEvent toStreamEvent(String name, QueueEvent event, Object data) {
 			return new StreamEvent(name, event.revision(), () -> data);
 		}
 
 		@Override
 		public StreamEvent heartbeat() {
 			return new StreamEvent("heartbeat", null,
-					() -> new Heartbeat(!this.locks.available(), this.locks.age().toMillis()));
+					() -> new Heartbeat(!this.locks.isAvailable(), this.locks.age().toMillis()));
 		}
 
 		/**

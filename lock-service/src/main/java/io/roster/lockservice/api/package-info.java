@@ -10,8 +10,8 @@
  * <ol>
  * <li>{@code LeaseCallFilter} receives the {@code PUT}, or {@code CallConnection}
  * receives the same call over a WebSocket. {@code LeaseRoute} parses the method and the
- * path, and {@code LeaseCalls} passes the call to {@code ZooKeeperLocks.acquire}. A
- * request that the filter does not handle reaches {@code LeaseCalls} through
+ * path, and {@code LeaseCallHandler} passes the call to {@code ZooKeeperLocks.acquire}. A
+ * request that the filter does not handle reaches {@code LeaseCallHandler} through
  * {@code LeaseController}.</li>
  * <li>{@code ZooKeeperLocks} validates the request, and submits it to the
  * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} passes it to
@@ -32,7 +32,7 @@
  * the node to the {@code ReplicaState}, where the {@code LockQueue} determines the holder
  * of the lock. No rule matches the lease until the reply arrives. Then {@code grant}
  * chooses the answer, and {@code LeaseDriver} completes the future that was returned to
- * {@code LeaseCalls}.</li>
+ * {@code LeaseCallHandler}.</li>
  * <li>If the lock is not free, the steps depend on {@code wait} in the request. Without
  * {@code wait}, they are {@code refuseToWait}, {@code deleteRefused} and
  * {@code answerRefused}, and the client receives status 409.</li>

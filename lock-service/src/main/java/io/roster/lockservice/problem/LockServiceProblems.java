@@ -28,13 +28,13 @@ class LockServiceProblems implements ProblemCatalog {
 		for (LockProblem candidate : LockProblem.values()) {
 			// A 403 from Spring MVC or the web server has nothing to do with a lease.
 			if (candidate.status() == status && candidate != LockProblem.NOT_YOUR_LEASE) {
-				return new Problem(candidate);
+				return new LockProblemType(candidate);
 			}
 		}
 		if (status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
-			return new Problem(LockProblem.INTERNAL_ERROR);
+			return new LockProblemType(LockProblem.INTERNAL_ERROR);
 		}
-		return new Problem(LockProblem.REFUSED);
+		return new LockProblemType(LockProblem.REFUSED);
 	}
 
 	/**
@@ -44,10 +44,10 @@ class LockServiceProblems implements ProblemCatalog {
 	@Override
 	public ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
 		if (cause instanceof StreamConstraintsException) {
-			return new Problem(LockProblem.BODY_TOO_LARGE)
+			return new LockProblemType(LockProblem.BODY_TOO_LARGE)
 				.because("The body is larger than a request of this API ever needs to be.");
 		}
-		return new Problem(LockProblem.MALFORMED_JSON).because(fact);
+		return new LockProblemType(LockProblem.MALFORMED_JSON).because(fact);
 	}
 
 	/**
@@ -55,7 +55,7 @@ class LockServiceProblems implements ProblemCatalog {
 	 * object for a map, and a string for any other type.
 	 */
 	@Override
-	public String expected(@Nullable Class<?> type) {
+	public String describeExpectedType(@Nullable Class<?> type) {
 		if (type != null && Map.class.isAssignableFrom(type)) {
 			return ": expected an object with string values";
 		}

@@ -16,12 +16,12 @@ public final class ConnectedCalls {
 
 	private final Executor threads = new ClientThreads().workers();
 
-	private final Replica replica;
+	private final ReplicaEndpoint replica;
 
 	public ConnectedCalls(URI url, String key) {
 		HttpClient client = HttpClient.newBuilder().executor(this.threads).build();
-		this.replica = new Replica(url, client, new Replica.Context(client, this.threads, new BearerToken(() -> key),
-				TIMEOUT, System::nanoTime, (lease) -> {
+		this.replica = new ReplicaEndpoint(url, client, new ReplicaEndpoint.Context(client, this.threads,
+				new BearerToken(() -> key), TIMEOUT, System::nanoTime, (lease) -> {
 				}, () -> {
 				}));
 	}
@@ -32,7 +32,7 @@ public final class ConnectedCalls {
 	 */
 	public <T> CompletableFuture<T> send(String method, String path, String body,
 			BiFunction<Integer, String, T> answer) {
-		return this.replica.send(new Request(method, path, body, TIMEOUT), new Replicas.Caller())
+		return this.replica.send(new Request(method, path, body, TIMEOUT), new Replicas.ResponseFuture())
 			.thenApplyAsync((answered) -> answer.apply(answered.status(), answered.body().toString()), this.threads);
 	}
 

@@ -1,7 +1,7 @@
 package io.roster.lockservice.api;
 
 import io.roster.locks.FindResult;
-import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LeaseResultMapper;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.http.HttpHeaders;
@@ -15,7 +15,7 @@ class LeaseResponsesTests {
 
 	@Test
 	void aReplicaThatStopsDoesNotBlameTheEnsemble() {
-		ResponseEntity<Object> answer = LeaseResponses.of(LeaseAnswers.interrupted(new FindResult.Gone()));
+		ResponseEntity<Object> answer = LeaseResponses.of(LeaseResultMapper.forInterruptedWait(new FindResult.Gone()));
 		assertThat(answer.getStatusCode().value()).isEqualTo(503);
 		assertThat(answer.getHeaders().getFirst(HttpHeaders.RETRY_AFTER)).isEqualTo("1");
 		assertThat(answer.getBody()).isInstanceOfSatisfying(ProblemDetail.class,

@@ -43,7 +43,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class ConfigController {
 
-	private static final Duration BOUND = Duration.ofSeconds(2);
+	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
 	private final ConfigTree tree;
 
@@ -60,8 +60,8 @@ class ConfigController {
 	CompletableFuture<ResponseEntity<ApplicationsView>> applications(
 			@Parameter(description = "Also return the properties of this application.",
 					example = "bikesvc") @RequestParam(required = false) @Nullable String selected) {
-		String valid = (selected != null) ? PropertyKey.validApplication(selected) : null;
-		return caughtUp((isBehind) -> this.views.applications(valid, isBehind));
+		String valid = (selected != null) ? PropertyKey.requireValidApplication(selected) : null;
+		return respondAfterCatchUp((isBehind) -> this.views.applications(valid, isBehind));
 	}
 
 	@Operation(summary = "Get the configuration of an application",
@@ -69,8 +69,8 @@ class ConfigController {
 					+ "Its warnings name side effects, such as a stored list that hides the application's own list.")
 	@GetMapping("/{application}")
 	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
-		String valid = PropertyKey.validApplication(application);
-		return caughtUp((isBehind) -> this.views.application(valid, isBehind));
+		String valid = PropertyKey.requireValidApplication(application);
+		return respondAfterCatchUp((isBehind) -> this.views.application(valid, isBehind));
 	}
 
 	@Operation(summary = "List the versions of a property",
@@ -80,8 +80,8 @@ class ConfigController {
 	@GetMapping("/{application}/{key}/versions")
 	CompletableFuture<ResponseEntity<VersionsView>> versions(@PathVariable String application,
 			@PathVariable String key) {
-		PropertyKey valid = PropertyKey.valid(application, key);
-		return caughtUp((isBehind) -> this.tree.versions(valid, isBehind));
+		PropertyKey valid = PropertyKey.createValidated(application, key);
+		return respondAfterCatchUp((isBehind) -> this.tree.versions(valid, isBehind));
 	}
 
 	@Operation(summary = "Write a property",
@@ -94,11 +94,11 @@ class ConfigController {
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
 			HttpServletRequest request) {
-		PropertyKey valid = PropertyKey.valid(application, key);
-		Precondition condition = Precondition.of(ifMatch, ifNoneMatch);
-		String value = body.required();
+		PropertyKey valid = PropertyKey.createValidated(application, key);
+		Precondition condition = Precondition.fromHeaders(ifMatch, ifNoneMatch);
+		String value = body.requireValue();
 		List<Edit> edits = List.of(new Edit(valid, value, condition));
-		this.rules.require(edits);
+		this.rules.validate(edits);
 		this.rules.requireNoFile(valid, value);
 		Author author = Author.of(request, body.reason());
 		return this.writer.write(edits, author).thenApply((step) -> {
@@ -115,7 +115,8 @@ class ConfigController {
 	CompletableFuture<ResponseEntity<@Nullable Void>> delete(@PathVariable String application, @PathVariable String key,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
-		Edit deletion = new Edit(PropertyKey.valid(application, key), null, Precondition.of(ifMatch, null));
+		Edit deletion = new Edit(PropertyKey.createValidated(application, key), null,
+				Precondition.fromHeaders(ifMatch, null));
 		return this.writer.write(List.of(deletion), Author.of(request, reason))
 			.thenApply((written) -> ResponseEntity.noContent().build());
 	}
@@ -128,11 +129,13 @@ class ConfigController {
 	 * timed out. It needs this flag because the mirrors take longer to detect an
 	 * unresponsive ensemble
 	 */
-	private <T> CompletableFuture<ResponseEntity<T>> caughtUp(Function<Boolean, T> view) {
-		return this.tree.caughtUp().orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS).handleAsync((done, failure) -> {
-			boolean isBehind = failure != null;
-			return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.apply(isBehind));
-		}, this.threads::execute);
+	private <T> CompletableFuture<ResponseEntity<T>> respondAfterCatchUp(Function<Boolean, T> view) {
+		return this.tree.catchUp()
+			.orTimeout(CATCH_UP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+			.handleAsync((done, failure) -> {
+				boolean isBehind = failure != null;
+				return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.apply(isBehind));
+			}, this.threads::execute);
 	}
 
 }

@@ -19,11 +19,11 @@ record ConfigProperties(@DefaultValue("64KB") DataSize maxValueSize, @DefaultVal
 	 * The upper bound for the size of a value. Two such values, with their names and
 	 * other overhead, fit into one transaction.
 	 */
-	private static final DataSize MOST = DataSize.ofKilobytes(256);
+	private static final DataSize VALUE_SIZE_LIMIT = DataSize.ofKilobytes(256);
 
 	ConfigProperties {
-		Assert.isTrue(maxValueSize.toBytes() >= 1 && maxValueSize.compareTo(MOST) <= 0,
-				"roster.config.max-value-size must be from 1B to " + MOST + ", but is " + maxValueSize);
+		Assert.isTrue(maxValueSize.toBytes() >= 1 && maxValueSize.compareTo(VALUE_SIZE_LIMIT) <= 0,
+				"roster.config.max-value-size must be from 1B to " + VALUE_SIZE_LIMIT + ", but is " + maxValueSize);
 		Assert.isTrue(versions >= 1, "roster.config.versions must be at least 1, but is " + versions);
 	}
 

@@ -32,8 +32,8 @@ record ConfigRecord(@Nullable String by, @Nullable String reason, @Nullable Stri
 	 * Returns the ZooKeeper operation that appends this record to the history of the
 	 * property.
 	 */
-	Op creation(PropertyKey key, Znodes znodes) {
-		return znodes.creation(ConfigTree.recordsOf(key) + "/v", JsonMapper.shared().writeValueAsBytes(this),
+	Op toCreateOperation(PropertyKey key, Znodes znodes) {
+		return znodes.createOp(ConfigTree.historyPathOf(key) + "/v", JsonMapper.shared().writeValueAsBytes(this),
 				ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL);
 	}
 

@@ -44,7 +44,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ConfigTree {
 
-	static final String RECORDS = ZnodeRoots.CONFIG_HISTORY;
+	static final String HISTORY_ROOT = ZnodeRoots.CONFIG_HISTORY;
 
 	private final JsonMapper json;
 
@@ -55,7 +55,7 @@ public class ConfigTree {
 	ConfigTree(Coordination coordination, ZnodeRoots roots, JsonMapper json) {
 		this.json = json;
 		this.values = coordination.mirror(roots.config(), MirrorOptions.withData());
-		this.records = coordination.mirror(RECORDS, MirrorOptions.withData());
+		this.records = coordination.mirror(HISTORY_ROOT, MirrorOptions.withData());
 	}
 
 	/**
@@ -68,14 +68,14 @@ public class ConfigTree {
 	 */
 	public Subscription onChange(Consumer<String> listener) {
 		// A loaded mirror first delivers its current content, which is not a change.
-		AtomicBoolean stands = new AtomicBoolean(this.values.snapshot().loaded());
+		AtomicBoolean skipInitialEvent = new AtomicBoolean(this.values.snapshot().loaded());
 		AtomicLong revision = new AtomicLong();
-		Set<String> told = ConcurrentHashMap.newKeySet();
+		Set<String> notifiedApplications = ConcurrentHashMap.newKeySet();
 		return this.values.subscribe((event) -> {
 			if (revision.getAndSet(event.snapshot().revision()) != event.snapshot().revision()) {
-				told.clear();
+				notifiedApplications.clear();
 			}
-			if (stands.getAndSet(false)) {
+			if (skipInitialEvent.getAndSet(false)) {
 				return;
 			}
 			String prefix = root() + "/";
@@ -83,7 +83,7 @@ public class ConfigTree {
 				String path = change.node().path();
 				if (path.startsWith(prefix)) {
 					String application = path.substring(prefix.length()).split("/", -1)[0];
-					if (told.add(application)) {
+					if (notifiedApplications.add(application)) {
 						listener.accept(application);
 					}
 				}
@@ -104,9 +104,9 @@ public class ConfigTree {
 	 * delivers its watch events before any later reply on the same handle. If the
 	 * ensemble is unreachable, the mirrors keep their last known content.
 	 */
-	CompletableFuture<Void> caughtUp() {
+	CompletableFuture<Void> catchUp() {
 		return Znodes.inStepWith(this.values, this.records).sync().thenCompose((synced) -> {
-			synced.required();
+			synced.requireSuccess();
 			return CompletableFuture.allOf(this.values.caughtUp(), this.records.caughtUp());
 		});
 	}
@@ -114,8 +114,8 @@ public class ConfigTree {
 	/**
 	 * Returns the znodes of an application's properties, by property name.
 	 */
-	SortedMap<String, PropertyNodes> nodes(String application) {
-		return PropertyNodes.below(loaded(), pathOf(application));
+	SortedMap<String, PropertyNodes> getProperties(String application) {
+		return PropertyNodes.findBelow(requireLoadedValues(), pathOf(application));
 	}
 
 	/**
@@ -125,7 +125,7 @@ public class ConfigTree {
 	 * stale
 	 */
 	VersionsView versions(PropertyKey key, boolean isBehind) {
-		List<PropertyVersion> versions = versions(key, nodes(key.application()).get(key.key()));
+		List<PropertyVersion> versions = versions(key, getProperties(key.application()).get(key.key()));
 		if (versions.isEmpty()) {
 			throw Problem.NO_SUCH_PROPERTY.exception(key + " is not there.");
 		}
@@ -138,9 +138,9 @@ public class ConfigTree {
 	 * @param nodes the znodes of the property, or {@code null} if it does not exist
 	 */
 	private List<PropertyVersion> versions(PropertyKey key, @Nullable PropertyNodes nodes) {
-		List<PropertyVersion> versions = new ArrayList<>(recorded(key));
+		List<PropertyVersion> versions = new ArrayList<>(getRecordedVersions(key));
 		if (nodes != null) {
-			PropertyVersion current = found(nodes, versions);
+			PropertyVersion current = toCurrentVersion(nodes, versions);
 			versions.removeIf((version) -> version.version().equals(current.version()));
 			versions.add(current);
 		}
@@ -152,34 +152,36 @@ public class ConfigTree {
 	/**
 	 * Returns the changes of all properties after the given time, as far as their
 	 * versions are retained. Makes no request to ZooKeeper.
-	 * @param oldest the start of the period, exclusive
+	 * @param since the start of the period, exclusive
 	 * @return the changes in no particular order, or an empty list if the mirrors are not
 	 * loaded yet
 	 */
-	public List<ConfigChange> changesSince(Instant oldest) {
+	public List<ConfigChange> changesSince(Instant since) {
 		Map<PropertyKey, PropertyNodes> all = new HashMap<>();
 		Set<PropertyKey> changed = new HashSet<>();
-		Snapshot found = this.values.snapshot();
-		for (Node application : found.children(root())) {
-			PropertyNodes.below(found, application.path()).forEach((key, nodes) -> {
+		Snapshot valueSnapshot = this.values.snapshot();
+		for (Node application : valueSnapshot.children(root())) {
+			PropertyNodes.findBelow(valueSnapshot, application.path()).forEach((key, nodes) -> {
 				PropertyKey property = new PropertyKey(application.name(), key);
 				all.put(property, nodes);
-				if (isAfter(oldest, nodes.node())) {
+				if (isModifiedAfter(since, nodes.node())) {
 					changed.add(property);
 				}
 			});
 		}
-		Snapshot recorded = this.records.snapshot();
-		for (Node application : recorded.children(RECORDS)) {
-			for (Node key : recorded.children(application.path())) {
-				if (recorded.children(key.path()).stream().anyMatch((version) -> isAfter(oldest, version))) {
+		Snapshot historySnapshot = this.records.snapshot();
+		for (Node application : historySnapshot.children(HISTORY_ROOT)) {
+			for (Node key : historySnapshot.children(application.path())) {
+				if (historySnapshot.children(key.path())
+					.stream()
+					.anyMatch((version) -> isModifiedAfter(since, version))) {
 					changed.add(new PropertyKey(application.name(), ConfigZnodes.keyOf(key.name())));
 				}
 			}
 		}
 		List<ConfigChange> changes = new ArrayList<>();
-		if (found.loaded() && recorded.loaded()) {
-			changed.forEach((key) -> addChanges(key, versions(key, all.get(key)), oldest, changes));
+		if (valueSnapshot.loaded() && historySnapshot.loaded()) {
+			changed.forEach((key) -> addChanges(key, versions(key, all.get(key)), since, changes));
 		}
 		return changes;
 	}
@@ -188,9 +190,9 @@ public class ConfigTree {
 	 * Adds a change to the list for each version that was written after the given time.
 	 * @param versions the versions of the property, newest first
 	 */
-	private static void addChanges(PropertyKey key, List<PropertyVersion> versions, Instant oldest,
+	private static void addChanges(PropertyKey key, List<PropertyVersion> versions, Instant since,
 			List<ConfigChange> changes) {
-		for (int i = 0; i < versions.size() && versions.get(i).at().isAfter(oldest); i++) {
+		for (int i = 0; i < versions.size() && versions.get(i).at().isAfter(since); i++) {
 			PropertyVersion version = versions.get(i);
 			boolean hasPrevious = i + 1 < versions.size();
 			String previousValue = hasPrevious ? versions.get(i + 1).value() : null;
@@ -202,8 +204,8 @@ public class ConfigTree {
 	/**
 	 * Returns whether the znode was last modified after the given time.
 	 */
-	private static boolean isAfter(Instant oldest, Node node) {
-		return PropertyNodes.stat(node).getMtime() > oldest.toEpochMilli();
+	private static boolean isModifiedAfter(Instant since, Node node) {
+		return PropertyNodes.stat(node).getMtime() > since.toEpochMilli();
 	}
 
 	/**
@@ -217,7 +219,7 @@ public class ConfigTree {
 	 * Returns whether the given version of a property has a history record.
 	 */
 	boolean isRecorded(PropertyKey key, String version) {
-		return recorded(key).stream().anyMatch((each) -> each.version().equals(version));
+		return getRecordedVersions(key).stream().anyMatch((each) -> each.version().equals(version));
 	}
 
 	/**
@@ -225,7 +227,7 @@ public class ConfigTree {
 	 * deleted properties.
 	 */
 	Stream<PropertyKey> recordedKeys(String application) {
-		return records().children(RECORDS + "/" + application)
+		return records().children(HISTORY_ROOT + "/" + application)
 			.stream()
 			.map((node) -> new PropertyKey(application, ConfigZnodes.keyOf(node.name())));
 	}
@@ -235,21 +237,21 @@ public class ConfigTree {
 	 * none.
 	 */
 	@Nullable PropertyVersion lastRecorded(PropertyKey key) {
-		List<PropertyVersion> versions = recorded(key);
+		List<PropertyVersion> versions = getRecordedVersions(key);
 		return versions.isEmpty() ? null : versions.get(versions.size() - 1);
 	}
 
 	/**
 	 * Returns whether the mirrored values may be out of date.
 	 */
-	boolean stale() {
+	boolean isStale() {
 		return this.values.stale();
 	}
 
 	/**
 	 * Returns the time since the last contact with the ensemble, in milliseconds.
 	 */
-	long age() {
+	long ageMillis() {
 		return this.values.age().toMillis();
 	}
 
@@ -271,7 +273,7 @@ public class ConfigTree {
 	 * Returns a snapshot of the values. Throws an exception if the values or the history
 	 * records have not been loaded yet.
 	 */
-	Snapshot loaded() {
+	Snapshot requireLoadedValues() {
 		Snapshot snapshot = values();
 		Problem.requireLoaded(snapshot.loaded() && records().loaded(), this.values::refusal);
 		return snapshot;
@@ -281,16 +283,16 @@ public class ConfigTree {
 	 * Returns the current version of a property, with its author and reason if they are
 	 * recorded.
 	 */
-	PropertyVersion current(PropertyKey key, PropertyNodes nodes) {
-		return found(nodes, recorded(key));
+	PropertyVersion getCurrentVersion(PropertyKey key, PropertyNodes nodes) {
+		return toCurrentVersion(nodes, getRecordedVersions(key));
 	}
 
 	/**
 	 * Returns the version that the znodes currently store. The author and reason are
 	 * taken from the matching recorded version, if there is one.
 	 */
-	private static PropertyVersion found(PropertyNodes nodes, List<PropertyVersion> recorded) {
-		Instant writtenAt = Instant.ofEpochMilli(nodes.written());
+	private static PropertyVersion toCurrentVersion(PropertyNodes nodes, List<PropertyVersion> recorded) {
+		Instant writtenAt = Instant.ofEpochMilli(nodes.lastModifiedMillis());
 		for (PropertyVersion candidate : recorded) {
 			if (candidate.version().equals(nodes.version()) && candidate.by() != null) {
 				return new PropertyVersion(nodes.version(), nodes.value(), candidate.by(), candidate.reason(),
@@ -304,9 +306,9 @@ public class ConfigTree {
 	 * Returns the recorded versions of a property, oldest first. If a version has several
 	 * records, a record with an author is preferred.
 	 */
-	private List<PropertyVersion> recorded(PropertyKey key) {
+	private List<PropertyVersion> getRecordedVersions(PropertyKey key) {
 		Map<String, PropertyVersion> versions = new TreeMap<>(Comparator.comparingLong(Long::parseLong));
-		for (Node node : this.records.snapshot().children(recordsOf(key))) {
+		for (Node node : this.records.snapshot().children(historyPathOf(key))) {
 			PropertyVersion version = parse(node);
 			if (version != null) {
 				PropertyVersion existing = versions.get(version.version());
@@ -321,8 +323,8 @@ public class ConfigTree {
 	/**
 	 * Returns the path of the znode that contains the history records of a property.
 	 */
-	static String recordsOf(PropertyKey key) {
-		return RECORDS + "/" + key.application() + "/" + key.znodeName();
+	static String historyPathOf(PropertyKey key) {
+		return HISTORY_ROOT + "/" + key.application() + "/" + key.znodeName();
 	}
 
 	/**

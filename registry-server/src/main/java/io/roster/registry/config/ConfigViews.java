@@ -27,13 +27,13 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 public class ConfigViews {
 
-	private static final int MOST_REFUSED = 20;
+	private static final int MAX_LISTED_REFUSALS = 20;
 
 	/**
 	 * The maximum number of deleted properties to list that are known only from the
 	 * reports of instances.
 	 */
-	private static final int MOST_KEPT = 100;
+	private static final int MAX_KEPT_KEYS = 100;
 
 	private final ConfigTree tree;
 
@@ -49,15 +49,15 @@ public class ConfigViews {
 	 * stale
 	 */
 	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
-		Snapshot snapshot = this.tree.loaded();
+		Snapshot snapshot = this.tree.requireLoadedValues();
 		List<ApplicationsView.Application> applications = snapshot.children(this.tree.root())
 			.stream()
 			.map((node) -> new ApplicationsView.Application(node.name(),
-					PropertyNodes.below(snapshot, node.path()).size()))
+					PropertyNodes.findBelow(snapshot, node.path()).size()))
 			.filter((application) -> application.properties() > 0)
 			.toList();
-		boolean stale = isBehind || this.tree.stale();
-		long ageMs = this.tree.age();
+		boolean stale = isBehind || this.tree.isStale();
+		long ageMs = this.tree.ageMillis();
 		RefusalsView refusals = refusals();
 		ApplicationView selectedView = null;
 		if (selected != null) {
@@ -74,35 +74,39 @@ public class ConfigViews {
 	 * stale
 	 */
 	ApplicationView application(String application, boolean isBehind) {
-		String revision = Long.toString(this.tree.loaded().revision());
-		ContextUsage used = this.usage.of(application);
+		String revision = Long.toString(this.tree.requireLoadedValues().revision());
+		ContextUsage contextUsage = this.usage.forContext(application);
 		SortedMap<String, PropertyView> properties = new TreeMap<>();
-		this.tree.nodes(application).forEach((key, nodes) -> {
-			PropertyVersion current = this.tree.current(new PropertyKey(application, key), nodes);
+		this.tree.getProperties(application).forEach((key, nodes) -> {
+			PropertyVersion current = this.tree.getCurrentVersion(new PropertyKey(application, key), nodes);
 			long version = Long.parseLong(current.version());
 			properties.put(key, new PropertyView(nodes.value(), current.version(), current.by(), current.reason(),
-					current.at(), used.refusal(key, version), used.of(key, version)));
+					current.at(), contextUsage.findRefusal(key, version), contextUsage.getUsage(key, version)));
 		});
-		boolean stale = isBehind || this.tree.stale();
-		long ageMs = this.tree.age();
-		SortedMap<String, UsageView> deleted = deleted(application, properties.keySet(), used);
+		boolean stale = isBehind || this.tree.isStale();
+		long ageMs = this.tree.ageMillis();
+		SortedMap<String, UsageView> deleted = findDeletedProperties(application, properties.keySet(), contextUsage);
 		String similarName = null;
-		if (used.instances() == 0) {
-			similarName = this.usage.nearest(application);
+		if (contextUsage.countInstances() == 0) {
+			similarName = this.usage.findSimilarName(application);
 		}
-		return new ApplicationView(revision, stale, ageMs, application, properties, deleted, used.instances(),
-				similarName);
+		return new ApplicationView(revision, stale, ageMs, application, properties, deleted,
+				contextUsage.countInstances(), similarName);
 	}
 
 	/**
 	 * Returns the usage of deleted properties, by name. Includes the properties whose old
 	 * value an instance still keeps, and those that were deleted through Roster.
 	 */
-	private SortedMap<String, UsageView> deleted(String application, Set<String> stored, ContextUsage used) {
+	private SortedMap<String, UsageView> findDeletedProperties(String application, Set<String> stored,
+			ContextUsage contextUsage) {
 		SortedMap<String, UsageView> deleted = new TreeMap<>();
-		List<String> keptKeys = used.keptKeys().filter((key) -> !stored.contains(key)).limit(MOST_KEPT).toList();
+		List<String> keptKeys = contextUsage.keptKeys()
+			.filter((key) -> !stored.contains(key))
+			.limit(MAX_KEPT_KEYS)
+			.toList();
 		for (String key : keptKeys) {
-			deleted.put(key, used.of(key, 0));
+			deleted.put(key, contextUsage.getUsage(key, 0));
 		}
 		for (PropertyKey key : this.tree.recordedKeys(application).toList()) {
 			if (stored.contains(key.key())) {
@@ -111,7 +115,7 @@ public class ConfigViews {
 			PropertyVersion last = this.tree.lastRecorded(key);
 			// The version of a deletion is only known if Roster deleted the property.
 			if (last != null && last.value() == null && last.by() != null) {
-				deleted.put(key.key(), used.of(key.key(), Long.parseLong(last.version())));
+				deleted.put(key.key(), contextUsage.getUsage(key.key(), Long.parseLong(last.version())));
 			}
 		}
 		return deleted;
@@ -125,12 +129,12 @@ public class ConfigViews {
 	 */
 	public RefusalsView refusals() {
 		Snapshot snapshot = this.tree.values();
-		List<RefusedValue> all = snapshot.loaded() ? this.reports.refused() : List.of();
+		List<RefusedValue> all = snapshot.loaded() ? this.reports.findRefusedValues() : List.of();
 		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
 		List<RefusalsView.Refused> listed = new ArrayList<>();
-		for (RefusedValue value : all.subList(0, Math.min(all.size(), MOST_REFUSED))) {
+		for (RefusedValue value : all.subList(0, Math.min(all.size(), MAX_LISTED_REFUSALS))) {
 			Map<String, PropertyNodes> properties = stored.computeIfAbsent(this.tree.pathOf(value.application()),
-					(path) -> PropertyNodes.below(snapshot, path));
+					(path) -> PropertyNodes.findBelow(snapshot, path));
 			boolean isDeleted = !properties.containsKey(value.key());
 			listed.add(new RefusalsView.Refused(value.application(), value.key(), isDeleted, value.instances(),
 					value.reason()));

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.thread.Tasks;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.ProblemException;
@@ -33,10 +33,10 @@ class ConfigWriter {
 	/**
 	 * The maximum number of attempts when other writers modify the same values.
 	 */
-	private static final int TRIES = 5;
+	private static final int MAX_ATTEMPTS = 5;
 
-	private static final Set<Outcome> CHANGED_IN_BETWEEN = Set.of(Outcome.BAD_VERSION, Outcome.EXISTS, Outcome.NO_NODE,
-			Outcome.NOT_EMPTY);
+	private static final Set<RequestOutcome> CONFLICT_OUTCOMES = Set.of(RequestOutcome.BAD_VERSION,
+			RequestOutcome.EXISTS, RequestOutcome.NO_NODE, RequestOutcome.NOT_EMPTY);
 
 	private final Coordination coordination;
 
@@ -57,10 +57,10 @@ class ConfigWriter {
 	 */
 	CompletableFuture<StepView> write(List<Edit> edits, Author author) {
 		Znodes znodes = Znodes.of(this.coordination);
-		CompletableFuture<StepView> committed = commit(znodes, edits, author, TRIES)
-			.thenCompose((reply) -> written(znodes, reply));
-		CompletableFuture<StepView> finished = Tasks.bounded(committed)
-			.thenCompose((step) -> finish(znodes, edits).handle((done, failure) -> step));
+		CompletableFuture<StepView> committed = commit(znodes, edits, author, MAX_ATTEMPTS)
+			.thenCompose((reply) -> readCommittedVersion(znodes, reply));
+		CompletableFuture<StepView> finished = Tasks.withTimeout(committed)
+			.thenCompose((step) -> trimHistoryAndCatchUp(znodes, edits).handle((done, failure) -> step));
 		return Tasks.withCause(finished);
 	}
 
@@ -70,20 +70,20 @@ class ConfigWriter {
 	 * ignored, because the change is already committed, and the next change deletes any
 	 * leftover versions.
 	 */
-	private CompletableFuture<Void> finish(Znodes znodes, List<Edit> edits) {
+	private CompletableFuture<Void> trimHistoryAndCatchUp(Znodes znodes, List<Edit> edits) {
 		List<CompletableFuture<Void>> trims = new ArrayList<>();
 		for (Edit edit : edits) {
 			trims.add(this.oldVersions.trim(edit.key(), znodes));
 		}
 		CompletableFuture<Void> trimmed = CompletableFuture.allOf(trims.toArray(CompletableFuture<?>[]::new));
-		return Tasks.bounded(trimmed.exceptionally((failure) -> null).thenCompose((done) -> this.tree.caughtUp()));
+		return Tasks.withTimeout(trimmed.exceptionally((failure) -> null).thenCompose((done) -> this.tree.catchUp()));
 	}
 
 	/**
 	 * Validates the edits without changing any value. Throws the exception with which
 	 * {@link #write} would reject them.
 	 */
-	void check(List<Edit> edits, Author author) {
+	void validate(List<Edit> edits, Author author) {
 		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, edits).operations();
 	}
 
@@ -91,16 +91,16 @@ class ConfigWriter {
 	 * Catches up with ZooKeeper, and commits the edits in one transaction. Starts over
 	 * after a concurrent modification, up to the given number of attempts.
 	 */
-	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int tries) {
-		return this.tree.caughtUp()
+	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int attemptsLeft) {
+		return this.tree.catchUp()
 			.thenComposeAsync((done) -> new Transaction(this.tree, this.changes, znodes, author, edits).commit(),
 					this.threads::execute)
 			.thenCompose((reply) -> {
-				if (tries > 1 && CHANGED_IN_BETWEEN.contains(reply.outcome())) {
+				if (attemptsLeft > 1 && CONFLICT_OUTCOMES.contains(reply.outcome())) {
 					log.debug("Retrying after a concurrent change of the configuration", reply.failure());
-					return commit(znodes, edits, author, tries - 1);
+					return commit(znodes, edits, author, attemptsLeft - 1);
 				}
-				return CompletableFuture.completedFuture(reply.required());
+				return CompletableFuture.completedFuture(reply.requireSuccess());
 			});
 	}
 
@@ -108,7 +108,7 @@ class ConfigWriter {
 	 * Reads the last history record that the transaction created, to obtain the version
 	 * and time of the change.
 	 */
-	private static CompletableFuture<StepView> written(Znodes znodes, Reply reply) {
+	private static CompletableFuture<StepView> readCommittedVersion(Znodes znodes, Reply reply) {
 		String recordPath = reply.nodes().get(reply.nodes().size() - 1).path();
 		return znodes.read(recordPath).thenApply((read) -> {
 			Stat stat = PropertyNodes.stat(read.node());

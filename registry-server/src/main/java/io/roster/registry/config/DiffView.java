@@ -27,11 +27,11 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * only listed as a deletion if the file replaces it, for example with another
 	 * spelling or a shorter list.
 	 */
-	static DiffView of(String application, ConfigFile file, ConfigTree tree) {
+	static DiffView compare(String application, ConfigFile file, ConfigTree tree) {
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
 		file.profiles().forEach((name, values) -> {
 			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
-			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
+			Map<String, PropertyNodes> stored = tree.getProperties(PropertyKey.withProfile(application, profile));
 			Set<String> keys = new TreeSet<>(values.keySet());
 			Predicate<String> isReplaced = file.replacedBy(values.keySet());
 			for (String key : stored.keySet()) {
@@ -39,7 +39,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 					keys.add(key);
 				}
 			}
-			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
+			keys.forEach((key) -> diff.addLine(profile, key, stored.get(key), values.get(key)));
 		});
 		return diff;
 	}
@@ -48,7 +48,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * Compares a file with the stored values of all profiles, and lists every stored
 	 * property that the file lacks as a deletion.
 	 */
-	static DiffView pruning(String application, ConfigFile file, ConfigTree tree) {
+	static DiffView compareWithPruning(String application, ConfigFile file, ConfigTree tree) {
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
 		profiles.addAll(storedProfiles(application, tree));
@@ -56,10 +56,10 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 		for (String name : profiles) {
 			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
 			Map<String, String> values = file.profiles().getOrDefault(name, Map.of());
-			Map<String, PropertyNodes> stored = tree.nodes(PropertyKey.withProfile(application, profile));
+			Map<String, PropertyNodes> stored = tree.getProperties(PropertyKey.withProfile(application, profile));
 			Set<String> keys = new TreeSet<>(values.keySet());
 			keys.addAll(stored.keySet());
-			keys.forEach((key) -> diff.add(profile, key, stored.get(key), values.get(key)));
+			keys.forEach((key) -> diff.addLine(profile, key, stored.get(key), values.get(key)));
 		}
 		return diff;
 	}
@@ -68,7 +68,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * Returns the profiles for which a znode named {@code application,profile} exists.
 	 */
 	private static List<String> storedProfiles(String application, ConfigTree tree) {
-		return tree.loaded()
+		return tree.requireLoadedValues()
 			.children(tree.root())
 			.stream()
 			.map((node) -> node.name().split(",", -1))
@@ -86,7 +86,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * @param stored the znodes of the property, or {@code null} if it is new
 	 * @param value the value in the file, or {@code null} for a deletion
 	 */
-	private void add(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
+	private void addLine(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
 		String before = (stored != null) ? stored.value() : null;
 		String version = (stored != null) ? stored.version() : Precondition.NO_VERSION;
 		Line line = new Line(profile, key, before, value, version);
@@ -101,9 +101,10 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	/**
 	 * Converts the changes to edits without preconditions.
 	 */
-	List<Edit> edits(String application) {
+	List<Edit> toEdits(String application) {
 		return this.changes.stream()
-			.map((line) -> new Edit(PropertyKey.valid(PropertyKey.withProfile(application, line.profile()), line.key()),
+			.map((line) -> new Edit(
+					PropertyKey.createValidated(PropertyKey.withProfile(application, line.profile()), line.key()),
 					line.value(), new Precondition(null)))
 			.toList();
 	}

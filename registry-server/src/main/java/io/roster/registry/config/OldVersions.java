@@ -37,7 +37,7 @@ public class OldVersions {
 	 * The minimum age of a record before a missing value counts as deleted. A record can
 	 * reach this replica shortly before its value does.
 	 */
-	private static final Duration SETTLED = Duration.ofMinutes(1);
+	private static final Duration MIN_RECORD_AGE = Duration.ofMinutes(1);
 
 	private final Coordination coordination;
 
@@ -53,11 +53,11 @@ public class OldVersions {
 	 */
 	CompletableFuture<Void> trim(PropertyKey key, Znodes znodes) {
 		// A write adds up to two records, which the mirror may not contain yet.
-		if (this.tree.records().children(ConfigTree.recordsOf(key)).size() + 2 <= this.properties.versions()) {
+		if (this.tree.records().children(ConfigTree.historyPathOf(key)).size() + 2 <= this.properties.versions()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return znodes.list(ConfigTree.recordsOf(key)).thenCompose((listed) -> {
-			List<String> paths = listed.required().nodes().stream().map(Node::path).sorted().toList();
+		return znodes.list(ConfigTree.historyPathOf(key)).thenCompose((listed) -> {
+			List<String> paths = listed.requireSuccess().nodes().stream().map(Node::path).sorted().toList();
 			int surplus = Math.max(0, paths.size() - this.properties.versions());
 			List<CompletableFuture<Reply>> deletions = new ArrayList<>();
 			for (String path : paths.subList(0, surplus)) {
@@ -82,15 +82,15 @@ public class OldVersions {
 	 */
 	public CompletableFuture<Void> sweep(Instant now) {
 		Znodes znodes = Znodes.of(this.coordination);
-		return this.tree.caughtUp().thenRunAsync(() -> {
+		return this.tree.catchUp().thenRunAsync(() -> {
 			Snapshot records = this.tree.records();
-			for (Node application : records.children(ConfigTree.RECORDS)) {
-				Set<String> stored = this.tree.nodes(application.name()).keySet();
+			for (Node application : records.children(ConfigTree.HISTORY_ROOT)) {
+				Set<String> stored = this.tree.getProperties(application.name()).keySet();
 				Collection<Node> folders = records.children(application.path());
 				for (Node folder : folders) {
 					String key = ConfigZnodes.keyOf(folder.name());
 					if (!stored.contains(key)) {
-						sweep(new PropertyKey(application.name(), key), folder, records, now, znodes);
+						sweepDeletedProperty(new PropertyKey(application.name(), key), folder, records, now, znodes);
 					}
 				}
 				if (folders.isEmpty()) {
@@ -106,23 +106,24 @@ public class OldVersions {
 	 * that period.
 	 * @param folder the znode that contains the history records of the property
 	 */
-	private void sweep(PropertyKey key, Node folder, Snapshot records, Instant now, Znodes znodes) {
+	private void sweepDeletedProperty(PropertyKey key, Node folder, Snapshot records, Instant now, Znodes znodes) {
 		PropertyVersion last = this.tree.lastRecorded(key);
 		boolean isDeletion = last == null || last.value() == null;
 		Instant at = (last != null) ? last.at() : Instant.ofEpochMilli(PropertyNodes.stat(folder).getCtime());
-		Duration minimumAge = isDeletion ? KEPT_AFTER_DELETION : SETTLED;
+		Duration minimumAge = isDeletion ? KEPT_AFTER_DELETION : MIN_RECORD_AGE;
 		if (at.isAfter(now.minus(minimumAge))) {
 			return;
 		}
 		List<Op> operations = new ArrayList<>();
 		if (isDeletion) {
-			records.children(folder.path()).forEach((each) -> operations.add(Op.delete(each.path(), Znodes.ANY)));
-			operations.add(Op.delete(folder.path(), Znodes.ANY));
+			records.children(folder.path())
+				.forEach((each) -> operations.add(Op.delete(each.path(), Znodes.ANY_VERSION)));
+			operations.add(Op.delete(folder.path(), Znodes.ANY_VERSION));
 		}
 		else {
 			// Another program has deleted the property. The 30 days begin now.
 			operations.add(Op.setData(folder.path(), new byte[0], PropertyNodes.stat(folder).getVersion()));
-			operations.add(new ConfigRecord(null, null, null, null, null).creation(key, znodes));
+			operations.add(new ConfigRecord(null, null, null, null, null).toCreateOperation(key, znodes));
 		}
 		CompletableFuture<Reply> unused = znodes.commit(operations);
 	}

@@ -48,7 +48,7 @@ record Precondition(@Nullable String version) {
 	 * Parses the {@code If-Match} and {@code If-None-Match} headers. At most one of them
 	 * may be present, and {@code If-None-Match} must be {@code *}.
 	 */
-	static Precondition of(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
+	static Precondition fromHeaders(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
 		if (ifNoneMatch != null) {
 			if (ifMatch != null || !ifNoneMatch.strip().equals(ANY)) {
 				throw new InvalidRequestException("If-None-Match",
@@ -73,7 +73,7 @@ record Precondition(@Nullable String version) {
 	 * Returns whether the given version meets this precondition.
 	 * @param current the stored version, or {@code null} if the property does not exist
 	 */
-	boolean holds(@Nullable String current) {
+	boolean isMetBy(@Nullable String current) {
 		if (this.version == null) {
 			return true;
 		}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PropertyKey(String application, String key) {
 
-	private static final int LONGEST = 200;
+	private static final int MAX_NAME_LENGTH = 200;
 
 	/**
 	 * The syntax of an application name, which may contain letters of any script.
@@ -43,14 +43,14 @@ record PropertyKey(String application, String key) {
 	 * @throws InvalidRequestException if a name is too long, is malformed, or cannot be
 	 * stored
 	 */
-	static PropertyKey valid(String application, String key) {
-		if (key.length() > LONGEST || !KEY.matcher(key).matches() || UNSTORABLE.matcher(key).find()) {
+	static PropertyKey createValidated(String application, String key) {
+		if (key.length() > MAX_NAME_LENGTH || !KEY.matcher(key).matches() || UNSTORABLE.matcher(key).find()) {
 			throw new InvalidRequestException("key",
 					"key is the name of a property such as ride.price or cors[/**].origin, of up to 200 characters, "
 							+ "without emoji, invisible characters and " + ConfigZnodes.ESCAPED_SLASH + ", and not "
-							+ quoted(key) + ".");
+							+ quoteForMessage(key) + ".");
 		}
-		return new PropertyKey(validApplication(application), key);
+		return new PropertyKey(requireValidApplication(application), key);
 	}
 
 	/**
@@ -63,11 +63,11 @@ record PropertyKey(String application, String key) {
 	/**
 	 * Returns the application name, rejecting a name that is too long or malformed.
 	 */
-	static String validApplication(String application) {
-		if (application.length() > LONGEST || !APPLICATION.matcher(application).matches()) {
+	static String requireValidApplication(String application) {
+		if (application.length() > MAX_NAME_LENGTH || !APPLICATION.matcher(application).matches()) {
 			throw new InvalidRequestException("application",
 					"application is a name such as bikesvc or bikesvc,dev, of up to 200 letters, digits, '.', '-', '_' "
-							+ "and ',', and not " + quoted(application) + ".");
+							+ "and ',', and not " + quoteForMessage(application) + ".");
 		}
 		return application;
 	}
@@ -84,18 +84,18 @@ record PropertyKey(String application, String key) {
 		}
 		if (application.contains(",") || profile.contains(",")) {
 			throw new InvalidRequestException("profile",
-					"Values for the profile " + quoted(profile) + " do not belong to " + application
+					"Values for the profile " + quoteForMessage(profile) + " do not belong to " + application
 							+ ". Name the application without a profile, and one profile for a value.");
 		}
-		return validApplication(application + "," + profile);
+		return requireValidApplication(application + "," + profile);
 	}
 
 	/**
 	 * Quotes a name for an error message, or describes it by its length if it is too
 	 * long.
 	 */
-	private static String quoted(String text) {
-		if (text.length() > LONGEST) {
+	private static String quoteForMessage(String text) {
+		if (text.length() > MAX_NAME_LENGTH) {
 			return "one of " + text.length() + " characters";
 		}
 		return "'" + text + "'";

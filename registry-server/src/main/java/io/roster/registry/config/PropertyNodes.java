@@ -21,15 +21,15 @@ import org.apache.zookeeper.data.Stat;
  *
  * @param node the znode with the effective value, where {@code pay.limit} takes
  * precedence over {@code pay/limit}
- * @param twins the other znodes that map to the same property
+ * @param duplicates the other znodes that map to the same property
  */
-record PropertyNodes(Node node, List<Node> twins) {
+record PropertyNodes(Node node, List<Node> duplicates) {
 
 	/**
 	 * Returns the properties below the znode of an application, by name.
 	 * @param context the path of the application's znode
 	 */
-	static SortedMap<String, PropertyNodes> below(Snapshot snapshot, String context) {
+	static SortedMap<String, PropertyNodes> findBelow(Snapshot snapshot, String context) {
 		SortedMap<String, PropertyNodes> properties = new TreeMap<>();
 		collect(snapshot, context, context.length() + 1, properties);
 		return properties;
@@ -37,39 +37,40 @@ record PropertyNodes(Node node, List<Node> twins) {
 
 	/**
 	 * Recursively adds the properties below the path to the map.
-	 * @param prefix the number of characters in a znode's path that precede the property
-	 * name
+	 * @param prefixLength the number of characters in a znode's path that precede the
+	 * property name
 	 */
-	private static void collect(Snapshot snapshot, String path, int prefix, Map<String, PropertyNodes> properties) {
+	private static void collect(Snapshot snapshot, String path, int prefixLength,
+			Map<String, PropertyNodes> properties) {
 		for (Node node : snapshot.children(path)) {
 			if (hasData(node) || snapshot.children(node.path()).isEmpty()) {
-				String key = ConfigZnodes.keyOf(node.path().substring(prefix));
+				String key = ConfigZnodes.keyOf(node.path().substring(prefixLength));
 				PropertyNodes existing = properties.get(key);
 				if (existing == null) {
 					properties.put(key, new PropertyNodes(node, List.of()));
 				}
 				else {
-					boolean existingIsDirectChild = existing.node.path().indexOf('/', prefix) < 0;
-					properties.put(key, existing.with(node, existingIsDirectChild));
+					boolean existingIsDirectChild = existing.node.path().indexOf('/', prefixLength) < 0;
+					properties.put(key, existing.withDuplicate(node, existingIsDirectChild));
 				}
 			}
-			collect(snapshot, node.path(), prefix, properties);
+			collect(snapshot, node.path(), prefixLength, properties);
 		}
 	}
 
 	/**
 	 * Returns a copy that includes another znode of the same property.
-	 * @param staysFirst {@code true} if the current znode keeps providing the value,
+	 * @param keepCurrent {@code true} if the current znode keeps providing the value,
 	 * {@code false} if the other znode takes over
 	 */
-	private PropertyNodes with(Node other, boolean staysFirst) {
-		List<Node> more = new ArrayList<>(this.twins);
-		if (staysFirst) {
-			more.add(other);
-			return new PropertyNodes(this.node, more);
+	private PropertyNodes withDuplicate(Node other, boolean keepCurrent) {
+		List<Node> allDuplicates = new ArrayList<>(this.duplicates);
+		if (keepCurrent) {
+			allDuplicates.add(other);
+			return new PropertyNodes(this.node, allDuplicates);
 		}
-		more.add(this.node);
-		return new PropertyNodes(other, more);
+		allDuplicates.add(this.node);
+		return new PropertyNodes(other, allDuplicates);
 	}
 
 	static boolean hasData(Node node) {
@@ -102,7 +103,7 @@ record PropertyNodes(Node node, List<Node> twins) {
 	/**
 	 * Returns the time when the value was written, in milliseconds since the epoch.
 	 */
-	long written() {
+	long lastModifiedMillis() {
 		return stat(this.node).getMtime();
 	}
 

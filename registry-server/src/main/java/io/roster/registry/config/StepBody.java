@@ -21,7 +21,7 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 	 * @throws InvalidRequestException if there are no changes, a change is invalid, or a
 	 * property occurs twice
 	 */
-	List<Edit> edits(String application) {
+	List<Edit> toEdits(String application) {
 		if (this.changes == null || this.changes.isEmpty()) {
 			throw new InvalidRequestException("changes", "changes is a list of at least one change.");
 		}
@@ -32,7 +32,8 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 			if (item == null || item.key() == null || !hasEitherValueOrDelete(item)) {
 				throw new InvalidRequestException(field, field + " needs a key, and either a value or delete: true.");
 			}
-			PropertyKey key = PropertyKey.valid(PropertyKey.withProfile(application, item.profile()), item.key());
+			PropertyKey key = PropertyKey.createValidated(PropertyKey.withProfile(application, item.profile()),
+					item.key());
 			if (!keys.add(key)) {
 				throw new InvalidRequestException(field, key + " is changed twice. Name each property once.");
 			}

@@ -42,9 +42,9 @@ class StepController {
 	@PostMapping
 	CompletableFuture<StepView> changeProperties(@PathVariable String application, @RequestBody StepBody body,
 			HttpServletRequest request) {
-		List<Edit> edits = body.edits(PropertyKey.validApplication(application));
+		List<Edit> edits = body.toEdits(PropertyKey.requireValidApplication(application));
 		Author author = Author.of(request, body.reason());
-		this.rules.require(edits);
+		this.rules.validate(edits);
 		return this.writer.write(edits, author);
 	}
 
@@ -52,9 +52,10 @@ class StepController {
 	@PostMapping("/file/diff")
 	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body,
 			HttpServletRequest request) {
-		String valid = PropertyKey.validApplication(application);
+		String valid = PropertyKey.requireValidApplication(application);
 		ConfigFile file = body.read();
-		return checked(valid, () -> DiffView.of(valid, file, this.tree).withWarnings(file.warnings(valid)), request);
+		return compareAndValidate(valid,
+				() -> DiffView.compare(valid, file, this.tree).withWarnings(file.warnings(valid)), request);
 	}
 
 	@Operation(summary = "List what the files of an application would change",
@@ -63,28 +64,30 @@ class StepController {
 	@PostMapping("/files/diff")
 	CompletableFuture<DiffView> compareFiles(@PathVariable String application, @RequestBody FilesBody body,
 			HttpServletRequest request) {
-		String valid = PropertyKey.validApplication(application);
+		String valid = PropertyKey.requireValidApplication(application);
 		RepositoryFiles files = body.read(valid);
 		ConfigFile values = files.values();
 		List<String> warnings = files.warnings();
 		if (Boolean.TRUE.equals(body.prune())) {
-			return checked(valid, () -> DiffView.pruning(valid, values, this.tree).withWarnings(warnings), request);
+			return compareAndValidate(valid,
+					() -> DiffView.compareWithPruning(valid, values, this.tree).withWarnings(warnings), request);
 		}
-		return checked(valid, () -> DiffView.of(valid, values, this.tree).withWarnings(warnings), request);
+		return compareAndValidate(valid, () -> DiffView.compare(valid, values, this.tree).withWarnings(warnings),
+				request);
 	}
 
 	/**
 	 * Catches up with ZooKeeper, and then runs the comparison. The returned future fails
 	 * if the resulting changes would be rejected. No value is written.
 	 */
-	private CompletableFuture<DiffView> checked(String application, Supplier<DiffView> comparison,
+	private CompletableFuture<DiffView> compareAndValidate(String application, Supplier<DiffView> comparison,
 			HttpServletRequest request) {
 		Author author = Author.of(request, null);
-		return Tasks.bounded(this.tree.caughtUp().thenApplyAsync((done) -> {
+		return Tasks.withTimeout(this.tree.catchUp().thenApplyAsync((done) -> {
 			DiffView diff = comparison.get();
-			List<Edit> edits = diff.edits(application);
-			this.rules.require(edits);
-			this.writer.check(edits, author);
+			List<Edit> edits = diff.toEdits(application);
+			this.rules.validate(edits);
+			this.writer.validate(edits, author);
 			return diff;
 		}, this.threads::execute));
 	}

@@ -15,7 +15,7 @@ import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import org.apache.jute.BinaryOutputArchive;
@@ -35,12 +35,12 @@ final class Transaction {
 	 * ZooKeeper's default for {@code jute.maxbuffer} in bytes, less the overhead of a
 	 * request.
 	 */
-	private static final int MAX_REQUEST = 0xfffff - 1024;
+	private static final int MAX_REQUEST_BYTES = 0xfffff - 1024;
 
 	/**
 	 * The number of bytes that a chroot is assumed to add to each path.
 	 */
-	private static final int CHROOT = 64;
+	private static final int CHROOT_BYTES = 64;
 
 	private final ConfigTree tree;
 
@@ -75,7 +75,7 @@ final class Transaction {
 		this.changes = changes;
 		this.znodes = znodes;
 		this.author = author;
-		this.snapshot = tree.loaded();
+		this.snapshot = tree.requireLoadedValues();
 		this.values = new ValueOperations(this.snapshot, znodes);
 		edits.forEach(this::add);
 	}
@@ -87,10 +87,11 @@ final class Transaction {
 	private void add(Edit edit) {
 		PropertyKey key = edit.key();
 		String context = this.tree.pathOf(key.application());
-		PropertyNodes before = this.stored.computeIfAbsent(context, (path) -> PropertyNodes.below(this.snapshot, path))
+		PropertyNodes before = this.stored
+			.computeIfAbsent(context, (path) -> PropertyNodes.findBelow(this.snapshot, path))
 			.get(key.key());
 		String currentVersion = (before != null) ? before.version() : null;
-		require(edit, currentVersion);
+		checkPrecondition(edit, currentVersion);
 		String path;
 		if (before != null) {
 			path = before.node().path();
@@ -102,7 +103,7 @@ final class Transaction {
 			this.values.write(path, edit.value());
 		}
 		if (before != null) {
-			before.twins().forEach((twin) -> this.values.clear(twin, context));
+			before.duplicates().forEach((duplicate) -> this.values.clear(duplicate, context));
 			if (edit.value() == null) {
 				this.values.clear(before.node(), context);
 			}
@@ -116,8 +117,8 @@ final class Transaction {
 	 * deletes a property that does not exist.
 	 * @param version the stored version, or {@code null} if the property does not exist
 	 */
-	private static void require(Edit edit, @Nullable String version) {
-		if (!edit.condition().holds(version)) {
+	private static void checkPrecondition(Edit edit, @Nullable String version) {
+		if (!edit.condition().isMetBy(version)) {
 			if (version == null) {
 				throw Problem.CONFIG_CHANGED.exception(edit.key() + " is not there.");
 			}
@@ -134,20 +135,21 @@ final class Transaction {
 	 */
 	private void addRecords(Edit edit, String path, @Nullable PropertyNodes before) {
 		PropertyKey key = edit.key();
-		String folder = ConfigTree.recordsOf(key);
+		String folder = ConfigTree.historyPathOf(key);
 		this.parents.put(folder.substring(0, folder.lastIndexOf('/')), ZnodeGrant.READABLE);
 		if (this.tree.records().node(folder).isEmpty()) {
-			this.records.add(this.znodes.creation(folder, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT));
+			this.records.add(this.znodes.createOp(folder, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT));
 		}
 		if (before != null && !this.tree.isRecorded(key, before.version())) {
-			this.records.add(new ConfigRecord(null, null, before.value(), before.version(), before.written())
-				.creation(key, this.znodes));
+			this.records.add(new ConfigRecord(null, null, before.value(), before.version(), before.lastModifiedMillis())
+				.toCreateOperation(key, this.znodes));
 		}
 		String previousValue = (before != null) ? before.value() : null;
-		Change change = Change.ofProperty(path, key.application(), key.key(), previousValue, edit.value(), this.author);
+		ChangeLogEntry change = ChangeLogEntry.ofProperty(path, key.application(), key.key(), previousValue,
+				edit.value(), this.author);
 		this.records.add(this.changes.toOperation(change));
 		this.records.add(new ConfigRecord(this.author.by(), this.author.reason(), edit.value(), null, null)
-			.creation(key, this.znodes));
+			.toCreateOperation(key, this.znodes));
 	}
 
 	/**
@@ -165,11 +167,11 @@ final class Transaction {
 	List<Op> operations() {
 		List<Op> operations = new ArrayList<>(this.values.operations());
 		operations.addAll(this.records);
-		int size = size(operations);
-		if (size > MAX_REQUEST) {
+		int size = estimateSize(operations);
+		if (size > MAX_REQUEST_BYTES) {
 			throw Problem.TOO_LARGE_FOR_ZOOKEEPER.exception(
 					"With their history, the changes have %d KB, and one transaction takes %d KB. Make several smaller steps."
-						.formatted(size / 1024, MAX_REQUEST / 1024));
+						.formatted(size / 1024, MAX_REQUEST_BYTES / 1024));
 		}
 		return operations;
 	}
@@ -178,10 +180,10 @@ final class Transaction {
 	 * Returns the serialized size of the operations in bytes, including an allowance for
 	 * a chroot.
 	 */
-	private static int size(List<Op> operations) {
+	private static int estimateSize(List<Op> operations) {
 		try (DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream())) {
 			new MultiOperationRecord(operations).serialize(new BinaryOutputArchive(counter), "request");
-			return counter.size() + CHROOT * operations.size();
+			return counter.size() + CHROOT_BYTES * operations.size();
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -17,7 +17,7 @@ record ValueBody(
 	/**
 	 * Returns the value, rejecting the request if the value is missing.
 	 */
-	String required() {
+	String requireValue() {
 		if (this.value == null) {
 			throw new InvalidRequestException("value", "value is missing; use DELETE to remove a property.");
 		}

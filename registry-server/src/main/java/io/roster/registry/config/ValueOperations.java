@@ -35,12 +35,12 @@ final class ValueOperations {
 	/**
 	 * The values to write, by path.
 	 */
-	private final Map<String, String> written = new LinkedHashMap<>();
+	private final Map<String, String> valuesToWrite = new LinkedHashMap<>();
 
 	/**
 	 * The paths of the znodes whose values are to be removed.
 	 */
-	private final Set<String> cleared = new HashSet<>();
+	private final Set<String> pathsToClear = new HashSet<>();
 
 	/**
 	 * The cleared znodes and their ancestors by path, with children ordered before their
@@ -52,7 +52,7 @@ final class ValueOperations {
 	 * Registers a value to be written to the given path.
 	 */
 	void write(String path, String value) {
-		this.written.put(path, value);
+		this.valuesToWrite.put(path, value);
 	}
 
 	/**
@@ -61,7 +61,7 @@ final class ValueOperations {
 	 * @param context the path of the application's znode, which is never deleted
 	 */
 	void clear(Node node, String context) {
-		this.cleared.add(node.path());
+		this.pathsToClear.add(node.path());
 		for (String path = node.path(); !path.equals(context); path = path.substring(0, path.lastIndexOf('/'))) {
 			this.snapshot.node(path).ifPresent((each) -> this.removable.put(each.path(), each));
 		}
@@ -74,12 +74,12 @@ final class ValueOperations {
 		List<Op> operations = new ArrayList<>();
 		Set<String> deleted = new HashSet<>();
 		this.removable.forEach((path, node) -> {
-			boolean keepsValue = PropertyNodes.hasData(node) && !this.cleared.contains(path);
-			if (!keepsValue && !this.written.containsKey(path)) {
-				remove(node, deleted, operations);
+			boolean keepsValue = PropertyNodes.hasData(node) && !this.pathsToClear.contains(path);
+			if (!keepsValue && !this.valuesToWrite.containsKey(path)) {
+				addRemoval(node, deleted, operations);
 			}
 		});
-		this.written.forEach((path, value) -> operations.add(put(path, value, deleted)));
+		this.valuesToWrite.forEach((path, value) -> operations.add(createWriteOperation(path, value, deleted)));
 		return operations;
 	}
 
@@ -88,8 +88,8 @@ final class ValueOperations {
 	 * If the znode still has children, only empties its data, and makes the transaction
 	 * check that a child still exists.
 	 */
-	private void remove(Node node, Set<String> deleted, List<Op> operations) {
-		List<Node> children = without(deleted, this.snapshot.children(node.path()));
+	private void addRemoval(Node node, Set<String> deleted, List<Op> operations) {
+		List<Node> children = excludeDeleted(deleted, this.snapshot.children(node.path()));
 		int version = PropertyNodes.stat(node).getVersion();
 		if (children.isEmpty()) {
 			operations.add(Op.delete(node.path(), version));
@@ -98,7 +98,7 @@ final class ValueOperations {
 		}
 		// Without this check, two concurrent deletions could each keep the parent for the
 		// other's child, and leave it empty.
-		operations.add(Op.check(children.get(0).path(), Znodes.ANY));
+		operations.add(Op.check(children.get(0).path(), Znodes.ANY_VERSION));
 		if (PropertyNodes.hasData(node)) {
 			operations.add(Op.setData(node.path(), new byte[0], version));
 		}
@@ -109,8 +109,8 @@ final class ValueOperations {
 	 * @throws InvalidRequestException if the value is empty and the znode keeps children,
 	 * because applications would not see such a value
 	 */
-	private Op put(String path, String value, Set<String> deleted) {
-		if (value.isEmpty() && !without(deleted, this.snapshot.children(path)).isEmpty()) {
+	private Op createWriteOperation(String path, String value, Set<String> deleted) {
+		if (value.isEmpty() && !excludeDeleted(deleted, this.snapshot.children(path)).isEmpty()) {
 			throw new InvalidRequestException("value",
 					"The znode %s has children, so applications would not see an empty value.".formatted(path));
 		}
@@ -119,10 +119,10 @@ final class ValueOperations {
 		if (existing != null) {
 			return Op.setData(path, data, PropertyNodes.stat(existing).getVersion());
 		}
-		return this.znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
+		return this.znodes.createOp(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 	}
 
-	private static List<Node> without(Set<String> deleted, Collection<Node> nodes) {
+	private static List<Node> excludeDeleted(Set<String> deleted, Collection<Node> nodes) {
 		return nodes.stream().filter((node) -> !deleted.contains(node.path())).toList();
 	}
 

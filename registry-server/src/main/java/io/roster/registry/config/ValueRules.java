@@ -36,13 +36,13 @@ class ValueRules {
 	/**
 	 * The pattern of a line that starts a new entry in a YAML or properties file.
 	 */
-	private static final Pattern ENTRY = Pattern.compile("[\\w.\\[\\]'\"-]+\\s*(?::(?:\\s.*)?|=.*)");
+	private static final Pattern ENTRY_LINE = Pattern.compile("[\\w.\\[\\]'\"-]+\\s*(?::(?:\\s.*)?|=.*)");
 
 	/**
 	 * The pattern of the other lines in such a file: indented or empty lines, comments,
 	 * list items and document separators.
 	 */
-	private static final Pattern BETWEEN = Pattern.compile("\\s.*|#.*|-(?:\\s.*|--)?|");
+	private static final Pattern NON_ENTRY_LINE = Pattern.compile("\\s.*|#.*|-(?:\\s.*|--)?|");
 
 	private final ConfigTree tree;
 
@@ -59,13 +59,13 @@ class ValueRules {
 	 * @param edits all writes and deletions of the transaction
 	 * @throws InvalidRequestException if applications could not bind a value
 	 */
-	void require(List<Edit> edits) {
-		Map<String, Map<String, String>> known = new HashMap<>();
+	void validate(List<Edit> edits) {
+		Map<String, Map<String, String>> knownValues = new HashMap<>();
 		for (Edit edit : edits) {
 			if (edit.value() != null) {
-				Map<String, String> visibleValues = known.computeIfAbsent(edit.key().application(),
-						(application) -> known(application, edits));
-				require(edit.key(), edit.value(), visibleValues);
+				Map<String, String> visibleValues = knownValues.computeIfAbsent(edit.key().application(),
+						(application) -> getValuesAfterEdits(application, edits));
+				validate(edit.key(), edit.value(), visibleValues);
 			}
 		}
 	}
@@ -76,7 +76,7 @@ class ValueRules {
 	 * client has already split the file, so such a value is intentional.
 	 */
 	void requireNoFile(PropertyKey key, String value) {
-		if (isFile(value)) {
+		if (looksLikeFile(value)) {
 			throw new InvalidRequestException("value",
 					"The value is a whole YAML or properties file. Use 'roster config import', or write each property "
 							+ "by itself, such as ride.price. To write the text as one value all the same, "
@@ -87,22 +87,22 @@ class ValueRules {
 	/**
 	 * Rejects a value that is too large, is encrypted but cannot be decrypted, or has
 	 * placeholders that lead back to its own property.
-	 * @param known the values against which placeholders are resolved
+	 * @param knownValues the values against which placeholders are resolved
 	 */
-	private void require(PropertyKey key, String value, Map<String, String> known) {
+	private void validate(PropertyKey key, String value, Map<String, String> knownValues) {
 		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
-		long most = this.properties.maxValueSize().toBytes();
-		if (bytes > most) {
+		long maxBytes = this.properties.maxValueSize().toBytes();
+		if (bytes > maxBytes) {
 			throw new InvalidRequestException("value",
 					"The value of '%s' has %d bytes, and roster.config.max-value-size is %d.".formatted(key.key(),
-							bytes, most));
+							bytes, maxBytes));
 		}
-		if (value.startsWith(CIPHER) && !isReadable(value.substring(CIPHER.length()))) {
+		if (value.startsWith(CIPHER) && !canDecrypt(value.substring(CIPHER.length()))) {
 			throw new InvalidRequestException("value", "The value of '" + key.key()
 					+ "' begins with {cipher}, and registry-server cannot decrypt it. An application that cannot "
 					+ "decrypt one value binds no change at all. Set encrypt.key to the key of your applications.");
 		}
-		if (reaches(key.key(), value, known)) {
+		if (refersTo(key.key(), value, knownValues)) {
 			throw new InvalidRequestException("value",
 					"The placeholders of the value lead back to '" + key.key() + "' itself, and cannot be resolved.");
 		}
@@ -111,7 +111,7 @@ class ValueRules {
 	/**
 	 * Returns whether this server can decrypt the text.
 	 */
-	private boolean isReadable(String encrypted) {
+	private boolean canDecrypt(String encrypted) {
 		TextEncryptor decryptor = this.encryptor.getIfAvailable();
 		try {
 			return decryptor != null && decryptor.decrypt(encrypted) != null;
@@ -125,16 +125,16 @@ class ValueRules {
 	 * Returns whether the value looks like a YAML or properties file. JSON, and text
 	 * without a line break, never count as a file.
 	 */
-	private static boolean isFile(String value) {
+	private static boolean looksLikeFile(String value) {
 		if (value.indexOf('\n') < 0) {
 			return false;
 		}
 		boolean hasEntry = false;
 		for (String line : value.lines().toList()) {
-			if (ENTRY.matcher(line).matches()) {
+			if (ENTRY_LINE.matcher(line).matches()) {
 				hasEntry = true;
 			}
-			else if (!BETWEEN.matcher(line).matches()) {
+			else if (!NON_ENTRY_LINE.matcher(line).matches()) {
 				return false;
 			}
 		}
@@ -145,11 +145,11 @@ class ValueRules {
 	 * Returns the values that an application will see after the edits, by property name.
 	 * Its own values override those that all applications share.
 	 */
-	private Map<String, String> known(String application, List<Edit> edits) {
-		Map<String, String> known = new HashMap<>();
+	private Map<String, String> getValuesAfterEdits(String application, List<Edit> edits) {
+		Map<String, String> knownValues = new HashMap<>();
 		for (String context : List.of("application", application.split(",", 2)[0], application)) {
 			Map<String, String> values = new HashMap<>();
-			this.tree.nodes(context).forEach((name, nodes) -> values.put(name, nodes.value()));
+			this.tree.getProperties(context).forEach((name, nodes) -> values.put(name, nodes.value()));
 			for (Edit edit : edits) {
 				if (!edit.key().application().equals(context)) {
 					continue;
@@ -161,16 +161,16 @@ class ValueRules {
 					values.remove(edit.key().key());
 				}
 			}
-			known.putAll(values);
+			knownValues.putAll(values);
 		}
-		return known;
+		return knownValues;
 	}
 
 	/**
 	 * Returns whether the placeholders in the value refer to the given key, directly or
 	 * through other values.
 	 */
-	private static boolean reaches(String key, String value, Map<String, String> known) {
+	private static boolean refersTo(String key, String value, Map<String, String> knownValues) {
 		Set<String> seen = new HashSet<>();
 		Deque<String> texts = new ArrayDeque<>(List.of(value));
 		while (!texts.isEmpty() && !seen.contains(key)) {
@@ -178,7 +178,7 @@ class ValueRules {
 			while (placeholders.find()) {
 				String name = placeholders.group(1);
 				if (seen.add(name)) {
-					texts.add(known.getOrDefault(name, ""));
+					texts.add(knownValues.getOrDefault(name, ""));
 				}
 			}
 		}

@@ -19,8 +19,8 @@ import io.roster.registry.ensemble.members.EnsembleMonitor;
 import io.roster.registry.ensemble.members.MemberChange;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
-import io.roster.registry.shared.changes.Change;
-import io.roster.registry.shared.changes.Change.Area;
+import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeView;
 import org.jspecify.annotations.Nullable;
@@ -34,42 +34,44 @@ import org.springframework.stereotype.Component;
 @Component
 class ActivityFeed implements ConsoleFeed {
 
-	private static final int INSTANCE_EVENTS = 10_000;
+	private static final int MAX_INSTANCE_EVENTS = 10_000;
 
-	private static final Duration CONFIG_AGE = Duration.ofDays(1);
+	private static final Duration MAX_CONFIG_CHANGE_AGE = Duration.ofDays(1);
 
-	private final List<ActivityLines> all;
+	private final List<ActivityLines> sources;
 
 	ActivityFeed(InstanceHistory history, EnsembleMonitor monitor, ConfigTree tree, ChangeLog log) {
 		ActivityLines services = new ActivityLines(() -> {
 			// Not every viewer is allowed to see changes to znodes.
 			Map<String, ChangeView> byRevision = log.latest()
 				.filter((change) -> change.area() != Area.ZNODE)
-				.collect(Collectors.toMap(ChangeView::revision, Function.identity(), (one, other) -> one));
-			return history.recent(INSTANCE_EVENTS)
+				.collect(Collectors.toMap(ChangeView::revision, Function.identity(), (first, duplicate) -> first));
+			return history.recent(MAX_INSTANCE_EVENTS)
 				.stream()
-				.map((event) -> event(event, byRevision.get(event.revision())))
+				.map((event) -> toActivityEvent(event, byRevision.get(event.revision())))
 				.toList();
 		});
 		ActivityLines ensemble = new ActivityLines(() -> Stream
-			.concat(monitor.recentElections().stream().map(ActivityFeed::event),
-					monitor.memberChanges().stream().map(ActivityFeed::event))
+			.concat(monitor.recentElections().stream().map(ActivityFeed::toActivityEvent),
+					monitor.memberChanges().stream().map(ActivityFeed::toActivityEvent))
 			.toList());
-		ActivityLines config = new ActivityLines(
-				() -> tree.changesSince(Instant.now().minus(CONFIG_AGE)).stream().map(ActivityFeed::event).toList());
-		this.all = List.of(services, ensemble, config);
+		ActivityLines config = new ActivityLines(() -> tree.changesSince(Instant.now().minus(MAX_CONFIG_CHANGE_AGE))
+			.stream()
+			.map(ActivityFeed::toActivityEvent)
+			.toList());
+		this.sources = List.of(services, ensemble, config);
 		// These subscriptions are never closed, because this feed and its sources live as
 		// long as the application.
-		history.subscribe((event) -> services.changed());
-		monitor.onChange((view) -> ensemble.changed());
-		monitor.onElection((election) -> ensemble.changed());
-		tree.onChange((application) -> config.changed());
+		history.subscribe((event) -> services.markOutdated());
+		monitor.onChange((view) -> ensemble.markOutdated());
+		monitor.onElection((election) -> ensemble.markOutdated());
+		tree.onChange((application) -> config.markOutdated());
 	}
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		List<Subscription> subscriptions = new ArrayList<>();
-		for (ActivityLines lines : this.all) {
+		for (ActivityLines lines : this.sources) {
 			subscriptions.add(lines.subscribe(events));
 		}
 		return () -> subscriptions.forEach(Subscription::close);
@@ -79,7 +81,7 @@ class ActivityFeed implements ConsoleFeed {
 	 * Converts an event of the instance history, adding the principal and reason from the
 	 * matching change log entry, if any.
 	 */
-	private static ActivityEvent event(HistoryEvent event, @Nullable ChangeView change) {
+	private static ActivityEvent toActivityEvent(HistoryEvent event, @Nullable ChangeView change) {
 		boolean updated = event.change() == HistoryEvent.Change.UPDATED;
 		String cause = updated ? event.status() : event.cause().name();
 		String principal = (change != null) ? change.by() : null;
@@ -88,13 +90,13 @@ class ActivityFeed implements ConsoleFeed {
 				event.at(), principal, reason, null, null);
 	}
 
-	private static ActivityEvent event(ElectionView election) {
+	private static ActivityEvent toActivityEvent(ElectionView election) {
 		return new ActivityEvent("ensemble", List.of("elections", Long.toString(election.epoch())), "ELECTED", null,
 				null, election.at(), null, null, Integer.toString(election.before().leader()),
 				Integer.toString(election.winner()));
 	}
 
-	private static ActivityEvent event(MemberChange change) {
+	private static ActivityEvent toActivityEvent(MemberChange change) {
 		String type = change.answers() ? "BACK" : "AWAY";
 		if (change.member() == MemberChange.MAJORITY) {
 			type = "QUORUM_" + type;
@@ -102,10 +104,11 @@ class ActivityFeed implements ConsoleFeed {
 		return ActivityEvent.of("ensemble", Integer.toString(change.member()), type, null, null, change.at());
 	}
 
-	private static ActivityEvent event(ConfigChange change) {
+	private static ActivityEvent toActivityEvent(ConfigChange change) {
 		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
 		return new ActivityEvent("config", List.of(change.application(), change.key()), type, null, null, change.at(),
-				change.by(), change.reason(), Change.shortened(change.before()), Change.shortened(change.value()));
+				change.by(), change.reason(), ChangeLogEntry.truncate(change.before()),
+				ChangeLogEntry.truncate(change.value()));
 	}
 
 }

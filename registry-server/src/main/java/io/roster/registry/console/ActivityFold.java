@@ -19,9 +19,9 @@ public final class ActivityFold {
 	/**
 	 * The maximum gap between two events of the same line.
 	 */
-	private static final Duration PAUSE = Duration.ofMinutes(10);
+	private static final Duration MAX_GAP = Duration.ofMinutes(10);
 
-	private static final int MOST_LINES = 500;
+	private static final int MAX_LINES = 500;
 
 	/**
 	 * The period for which the console needs all lines, to show which instances are
@@ -29,9 +29,9 @@ public final class ActivityFold {
 	 */
 	private static final Duration RECENT = Duration.ofHours(1);
 
-	private static final int MOST_RECENT_LINES = 5_000;
+	private static final int MAX_RECENT_LINES = 5_000;
 
-	private static final int MOST_PLACES = 50;
+	private static final int MAX_PLACES = 50;
 
 	private static final int SECONDS_PER_MINUTE = 60;
 
@@ -48,25 +48,25 @@ public final class ActivityFold {
 	 * the hour before the newest event
 	 */
 	public static List<Activity> fold(Collection<ActivityEvent> events) {
-		List<ActivityEvent> latest = events.stream()
+		List<ActivityEvent> newestFirst = events.stream()
 			.sorted(Comparator.comparing(ActivityEvent::at).reversed())
 			.toList();
 		List<Line> lines = new ArrayList<>();
-		Map<List<String>, Line> open = new HashMap<>();
-		for (ActivityEvent event : latest) {
-			boolean isRecent = event.at().isAfter(latest.get(0).at().minus(RECENT));
-			int maxLines = isRecent ? MOST_RECENT_LINES : MOST_LINES;
-			Line line = open.get(event.key());
-			if (line != null && !event.at().isBefore(line.oldest.at().minus(PAUSE))) {
+		Map<List<String>, Line> openLines = new HashMap<>();
+		for (ActivityEvent event : newestFirst) {
+			boolean isRecent = event.at().isAfter(newestFirst.get(0).at().minus(RECENT));
+			int maxLines = isRecent ? MAX_RECENT_LINES : MAX_LINES;
+			Line line = openLines.get(event.key());
+			if (line != null && !event.at().isBefore(line.oldest.at().minus(MAX_GAP))) {
 				line.add(event);
 			}
 			else if (lines.size() < maxLines) {
 				Line next = new Line(event);
 				lines.add(next);
-				open.put(event.key(), next);
+				openLines.put(event.key(), next);
 			}
 		}
-		return lines.stream().map(Line::activity).toList();
+		return lines.stream().map(Line::toActivity).toList();
 	}
 
 	/**
@@ -107,21 +107,21 @@ public final class ActivityFold {
 			}
 		}
 
-		Activity activity() {
+		Activity toActivity() {
 			List<Map.Entry<String, Integer>> ranking = this.places.entrySet()
 				.stream()
 				.sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder())
 					.thenComparing(Map.Entry.comparingByKey()))
-				.limit(MOST_PLACES)
+				.limit(MAX_PLACES)
 				.toList();
-			Map<String, Integer> most = new LinkedHashMap<>();
+			Map<String, Integer> topPlaces = new LinkedHashMap<>();
 			for (Map.Entry<String, Integer> place : ranking) {
-				most.put(place.getKey(), place.getValue());
+				topPlaces.put(place.getKey(), place.getValue());
 			}
 			return new Activity(String.join(" ", this.newest.key()) + " " + this.oldest.at(), this.newest.kind(),
 					this.newest.subject(), this.newest.change(), this.newest.cause(), this.newest.principal(),
 					this.newest.reason(), this.oldest.before(), this.newest.value(), this.count, this.oldest.at(),
-					this.newest.at(), most, this.places.size(), this.minutes);
+					this.newest.at(), topPlaces, this.places.size(), this.minutes);
 		}
 
 	}

@@ -21,11 +21,11 @@ import lombok.RequiredArgsConstructor;
 @RequiredArgsConstructor
 final class ActivityLines {
 
-	private static final long PAUSE_MILLIS = 1_000;
+	private static final long UPDATE_DELAY_MILLIS = 1_000;
 
 	private final Supplier<? extends Collection<ActivityEvent>> source;
 
-	private final List<Consumer<StreamEvent>> readers = new CopyOnWriteArrayList<>();
+	private final List<Consumer<StreamEvent>> subscribers = new CopyOnWriteArrayList<>();
 
 	private List<Activity> lines = List.of();
 
@@ -35,9 +35,10 @@ final class ActivityLines {
 	 * Schedules an update, unless the lines are already marked as outdated. Never blocks,
 	 * because it is called on ZooKeeper's event thread.
 	 */
-	void changed() {
+	void markOutdated() {
 		if (this.outdated.compareAndSet(false, true)) {
-			CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS).execute(this::update);
+			CompletableFuture.delayedExecutor(UPDATE_DELAY_MILLIS, TimeUnit.MILLISECONDS)
+				.execute(this::refreshIfSubscribed);
 		}
 	}
 
@@ -46,30 +47,30 @@ final class ActivityLines {
 	 * changes.
 	 */
 	synchronized Subscription subscribe(Consumer<StreamEvent> events) {
-		if (this.readers.isEmpty()) {
-			fold();
+		if (this.subscribers.isEmpty()) {
+			refresh();
 		}
-		this.readers.add(events);
-		events.accept(ActivityNews.between(List.of(), this.lines).event());
-		return () -> this.readers.remove(events);
+		this.subscribers.add(events);
+		events.accept(ActivityDelta.between(List.of(), this.lines).toEvent());
+		return () -> this.subscribers.remove(events);
 	}
 
-	private synchronized void update() {
-		if (!this.readers.isEmpty()) {
-			fold();
+	private synchronized void refreshIfSubscribed() {
+		if (!this.subscribers.isEmpty()) {
+			refresh();
 		}
 	}
 
 	/**
 	 * Recomputes the lines from the source, and sends any differences to the subscribers.
 	 */
-	private void fold() {
+	private void refresh() {
 		this.outdated.set(false);
-		List<Activity> now = ActivityFold.fold(this.source.get());
-		ActivityNews news = ActivityNews.between(this.lines, now);
-		this.lines = now;
-		if (!news.empty()) {
-			this.readers.forEach((reader) -> reader.accept(news.event()));
+		List<Activity> current = ActivityFold.fold(this.source.get());
+		ActivityDelta delta = ActivityDelta.between(this.lines, current);
+		this.lines = current;
+		if (!delta.empty()) {
+			this.subscribers.forEach((subscriber) -> subscriber.accept(delta.toEvent()));
 		}
 	}
 

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.shared.changes.Change.Area;
+import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeView;
 import lombok.RequiredArgsConstructor;
@@ -29,7 +29,7 @@ class ChangesFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		return this.log.follow(() -> events.accept(new StreamEvent("changes", null, this::latest)), (change) -> {
+		return this.log.subscribe(() -> events.accept(new StreamEvent("changes", null, this::latest)), (change) -> {
 			if (change.area() != Area.ZNODE) {
 				events.accept(new StreamEvent("changes", null, () -> new Changes(List.of(change))));
 			}

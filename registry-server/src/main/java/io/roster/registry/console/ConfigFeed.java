@@ -27,7 +27,7 @@ class ConfigFeed implements ConsoleFeed {
 	 * The maximum number of applications that receive individual events. If the reports
 	 * of more applications change, a single event covers all of them.
 	 */
-	private static final int MOST_NAMED = 5;
+	private static final int MAX_INDIVIDUAL_EVENTS = 5;
 
 	private final ConfigTree tree;
 
@@ -38,13 +38,13 @@ class ConfigFeed implements ConsoleFeed {
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		StreamEvent refusals = new StreamEvent("refusals", null, this.views::refusals);
-		Subscription values = this.tree.onChange((application) -> events.accept(changed(application)));
+		Subscription values = this.tree.onChange((application) -> events.accept(createConfigEvent(application)));
 		Subscription usage = this.reports.onChange((applications) -> {
-			if (applications.size() > MOST_NAMED) {
-				events.accept(changed("application"));
+			if (applications.size() > MAX_INDIVIDUAL_EVENTS) {
+				events.accept(createConfigEvent("application"));
 			}
 			else {
-				applications.forEach((application) -> events.accept(changed(application)));
+				applications.forEach((application) -> events.accept(createConfigEvent(application)));
 			}
 			events.accept(refusals);
 		});
@@ -52,7 +52,7 @@ class ConfigFeed implements ConsoleFeed {
 		return () -> List.of(values, usage).forEach(Subscription::close);
 	}
 
-	private static StreamEvent changed(String application) {
+	private static StreamEvent createConfigEvent(String application) {
 		return new StreamEvent("config", null, () -> Map.of("application", application));
 	}
 

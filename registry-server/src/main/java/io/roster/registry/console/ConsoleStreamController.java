@@ -58,7 +58,7 @@ class ConsoleStreamController {
 
 			@Override
 			public StreamEvent heartbeat() {
-				return ConsoleStreamController.this.services.state();
+				return ConsoleStreamController.this.services.createStateEvent();
 			}
 
 		});

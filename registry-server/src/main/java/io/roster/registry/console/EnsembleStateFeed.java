@@ -27,13 +27,13 @@ class EnsembleStateFeed implements ConsoleFeed {
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		Consumer<EnsembleView> sendEnsemble = (view) -> events.accept(new StreamEvent("ensemble", null, () -> view));
 		Subscription changes = this.ensemble.onChange(sendEnsemble);
-		Subscription elections = this.ensemble.onElection((election) -> events.accept(elections()));
+		Subscription elections = this.ensemble.onElection((election) -> events.accept(createElectionsEvent()));
 		this.ensemble.ensemble().ifPresent(sendEnsemble);
-		events.accept(elections());
+		events.accept(createElectionsEvent());
 		return () -> List.of(elections, changes).forEach(Subscription::close);
 	}
 
-	private StreamEvent elections() {
+	private StreamEvent createElectionsEvent() {
 		return new StreamEvent("elections", null, () -> ElectionsView.of(this.ensemble.recentElections()));
 	}
 

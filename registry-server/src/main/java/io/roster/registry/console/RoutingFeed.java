@@ -34,19 +34,19 @@ class RoutingFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		Runnable shares = () -> events.accept(new StreamEvent("shares", null, this::percentages));
+		Runnable shares = () -> events.accept(new StreamEvent("shares", null, this::percentagesByLane));
 		Runnable reserves = () -> events.accept(new StreamEvent("reserves", null, this.imports::reserves));
-		Runnable calls = () -> events.accept(new StreamEvent("calls", null, () -> this.calls.of(null)));
-		List<Subscription> all = List.of(this.shares.onChange(shares), this.imports.onChange(reserves),
+		Runnable calls = () -> events.accept(new StreamEvent("calls", null, () -> this.calls.getView(null)));
+		List<Subscription> subscriptions = List.of(this.shares.onChange(shares), this.imports.onChange(reserves),
 				this.calls.subscribe(calls));
 		shares.run();
 		reserves.run();
-		return () -> all.forEach(Subscription::close);
+		return () -> subscriptions.forEach(Subscription::close);
 	}
 
-	private Map<String, BigDecimal> percentages() {
-		Shares now = this.shares.get();
-		return now.lanes().stream().collect(Collectors.toMap(Function.identity(), now::percent));
+	private Map<String, BigDecimal> percentagesByLane() {
+		Shares current = this.shares.get();
+		return current.lanes().stream().collect(Collectors.toMap(Function.identity(), current::percent));
 	}
 
 }

@@ -32,13 +32,13 @@ class ServicesFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		Services services = new Services(events);
-		services.tellAll();
+		ForwardingListener listener = new ForwardingListener(events);
+		listener.sendSnapshot();
 		// Send another snapshot after loading, because the directory emits no event if
 		// there are no services.
-		CompletableFuture<Void> read = this.directory.readFromEnsemble().thenRun(services::tellAll);
-		Subscription instances = this.directory.subscribe(services);
-		Subscription staleness = this.directory.subscribeToStaleness((stale) -> events.accept(state()));
+		CompletableFuture<Void> read = this.directory.readFromEnsemble().thenRun(listener::sendSnapshot);
+		Subscription instances = this.directory.subscribe(listener);
+		Subscription staleness = this.directory.subscribeToStaleness((stale) -> events.accept(createStateEvent()));
 		return () -> {
 			staleness.close();
 			instances.close();
@@ -50,12 +50,12 @@ class ServicesFeed implements ConsoleFeed {
 	 * Creates a {@code state} event with the revision, staleness and age of the
 	 * directory.
 	 */
-	StreamEvent state() {
+	StreamEvent createStateEvent() {
 		return new StreamEvent("state", null, () -> new StateView(this.directory.revision(), this.directory.stale(),
 				this.directory.age().toMillis()));
 	}
 
-	private ServicesView all() {
+	private ServicesView createSnapshot() {
 		ServiceCatalog catalog = this.directory.services();
 		return new ServicesView(catalog.loaded(), catalog.revision(), catalog.stale(), catalog.age().toMillis(),
 				catalog.services()
@@ -69,7 +69,7 @@ class ServicesFeed implements ConsoleFeed {
 	 * Forwards the directory's events to one subscriber.
 	 */
 	@RequiredArgsConstructor
-	private final class Services implements ServiceListener {
+	private final class ForwardingListener implements ServiceListener {
 
 		private final Consumer<StreamEvent> events;
 
@@ -77,17 +77,17 @@ class ServicesFeed implements ConsoleFeed {
 		 * Whether a {@code services} event is queued whose data has not been computed
 		 * yet.
 		 */
-		private final AtomicBoolean waiting = new AtomicBoolean();
+		private final AtomicBoolean snapshotPending = new AtomicBoolean();
 
 		/**
 		 * Sends a {@code services} event with all instances, unless one is still pending.
 		 * A burst of snapshots for many services thus results in a single event.
 		 */
-		void tellAll() {
-			if (this.waiting.compareAndSet(false, true)) {
+		void sendSnapshot() {
+			if (this.snapshotPending.compareAndSet(false, true)) {
 				this.events.accept(new StreamEvent("services", null, () -> {
-					this.waiting.set(false);
-					return all();
+					this.snapshotPending.set(false);
+					return createSnapshot();
 				}));
 			}
 		}
@@ -95,20 +95,20 @@ class ServicesFeed implements ConsoleFeed {
 		@Override
 		public void onEvent(ServiceEvent event) {
 			if (event instanceof ServiceEvent.Added added) {
-				tell("added", event, added.instance());
+				sendInstanceChange("added", event, added.instance());
 			}
 			else if (event instanceof ServiceEvent.Updated updated) {
-				tell("updated", event, updated.after());
+				sendInstanceChange("updated", event, updated.after());
 			}
 			else if (event instanceof ServiceEvent.Removed removed) {
-				tell("removed", event, removed.instance());
+				sendInstanceChange("removed", event, removed.instance());
 			}
 			else {
-				tellAll();
+				sendSnapshot();
 			}
 		}
 
-		private void tell(String change, ServiceEvent event, Instance instance) {
+		private void sendInstanceChange(String change, ServiceEvent event, Instance instance) {
 			this.events.accept(new StreamEvent("instance", null,
 					() -> new InstanceChange(change, event.revision(), InstanceView.of(instance))));
 		}

@@ -20,7 +20,7 @@ import org.apache.zookeeper.KeeperException;
  */
 public final class BoundedCall {
 
-	private static final long LARGEST_ANSWER = 64L << 20;
+	private static final long MAX_RESPONSE_BYTES = 64L << 20;
 
 	private BoundedCall() {
 	}
@@ -29,20 +29,20 @@ public final class BoundedCall {
 	 * Sends the given request and waits for the complete response.
 	 * @param http the client
 	 * @param request the request
-	 * @param bound the maximum time to wait, including the response body
+	 * @param timeout the maximum time to wait, including the response body
 	 * @return the response, regardless of its status code
 	 * @throws IOException if the request fails or times out, or the body exceeds 64 MB
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public static HttpResponse<byte[]> send(HttpClient http, HttpRequest request, Duration bound)
+	public static HttpResponse<byte[]> send(HttpClient http, HttpRequest request, Duration timeout)
 			throws IOException, InterruptedException {
-		CompletableFuture<HttpResponse<byte[]>> answer = http.sendAsync(request,
-				(info) -> new BoundedBody(LARGEST_ANSWER));
+		CompletableFuture<HttpResponse<byte[]>> response = http.sendAsync(request,
+				(info) -> new BoundedBody(MAX_RESPONSE_BYTES));
 		try {
-			return answer.get(bound.toNanos(), TimeUnit.NANOSECONDS);
+			return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			throw new HttpTimeoutException("no whole answer came within " + bound.toSeconds() + " s");
+			throw new HttpTimeoutException("no whole answer came within " + timeout.toSeconds() + " s");
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof IOException failure) {
@@ -51,7 +51,7 @@ public final class BoundedCall {
 			throw new IOException(ex.getCause());
 		}
 		finally {
-			answer.cancel(true);
+			response.cancel(true);
 		}
 	}
 
@@ -60,9 +60,10 @@ public final class BoundedCall {
 	 * @throws KeeperException the error that ZooKeeper reports, or
 	 * {@link KeeperException.OperationTimeoutException} if the timeout elapses
 	 */
-	public static <T> T await(CompletableFuture<T> asked, Duration bound) throws KeeperException, InterruptedException {
+	public static <T> T await(CompletableFuture<T> request, Duration timeout)
+			throws KeeperException, InterruptedException {
 		try {
-			return asked.get(bound.toNanos(), TimeUnit.NANOSECONDS);
+			return request.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
 			throw new KeeperException.OperationTimeoutException();
@@ -78,8 +79,8 @@ public final class BoundedCall {
 	/**
 	 * Creates an HTTP/1.1 client with the given connect timeout.
 	 */
-	public static HttpClient client(Duration bound) {
-		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(bound).build();
+	public static HttpClient createClient(Duration timeout) {
+		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).build();
 	}
 
 }

@@ -17,20 +17,20 @@ public final class SetMap<K, V> {
 	private final Map<K, Set<V>> sets = new ConcurrentHashMap<>();
 
 	public void add(K key, V value) {
-		this.sets.compute(key, (same, others) -> {
-			Set<V> all = (others != null) ? others : ConcurrentHashMap.newKeySet(1);
-			all.add(value);
-			return all;
+		this.sets.compute(key, (unusedKey, existing) -> {
+			Set<V> values = (existing != null) ? existing : ConcurrentHashMap.newKeySet(1);
+			values.add(value);
+			return values;
 		});
 	}
 
 	public void remove(K key, V value) {
-		this.sets.computeIfPresent(key, (same, all) -> {
-			boolean removed = all.remove(value);
-			if (removed && all.isEmpty()) {
+		this.sets.computeIfPresent(key, (unusedKey, values) -> {
+			boolean removed = values.remove(value);
+			if (removed && values.isEmpty()) {
 				return null;
 			}
-			return all;
+			return values;
 		});
 	}
 

@@ -14,7 +14,7 @@ public final class ClockedLocks {
 	}
 
 	public static ZooKeeperLocks over(Coordination coordination, int fencingEpoch, Clock clock) {
-		return ZooKeeperLocks.over(coordination,
+		return ZooKeeperLocks.create(coordination,
 				new LockOptions("/locks", fencingEpoch, Duration.ofSeconds(10), LockLimits.defaults(), true, true),
 				System::nanoTime, clock, 1L << 30);
 	}

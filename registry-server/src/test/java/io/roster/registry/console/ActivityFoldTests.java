@@ -75,10 +75,10 @@ class ActivityFoldTests {
 	void aReaderIsToldWhatHasChanged() {
 		List<Activity> before = ActivityFold.fold(List.of(left("a:1", 0), written("ann", null, "1", 0)));
 		List<Activity> now = ActivityFold.fold(List.of(left("a:1", 0), left("a:1", 1)));
-		ActivityNews news = ActivityNews.between(before, now);
+		ActivityDelta news = ActivityDelta.between(before, now);
 		assertThat(news.changed()).isEqualTo(now);
 		assertThat(news.gone()).singleElement().asString().startsWith("config");
-		assertThat(ActivityNews.between(now, now).empty()).isTrue();
+		assertThat(ActivityDelta.between(now, now).empty()).isTrue();
 	}
 
 	private static Activity onlyLine(List<ActivityEvent> events) {

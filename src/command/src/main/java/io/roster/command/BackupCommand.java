@@ -33,7 +33,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	/**
 	 * The file name that denotes standard input or standard output.
 	 */
-	static final String STREAM = "-";
+	static final String STANDARD_STREAM = "-";
 
 	@Parameters(index = "0", paramLabel = "FILE", description = "The new file, or - for the standard output.")
 	String file = "";
@@ -45,13 +45,13 @@ final class BackupCommand extends Subcommand implements Runnable {
 	public void run() {
 		try {
 			Path target = null;
-			if (!this.file.equals(STREAM)) {
-				target = target();
+			if (!this.file.equals(STANDARD_STREAM)) {
+				target = resolveTarget();
 			}
-			print(backUp(target));
+			printSummary(backUp(target));
 		}
 		catch (IOException ex) {
-			throw unwritable(ex);
+			throw writeFailure(ex);
 		}
 	}
 
@@ -63,15 +63,15 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * @return a summary with the size and the numbers of saved and omitted znodes
 	 */
 	private JsonObject backUp(@Nullable Path target) throws IOException {
-		Path part = createPartFile(target);
+		Path partFile = createPartFile(target);
 		try {
-			part.toFile().deleteOnExit();
-			JsonObject saved = receive(part, false);
-			move(part, target);
-			return saved;
+			partFile.toFile().deleteOnExit();
+			JsonObject summary = download(partFile, false);
+			move(partFile, target);
+			return summary;
 		}
 		finally {
-			part.toFile().delete();
+			partFile.toFile().delete();
 		}
 	}
 
@@ -88,7 +88,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 */
 	static InputStream open(String file) {
 		try {
-			return file.equals(STREAM) ? System.in : new FileInputStream(file);
+			return file.equals(STANDARD_STREAM) ? System.in : new FileInputStream(file);
 		}
 		catch (IOException ex) {
 			throw new Failure(Failure.USAGE, "%s cannot be read: %s".formatted(file, ex.getMessage()));
@@ -103,19 +103,19 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * message and then requests a partial backup.
 	 * @throws Failure if the backup is empty, or is incomplete without {@code --partial}
 	 */
-	private JsonObject receive(Path part, boolean isPartial) {
+	private JsonObject download(Path partFile, boolean isPartial) {
 		String path = isPartial ? "/ensemble/backup?partial=true" : "/ensemble/backup";
-		JsonObject saved = api().transfer("GET", path, (connection) -> receive(connection, part));
-		if (saved.has("missing") && !isPartial) {
-			terminal().printError(saved.getString("missing"));
-			return receive(part, true);
+		JsonObject summary = createApi().transfer("GET", path, (connection) -> download(connection, partFile));
+		if (summary.has("missing") && !isPartial) {
+			terminal().printError(summary.getString("missing"));
+			return download(partFile, true);
 		}
 		// Older servers send an incomplete backup instead of rejecting the request.
-		if (saved.getInt("znodes") == 0 || (saved.getInt("leftOut") > 0 && !this.partial)) {
+		if (summary.getInt("znodes") == 0 || (summary.getInt("leftOut") > 0 && !this.partial)) {
 			throw new Failure(Failure.REFUSED, "Roster's ZooKeeper user may not read all znodes. Check its password. "
 					+ "To go on without them, add --partial");
 		}
-		return saved;
+		return summary;
 	}
 
 	/**
@@ -123,31 +123,31 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * summary. If the server cannot make a complete backup and {@code --partial} is set,
 	 * the result contains only the server's message, in the field {@code missing}.
 	 */
-	private JsonObject receive(HttpURLConnection connection, Path part) throws IOException {
-		JsonObject saved = new JsonObject();
+	private JsonObject download(HttpURLConnection connection, Path partFile) throws IOException {
+		JsonObject summary = new JsonObject();
 		if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-			Api.Answer answer = Api.Answer.read(connection);
+			Api.Response response = Api.Response.read(connection);
 			try {
-				return answer.require();
+				return response.requireSuccess();
 			}
 			catch (Failure ex) {
-				if (!this.partial || !answer.body().contains("urn:roster:problem:backup-partial")) {
+				if (!this.partial || !response.body().contains("urn:roster:problem:backup-partial")) {
 					throw ex;
 				}
-				saved.put("missing", String.valueOf(ex.getMessage()).replaceFirst(" To go on without.*", ""));
-				return saved;
+				summary.put("missing", String.valueOf(ex.getMessage()).replaceFirst(" To go on without.*", ""));
+				return summary;
 			}
 		}
 		try (InputStream in = connection.getInputStream()) {
-			save(in, part);
+			save(in, partFile);
 		}
-		try (InputStream in = Files.newInputStream(part)) {
-			saved.put("bytes", Files.size(part));
-			saved.put("znodes", SnapshotFile.read(in, (path, bytes) -> {
+		try (InputStream in = Files.newInputStream(partFile)) {
+			summary.put("bytes", Files.size(partFile));
+			summary.put("znodes", BackupSummary.read(in, (path, bytes) -> {
 			}).znodes());
 		}
-		saved.put("leftOut", connection.getHeaderFieldInt("Roster-Left-Out", 0));
-		return saved;
+		summary.put("leftOut", connection.getHeaderFieldInt("Roster-Left-Out", 0));
+		return summary;
 	}
 
 	/**
@@ -155,9 +155,9 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * before it replaces an older backup. A write error, such as a full disk, is thrown
 	 * as a {@link Failure} so that it is not attributed to the server.
 	 */
-	private void save(InputStream in, Path part) throws IOException {
+	private void save(InputStream in, Path partFile) throws IOException {
 		byte[] buffer = new byte[64 * 1024];
-		try (FileOutputStream out = new FileOutputStream(part.toFile())) {
+		try (FileOutputStream out = new FileOutputStream(partFile.toFile())) {
 			for (int read = 0; read >= 0;) {
 				read = in.read(buffer);
 				try {
@@ -169,7 +169,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 					}
 				}
 				catch (IOException ex) {
-					throw unwritable(ex);
+					throw writeFailure(ex);
 				}
 			}
 		}
@@ -180,7 +180,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * link itself would otherwise be replaced.
 	 * @throws Failure if the name denotes something other than a regular file
 	 */
-	private Path target() throws IOException {
+	private Path resolveTarget() throws IOException {
 		Path target = Path.of(this.file).toAbsolutePath();
 		if (this.file.endsWith("/") || existsButIsNotRegularFile(target)) {
 			throw new Failure(Failure.USAGE, this.file + " is not a file");
@@ -196,17 +196,17 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * Moves the temporary file to the target atomically, or copies it to standard output
 	 * if the target is {@code null}.
 	 */
-	private static void move(Path part, @Nullable Path target) throws IOException {
+	private static void move(Path partFile, @Nullable Path target) throws IOException {
 		if (target != null) {
-			Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+			Files.move(partFile, target, StandardCopyOption.ATOMIC_MOVE);
 			return;
 		}
 		try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-			Files.copy(part, out);
+			Files.copy(partFile, out);
 		}
 	}
 
-	private Failure unwritable(IOException failure) {
+	private Failure writeFailure(IOException failure) {
 		String reason = (failure instanceof NoSuchFileException) ? "its folder does not exist" : failure.toString();
 		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file, reason));
 	}
@@ -215,16 +215,16 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * Prints the summary. Uses standard error if the backup itself went to standard
 	 * output.
 	 */
-	private void print(JsonObject saved) {
-		long kilobytes = saved.getLong("bytes") / 1024 + 1;
-		String partialNote = (saved.getInt("leftOut") > 0) ? ", a part of the ensemble" : "";
-		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB)%s.", saved.getInt("znodes"), kilobytes,
+	private void printSummary(JsonObject summary) {
+		long kilobytes = summary.getLong("bytes") / 1024 + 1;
+		String partialNote = (summary.getInt("leftOut") > 0) ? ", a part of the ensemble" : "";
+		String text = String.format(Locale.ROOT, "Saved %,d znodes (%,d KB)%s.", summary.getInt("znodes"), kilobytes,
 				partialNote);
-		if (this.file.equals(STREAM)) {
+		if (this.file.equals(STANDARD_STREAM)) {
 			terminal().err.println(text);
 		}
 		else {
-			terminal().printJson(saved);
+			terminal().printJson(summary);
 			terminal().print(text);
 		}
 	}

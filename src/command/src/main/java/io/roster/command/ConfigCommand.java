@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
  * applications.
  */
 @Command(name = "config", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { ConfigImport.class, ConfigApply.class, ConfigExport.class },
+		subcommands = { ConfigImportCommand.class, ConfigApplyCommand.class, ConfigExportCommand.class },
 		description = "Show and change the configuration of applications. 'application' stands for all of them.")
 final class ConfigCommand extends Subcommand {
 
@@ -39,7 +39,7 @@ final class ConfigCommand extends Subcommand {
 	 * Matches values that curl and similar tools treat as a file reference. Cron macros
 	 * are excluded, because they are ordinary values.
 	 */
-	private static final Pattern LIKE_A_FILE = Pattern
+	private static final Pattern FILE_REFERENCE = Pattern
 		.compile("-|@(?!(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$).+");
 
 	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them.")
@@ -47,10 +47,10 @@ final class ConfigCommand extends Subcommand {
 			description = APPLICATION) @Nullable String application,
 			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
 		String path = (application != null) ? Api.path("/config/%s", application) : "/config";
-		Api.Answer answer = api().read(path);
-		JsonObject found = answer.require();
+		Api.Response response = createApi().read(path);
+		JsonObject found = response.requireSuccess();
 		if (application != null && key != null) {
-			return get(answer, application, key);
+			return printProperty(response, application, key);
 		}
 		if (terminal().isJson) {
 			terminal().printJson(found);
@@ -58,12 +58,12 @@ final class ConfigCommand extends Subcommand {
 		else if (application == null) {
 			ConfigTables.printApplications(found, terminal());
 		}
-		else if (found.getObject("properties").isEmpty() && ConfigTables.kept(found).isEmpty()) {
-			throw noProperties(application, answer.requireCurrent());
+		else if (found.getObject("properties").isEmpty() && ConfigTables.deletedKeysStillInUse(found).isEmpty()) {
+			throw noProperties(application, response.requireCurrent());
 		}
 		else {
 			ConfigTables.printProperties(found, terminal());
-			ValueUsage.hintAtName(found, terminal());
+			ValueUsage.warnIfNoInstances(found, terminal());
 		}
 		return exitCodeAfter(found, terminal().isJson);
 	}
@@ -72,12 +72,12 @@ final class ConfigCommand extends Subcommand {
 	 * Prints a single property and returns the exit code. Details about its usage go to
 	 * standard error, so that scripts can read the value from standard output.
 	 */
-	private int get(Api.Answer answer, String application, String key) {
-		JsonObject found = answer.require();
+	private int printProperty(Api.Response response, String application, String key) {
+		JsonObject found = response.requireSuccess();
 		JsonObject property = found.getObject("properties").getObject(key);
 		if (property == null) {
-			answer.requireCurrent();
-			if (ConfigTables.kept(found).contains(key)) {
+			response.requireCurrent();
+			if (ConfigTables.deletedKeysStillInUse(found).contains(key)) {
 				new ValueUsage(found.getObject("deleted").getObject(key)).details(false)
 					.forEach((line) -> terminal().printError("the deletion: " + line));
 			}
@@ -86,7 +86,7 @@ final class ConfigCommand extends Subcommand {
 		terminal().printJson(property);
 		terminal().printValue(property.getString("value"));
 		ValueUsage usage = new ValueUsage(property.getObject("usage", new JsonObject()));
-		boolean showsUsage = !terminal().isJson && (terminal().isTerminal || usage.has(ValueUsage.REFUSED));
+		boolean showsUsage = !terminal().isJson && (terminal().isTerminal || usage.hasState(ValueUsage.REFUSED));
 		if (showsUsage) {
 			usage.details(true).forEach(terminal()::printError);
 		}
@@ -111,29 +111,29 @@ final class ConfigCommand extends Subcommand {
 			@Parameters(paramLabel = "VALUE",
 					description = "The new value. If it begins with -, put -- before the application.") String value,
 			@Mixin WriteOptions options) {
-		if (LIKE_A_FILE.matcher(value).matches()) {
+		if (FILE_REFERENCE.matcher(value).matches()) {
 			terminal().printError("the value is the text '" + value + "' itself. For the content of a file, "
 					+ "write \"$(cat FILE)\". For a file of properties, see: roster config import");
 		}
 		PlainPasswords.warn(new ConfigEdit(application, key, null, value), terminal());
-		return write(api(), application, key, value, options);
+		return write(createApi(), application, key, value, options);
 	}
 
 	@Command(description = "Delete a property. Applications return to the value of their own configuration.")
 	int unset(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key, @Mixin WriteOptions options) {
-		return write(api(), application, key, null, options);
+		return write(createApi(), application, key, null, options);
 	}
 
 	@Command(description = "Show the old values of a property, the latest first.")
 	int history(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key) {
-		JsonObject found = versions(api(), application, key).require();
+		JsonObject found = readVersions(createApi(), application, key).requireSuccess();
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("VERSION", "VALUE", "SINCE", "BY", "WHY")));
 		for (JsonObject version : Api.entries(found, "versions")) {
 			String value = Objects.requireNonNullElse(version.getString("value"), "(deleted)");
-			rows.add(List.of(version.getString("version"), value, Terminal.time(version.getString("at")),
+			rows.add(List.of(version.getString("version"), value, Terminal.formatTime(version.getString("at")),
 					version.getString("by", ""), version.getString("reason", "")));
 		}
 		terminal().printTable(rows);
@@ -146,8 +146,8 @@ final class ConfigCommand extends Subcommand {
 			@Parameters(arity = "0..1", paramLabel = "VERSION",
 					description = "The version, as 'roster config history' shows it. By default the one before.") @Nullable String version,
 			@Mixin WriteOptions options) {
-		Api api = api();
-		List<JsonObject> versions = Api.entries(versions(api, application, key).requireCurrent(), "versions");
+		Api api = createApi();
+		List<JsonObject> versions = Api.entries(readVersions(api, application, key).requireCurrent(), "versions");
 		JsonObject wanted = findVersion(versions, version);
 		if (wanted == null) {
 			throw new Failure(Failure.REFUSED,
@@ -181,11 +181,11 @@ final class ConfigCommand extends Subcommand {
 	 * Fetches the history of a property. A 404 response is returned only if the server
 	 * has current data.
 	 */
-	private static Api.Answer versions(Api api, String application, String key) {
+	private static Api.Response readVersions(Api api, String application, String key) {
 		// A 404 response does not show whether it is stale, so select the server with
 		// another request first.
-		Api.Answer properties = api.read(Api.path("/config/%s", application));
-		Api.Answer versions = api.read(Api.path("/config/%s/%s/versions", application, key));
+		Api.Response properties = api.read(Api.path("/config/%s", application));
+		Api.Response versions = api.read(Api.path("/config/%s/%s/versions", application, key));
 		if (versions.status() == HttpURLConnection.HTTP_NOT_FOUND) {
 			properties.requireCurrent();
 		}
@@ -201,8 +201,8 @@ final class ConfigCommand extends Subcommand {
 	 */
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));
-		JsonObject now = found.getObject("properties").getObject(key);
-		String storedValue = (now != null) ? now.getString("value") : null;
+		JsonObject stored = found.getObject("properties").getObject(key);
+		String storedValue = (stored != null) ? stored.getString("value") : null;
 		ConfigEdit edit = new ConfigEdit(application, key, storedValue, value);
 		boolean isChange = !Objects.equals(edit.before(), value);
 		JsonObject result = new JsonObject();
@@ -215,7 +215,7 @@ final class ConfigCommand extends Subcommand {
 			edit.printDiff(terminal());
 		}
 		if (options.dryRun) {
-			ValueUsage.hintAtName(found, terminal());
+			ValueUsage.warnIfNoInstances(found, terminal());
 			if (isChange) {
 				result.put("before", edit.before());
 				result.put("after", value);
@@ -224,7 +224,7 @@ final class ConfigCommand extends Subcommand {
 			return 0;
 		}
 		if (isChange) {
-			result.putAll(send(api, edit, now, options.why));
+			result.putAll(send(api, edit, stored, options.why));
 			terminal().printValue("Written.");
 		}
 		List<ConfigEdit> edits = UsageWait.isSupported(found) ? List.of(edit) : List.of();
@@ -238,20 +238,20 @@ final class ConfigCommand extends Subcommand {
 	/**
 	 * Sends a PUT or DELETE request that succeeds only if the property has not changed
 	 * since it was read.
-	 * @param now the property as it was read, or {@code null} if it did not exist
+	 * @param stored the property as it was read, or {@code null} if it did not exist
 	 */
-	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject now, @Nullable String why) {
+	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject stored, @Nullable String why) {
 		String value = edit.value();
 		String path = Api.path("/config/%s/%s", edit.application(), edit.key());
-		Map<String, String> onlyIf = Map.of("If-None-Match", "*");
-		if (now != null) {
-			onlyIf = Map.of("If-Match", "\"" + now.getString("version") + "\"");
+		Map<String, String> preconditions = Map.of("If-None-Match", "*");
+		if (stored != null) {
+			preconditions = Map.of("If-Match", "\"" + stored.getString("version") + "\"");
 		}
 		if (value == null) {
-			return api.call("DELETE", Api.withReason(path, why), null, onlyIf).require();
+			return api.call("DELETE", Api.withReason(path, why), null, preconditions).requireSuccess();
 		}
 		Map<String, String> body = (why != null) ? Map.of("value", value, "reason", why) : Map.of("value", value);
-		return api.call("PUT", path, body, onlyIf).require();
+		return api.call("PUT", path, body, preconditions).requireSuccess();
 	}
 
 }

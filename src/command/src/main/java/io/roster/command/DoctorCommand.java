@@ -27,36 +27,36 @@ import picocli.CommandLine.Command;
 		description = "Check this machine, its connection, its credentials, and what is open. Run this first if something fails.")
 final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
-	private static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(5);
+	private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofSeconds(5);
 
-	private static final int CONNECT_MS = 3_000;
+	private static final int CONNECT_TIMEOUT_MS = 3_000;
 
 	private final JsonArray checks = new JsonArray();
 
-	private boolean isWell = true;
+	private boolean allPassed = true;
 
 	@Override
 	public Integer call() {
-		ownName();
+		checkHostName();
 		for (URI url : roster().server.urls()) {
-			if (isConnected(url)) {
-				server(url);
+			if (checkConnection(url)) {
+				checkServer(url);
 			}
 		}
 		terminal().printJson(this.checks);
-		return this.isWell ? 0 : Failure.REFUSED;
+		return this.allPassed ? 0 : Failure.REFUSED;
 	}
 
-	private void good(String text) {
-		report(true, terminal().good("ok  "), text, null);
+	private void reportSuccess(String text) {
+		report(true, terminal().green("ok  "), text, null);
 	}
 
 	/**
 	 * Reports a failed check, which makes the command exit with an error.
 	 */
-	private void bad(String text, String advice) {
-		this.isWell = false;
-		report(false, terminal().bad("BAD "), text, advice);
+	private void reportFailure(String text, String advice) {
+		this.allPassed = false;
+		report(false, terminal().red("BAD "), text, advice);
 	}
 
 	/**
@@ -64,15 +64,15 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	 * exit code.
 	 * @return the check's JSON object, to which the caller may add fields
 	 */
-	private JsonObject report(boolean well, String label, String text, @Nullable String advice) {
+	private JsonObject report(boolean passed, String label, String text, @Nullable String advice) {
 		JsonObject check = new JsonObject();
-		check.put("ok", well);
+		check.put("ok", passed);
 		check.put("text", text);
 		check.put("advice", advice);
 		this.checks.add(check);
-		terminal().print(label + Terminal.shown(text));
+		terminal().print(label + Terminal.escape(text));
 		if (advice != null) {
-			terminal().print("    " + Terminal.shown(advice));
+			terminal().print("    " + Terminal.escape(advice));
 		}
 		return check;
 	}
@@ -80,13 +80,13 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Checks that this machine can resolve its own host name.
 	 */
-	private void ownName() {
+	private void checkHostName() {
 		try {
-			InetAddress own = InetAddress.getLocalHost();
-			good("This machine is " + own.getHostName() + ", " + own.getHostAddress() + ".");
+			InetAddress localHost = InetAddress.getLocalHost();
+			reportSuccess("This machine is " + localHost.getHostName() + ", " + localHost.getHostAddress() + ".");
 		}
 		catch (UnknownHostException ex) {
-			bad("This machine cannot resolve its own name: " + ex.getMessage() + ".",
+			reportFailure("This machine cannot resolve its own name: " + ex.getMessage() + ".",
 					"Add the name to /etc/hosts. Until then, applications may register a wrong address.");
 		}
 	}
@@ -95,22 +95,22 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	 * Tries to open a TCP connection to the server, reports the result and returns
 	 * whether it succeeded.
 	 */
-	private boolean isConnected(URI url) {
+	private boolean checkConnection(URI url) {
 		int defaultPort = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
 		int port = (url.getPort() >= 0) ? url.getPort() : defaultPort;
 		try (Socket socket = new Socket()) {
 			InetSocketAddress address = new InetSocketAddress(url.getHost().replaceAll("[\\[\\]]", ""), port);
 			if (address.isUnresolved()) {
-				bad("The name " + url.getHost() + " is unknown.",
+				reportFailure("The name " + url.getHost() + " is unknown.",
 						"Check the address in --url or $ROSTER_URL, and the DNS of this machine.");
 				return false;
 			}
-			socket.connect(address, CONNECT_MS);
-			good(url + " accepts connections.");
+			socket.connect(address, CONNECT_TIMEOUT_MS);
+			reportSuccess(url + " accepts connections.");
 			return true;
 		}
 		catch (IOException ex) {
-			bad(url + " accepts no connection: " + ex.getMessage() + ".",
+			reportFailure(url + " accepts no connection: " + ex.getMessage() + ".",
 					"Is registry-server running, and does a firewall allow port " + port
 							+ "? By default, it listens on its own machine only.");
 			return false;
@@ -121,26 +121,26 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	 * Checks the clock, the credentials, the ensemble, the lock service and the access
 	 * settings through one server.
 	 */
-	private void server(URI url) {
-		Api api = roster().server.api(List.of(url));
+	private void checkServer(URI url) {
+		Api api = roster().server.createApi(List.of(url));
 		try {
-			Api.Answer caller = api.read("/caller");
-			clock(caller.date());
-			JsonObject who = caller.require();
-			if (who.getBoolean("credentials")) {
-				good("The server knows you as %s, with the role %s.".formatted(who.getString("principal"),
-						who.getString("role")));
+			Api.Response caller = api.read("/caller");
+			checkClock(caller.date());
+			JsonObject identity = caller.requireSuccess();
+			if (identity.getBoolean("credentials")) {
+				reportSuccess("The server knows you as %s, with the role %s.".formatted(identity.getString("principal"),
+						identity.getString("role")));
 			}
 			else {
-				good("The server needs no credentials.");
+				reportSuccess("The server needs no credentials.");
 			}
 			boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
-			ensemble(new EnsembleReport(api.get("/ensemble"), sessionWorks));
-			locks(api, sessionWorks);
-			access(api);
+			checkEnsemble(new EnsembleReport(api.get("/ensemble"), sessionWorks));
+			checkLockService(api, sessionWorks);
+			checkAccess(api);
 		}
 		catch (Failure ex) {
-			bad(String.valueOf(ex.getMessage()),
+			reportFailure(String.valueOf(ex.getMessage()),
 					"An operator can make a key: see 'Secure Roster' in the documentation.");
 		}
 	}
@@ -149,50 +149,52 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	 * Checks that the local clock agrees with the server's clock.
 	 * @param date the server's time in epoch milliseconds, or 0 to skip the check
 	 */
-	private void clock(long date) {
+	private void checkClock(long date) {
 		Duration difference = Duration.ofMillis(date - System.currentTimeMillis()).abs();
 		if (date == 0) {
 			return;
 		}
-		if (difference.compareTo(CLOCK_DIFFERENCE) > 0) {
-			bad("The clocks of this machine and of the server differ by " + Terminal.span(difference) + ".",
+		if (difference.compareTo(MAX_CLOCK_DIFFERENCE) > 0) {
+			reportFailure(
+					"The clocks of this machine and of the server differ by " + Terminal.formatDuration(difference)
+							+ ".",
 					"Locks do not depend on clocks. Tokens, certificates and the times in logs do: synchronize both with NTP.");
 		}
 		else {
-			good("The clocks agree.");
+			reportSuccess("The clocks agree.");
 		}
 	}
 
-	private void ensemble(EnsembleReport report) {
+	private void checkEnsemble(EnsembleReport report) {
 		if (Boolean.TRUE.equals(report.quorum())) {
-			good("ZooKeeper has a quorum.");
+			reportSuccess("ZooKeeper has a quorum.");
 		}
 		for (EnsembleReport.Finding finding : report.findings()) {
 			if (finding.isNotice()) {
 				report(true, "note ", finding.detail(), finding.action());
 			}
 			else {
-				bad(finding.detail(), finding.action());
+				reportFailure(finding.detail(), finding.action());
 			}
 		}
 		boolean isExplained = report.findings().stream().anyMatch(EnsembleReport.Finding::isCritical);
 		// The members may be healthy and still reject this server.
 		if (!report.sessionWorks() && !isExplained) {
-			bad("The server has no current data from ZooKeeper.", "Read the log of the server.");
+			reportFailure("The server has no current data from ZooKeeper.", "Read the log of the server.");
 		}
 	}
 
-	private void locks(Api api, boolean sessionWorks) {
-		Api.Answer answer = api.read("/lock-service/locks");
+	private void checkLockService(Api api, boolean sessionWorks) {
+		Api.Response response = api.read("/lock-service/locks");
 		try {
-			answer.requireCurrent();
-			good("The lock service answers.");
+			response.requireCurrent();
+			reportSuccess("The lock service answers.");
 		}
 		catch (Failure ex) {
-			if (!answer.isImpaired()) {
+			if (!response.isImpaired()) {
 				throw ex;
 			}
-			bad("The lock service does not work: " + ex.getMessage(),
+			reportFailure("The lock service does not work: " + ex.getMessage(),
 					sessionWorks ? "Check lock-service, and roster.console.lock-service of registry-server."
 							: "First repair the connection to ZooKeeper.");
 		}
@@ -202,11 +204,11 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	 * Reports what the server considers unprotected. An open installation still works, so
 	 * these findings do not affect the exit code.
 	 */
-	private void access(Api api) {
-		Api.Answer answer = api.read("/access");
+	private void checkAccess(Api api) {
+		Api.Response response = api.read("/access");
 		terminal().print("Access");
-		if (answer.status() != HttpURLConnection.HTTP_OK) {
-			String advice = switch (answer.status()) {
+		if (response.status() != HttpURLConnection.HTTP_OK) {
+			String advice = switch (response.status()) {
 				case HttpURLConnection.HTTP_FORBIDDEN -> "Use the key of an operator.";
 				case HttpURLConnection.HTTP_NOT_FOUND -> "Upgrade the server.";
 				default -> "Read the log of the server.";
@@ -214,16 +216,16 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 			report(true, "note ", "Access was not checked.", advice);
 			return;
 		}
-		List<JsonObject> findings = Api.entries(answer.require(), "findings");
+		List<JsonObject> findings = Api.entries(response.requireSuccess(), "findings");
 		if (findings.isEmpty()) {
-			good("The server finds nothing open. A separate lock-service warns only in its log.");
+			reportSuccess("The server finds nothing open. A separate lock-service warns only in its log.");
 		}
-		findings.forEach(this::finding);
+		findings.forEach(this::reportAccessFinding);
 	}
 
-	private void finding(JsonObject finding) {
+	private void reportAccessFinding(JsonObject finding) {
 		boolean isNote = finding.getString("severity", "").equals("note");
-		String label = isNote ? "note " : terminal().warn("OPEN ");
+		String label = isNote ? "note " : terminal().yellow("OPEN ");
 		JsonObject check = report(isNote, label, finding.getString("detail"), finding.getString("action"));
 		check.put("access", finding.getString("code"));
 	}

@@ -37,7 +37,7 @@ final class DrainCommand extends Subcommand implements Runnable {
 	@Override
 	public void run() {
 		String status = this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING";
-		set(this, this.service, this.instance, status, this.why);
+		setStatus(this, this.service, this.instance, status, this.why);
 	}
 
 	/**
@@ -46,10 +46,10 @@ final class DrainCommand extends Subcommand implements Runnable {
 	 * @throws Failure if the instance's own status or health check overrides the new
 	 * status
 	 */
-	static void set(Subcommand command, String service, String instance, String status, @Nullable String why) {
-		Api api = command.api();
-		List<JsonObject> all = Api.entries(api.get(Api.path("/services/%s", service)), "instances");
-		JsonObject found = Instances.find(all, service, instance);
+	static void setStatus(Subcommand command, String service, String instance, String status, @Nullable String why) {
+		Api api = command.createApi();
+		List<JsonObject> instances = Api.entries(api.get(Api.path("/services/%s", service)), "instances");
+		JsonObject found = Instances.find(instances, service, instance);
 		Map<String, String> change = (why != null) ? Map.of("status", status, "reason", why) : Map.of("status", status);
 		JsonObject changed = api.change("PATCH", Api.path("/services/%s/instances/%s", service, found.getString("id")),
 				change);
@@ -60,11 +60,11 @@ final class DrainCommand extends Subcommand implements Runnable {
 			throw new Failure(Failure.REFUSED,
 					text + " Its own status or its health check keeps it from being " + status);
 		}
-		terminal.print(Terminal.shown(text));
-		boolean wasLast = all.stream().filter(Instances::isUp).toList().equals(List.of(found));
+		terminal.print(Terminal.escape(text));
+		boolean wasLast = instances.stream().filter(Instances::isUp).toList().equals(List.of(found));
 		if (wasLast && !status.equals("UP") && !terminal.isJson) {
-			String callers = CallReport.read(api, service).calledBy(service);
-			terminal.print(terminal.warn("It was the last instance that was up. " + Terminal.shown(callers)));
+			String callers = CallOverview.read(api, service).calledBy(service);
+			terminal.print(terminal.yellow("It was the last instance that was up. " + Terminal.escape(callers)));
 		}
 	}
 

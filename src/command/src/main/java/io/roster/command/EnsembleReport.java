@@ -27,7 +27,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	 * Returns whether the ensemble has a quorum, or {@code null} if that is unknown.
 	 */
 	@Nullable Boolean quorum() {
-		if (!hasFindings() && refusesNewConnections()) {
+		if (!serverSendsFindings() && refusesNewConnections()) {
 			return null;
 		}
 		return (this.json.get("quorum") instanceof Boolean quorum) ? quorum : null;
@@ -41,12 +41,14 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	String summary() {
 		List<JsonObject> voters = voters();
 		StringBuilder summary = new StringBuilder("%d of %d members answer"
-			.formatted(voters.stream().filter(EnsembleReport::answers).count(), voters.size()));
-		long idle = voters.stream().filter((voter) -> NOT_SERVING.contains(state(voter))).count();
+			.formatted(voters.stream().filter(EnsembleReport::isResponding).count(), voters.size()));
+		long idle = voters.stream().filter((voter) -> NOT_SERVING.contains(stateOrRole(voter))).count();
 		if (idle > 0) {
 			summary.append(" (").append(idle).append(" not serving)");
 		}
-		long unknown = voters.stream().filter((voter) -> state(voter).equals("unknown") && !answers(voter)).count();
+		long unknown = voters.stream()
+			.filter((voter) -> stateOrRole(voter).equals("unknown") && !isResponding(voter))
+			.count();
 		if (unknown > 0) {
 			summary.append(", ").append(unknown).append(" unknown");
 		}
@@ -62,12 +64,12 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	List<String> memberLines() {
 		int width = members().stream().mapToInt((member) -> member.getString("address").length()).max().orElse(1);
 		return members().stream()
-			.map((member) -> ("%-" + width + "s  %s").formatted(member.getString("address"), state(member)))
+			.map((member) -> ("%-" + width + "s  %s").formatted(member.getString("address"), stateOrRole(member)))
 			.toList();
 	}
 
 	List<Finding> findings() {
-		if (!hasFindings()) {
+		if (!serverSendsFindings()) {
 			return derivedFindings();
 		}
 		return Api.entries(this.json, "findings")
@@ -81,7 +83,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	 * Returns whether the server is recent enough to send a list of findings, even an
 	 * empty one.
 	 */
-	private boolean hasFindings() {
+	private boolean serverSendsFindings() {
 		return this.json.has("findings");
 	}
 
@@ -103,7 +105,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		for (JsonObject member : members()) {
 			String name = "ZooKeeper member " + member.getString("address");
 			if (role(member).equals("unreachable")) {
-				String problem = answers(member) ? " runs, but reports no role." : " does not answer.";
+				String problem = isResponding(member) ? " runs, but reports no role." : " does not answer.";
 				findings.add(new Finding("warning", name + problem, CHECK_THE_MEMBERS));
 			}
 			else if (role(member).equals("standalone") && members().size() > 1) {
@@ -121,7 +123,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	 * is a quorum.
 	 */
 	private boolean refusesNewConnections() {
-		long silent = voters().stream().filter((voter) -> !answers(voter)).count();
+		long silent = voters().stream().filter((voter) -> !isResponding(voter)).count();
 		boolean tooFewRespond = silent > 0 && 2 * silent >= voters().size();
 		return this.sessionWorks && !this.json.getBoolean("quorum") && tooFewRespond;
 	}
@@ -137,7 +139,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	/**
 	 * Returns the member's state or, if the member is serving, its more informative role.
 	 */
-	private static String state(JsonObject member) {
+	private static String stateOrRole(JsonObject member) {
 		String state = member.getString("state", "serving");
 		return state.equals("serving") ? role(member) : state;
 	}
@@ -146,7 +148,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	 * Returns whether the member responds. Falls back to the role for servers up to
 	 * 0.1.0-preview.3, which do not send the field {@code answers}.
 	 */
-	private static boolean answers(JsonObject member) {
+	private static boolean isResponding(JsonObject member) {
 		return member.getBoolean("answers", !role(member).equals("unreachable"));
 	}
 

@@ -37,7 +37,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private static final String ZOOKEEPER = "ZooKeeper";
 
-	private static final String SHARE = "share of the lane: ";
+	private static final String SHARE_PREFIX = "share of the lane: ";
 
 	@Parameters(arity = "0..1", paramLabel = "NAME",
 			description = "Only the events of this service with its lanes, or of this application or lock.")
@@ -49,13 +49,13 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Api api = api();
+		Api api = createApi();
 		// Event lists do not show whether they are stale, so probe the server first.
-		Api.Answer config = api.read(Api.PROBE);
-		JsonObject applications = config.require();
-		List<Event> all = (this.name != null) ? read(api, this.name) : read(api);
+		Api.Response config = api.read(Api.PROBE);
+		JsonObject applications = config.requireSuccess();
+		List<Event> all = (this.name != null) ? readEvents(api, this.name) : readEvents(api);
 		List<Event> events = all.stream()
-			.filter((event) -> Duration.between(event.at(), config.now()).compareTo(this.since) <= 0)
+			.filter((event) -> Duration.between(event.at(), config.serverTime()).compareTo(this.since) <= 0)
 			.sorted(Comparator.comparing(Event::at))
 			.toList();
 		terminal().printJson(Map.of("events", events.stream().map(Event::json).toList()));
@@ -66,7 +66,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			if (all.isEmpty() && this.name != null) {
 				requireKnown(api, applications, this.name);
 			}
-			terminal().print("Nothing happened in the last %s.".formatted(Terminal.span(this.since)));
+			terminal().print("Nothing happened in the last %s.".formatted(Terminal.formatDuration(this.since)));
 		}
 		return exitCodeAfter(applications, false);
 	}
@@ -76,10 +76,10 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	 * includes the events of its instances in lanes, and changes to the shares of those
 	 * lanes.
 	 */
-	private List<Event> read(Api api, String name) {
-		List<Event> all = read(api);
+	private List<Event> readEvents(Api api, String name) {
+		List<Event> all = readEvents(api);
 		Set<String> lanes = new HashSet<>();
-		for (JsonObject lane : LanesCommand.of(api, name, terminal())) {
+		for (JsonObject lane : LanesCommand.readLanesOf(api, name, terminal())) {
 			lanes.add(lane.getString("name"));
 		}
 		for (Event event : all) {
@@ -91,7 +91,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		List<Event> matching = new ArrayList<>();
 		for (Event event : all) {
 			boolean matchesName = name.equals(event.name()) || LanesCommand.laneOf(event.name(), name) != null;
-			boolean changesLaneShare = event.text().startsWith(SHARE) && lanes.contains(event.name());
+			boolean changesLaneShare = event.text().startsWith(SHARE_PREFIX) && lanes.contains(event.name());
 			if (matchesName || changesLaneShare) {
 				matching.add(event);
 			}
@@ -103,21 +103,21 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	 * Fetches the events of all kinds, unsorted. Prints a warning and continues if the
 	 * revocations cannot be read.
 	 */
-	private List<Event> read(Api api) {
+	private List<Event> readEvents(Api api) {
 		List<Event> all = new ArrayList<>();
 		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
 			all.add(new Event(event.at(), event.service(), event.address() + " " + event.text()));
 		}
 		for (JsonObject change : Api.entries(api.get("/changes?limit=1000"), "changes")) {
-			all.add(change(change));
+			all.add(toChangeEvent(change));
 		}
 		for (JsonObject election : Api.entries(api.get("/ensemble/elections"), "elections")) {
-			all.add(election(election));
+			all.add(toElectionEvent(election));
 		}
 		try {
 			api.readPages(Api.AUDIT_TRAIL, "records", (entry) -> {
 				if (List.of("REVOKED", "FORCED").contains(entry.getString("change"))) {
-					all.add(revocation(entry));
+					all.add(toRevocationEvent(entry));
 				}
 			});
 		}
@@ -138,12 +138,12 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	private static Event change(JsonObject change) {
+	private static Event toChangeEvent(JsonObject change) {
 		String detail = change.getString("detail", "");
-		String what = switch (change.getString("area")) {
+		String description = switch (change.getString("area")) {
 			case "CONFIGURATION" -> "%s: %s → %s".formatted(detail, change.getString("before", "(none)"),
 					change.getString("value", "(deleted)"));
-			case "LANE" -> SHARE + change.getString("before") + " → " + change.getString("value");
+			case "LANE" -> SHARE_PREFIX + change.getString("before") + " → " + change.getString("value");
 			case "ZNODE" -> change.getString("action").toLowerCase(Locale.ROOT);
 			default -> {
 				String instance = change.getString("endpoint", change.getString("path"));
@@ -154,7 +154,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			}
 		};
 		String reason = change.getString("reason");
-		String text = what + ", by " + change.getString("by");
+		String text = description + ", by " + change.getString("by");
 		if (reason != null) {
 			text += " (" + reason + ")";
 		}
@@ -162,7 +162,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 				text);
 	}
 
-	private static Event revocation(JsonObject entry) {
+	private static Event toRevocationEvent(JsonObject entry) {
 		String role = entry.getString("state", "").equals("WAITING") ? "waiter" : "holder";
 		String owner = entry.getString("owner", entry.getString("lease", entry.getString("node", "?")));
 		String action = entry.getString("change").equals("FORCED") ? "removed by force" : "revoked";
@@ -176,7 +176,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
 	}
 
-	private static Event election(JsonObject election) {
+	private static Event toElectionEvent(JsonObject election) {
 		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member %d leads, before: member %d"
 			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
 	}
@@ -190,21 +190,22 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		for (Event event : events) {
 			List<String> key = List.of(event.name(), event.text());
 			// Remove and reinsert the entry to move its row to the end.
-			List<Event> equal = lines.remove(key);
-			if (equal == null) {
-				equal = new ArrayList<>();
+			List<Event> occurrences = lines.remove(key);
+			if (occurrences == null) {
+				occurrences = new ArrayList<>();
 			}
-			equal.add(event);
-			lines.put(key, equal);
+			occurrences.add(event);
+			lines.put(key, occurrences);
 		}
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("WHEN", "NAME", "WHAT")));
-		for (List<Event> equal : lines.values()) {
-			Event last = equal.get(equal.size() - 1);
+		for (List<Event> occurrences : lines.values()) {
+			Event last = occurrences.get(occurrences.size() - 1);
 			String text = last.text();
-			if (equal.size() > 1) {
-				text += ", %d times since %s".formatted(equal.size(), Terminal.time(equal.get(0).at()));
+			if (occurrences.size() > 1) {
+				text += ", %d times since %s".formatted(occurrences.size(),
+						Terminal.formatTime(occurrences.get(0).at()));
 			}
-			rows.add(List.of(Terminal.time(last.at()), last.name(), text));
+			rows.add(List.of(Terminal.formatTime(last.at()), last.name(), text));
 		}
 		terminal().printTable(rows);
 	}

@@ -28,9 +28,9 @@ final class InspectCommand extends Subcommand implements Runnable {
 
 	@Override
 	public void run() {
-		SnapshotFile backup;
+		BackupSummary backup;
 		try (InputStream in = BackupCommand.open(this.file)) {
-			backup = SnapshotFile.read(in, this::take);
+			backup = BackupSummary.read(in, this::listZnode);
 		}
 		catch (IOException ex) {
 			throw new Failure(Failure.REFUSED, "%s is not a whole backup: %s".formatted(this.file, ex.getMessage()));
@@ -38,8 +38,8 @@ final class InspectCommand extends Subcommand implements Runnable {
 		if (backup.znodes() == 0) {
 			throw new Failure(Failure.REFUSED, this.file + " has no znodes: the server could not read any");
 		}
-		print(backup);
-		if (backup.isOfServer()) {
+		printSummary(backup);
+		if (backup.isServerSnapshot()) {
 			throw new Failure(Failure.REFUSED,
 					"this snapshot of a ZooKeeper server lacks the changes in its transaction log");
 		}
@@ -49,26 +49,26 @@ final class InspectCommand extends Subcommand implements Runnable {
 	 * Prints a znode's size and path, or collects the path for the JSON output. Does
 	 * nothing without {@code --list}.
 	 */
-	private void take(String path, int bytes) {
+	private void listZnode(String path, int bytes) {
 		if (this.list && terminal().isJson) {
 			this.paths.add(path);
 		}
 		else if (this.list) {
-			terminal().print(String.format(Locale.ROOT, "%8d  %s", bytes, Terminal.shown(path)));
+			terminal().print(String.format(Locale.ROOT, "%8d  %s", bytes, Terminal.escape(path)));
 		}
 	}
 
-	private void print(SnapshotFile backup) {
-		JsonObject all = new JsonObject();
-		all.put("znodes", backup.znodes());
-		all.put("lastChange", backup.lastChange().toString());
+	private void printSummary(BackupSummary backup) {
+		JsonObject json = new JsonObject();
+		json.put("znodes", backup.znodes());
+		json.put("lastChange", backup.lastChange().toString());
 		if (this.list) {
-			all.put("paths", this.paths);
+			json.put("paths", this.paths);
 		}
-		terminal().printJson(all);
+		terminal().printJson(json);
 		terminal().print(String.format(Locale.ROOT,
 				"The checksum is right. The backup has %,d znodes. The newest was written at %s.", backup.znodes(),
-				Terminal.time(backup.lastChange())));
+				Terminal.formatTime(backup.lastChange())));
 	}
 
 }

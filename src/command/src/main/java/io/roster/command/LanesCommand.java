@@ -58,14 +58,14 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 	 * Fetches the lanes in which a service has instances, omitting the instances of other
 	 * services. If the request fails, prints a warning and returns an empty list.
 	 */
-	static List<JsonObject> of(Api api, String service, Terminal terminal) {
+	static List<JsonObject> readLanesOf(Api api, String service, Terminal terminal) {
 		try {
-			Api.Answer answer = api.read("/lanes");
+			Api.Response response = api.read("/lanes");
 			// Older servers do not support lanes.
-			if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+			if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
 				return List.of();
 			}
-			List<JsonObject> lanes = ValueUsage.objects(answer.require(), "lanes");
+			List<JsonObject> lanes = ValueUsage.objects(response.requireSuccess(), "lanes");
 			for (JsonObject lane : lanes) {
 				lane.getArray("instances")
 					.removeIf((instance) -> laneOf(((JsonObject) instance).getString("name"), service) == null);
@@ -87,13 +87,13 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 				&& ValueUsage.objects(lane, "instances").stream().noneMatch(Instances::isUp);
 	}
 
-	static String percent(JsonObject lane) {
+	static String formatShare(JsonObject lane) {
 		return BigDecimal.valueOf(lane.getDouble("percent")).stripTrailingZeros().toPlainString() + "%";
 	}
 
 	@Override
 	public Integer call() {
-		JsonObject found = api().read("/lanes").require();
+		JsonObject found = createApi().read("/lanes").requireSuccess();
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("LANE", "SHARE", "SERVICE", "ADDRESS", "STATUS")));
 		ValueUsage.objects(found, "lanes").forEach((lane) -> rows.addAll(rows(lane)));
@@ -108,11 +108,11 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 	private static List<List<String>> rows(JsonObject lane) {
 		List<List<String>> rows = ValueUsage.objects(lane, "instances")
 			.stream()
-			.map((instance) -> List.of(lane.getString("name"), percent(lane), instance.getString("name"),
-					Instances.address(instance), ServicesCommand.status(instance)))
+			.map((instance) -> List.of(lane.getString("name"), formatShare(lane), instance.getString("name"),
+					Instances.address(instance), ServicesCommand.formatStatus(instance)))
 			.toList();
 		if (rows.isEmpty()) {
-			return List.of(List.of(lane.getString("name"), percent(lane), "-", "-", "-"));
+			return List.of(List.of(lane.getString("name"), formatShare(lane), "-", "-", "-"));
 		}
 		return rows;
 	}
@@ -131,11 +131,11 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		JsonObject body = new JsonObject();
 		body.put("percent", Double.valueOf(number.group(1).replace(',', '.')));
 		body.put("reason", why);
-		JsonObject lane = api().change("PUT", Api.path("/lanes/%s/share", name), body);
+		JsonObject lane = createApi().change("PUT", Api.path("/lanes/%s/share", name), body);
 		terminal().printJson(lane);
 		String note = hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : "";
-		terminal()
-			.print("%s of the requests enter the lane %s.%s".formatted(percent(lane), lane.getString("name"), note));
+		terminal().print(
+				"%s of the requests enter the lane %s.%s".formatted(formatShare(lane), lane.getString("name"), note));
 	}
 
 }

@@ -20,7 +20,7 @@ record LimitReport(List<String> warnings, List<String> unknown) {
 	 */
 	static LimitReport read(Api api) {
 		try {
-			JsonObject limits = api.read("/ensemble/limits").requireFound(CallReport.OLD_SERVER).require();
+			JsonObject limits = api.read("/ensemble/limits").requireFound(CallOverview.OLD_SERVER).requireSuccess();
 			return new LimitReport(
 					limits.getArray("near").stream().map((text) -> text + " See 'Run many applications'.").toList(),
 					limits.getArray("unknown").stream().map(String::valueOf).toList());

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.command.api.Api;
-import io.roster.command.api.Server;
+import io.roster.command.api.ServerOptions;
 import io.roster.command.api.TrustedCertificates;
 import io.roster.command.job.GuardedProcess;
 import io.roster.command.job.StopSignal;
@@ -52,14 +52,15 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	private static final int LOCK_SERVICE_PORT = 8770;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final long PAUSE_MS = 500;
+	private static final long RETRY_DELAY_MS = 500;
 
 	@Parameters(index = "0", paramLabel = "LOCK", description = "The name of the lock.")
 	String lock = "";
 
-	@Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", parameterConsumer = CommandWords.class,
+	@Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
+			parameterConsumer = CommandArgumentsConsumer.class,
 			description = "The command with its arguments, after --.")
 	List<String> command = List.of();
 
@@ -96,15 +97,16 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		if (this.lock.isBlank()) {
 			throw new Failure(Failure.USAGE, "the name of the lock is empty");
 		}
-		if (this.ttl.compareTo(GuardedProcess.SHORTEST_TTL) < 0) {
-			throw new Failure(Failure.USAGE, "--ttl must be at least " + Terminal.span(GuardedProcess.SHORTEST_TTL));
+		if (this.ttl.compareTo(GuardedProcess.MIN_TTL) < 0) {
+			throw new Failure(Failure.USAGE,
+					"--ttl must be at least " + Terminal.formatDuration(GuardedProcess.MIN_TTL));
 		}
 		if (this.keep != null && this.keep.compareTo(this.ttl) > 0) {
 			throw new Failure(Failure.USAGE, "--keep cannot be longer than --ttl");
 		}
-		List<URI> urls = lockServices();
+		List<URI> urls = findLockServices();
 		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(roster().server::key);
-		TrustedCertificates trusted = roster().server.trusted(urls);
+		TrustedCertificates trusted = roster().server.loadTrustedCertificates(urls);
 		if (trusted != null) {
 			builder.sslContext(trusted::context);
 		}
@@ -121,7 +123,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		try (client) {
 			HeldLock held = acquire(client)
 				.orElseThrow(() -> new Failure(Failure.LATER, "the lock " + this.lock + " is not free"));
-			return run(held);
+			return runJob(held);
 		}
 		catch (LockUnavailableException ex) {
 			throw new Failure(Failure.UNAVAILABLE, String.valueOf(ex.getMessage()));
@@ -149,34 +151,35 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	 * responds. Uses {@code --lock-service} or the environment if set, and otherwise
 	 * derives the URLs from those of the server.
 	 */
-	private List<URI> lockServices() throws InterruptedException {
-		Server server = roster().server;
+	private List<URI> findLockServices() throws InterruptedException {
+		ServerOptions server = roster().server;
 		Map<String, String> environment = System.getenv();
-		String told = this.lockService;
-		if (told == null) {
+		String configured = this.lockService;
+		if (configured == null) {
 			// ROSTER_CONSOLE_LOCKSERVICE is set in a container of registry-server.
-			told = environment.getOrDefault("ROSTER_LOCKS_URL",
+			configured = environment.getOrDefault("ROSTER_LOCKS_URL",
 					environment.getOrDefault("ROSTER_CONSOLE_LOCKSERVICE", ""));
 		}
-		List<URI> urls = told.isBlank() ? server.urls() : Server.parse(told);
-		Api.Answer answer = firstAnswer(server.api(urls));
-		if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && told.isBlank()) {
+		List<URI> urls = configured.isBlank() ? server.urls() : ServerOptions.parse(configured);
+		Api.Response response = probeWithRetry(server.createApi(urls));
+		if (response.status() == HttpURLConnection.HTTP_NOT_FOUND && configured.isBlank()) {
 			// This is a standalone registry-server, so try lock-service on the same host.
 			urls = urls.stream()
 				.map((url) -> URI.create(url.getScheme() + "://" + url.getHost() + ":" + LOCK_SERVICE_PORT))
 				.toList();
-			answer = firstAnswer(server.api(urls));
+			response = probeWithRetry(server.createApi(urls));
 		}
-		answer.require();
+		response.requireSuccess();
 		return urls;
 	}
 
 	/**
 	 * Sends a test request to the lock API and returns the response. Retries for up to
-	 * {@link #PATIENCE} while no server responds, because a server may be restarting.
+	 * {@link #PROBE_TIMEOUT} while no server responds, because a server may be
+	 * restarting.
 	 */
-	private static Api.Answer firstAnswer(Api api) throws InterruptedException {
-		long giveUpAt = System.nanoTime() + PATIENCE.toNanos();
+	private static Api.Response probeWithRetry(Api api) throws InterruptedException {
+		long giveUpAt = System.nanoTime() + PROBE_TIMEOUT.toNanos();
 		while (true) {
 			try {
 				return api.read("/locks?limit=1");
@@ -185,7 +188,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 				if (ex.exitCode() != Failure.UNAVAILABLE || System.nanoTime() - giveUpAt >= 0) {
 					throw ex;
 				}
-				Thread.sleep(PAUSE_MS);
+				Thread.sleep(RETRY_DELAY_MS);
 			}
 		}
 	}
@@ -197,8 +200,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	private Optional<HeldLock> acquire(LockClient client) throws Exception {
 		// With --keep, do not wait by default: a waiter would get the lock afterwards and
 		// run the job a second time.
-		Duration byDefault = (this.keep != null) ? Duration.ZERO : AcquireOptions.FOREVER;
-		Duration maxWait = (this.wait != null) ? this.wait : byDefault;
+		Duration defaultWait = (this.keep != null) ? Duration.ZERO : AcquireOptions.FOREVER;
+		Duration maxWait = (this.wait != null) ? this.wait : defaultWait;
 		CompletableFuture<Optional<HeldLock>> acquired = client.tryAcquireAsync(this.lock,
 				AcquireOptions.defaults().withTtl(this.ttl).withMaxWait(maxWait));
 		try {
@@ -213,8 +216,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 			return acquired.join();
 		}
 		catch (CompletionException ex) {
-			if (ex.getCause() instanceof LockException known) {
-				throw known;
+			if (ex.getCause() instanceof LockException lockException) {
+				throw lockException;
 			}
 			throw new Failure(Failure.LATER, "the wait for the lock " + this.lock + " has ended: " + ex.getCause());
 		}
@@ -224,7 +227,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	 * Runs the job to its end, releases the lock subject to {@code --keep}, and returns
 	 * the job's exit code.
 	 */
-	private int run(HeldLock held) throws IOException, InterruptedException {
+	private int runJob(HeldLock held) throws IOException, InterruptedException {
 		if (this.keep != null) {
 			held.keepAtLeast(this.keep);
 		}
@@ -232,7 +235,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		// Release the lease even if it was revoked, because others are waiting for it to
 		// end.
 		try (held) {
-			job = start(held);
+			job = startJob(held);
 			job.await();
 		}
 		return job.exitCode();
@@ -241,7 +244,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Starts the job, or fails if the lock has already been lost.
 	 */
-	private synchronized GuardedProcess start(HeldLock held) {
+	private synchronized GuardedProcess startJob(HeldLock held) {
 		if (!held.isHeld()) {
 			throw new Failure(Failure.LOST, "the lock %s was lost before the command began".formatted(this.lock));
 		}
@@ -260,7 +263,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	 * unless {@code --} precedes the command, because they could be meant either for that
 	 * command or for {@code roster}.
 	 */
-	static final class CommandWords implements IParameterConsumer {
+	static final class CommandArgumentsConsumer implements IParameterConsumer {
 
 		@Override
 		public void consumeParameters(Stack<String> rest, ArgSpec parameter, CommandSpec spec) {

@@ -26,7 +26,7 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
-		JsonObject found = api().read(path).require();
+		JsonObject found = createApi().read(path).requireSuccess();
 		terminal().printJson(found);
 		if (this.lock == null) {
 			printLocks(found);
@@ -44,17 +44,18 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	private void printLocks(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("LOCK", "HOLDER", "HELD FOR", "WAITERS", "LONGEST WAIT"));
-		for (JsonObject one : Api.entries(list, "locks")) {
-			if (!TaskReport.isTask(one) && one.getInt("holders") + one.getInt("waiters") > 0) {
-				rows.add(List.of(one.getString("name"), one.getString("holder", "?"), span(one, "heldMs"),
-						Integer.toString(one.getInt("waiters")), span(one, "waitingMs")));
+		for (JsonObject entry : Api.entries(list, "locks")) {
+			if (!TaskReport.isTask(entry) && entry.getInt("holders") + entry.getInt("waiters") > 0) {
+				rows.add(List.of(entry.getString("name"), entry.getString("holder", "?"),
+						formatDuration(entry, "heldMs"), Integer.toString(entry.getInt("waiters")),
+						formatDuration(entry, "waitingMs")));
 			}
 		}
 		printTable(rows, "Nobody holds a lock.");
-		JsonObject all = list.getObject("all");
-		if (all != null && all.getInt("locks") > rows.size() - 1) {
+		JsonObject totals = list.getObject("all");
+		if (totals != null && totals.getInt("locks") > rows.size() - 1) {
 			terminal().print("%d of %d locks, those with the longest waits. For another one: roster locks NAME"
-				.formatted(rows.size() - 1, all.getInt("locks")));
+				.formatted(rows.size() - 1, totals.getInt("locks")));
 		}
 	}
 
@@ -65,7 +66,7 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 		if (report.count() > report.tasks().size()) {
 			terminal().print("%d of %s. The search in the console finds the others.".formatted(report.tasks().size(),
-					Terminal.counted(report.count(), "scheduled task")));
+					Terminal.formatCount(report.count(), "scheduled task")));
 		}
 	}
 
@@ -73,19 +74,19 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	 * Prints a scheduled task and the claims on its due times.
 	 */
 	private void printClaims(JsonObject queue) {
-		terminal().print(Terminal.shown("Scheduled task " + TaskReport.Task.of(queue).line()));
+		terminal().print(Terminal.escape("Scheduled task " + TaskReport.Task.of(queue).line()));
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("", "DUE", "SINCE", "LEASE"));
-		places(queue, "holders", "claim", rows);
-		places(queue, "waiters", "waits", rows);
+		addQueueRows(queue, "holders", "claim", rows);
+		addQueueRows(queue, "waiters", "waits", rows);
 		terminal().printTable(rows);
 	}
 
 	private void printQueue(JsonObject queue) {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("", "OWNER", "SINCE", "LEASE"));
-		places(queue, "holders", "holds", rows);
-		places(queue, "waiters", "waits", rows);
+		addQueueRows(queue, "holders", "holds", rows);
+		addQueueRows(queue, "waiters", "waits", rows);
 		printTable(rows, "Nobody holds " + this.lock + ".");
 	}
 
@@ -103,13 +104,13 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Adds a table row for each holder or waiter in the given field of the lock.
-	 * @param word the text of the first column
+	 * @param label the text of the first column
 	 */
-	private static void places(JsonObject lock, String field, String word, List<List<String>> rows) {
+	private static void addQueueRows(JsonObject lock, String field, String label, List<List<String>> rows) {
 		for (JsonObject entry : Api.entries(lock, field)) {
-			String state = entry.isString("revoked") ? word + ", revoked" : word;
+			String state = entry.isString("revoked") ? label + ", revoked" : label;
 			String lease = entry.getString("lease", entry.getString("node", ""));
-			rows.add(List.of(state, entry.getString("owner", "?"), span(entry, "sinceMs"), lease));
+			rows.add(List.of(state, entry.getString("owner", "?"), formatDuration(entry, "sinceMs"), lease));
 		}
 	}
 
@@ -117,8 +118,8 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	 * Formats a field in milliseconds as a duration. Returns an empty string if the field
 	 * is missing.
 	 */
-	private static String span(JsonObject from, String field) {
-		return from.has(field) ? Terminal.span(Duration.ofMillis(from.getLong(field))) : "";
+	private static String formatDuration(JsonObject from, String field) {
+		return from.has(field) ? Terminal.formatDuration(Duration.ofMillis(from.getLong(field))) : "";
 	}
 
 }

@@ -24,15 +24,15 @@ final class ManualCommand extends Subcommand implements Runnable {
 		PrintStream out = terminal().out;
 		CommandLine root = roster().commandLine();
 		out.println(".TH ROSTER 1\n.SH NAME\nroster \\- service discovery and distributed locks");
-		out.println(".SH SYNOPSIS\n" + text(root.getHelp().synopsis(0).strip()));
+		out.println(".SH SYNOPSIS\n" + escape(root.getHelp().synopsis(0).strip()));
 		out.println(".SH DESCRIPTION");
-		print(root);
+		printHelp(root);
 		for (Map.Entry<String, CommandLine> entry : root.getSubcommands().entrySet()) {
 			CommandLine command = entry.getValue();
 			if (!command.getCommandSpec().usageMessage().hidden()) {
 				out.println(".SH " + entry.getKey().toUpperCase(Locale.ROOT));
-				print(command);
-				command.getSubcommands().values().forEach(this::print);
+				printHelp(command);
+				command.getSubcommands().values().forEach(this::printHelp);
 			}
 		}
 	}
@@ -41,13 +41,13 @@ final class ManualCommand extends Subcommand implements Runnable {
 	 * Prints a command's help with bold headings, keeping the layout that users know from
 	 * {@code --help}.
 	 */
-	private void print(CommandLine command) {
+	private void printHelp(CommandLine command) {
 		PrintStream out = terminal().out;
 		List<String> lines = command.getUsageMessage(Help.Ansi.OFF).lines().toList();
 		out.println(".nf");
 		for (String line : lines) {
 			String macro = HEADING.matcher(line).matches() ? ".B " : "";
-			out.println(macro + text(line));
+			out.println(macro + escape(line));
 		}
 		out.println(".fi\n.PP");
 	}
@@ -56,7 +56,7 @@ final class ManualCommand extends Subcommand implements Runnable {
 	 * Escapes a line for roff, which would treat a leading dot or apostrophe as a
 	 * formatting request.
 	 */
-	private static String text(String line) {
+	private static String escape(String line) {
 		String escaped = line.replace("\\", "\\e").replace("-", "\\-");
 		return (escaped.startsWith(".") || escaped.startsWith("'")) ? "\\&" + escaped : escaped;
 	}

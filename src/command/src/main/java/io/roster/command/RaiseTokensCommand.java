@@ -21,7 +21,7 @@ final class RaiseTokensCommand extends Subcommand implements Runnable {
 
 	@Override
 	public void run() {
-		api().change("POST", Api.withReason("/ensemble/raise-tokens", this.why), Map.of());
+		createApi().change("POST", Api.withReason("/ensemble/raise-tokens", this.why), Map.of());
 		terminal().printJson(Map.of("tokensRaised", true));
 		terminal().print("The fencing tokens were raised.");
 	}

@@ -20,16 +20,16 @@ import io.roster.command.terminal.Terminal;
  */
 record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 
-	private static final int MOST_NAMED = 5;
+	private static final int MAX_LISTED = 5;
 
 	/**
 	 * Fetches the report. Returns an empty report if the request fails.
 	 */
 	static ReserveReport read(Api api) {
 		try {
-			JsonObject answer = api.read("/reserves").require();
-			return new ReserveReport(ValueUsage.objects(answer, "centres"),
-					ValueUsage.objects(answer, "failingImports"));
+			JsonObject response = api.read("/reserves").requireSuccess();
+			return new ReserveReport(ValueUsage.objects(response, "centres"),
+					ValueUsage.objects(response, "failingImports"));
 		}
 		catch (Failure ex) {
 			// Older servers do not support reserves. Any other failure is reported by the
@@ -46,12 +46,13 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 	}
 
 	private static String describeCentre(JsonObject centre) {
-		List<String> used = inUse(centre);
-		String text = centre.getString("name") + ": " + Terminal.counted(centre.getArray("services").size(), "service");
+		List<String> used = servicesInUse(centre);
+		String text = centre.getString("name") + ": "
+				+ Terminal.formatCount(centre.getArray("services").size(), "service");
 		if (used.isEmpty()) {
 			return text + ", not in use";
 		}
-		if (used.size() > MOST_NAMED) {
+		if (used.size() > MAX_LISTED) {
 			return text + ", in use for " + used.size();
 		}
 		return text + ", in use for " + String.join(", ", used);
@@ -61,17 +62,17 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 	 * Returns warnings about stale reserves, services that have failed over to a reserve,
 	 * and failing imports. A service that only ever runs in another data centre causes no
 	 * warning.
-	 * @param troubled the services that recently had instances in this data centre
+	 * @param localServices the services that recently had instances in this data centre
 	 */
-	List<String> warnings(Set<String> troubled) {
+	List<String> warnings(Set<String> localServices) {
 		List<String> warnings = new ArrayList<>();
 		for (JsonObject centre : this.centres) {
 			if (centre.getString("staleSince") != null) {
 				warnings.add("The reserve in %s is stale since %s: its last instances stay."
-					.formatted(centre.getString("name"), Terminal.time(centre.getString("staleSince"))));
+					.formatted(centre.getString("name"), Terminal.formatTime(centre.getString("staleSince"))));
 			}
-			for (String service : inUse(centre)) {
-				if (troubled.contains(service)) {
+			for (String service : servicesInUse(centre)) {
+				if (localServices.contains(service)) {
 					warnings.add("%s lives on its reserve in %s: no instance is up here.".formatted(service,
 							centre.getString("name")));
 				}
@@ -87,7 +88,7 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 	/**
 	 * Returns the names of the services whose reserve in the given data centre is in use.
 	 */
-	private static List<String> inUse(JsonObject centre) {
+	private static List<String> servicesInUse(JsonObject centre) {
 		return ValueUsage.objects(centre, "services")
 			.stream()
 			.filter((service) -> service.getBoolean("inUse"))

@@ -53,28 +53,28 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Api api = api();
+		Api api = createApi();
 		// Check the role first, because a rejection during a large upload would look like
 		// a lost connection.
 		if (!api.get("/caller").getString("role", "").equals("operator")) {
 			throw new Failure(Failure.REFUSED, "a restore needs the API key of an operator");
 		}
-		if (this.file.equals(BackupCommand.STREAM) && !this.yes && !this.dryRun) {
+		if (this.file.equals(BackupCommand.STANDARD_STREAM) && !this.yes && !this.dryRun) {
 			throw new Failure(Failure.USAGE,
 					"cannot ask for confirmation, because the standard input is the backup. Add --dry-run, or --yes");
 		}
 		if (Files.isDirectory(Path.of(this.file))) {
 			throw new Failure(Failure.USAGE, this.file + " is a folder. Restore a member's data as a tar archive");
 		}
-		boolean isFile = !this.file.equals(BackupCommand.STREAM) && Files.isRegularFile(Path.of(this.file))
+		boolean isFile = !this.file.equals(BackupCommand.STANDARD_STREAM) && Files.isRegularFile(Path.of(this.file))
 				&& Files.isReadable(Path.of(this.file));
-		Path backup = isFile ? Path.of(this.file) : copyOfPipe();
+		Path backup = isFile ? Path.of(this.file) : copyToTempFile();
 		JsonObject result;
 		if (this.yes && !this.dryRun) {
 			result = restore(api, backup);
 		}
 		else {
-			result = plan(api, backup);
+			result = previewAndRestore(api, backup);
 		}
 		return (count(result, "refused") == 0) ? 0 : Failure.REFUSED;
 	}
@@ -83,7 +83,7 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	 * Copies the backup to a temporary file, because it may be uploaded twice and a pipe
 	 * can be read only once.
 	 */
-	private Path copyOfPipe() {
+	private Path copyToTempFile() {
 		try (InputStream in = BackupCommand.open(this.file)) {
 			Path backup = Files.createTempFile("roster-", ".snapshot");
 			backup.toFile().deleteOnExit();
@@ -104,9 +104,9 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	 * backup, unless this is a dry run or there is nothing to do.
 	 * @return the result of the restore, or the plan if nothing was restored
 	 */
-	private JsonObject plan(Api api, Path backup) {
-		JsonObject plan = send(api, backup, true);
-		if (this.dryRun || !(raisesTokens(plan) || writes(plan))) {
+	private JsonObject previewAndRestore(Api api, Path backup) {
+		JsonObject plan = upload(api, backup, true);
+		if (this.dryRun || !(raisesTokens(plan) || writesZnodes(plan))) {
 			// Unless this is a dry run, there is nothing to do, so the plan is also the
 			// result.
 			print(plan, this.dryRun, "would be");
@@ -123,7 +123,7 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private JsonObject restore(Api api, Path backup) {
 		try {
-			JsonObject result = send(api, backup, false);
+			JsonObject result = upload(api, backup, false);
 			print(result, false, "were");
 			return result;
 		}
@@ -141,31 +141,31 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	 * Uploads the backup and returns the result of the restore, or the plan for a dry
 	 * run.
 	 */
-	private JsonObject send(Api api, Path backup, boolean isDryRun) {
-		String call = "/ensemble/restore?dryRun=" + isDryRun;
+	private JsonObject upload(Api api, Path backup, boolean isDryRun) {
+		String requestPath = "/ensemble/restore?dryRun=" + isDryRun;
 		if (this.dryRun) {
-			call += "&all=true";
+			requestPath += "&all=true";
 		}
 		if (this.partial) {
-			call += "&partial=true";
+			requestPath += "&partial=true";
 		}
 		if (this.path != null) {
-			call += Api.path("&path=%s", this.path);
+			requestPath += Api.path("&path=%s", this.path);
 		}
-		return api.transfer("POST", Api.withReason(call, this.why), (connection) -> send(connection, backup));
+		return api.transfer("POST", Api.withReason(requestPath, this.why), (connection) -> upload(connection, backup));
 	}
 
-	private static JsonObject send(HttpURLConnection connection, Path backup) throws IOException {
+	private static JsonObject upload(HttpURLConnection connection, Path backup) throws IOException {
 		connection.setRequestProperty("Content-Type", "application/octet-stream");
 		connection.setDoOutput(true);
 		connection.setFixedLengthStreamingMode(Files.size(backup));
 		try (OutputStream out = connection.getOutputStream()) {
 			Files.copy(backup, out);
 		}
-		return Api.Answer.read(connection).require();
+		return Api.Response.read(connection).requireSuccess();
 	}
 
-	private static boolean writes(JsonObject plan) {
+	private static boolean writesZnodes(JsonObject plan) {
 		return count(plan, "created") + count(plan, "changed") > 0;
 	}
 
@@ -180,8 +180,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Returns the number of znodes in a category: "created", "changed" or "refused".
 	 */
-	private static int count(JsonObject plan, String znodes) {
-		return plan.getObject(znodes).getInt("count");
+	private static int count(JsonObject plan, String category) {
+		return plan.getObject(category).getInt("count");
 	}
 
 	/**
@@ -192,18 +192,18 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		result.put("dryRun", isPlan);
 		terminal().printJson(result);
 		terminal().print(String.format(Locale.ROOT, "The backup has %,d znodes. The newest was written at %s.",
-				result.getInt("znodes"), Terminal.time(result.getString("lastChange"))));
+				result.getInt("znodes"), Terminal.formatTime(result.getString("lastChange"))));
 		if (raisesTokens(result)) {
 			terminal().print("The fencing tokens %s raised.".formatted(tense));
 		}
 		result.getArray("installations", new JsonArray())
-			.forEach((path) -> terminal().print(Terminal.shown(path
+			.forEach((path) -> terminal().print(Terminal.escape(path
 					+ " is another installation, and its data stays as it is. For a team, repeat "
 					+ "the restore with this path. Any other needs a restore at its own server, also for its tokens.")));
-		list(result, "created", tense + " created");
-		list(result, "changed", tense + " changed, and lose what was written since");
-		list(result, "refused", "cannot be restored");
-		if (!writes(result) && count(result, "refused") == 0) {
+		printZnodes(result, "created", tense + " created");
+		printZnodes(result, "changed", tense + " changed, and lose what was written since");
+		printZnodes(result, "refused", "cannot be restored");
+		if (!writesZnodes(result) && count(result, "refused") == 0) {
 			terminal().print("No znode needs to be written.");
 		}
 	}
@@ -212,21 +212,21 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	 * Prints the number and the paths of the znodes in a category, if there are any. The
 	 * list is shortened, except in a dry run and for refused znodes.
 	 */
-	private void list(JsonObject result, String znodes, String what) {
-		int count = count(result, znodes);
+	private void printZnodes(JsonObject result, String category, String description) {
+		int count = count(result, category);
 		if (count == 0) {
 			return;
 		}
-		terminal().print(String.format(Locale.ROOT, "%,d %s:", count, what));
-		JsonArray paths = result.getObject(znodes).getArray("paths");
+		terminal().print(String.format(Locale.ROOT, "%,d %s:", count, description));
+		JsonArray paths = result.getObject(category).getArray("paths");
 		JsonObject reasons = result.getObject("reasons", new JsonObject());
-		boolean isRefused = znodes.equals("refused");
+		boolean isRefused = category.equals("refused");
 		int limit = (this.dryRun || isRefused) ? count : 20;
 		int shown = Math.min(paths.size(), limit);
 		for (Object path : paths.subList(0, shown)) {
 			String reason = isRefused ? reasons.getString(path.toString()) : null;
 			String suffix = (reason != null) ? ": " + reason : "";
-			terminal().print("  " + Terminal.shown(path + suffix));
+			terminal().print("  " + Terminal.escape(path + suffix));
 		}
 		if (shown < count) {
 			terminal().print("  … --dry-run lists all");

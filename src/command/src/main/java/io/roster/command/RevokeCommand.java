@@ -46,31 +46,31 @@ final class RevokeCommand extends Subcommand implements Runnable {
 
 	@Override
 	public void run() {
-		Api api = api();
-		JsonObject place = place(api);
-		String lease = place.getString("lease");
+		Api api = createApi();
+		JsonObject queueEntry = findQueueEntry(api);
+		String lease = queueEntry.getString("lease");
 		if (lease == null && !this.force) {
 			throw new Failure(Failure.REFUSED, "the holder of " + this.lock
 					+ " has no lease, or you may not see it. A client of ZooKeeper can only be removed with --force");
 		}
-		JsonObject answer = revokeOrRemove(api, pathOf(place));
-		if (place.has(UNLISTED) && answer.getString("state", "").equals("GONE")) {
-			requireInAuditTrail(api, place.getString("lease"));
+		JsonObject response = revokeOrRemove(api, pathOf(queueEntry));
+		if (queueEntry.has(UNLISTED) && response.getString("state", "").equals("GONE")) {
+			requireInAuditTrail(api, queueEntry.getString("lease"));
 		}
-		terminal().printJson(answer);
-		terminal().print(Terminal.shown(text(place, answer.getString("state", ""))));
+		terminal().printJson(response);
+		terminal().print(Terminal.escape(describeResult(queueEntry, response.getString("state", ""))));
 	}
 
 	/**
 	 * Returns the API path of a holder's or waiter's lease, or of its znode if no lease
 	 * is known.
 	 */
-	private String pathOf(JsonObject place) {
-		String lease = place.getString("lease");
+	private String pathOf(JsonObject queueEntry) {
+		String lease = queueEntry.getString("lease");
 		if (lease != null) {
 			return Api.path("/lock-service/locks/%s/leases/%s", this.lock, lease);
 		}
-		return Api.path("/lock-service/locks/%s/places/%s", this.lock, place.getString("node", ""));
+		return Api.path("/lock-service/locks/%s/places/%s", this.lock, queueEntry.getString("node", ""));
 	}
 
 	/**
@@ -91,7 +91,7 @@ final class RevokeCommand extends Subcommand implements Runnable {
 	private void requireInAuditTrail(Api api, String lease) {
 		List<JsonObject> trail = new ArrayList<>();
 		api.readPages(Api.AUDIT_TRAIL, "records", trail::add);
-		if (trail.stream().noneMatch((one) -> this.lock.equals(one.getString("lock")) && isNamed(one, lease))) {
+		if (trail.stream().noneMatch((entry) -> this.lock.equals(entry.getString("lock")) && isNamed(entry, lease))) {
 			throw new Failure(Failure.REFUSED,
 					"the lock %s has no holder or waiter %s. See: roster locks".formatted(this.lock, lease));
 		}
@@ -101,23 +101,24 @@ final class RevokeCommand extends Subcommand implements Runnable {
 	 * Returns whether the name is the entry's lease id or znode name. For a direct
 	 * ZooKeeper client, {@code roster locks} shows the znode in place of the lease.
 	 */
-	private static boolean isNamed(JsonObject place, String name) {
-		return name.equals(place.getString("lease")) || name.equals(place.getString("node"));
+	private static boolean isNamed(JsonObject queueEntry, String name) {
+		return name.equals(queueEntry.getString("lease")) || name.equals(queueEntry.getString("node"));
 	}
 
-	private String text(JsonObject place, String state) {
+	private String describeResult(JsonObject queueEntry, String state) {
 		if (state.equals("GONE")) {
 			return "It had already ended.";
 		}
-		String text = place.getString("owner", "The lease") + ": " + state;
+		String text = queueEntry.getString("owner", "The lease") + ": " + state;
 		if (this.force) {
 			return text;
 		}
-		String rest = "its TTL";
-		if (place.has("expiresInMs")) {
-			rest = Terminal.span(Duration.ofMillis(place.getLong("expiresInMs")));
+		String remaining = "its TTL";
+		if (queueEntry.has("expiresInMs")) {
+			remaining = Terminal.formatDuration(Duration.ofMillis(queueEntry.getLong("expiresInMs")));
 		}
-		return text + ". The lease stays until its owner releases it, at most for " + rest + ". --force ends it now.";
+		return text + ". The lease stays until its owner releases it, at most for " + remaining
+				+ ". --force ends it now.";
 	}
 
 	/**
@@ -127,13 +128,13 @@ final class RevokeCommand extends Subcommand implements Runnable {
 	 * @throws Failure if no lease is specified and the lock does not have exactly one
 	 * holder
 	 */
-	private JsonObject place(Api api) {
+	private JsonObject findQueueEntry(Api api) {
 		JsonObject queue = api.get(Api.path("/lock-service/locks/%s", this.lock));
 		List<JsonObject> holders = Api.entries(queue, "holders");
 		String named = this.lease;
 		if (named != null) {
 			return Stream.concat(holders.stream(), Api.entries(queue, "waiters").stream())
-				.filter((one) -> isNamed(one, named))
+				.filter((entry) -> isNamed(entry, named))
 				.findFirst()
 				.orElseGet(() -> JsonObject.builder().value("lease", named).value(UNLISTED, true).done());
 		}

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.roster.command.api.Server;
+import io.roster.command.api.ServerOptions;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import picocli.CommandLine;
@@ -62,7 +62,7 @@ public final class Roster {
 	}
 
 	@Mixin
-	final Server server = new Server();
+	final ServerOptions server = new ServerOptions();
 
 	@Mixin
 	final Terminal terminal;
@@ -160,15 +160,15 @@ public final class Roster {
 		line.setErr(new PrintWriter(this.terminal.err, true, StandardCharsets.UTF_8));
 		// Keep arguments that begin with '@', such as those for curl, as they are.
 		line.setExpandAtFiles(false);
-		line.setParameterExceptionHandler((ex, arguments) -> wrongCall(ex));
-		line.setExecutionExceptionHandler((ex, failed, parsed) -> failed(ex));
+		line.setParameterExceptionHandler((ex, arguments) -> handleUsageError(ex));
+		line.setExecutionExceptionHandler((ex, failed, parsed) -> handleFailure(ex));
 		return line;
 	}
 
 	/**
 	 * Prints a usage error with suggestions and the synopsis, and returns the exit code.
 	 */
-	private int wrongCall(ParameterException ex) {
+	private int handleUsageError(ParameterException ex) {
 		this.terminal.err.println("roster: " + ex.getMessage());
 		UnmatchedArgumentException.printSuggestions(ex, this.terminal.err);
 		this.terminal.err
@@ -179,7 +179,7 @@ public final class Roster {
 	/**
 	 * Prints the exception that a subcommand has thrown, and returns the exit code.
 	 */
-	private int failed(Exception ex) {
+	private int handleFailure(Exception ex) {
 		if (ex instanceof Failure failure) {
 			this.terminal.printError(failure.getMessage());
 			return failure.exitCode();

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 		footer = "An unknown service gives the exit code 1. With --json or --watch, it has an empty list.")
 final class ServicesCommand extends Subcommand implements Callable<Integer> {
 
-	private static final long PAUSE_MS = 1_000;
+	private static final long POLL_INTERVAL_MS = 1_000;
 
 	@Parameters(arity = "0..1", paramLabel = "SERVICE", description = "The name of a service.")
 	@Nullable String service;
@@ -33,20 +33,20 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws InterruptedException {
-		Api api = api();
-		Listing shown = list(api, "");
+		Api api = createApi();
+		Listing shown = readListing(api, "");
 		boolean rejectsUnknownService = !this.watch && !terminal().isJson;
 		if (this.service != null && rejectsUnknownService && shown.json().getArray("instances").isEmpty()) {
 			requireKnown(api, this.service);
 		}
 		print(shown);
 		while (this.watch) {
-			Thread.sleep(PAUSE_MS);
+			Thread.sleep(POLL_INTERVAL_MS);
 			try {
 				// Keep the long poll short, because a change in the callers' reports does
 				// not end it.
 				String revision = shown.json().getString("revision");
-				Listing next = list(api, "?wait=3s&revision=" + revision);
+				Listing next = readListing(api, "?wait=3s&revision=" + revision);
 				if (next.differsFrom(shown)) {
 					terminal().out.println();
 					print(next);
@@ -66,24 +66,24 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	 * Fetches the list of services, or the instances of the selected service.
 	 * @param query the query string, which is used only if a service is selected
 	 */
-	private Listing list(Api api, String query) {
+	private Listing readListing(Api api, String query) {
 		String path = (this.service != null) ? Api.path("/services/%s", this.service) + query : "/services";
-		JsonObject list = api.read(path).require();
+		JsonObject list = api.read(path).requireSuccess();
 		if (terminal().isJson && this.watch) {
 			// A program that watches the instances should not be notified of other
 			// changes.
 			return new Listing(list, List.of(), List.of());
 		}
 		if (this.service == null) {
-			return ofAll(list);
+			return listServices(list);
 		}
-		return ofOne(api, this.service, list);
+		return listInstances(api, this.service, list);
 	}
 
-	private static Listing ofAll(JsonObject list) {
+	private static Listing listServices(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("SERVICE", "INSTANCES", "UP")));
 		for (JsonObject entry : ValueUsage.objects(list, "services")) {
-			rows.add(List.of(entry.getString("name"), number(entry, "instances"), number(entry, "up")));
+			rows.add(List.of(entry.getString("name"), formatCount(entry, "instances"), formatCount(entry, "up")));
 		}
 		return new Listing(list, rows, List.of());
 	}
@@ -92,9 +92,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	 * Creates the listing of a service's instances. Also fetches the service's calls and
 	 * lanes, and adds them to the notes and to the given JSON.
 	 */
-	private Listing ofOne(Api api, String service, JsonObject list) {
-		CallReport calls = CallReport.read(api, service);
-		List<JsonObject> lanes = LanesCommand.of(api, service, terminal());
+	private Listing listInstances(Api api, String service, JsonObject list) {
+		CallOverview calls = CallOverview.read(api, service);
+		List<JsonObject> lanes = LanesCommand.readLanesOf(api, service, terminal());
 		JsonObject reports = (calls.failure() == null) ? calls.json() : null;
 		list.put("reports", reports);
 		list.put("lanes", lanes);
@@ -102,26 +102,26 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		List<List<String>> rows = new ArrayList<>();
 		String callersHeading = isCalled ? "CALLERS" : "";
 		rows.add(List.of("ADDRESS", "STATUS", "SINCE", "ID", callersHeading));
-		for (JsonObject one : ValueUsage.objects(list, "instances")) {
-			String address = Instances.address(one);
-			String ejection = isCalled ? calls.of(service, address) : "";
-			rows.add(List.of(address, status(one), Terminal.time(one.getString("registeredAt")), one.getString("id"),
-					ejection));
+		for (JsonObject instance : ValueUsage.objects(list, "instances")) {
+			String address = Instances.address(instance);
+			String ejection = isCalled ? calls.describeEjection(service, address) : "";
+			rows.add(List.of(address, formatStatus(instance), Terminal.formatTime(instance.getString("registeredAt")),
+					instance.getString("id"), ejection));
 		}
 		List<String> notes = new ArrayList<>(List.of(""));
-		calls.failingServices().forEach((trouble) -> notes.addAll(trouble.lines()));
-		notes.addAll(calls.neighbours(service));
-		calls.cutOff().forEach((trouble) -> notes.addAll(trouble.lines()));
-		lanes.forEach((lane) -> notes.add(ofLane(lane)));
+		calls.failingServices().forEach((problem) -> notes.addAll(problem.lines()));
+		notes.addAll(calls.describeCallersAndTargets(service));
+		calls.cutOffCallers().forEach((problem) -> notes.addAll(problem.lines()));
+		lanes.forEach((lane) -> notes.add(describeLane(lane)));
 		return new Listing(list, rows, notes);
 	}
 
-	private static String ofLane(JsonObject lane) {
+	private static String describeLane(JsonObject lane) {
 		List<String> instances = ValueUsage.objects(lane, "instances")
 			.stream()
-			.map((one) -> Instances.address(one) + " " + status(one))
+			.map((instance) -> Instances.address(instance) + " " + formatStatus(instance))
 			.toList();
-		return "Lane %s, with a share of %s: %s".formatted(lane.getString("name"), LanesCommand.percent(lane),
+		return "Lane %s, with a share of %s: %s".formatted(lane.getString("name"), LanesCommand.formatShare(lane),
 				String.join(", ", instances));
 	}
 
@@ -132,7 +132,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	private static void requireKnown(Api api, String service) {
 		if (!Api.hasNamed(api.get("/services"), "services", service)
 				&& api.get(Api.path("/events?limit=1&service=%s", service)).getArray("events").isEmpty()) {
-			CallReport calls = CallReport.read(api, service);
+			CallOverview calls = CallOverview.read(api, service);
 			String hint = calls.isCalled(service) ? calls.calledBy(service) : "See: roster services";
 			throw new Failure(Failure.REFUSED, "there is no service " + service + ". " + hint);
 		}
@@ -144,7 +144,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		}
 		else {
 			terminal().printTable(listing.rows());
-			listing.notes().forEach((note) -> terminal().print(Terminal.shown(note)));
+			listing.notes().forEach((note) -> terminal().print(Terminal.escape(note)));
 		}
 		if (listing.isStale()) {
 			terminal().warnOfStaleData();
@@ -154,7 +154,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Returns a count as text, or "?" if the count is unknown.
 	 */
-	private static String number(JsonObject service, String field) {
+	private static String formatCount(JsonObject service, String field) {
 		int number = service.getInt(field, -1);
 		return (number < 0) ? "?" : Integer.toString(number);
 	}
@@ -163,7 +163,7 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	 * Returns an instance's status for display. Includes the operator who set the status
 	 * and the data centre of a reserve instance, where applicable.
 	 */
-	static String status(JsonObject instance) {
+	static String formatStatus(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");
 		String centre = instance.getObject("metadata", new JsonObject()).getString("roster-reserve");
 		String status = instance.getBoolean("suspect") ? "SUSPECT" : instance.getString("status");

@@ -53,7 +53,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * The limit for the findings of one kind that are listed, and for the services whose
 	 * instances are fetched to explain why they are not up.
 	 */
-	private static final int MOST = 5;
+	private static final int MAX_LISTED = 5;
 
 	private static final String ZOOKEEPER = "ZooKeeper";
 
@@ -75,9 +75,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		Api api = api();
+		Api api = createApi();
 		try {
-			read(api);
+			collectStatus(api);
 		}
 		catch (Failure ex) {
 			// The state is unknown, so assume the worst.
@@ -89,7 +89,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		this.summary.forEach(this::printTopic);
 		this.findings.forEach(this::print);
 		if (this.findings.isEmpty()) {
-			terminal().print(terminal().good("All is well."));
+			terminal().print(terminal().green("All is well."));
 		}
 		return this.findings.stream().mapToInt(Finding::level).max().orElse(0);
 	}
@@ -97,53 +97,55 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Queries the server and collects the summary lines and findings of all topics.
 	 */
-	private void read(Api api) {
-		Api.Answer answer = api.read("/services");
-		if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
+	private void collectStatus(Api api) {
+		Api.Response response = api.read("/services");
+		if (response.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
 			// A server that has never reached ZooKeeper can still ask the members.
-			readEnsemble(new EnsembleReport(api.get("/ensemble"), false));
-			if (answer.isNotReadYet()) {
-				found(CRITICAL, "The server has not read its data from ZooKeeper yet. Services and locks are unknown.");
+			checkEnsemble(new EnsembleReport(api.get("/ensemble"), false));
+			if (response.isNotReadYet()) {
+				addFinding(CRITICAL,
+						"The server has not read its data from ZooKeeper yet. Services and locks are unknown.");
 			}
 			else {
-				found(CRITICAL, "The server does not list the services: " + answer.problem());
+				addFinding(CRITICAL, "The server does not list the services: " + response.errorMessage());
 			}
 			this.summary.put("Services", "unknown");
 			this.summary.put("Locks", "unknown");
 			return;
 		}
-		JsonObject services = answer.require();
-		if (!answer.isStale()) {
-			api.impaired().forEach((url) -> found(WARNING, url + " has no current data. See: roster doctor"));
+		JsonObject services = response.requireSuccess();
+		if (!response.isStale()) {
+			api.impairedServers()
+				.forEach((url) -> addFinding(WARNING, url + " has no current data. See: roster doctor"));
 		}
-		readEnsemble(new EnsembleReport(api.get("/ensemble"), !answer.isStale()));
-		if (answer.isStale()) {
-			found(CRITICAL, "The server has not heard from ZooKeeper for %s. It shows its last lists."
-				.formatted(Terminal.span(Duration.ofMillis(services.getLong("ageMs")))));
+		checkEnsemble(new EnsembleReport(api.get("/ensemble"), !response.isStale()));
+		if (response.isStale()) {
+			addFinding(CRITICAL, "The server has not heard from ZooKeeper for %s. It shows its last lists."
+				.formatted(Terminal.formatDuration(Duration.ofMillis(services.getLong("ageMs")))));
 		}
-		this.summary.put("Services", ofServices(api, Api.entries(services, "services")));
-		Set<String> troubled = findLosses(api, Api.entries(services, "services"), answer.now());
+		this.summary.put("Services", checkServices(api, Api.entries(services, "services")));
+		Set<String> affectedServices = checkLosses(api, Api.entries(services, "services"), response.serverTime());
 		ReserveReport reserves = ReserveReport.read(api);
 		if (!reserves.centres().isEmpty()) {
 			this.summary.put("Reserve", reserves.summary());
 		}
-		foundSome(WARNING, reserves.warnings(troubled), "warnings of imports");
-		CallReport calls = CallReport.read(api, null);
+		addFindings(WARNING, reserves.warnings(affectedServices), "warnings of imports");
+		CallOverview calls = CallOverview.read(api, null);
 		this.summary.put("Calls", calls.summary());
-		foundTroubles(CRITICAL, calls.failingServices(), "services fail. See the console");
-		foundTroubles(WARNING, calls.sick(), "instances are ejected by most callers. See the console");
-		foundTroubles(NOTICE, calls.notices(), "notices of callers. See the console");
-		this.summary.put("Locks", ofLocks(api));
+		addProblems(CRITICAL, calls.failingServices(), "services fail. See the console");
+		addProblems(WARNING, calls.ejectedByMostCallers(), "instances are ejected by most callers. See the console");
+		addProblems(NOTICE, calls.notices(), "notices of callers. See the console");
+		this.summary.put("Locks", checkLocks(api));
 		if (this.tasks.count() > 0) {
-			this.summary.put(TASKS, Terminal.counted(this.tasks.count(), "scheduled task"));
+			this.summary.put(TASKS, Terminal.formatCount(this.tasks.count(), "scheduled task"));
 		}
 		LimitReport limits = LimitReport.read(api);
 		if (!limits.unknown().isEmpty()) {
 			this.summary.put("Limits", "unknown: " + String.join(", ", limits.unknown()));
 		}
-		foundSome(WARNING, limits.warnings(), "limits are near.");
-		findRefusals(api);
-		findIdleShares(api);
+		addFindings(WARNING, limits.warnings(), "limits are near.");
+		checkRefusedConfiguration(api);
+		checkLaneShares(api);
 	}
 
 	/**
@@ -151,47 +153,49 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * the scheduled tasks.
 	 */
 	private void printTopic(String topic, String text) {
-		terminal().print("%-11s%s".formatted(topic, Terminal.shown(text)));
+		terminal().print("%-11s%s".formatted(topic, Terminal.escape(text)));
 		if (topic.equals(ZOOKEEPER)) {
 			this.memberLines.forEach((line) -> printTopic("", line));
 		}
 		if (topic.equals(TASKS)) {
-			this.tasks.lines(MOST).forEach((line) -> printTopic("", line));
+			this.tasks.lines(MAX_LISTED).forEach((line) -> printTopic("", line));
 		}
 	}
 
 	private void print(Finding finding) {
-		for (String line : finding.trouble().lines()) {
-			String text = Terminal.shown(line);
-			String colored = (finding.level() == CRITICAL) ? terminal().bad(text) : terminal().warn(text);
+		for (String line : finding.problem().lines()) {
+			String text = Terminal.escape(line);
+			String colored = (finding.level() == CRITICAL) ? terminal().red(text) : terminal().yellow(text);
 			terminal().print(colored);
 		}
 	}
 
 	private void printJson() {
-		JsonObject all = new JsonObject();
-		this.summary.forEach((topic, text) -> all.put(topic.toLowerCase(Locale.ROOT), text));
-		all.putAll(this.ensembleFields);
-		all.put("claims", this.tasks.tasks().stream().map(TaskReport.Task::json).toList());
-		all.put("findings", this.findings.stream().filter((one) -> one.level() != NOTICE).map(Finding::json).toList());
-		all.put("notices", this.findings.stream().filter((one) -> one.level() == NOTICE).map(Finding::text).toList());
-		terminal().printJson(all);
+		JsonObject json = new JsonObject();
+		this.summary.forEach((topic, text) -> json.put(topic.toLowerCase(Locale.ROOT), text));
+		json.putAll(this.ensembleFields);
+		json.put("claims", this.tasks.tasks().stream().map(TaskReport.Task::json).toList());
+		json.put("findings",
+				this.findings.stream().filter((finding) -> finding.level() != NOTICE).map(Finding::json).toList());
+		json.put("notices",
+				this.findings.stream().filter((finding) -> finding.level() == NOTICE).map(Finding::text).toList());
+		terminal().printJson(json);
 	}
 
-	private void found(int level, String text) {
-		this.findings.add(new Finding(level, new Trouble(text, null)));
+	private void addFinding(int level, String text) {
+		this.findings.add(new Finding(level, new ProblemMessage(text, null)));
 	}
 
 	/**
 	 * Adds the ensemble's summary and findings, and the state of each member if there is
 	 * a problem.
 	 */
-	private void readEnsemble(EnsembleReport report) {
+	private void checkEnsemble(EnsembleReport report) {
 		this.summary.put(ZOOKEEPER, report.summary());
 		this.ensembleFields.put("quorum", report.quorum());
 		this.ensembleFields.put("members", report.members());
 		for (EnsembleReport.Finding finding : report.findings()) {
-			found(levelOf(finding), finding.detail() + " " + finding.action());
+			addFinding(levelOf(finding), finding.detail() + " " + finding.action());
 		}
 		if (!report.findings().isEmpty() || !report.sessionWorks()) {
 			this.memberLines.addAll(report.memberLines());
@@ -210,46 +214,46 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * operators have taken out of service.
 	 * @return the summary line with the numbers of services and instances
 	 */
-	private String ofServices(Api api, List<JsonObject> services) {
+	private String checkServices(Api api, List<JsonObject> services) {
 		int instances = 0;
 		int up = 0;
-		int looked = 0;
+		int inspected = 0;
 		for (JsonObject service : services) {
 			String name = service.getString("name");
-			int all = Math.max(0, service.getInt("instances"));
-			int there = service.getInt("up", all);
-			instances += all;
-			up += there;
+			int instanceCount = Math.max(0, service.getInt("instances"));
+			int upCount = service.getInt("up", instanceCount);
+			instances += instanceCount;
+			up += upCount;
 			if (LanesCommand.isInLane(name)) {
 				// A lane's requests fall back to the normal instances.
 				continue;
 			}
-			if (all > 0 && there == 0) {
-				found(CRITICAL, "%s: 0 of %d instances are up.".formatted(name, all));
+			if (instanceCount > 0 && upCount == 0) {
+				addFinding(CRITICAL, "%s: 0 of %d instances are up.".formatted(name, instanceCount));
 			}
-			if (there < all && looked < MOST) {
-				looked++;
-				takenOut(api, name);
+			if (upCount < instanceCount && inspected < MAX_LISTED) {
+				inspected++;
+				checkStatusOverrides(api, name);
 			}
 		}
-		return "%s, %s, %d up".formatted(Terminal.counted(services.size(), "service"),
-				Terminal.counted(instances, "instance"), up);
+		return "%s, %s, %d up".formatted(Terminal.formatCount(services.size(), "service"),
+				Terminal.formatCount(instances, "instance"), up);
 	}
 
 	/**
 	 * Adds a warning for each instance of the service whose status was set by an
 	 * operator.
 	 */
-	private void takenOut(Api api, String service) {
-		JsonObject found = api.read(Api.path("/services/%s", service)).require();
+	private void checkStatusOverrides(Api api, String service) {
+		JsonObject found = api.read(Api.path("/services/%s", service)).requireSuccess();
 		for (JsonObject instance : Api.entries(found, "instances")) {
 			JsonObject setting = instance.getObject("statusSetting");
 			if (setting != null) {
 				String reason = setting.getString("reason");
 				String suffix = (reason != null) ? " (" + reason + ")" : "";
-				found(WARNING,
+				addFinding(WARNING,
 						"%s %s is %s since %s, by %s%s.".formatted(service, Instances.address(instance),
-								instance.getString("status"), Terminal.time(setting.getString("at")),
+								instance.getString("status"), Terminal.formatTime(setting.getString("at")),
 								setting.getString("by"), suffix));
 			}
 		}
@@ -260,10 +264,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * @return the services that an instance has recently left or that have an instance
 	 * that is not up; empty if the history is unavailable
 	 */
-	private Set<String> findLosses(Api api, List<JsonObject> services, Instant now) {
-		Losses losses;
+	private Set<String> checkLosses(Api api, List<JsonObject> services, Instant now) {
+		InstanceLosses losses;
 		try {
-			losses = new Losses(InstanceEvent.read(api, now.minus(Losses.RECENT))
+			losses = new InstanceLosses(InstanceEvent.read(api, now.minus(InstanceLosses.REPORTING_PERIOD))
 				.stream()
 				.filter((event) -> !LanesCommand.isInLane(event.service()))
 				.toList());
@@ -274,43 +278,44 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			terminal().printError("lost instances are not shown: " + ex.getMessage());
 			return Set.of();
 		}
-		Set<String> troubled = losses.services();
+		Set<String> affectedServices = losses.servicesWithDepartures();
 		Set<String> present = new HashSet<>();
 		for (JsonObject service : services) {
 			if (service.getInt("instances", -1) != 0) {
 				present.add(service.getString("name"));
 			}
 			if (service.getInt("up") < service.getInt("instances")) {
-				troubled.add(service.getString("name"));
+				affectedServices.add(service.getString("name"));
 			}
 		}
-		foundSome(CRITICAL, losses.ofServices(present), "services have lost all instances. See: roster events");
-		foundSome(WARNING, losses.ofInstances(now), "instances come and go. See: roster events");
-		return troubled;
+		addFindings(CRITICAL, losses.describeLostServices(present),
+				"services have lost all instances. See: roster events");
+		addFindings(WARNING, losses.describeFlappingInstances(now), "instances come and go. See: roster events");
+		return affectedServices;
 	}
 
 	/**
 	 * Adds warnings for configuration values that running instances have rejected.
 	 */
-	private void findRefusals(Api api) {
+	private void checkRefusedConfiguration(Api api) {
 		JsonObject refused;
 		try {
 			// Older servers do not send this field.
-			refused = api.read("/config").require().getObject("refused", new JsonObject());
+			refused = api.read("/config").requireSuccess().getObject("refused", new JsonObject());
 		}
 		catch (Failure ex) {
 			terminal().printError("refused configuration is not shown: " + ex.getMessage());
 			return;
 		}
-		List<JsonObject> listed = ValueUsage.objects(refused, "properties").stream().limit(MOST).toList();
+		List<JsonObject> listed = ValueUsage.objects(refused, "properties").stream().limit(MAX_LISTED).toList();
 		for (JsonObject property : listed) {
 			String prefix = property.getBoolean("deleted") ? "the deletion of " : "";
-			String instances = Terminal.counted(property.getInt("instances"), "instance");
-			found(WARNING, "%s: %s%s is refused by %s: %s".formatted(property.getString("application"), prefix,
+			String instances = Terminal.formatCount(property.getInt("instances"), "instance");
+			addFinding(WARNING, "%s: %s%s is refused by %s: %s".formatted(property.getString("application"), prefix,
 					property.getString("key"), instances, property.getString("reason", "no reason given")));
 		}
-		if (refused.getInt("count") > MOST) {
-			found(WARNING, "Instances refuse %d values in all. See: roster config get APPLICATION"
+		if (refused.getInt("count") > MAX_LISTED) {
+			addFinding(WARNING, "Instances refuse %d values in all. See: roster config get APPLICATION"
 				.formatted(refused.getInt("count")));
 		}
 	}
@@ -319,12 +324,12 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * Adds a warning for each lane that has a share of the requests but no instance that
 	 * is up.
 	 */
-	private void findIdleShares(Api api) {
+	private void checkLaneShares(Api api) {
 		try {
-			for (JsonObject lane : ValueUsage.objects(api.read("/lanes").require(), "lanes")) {
+			for (JsonObject lane : ValueUsage.objects(api.read("/lanes").requireSuccess(), "lanes")) {
 				if (LanesCommand.hasIdleShare(lane)) {
-					found(WARNING, "The lane %s has a share of %s, and no instance is up in it."
-						.formatted(lane.getString("name"), LanesCommand.percent(lane)));
+					addFinding(WARNING, "The lane %s has a share of %s, and no instance is up in it."
+						.formatted(lane.getString("name"), LanesCommand.formatShare(lane)));
 				}
 			}
 		}
@@ -335,25 +340,25 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds one-line findings, with the same limit as {@link #foundTroubles}.
+	 * Adds one-line findings, with the same limit as {@link #addProblems}.
 	 */
-	private void foundSome(int level, List<String> texts, String more) {
-		foundTroubles(level, texts.stream().map((text) -> new Trouble(text, null)).toList(), more);
+	private void addFindings(int level, List<String> texts, String overflowText) {
+		addProblems(level, texts.stream().map((text) -> new ProblemMessage(text, null)).toList(), overflowText);
 	}
 
 	/**
 	 * Adds the first few problems as findings, and one further finding that counts the
 	 * rest.
-	 * @param more the text that follows "N more" in that finding
+	 * @param overflowText the text that follows "N more" in that finding
 	 */
-	private void foundTroubles(int level, List<Trouble> troubles, String more) {
+	private void addProblems(int level, List<ProblemMessage> problems, String overflowText) {
 		// A line that counts one further finding would be no shorter than the finding.
-		int shown = (troubles.size() == MOST + 1) ? MOST + 1 : MOST;
-		for (Trouble trouble : troubles.subList(0, Math.min(shown, troubles.size()))) {
-			this.findings.add(new Finding(level, trouble));
+		int shown = (problems.size() == MAX_LISTED + 1) ? MAX_LISTED + 1 : MAX_LISTED;
+		for (ProblemMessage problem : problems.subList(0, Math.min(shown, problems.size()))) {
+			this.findings.add(new Finding(level, problem));
 		}
-		if (troubles.size() > shown) {
-			found(level, (troubles.size() - shown) + " more " + more);
+		if (problems.size() > shown) {
+			addFinding(level, (problems.size() - shown) + " more " + overflowText);
 		}
 	}
 
@@ -362,20 +367,20 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * the scheduled tasks.
 	 * @return the summary line with the numbers of holders and waiters
 	 */
-	private String ofLocks(Api api) {
+	private String checkLocks(Api api) {
 		JsonObject locks;
 		Set<String> deadlocked = new HashSet<>();
 		try {
 			locks = api.get("/lock-service/locks");
 			for (JsonObject deadlock : Api.entries(api.get("/lock-service/deadlocks"), "deadlocks")) {
-				List<String> names = texts(deadlock, "locks");
+				List<String> names = getStrings(deadlock, "locks");
 				deadlocked.addAll(names);
-				found(CRITICAL, "Deadlock: %s wait for each other. The locks: %s."
-					.formatted(String.join(", ", texts(deadlock, "owners")), String.join(", ", names)));
+				addFinding(CRITICAL, "Deadlock: %s wait for each other. The locks: %s."
+					.formatted(String.join(", ", getStrings(deadlock, "owners")), String.join(", ", names)));
 			}
 		}
 		catch (Failure ex) {
-			found(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
+			addFinding(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
 			return "unknown";
 		}
 		this.tasks = TaskReport.of(locks);
@@ -394,9 +399,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 		List<String> longWaits = waitedFor.entrySet()
 			.stream()
-			.map((entry) -> longWait(entry.getKey(), entry.getValue()))
+			.map((entry) -> describeLongWait(entry.getKey(), entry.getValue()))
 			.toList();
-		foundSome(WARNING, longWaits, "owners hold locks that others wait for. See: roster locks");
+		addFindings(WARNING, longWaits, "owners hold locks that others wait for. See: roster locks");
 		JsonObject totals = locks.getObject("all");
 		if (totals != null) {
 			holders = totals.getInt("held");
@@ -405,13 +410,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return "%d held, %d waiting".formatted(holders, waiters);
 	}
 
-	private static List<String> texts(JsonObject from, String field) {
+	private static List<String> getStrings(JsonObject from, String field) {
 		return from.getArray(field).stream().map(String::valueOf).toList();
 	}
 
-	private static String longWait(String holder, List<JsonObject> locks) {
+	private static String describeLongWait(String holder, List<JsonObject> locks) {
 		long longestMs = locks.stream().mapToLong((lock) -> lock.getLong("waitingMs")).max().orElse(0);
-		String longest = Terminal.span(Duration.ofMillis(longestMs));
+		String longest = Terminal.formatDuration(Duration.ofMillis(longestMs));
 		if (locks.size() == 1) {
 			return "%s holds the lock %s. Others have waited for it for %s.".formatted(holder,
 					locks.get(0).getString("name"), longest);
@@ -419,10 +424,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return "%s holds %d locks that others wait for, the longest for %s.".formatted(holder, locks.size(), longest);
 	}
 
-	private record Finding(int level, Trouble trouble) {
+	private record Finding(int level, ProblemMessage problem) {
 
 		String text() {
-			return this.trouble.text();
+			return this.problem.text();
 		}
 
 		JsonObject json() {

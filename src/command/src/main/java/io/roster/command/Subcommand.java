@@ -2,7 +2,7 @@ package io.roster.command;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
-import io.roster.command.api.Server;
+import io.roster.command.api.ServerOptions;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,9 +25,9 @@ abstract class Subcommand {
 	/**
 	 * Creates a new API client. Each call loads the API key and the trusted certificates.
 	 */
-	Api api() {
-		Server server = roster().server;
-		return server.api(server.urls());
+	Api createApi() {
+		ServerOptions server = roster().server;
+		return server.createApi(server.urls());
 	}
 
 	Terminal terminal() {
@@ -37,15 +37,16 @@ abstract class Subcommand {
 	/**
 	 * Returns the exit code for a command that has printed a response, and prints a
 	 * warning if the data is stale.
-	 * @param isMarked whether the output includes the field {@code stale}. If not, stale
-	 * data results in {@link Failure#UNAVAILABLE} so that scripts can detect it
+	 * @param outputShowsStaleness whether the output includes the field {@code stale}. If
+	 * not, stale data results in {@link Failure#UNAVAILABLE} so that scripts can detect
+	 * it
 	 */
-	int exitCodeAfter(JsonObject shown, boolean isMarked) {
-		if (!shown.getBoolean("stale")) {
+	int exitCodeAfter(JsonObject response, boolean outputShowsStaleness) {
+		if (!response.getBoolean("stale")) {
 			return 0;
 		}
 		terminal().warnOfStaleData();
-		return isMarked ? 0 : Failure.UNAVAILABLE;
+		return outputShowsStaleness ? 0 : Failure.UNAVAILABLE;
 	}
 
 }

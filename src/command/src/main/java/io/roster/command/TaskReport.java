@@ -35,13 +35,13 @@ record TaskReport(List<Task> tasks, int count) {
 	List<List<String>> table() {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("TASK", "LAST DUE", "STORED AS"));
-		this.tasks.forEach((task) -> rows.add(List.of(task.name(), Terminal.time(task.due()), task.lock())));
+		this.tasks.forEach((task) -> rows.add(List.of(task.name(), Terminal.formatTime(task.due()), task.lock())));
 		return rows;
 	}
 
 	/** Returns a line for each of the first tasks, and a line that counts the others. */
-	List<String> lines(int most) {
-		List<String> lines = new ArrayList<>(this.tasks.stream().limit(most).map(Task::line).toList());
+	List<String> lines(int limit) {
+		List<String> lines = new ArrayList<>(this.tasks.stream().limit(limit).map(Task::line).toList());
 		if (this.count > lines.size()) {
 			lines.add("%d not shown. See: roster locks".formatted(this.count - lines.size()));
 		}
@@ -60,7 +60,7 @@ record TaskReport(List<Task> tasks, int count) {
 		}
 
 		String line() {
-			return "%s: last due %s".formatted(this.name, Terminal.time(this.due));
+			return "%s: last due %s".formatted(this.name, Terminal.formatTime(this.due));
 		}
 
 		JsonObject json() {

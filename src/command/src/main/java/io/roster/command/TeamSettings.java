@@ -23,14 +23,15 @@ record TeamSettings(JsonObject team) {
 	 * Helm values.
 	 */
 	String text() {
-		return String.join("\n", notes(), ofServers(), ofApplications(), secret(), values());
+		return String.join("\n", notes(), serverProperties(), applicationProperties(), kubernetesSecret(),
+				helmValues());
 	}
 
 	/**
 	 * Returns the instructions and the settings that a team adds in the first step of
 	 * replacing its passwords.
 	 */
-	String ofNewPasswords() {
+	String newPasswordInstructions() {
 		return """
 				Old and new passwords are now valid. The team follows 'Replace a ZooKeeper user or password'.
 				When no process has an old password, run: roster teams passwords %1$s --finish
@@ -55,14 +56,14 @@ record TeamSettings(JsonObject team) {
 		if (LOOPBACK.matcher(field("connectString")).matches()) {
 			notes += "On other machines, replace the loopback address with the addresses of the ZooKeeper servers.\n";
 		}
-		return notes + withTls("""
+		return notes + ifTls("""
 				Give the team the ca.crt of the ensemble: as a file, or in the Secret %s-tls.
 				If the ensemble requires client certificates, also set the keystore of the SSL bundle.
 				With Helm, these are tls.mode=mutual, tls.existingSecrets.services and tls.existingSecrets.applications.
 				""".formatted(secretName()));
 	}
 
-	private String ofServers() {
+	private String serverProperties() {
 		return """
 				# registry-server and lock-service of the team
 				spring.cloud.zookeeper.connect-string=%s
@@ -71,20 +72,20 @@ record TeamSettings(JsonObject team) {
 				roster.zookeeper.clients[0].username=%s
 				roster.zookeeper.clients[0].password=%s
 				""".formatted(field("connectString"), field("username"), field("password"), field("clientUsername"),
-				field("clientPassword")) + withTls(TLS_PROPERTIES);
+				field("clientPassword")) + ifTls(TLS_PROPERTIES);
 	}
 
-	private String ofApplications() {
+	private String applicationProperties() {
 		return """
 				# Each application of the team
 				spring.cloud.zookeeper.connect-string=%s
 				roster.zookeeper.username=%s
 				roster.zookeeper.password=%s
 				""".formatted(field("connectString"), field("clientUsername"), field("clientPassword"))
-				+ withTls(TLS_PROPERTIES);
+				+ ifTls(TLS_PROPERTIES);
 	}
 
-	private String secret() {
+	private String kubernetesSecret() {
 		return """
 				# With Helm: a Secret in the namespace of the team
 				apiVersion: v1
@@ -100,14 +101,14 @@ record TeamSettings(JsonObject team) {
 				field("clientPassword"));
 	}
 
-	private String values() {
+	private String helmValues() {
 		return """
 				# With Helm: the values of the release
 				externalEnsemble:
 				  connectString: "%s"
 				ensembleAccess:
 				  existingSecret: %s
-				""".formatted(field("connectString"), secretName()) + withTls("""
+				""".formatted(field("connectString"), secretName()) + ifTls("""
 				tls:
 				  mode: required
 				  existingSecrets:
@@ -122,7 +123,7 @@ record TeamSettings(JsonObject team) {
 	/**
 	 * Returns the text if the ensemble uses TLS, and an empty string otherwise.
 	 */
-	private String withTls(String text) {
+	private String ifTls(String text) {
 		return this.team.getBoolean("tls") ? text : "";
 	}
 

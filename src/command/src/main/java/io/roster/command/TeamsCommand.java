@@ -37,14 +37,14 @@ final class TeamsCommand extends Subcommand implements Runnable {
 
 	@Override
 	public void run() {
-		JsonObject found = api().get("/teams");
+		JsonObject found = createApi().get("/teams");
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(
 				List.of(List.of("TEAM", "ZNODES", "MAX ZNODES", "DATA", "MAX DATA", "STATE")));
 		for (JsonObject team : Api.entries(found, "teams")) {
 			String note = team.getBoolean("replacingPasswords") ? ", replacing passwords" : "";
-			rows.add(List.of(team.getString("name"), count(team, "znodes"), count(team, "maxZnodes"),
-					size(team, "bytes"), size(team, "maxBytes"), team.getString("state") + note));
+			rows.add(List.of(team.getString("name"), formatCount(team, "znodes"), formatCount(team, "maxZnodes"),
+					formatSize(team, "bytes"), formatSize(team, "maxBytes"), team.getString("state") + note));
 		}
 		terminal().printTable(rows);
 	}
@@ -60,17 +60,17 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		JsonObject body = new JsonObject();
 		body.put("name", name);
 		body.put("maxZnodes", maxZnodes);
-		Long maxBytes = (maxData != null) ? bytes(maxData) : null;
+		Long maxBytes = (maxData != null) ? parseSize(maxData) : null;
 		body.put("maxBytes", maxBytes);
 		body.put("reason", why);
-		JsonObject team = api().change("POST", "/teams", body);
+		JsonObject team = createApi().change("POST", "/teams", body);
 		if (terminal().isJson) {
 			terminal().printJson(team);
 			return;
 		}
 		terminal().print("Added the team %s, with a quota of %s znodes and %s.".formatted(name,
-				count(team, "maxZnodes"), size(team, "maxBytes")));
-		report(team, new TeamSettings(team).text());
+				formatCount(team, "maxZnodes"), formatSize(team, "maxBytes")));
+		printResult(team, new TeamSettings(team).text());
 	}
 
 	@Command(description = "Give a team new passwords. The old ones stay valid until --finish.",
@@ -82,7 +82,7 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		if (force && !finish) {
 			throw new Failure(Failure.USAGE, "--force needs --finish");
 		}
-		added(name, "To replace its password, change that property");
+		requireAddedTeam(name, "To replace its password, change that property");
 		if (finish) {
 			send("DELETE", Api.path("/teams/%s/passwords/old?force=%s", name, force), why);
 			String text = "Removed the old passwords of the team " + name + ".";
@@ -90,11 +90,11 @@ final class TeamsCommand extends Subcommand implements Runnable {
 				text += " A server of the team that has both passwords puts the old ones back: "
 						+ "in that case, remove them there, and replace the passwords again.";
 			}
-			report(Map.of("finished", name), text);
+			printResult(Map.of("finished", name), text);
 		}
 		else {
 			JsonObject users = send("POST", Api.path("/teams/%s/passwords", name), why);
-			report(users, new TeamSettings(users).ofNewPasswords());
+			printResult(users, new TeamSettings(users).newPasswordInstructions());
 		}
 	}
 
@@ -104,17 +104,17 @@ final class TeamsCommand extends Subcommand implements Runnable {
 			@Option(names = "--force", description = "Remove the team also while its processes run.") boolean force,
 			@Option(names = "--yes", description = "Do not ask.") boolean yes,
 			@Option(names = "--why", paramLabel = "REASON", description = WHY) @Nullable String why) {
-		JsonObject team = added(name, "To remove it, see 'Several teams' in the documentation");
+		JsonObject team = requireAddedTeam(name, "To remove it, see 'Several teams' in the documentation");
 		if (!yes) {
 			String question = "This deletes %s with all instances, locks and configuration in it (znodes: %s). Remove it?"
-				.formatted(team.getString("path"), count(team, "znodes"));
+				.formatted(team.getString("path"), formatCount(team, "znodes"));
 			terminal().requireYes(question, System.in);
 		}
 		// Send the id, because another team may have taken the name while the prompt was
 		// open.
 		String id = team.has("id") ? Api.path("&id=%s", team.getString("id")) : "";
 		send("DELETE", Api.path("/teams/%s?force=%s", name, force) + id, why);
-		report(Map.of("removed", name), "Removed the team " + name + ".");
+		printResult(Map.of("removed", name), "Removed the team " + name + ".");
 	}
 
 	/**
@@ -123,8 +123,8 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	 * server's properties
 	 * @throws Failure if the team does not exist or is defined in the server's properties
 	 */
-	private JsonObject added(String name, String advice) {
-		JsonObject team = Api.entries(api().get("/teams"), "teams")
+	private JsonObject requireAddedTeam(String name, String advice) {
+		JsonObject team = Api.entries(createApi().get("/teams"), "teams")
 			.stream()
 			.filter((each) -> name.equals(each.getString("name")))
 			.findFirst()
@@ -142,21 +142,21 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	 */
 	private JsonObject send(String method, String call, @Nullable String why) {
 		String path = Api.withReason(call, why);
-		return api().transfer(method, path, (connection) -> Api.exchange(connection, null)).require();
+		return createApi().transfer(method, path, (connection) -> Api.exchange(connection, null)).requireSuccess();
 	}
 
 	/**
 	 * Prints the JSON if {@code --json} is set, and the text otherwise.
 	 */
-	private void report(Map<String, ?> json, String text) {
+	private void printResult(Map<String, ?> json, String text) {
 		terminal().printJson(json);
-		text.lines().map(Terminal::shown).forEach(terminal()::print);
+		text.lines().map(Terminal::escape).forEach(terminal()::print);
 	}
 
 	/**
 	 * Parses a size such as {@code 100MB} into bytes.
 	 */
-	private static long bytes(String text) {
+	private static long parseSize(String text) {
 		Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
 		if (!size.matches()) {
 			throw new Failure(Failure.USAGE, "'" + text + "' is not a size such as 500KB, 100MB or 1GB");
@@ -164,11 +164,11 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		return new BigDecimal(size.group(1)).movePointRight(3 * UNITS.indexOf(size.group(2))).longValueExact();
 	}
 
-	private static String count(JsonObject team, String field) {
+	private static String formatCount(JsonObject team, String field) {
 		return team.has(field) ? String.format(Locale.ROOT, "%,d", team.getLong(field)) : "-";
 	}
 
-	private static String size(JsonObject team, String field) {
+	private static String formatSize(JsonObject team, String field) {
 		if (!team.has(field)) {
 			return "-";
 		}

@@ -25,7 +25,7 @@ final class TrainingRun {
 	/**
 	 * The stub's response to all requests, containing every field that the commands read.
 	 */
-	private static final String ANSWER = """
+	private static final String STUB_RESPONSE = """
 			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],"findings":[],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
 			"locks":[{"name":"training","holders":1,"waiters":0}],"near":[],"unknown":[],
@@ -47,7 +47,7 @@ final class TrainingRun {
 	public static void main(String[] args) throws IOException, URISyntaxException {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		HttpServer server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
-		server.createContext("/", TrainingRun::answer);
+		server.createContext("/", TrainingRun::sendStubResponse);
 		server.createContext("/api/v1/connection", TrainingRun::acceptWebSocket);
 		// The WebSocket occupies a thread, so more than one is needed.
 		server.setExecutor(Executors.newCachedThreadPool());
@@ -80,10 +80,10 @@ final class TrainingRun {
 		}
 	}
 
-	private static void answer(HttpExchange exchange) throws IOException {
+	private static void sendStubResponse(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			exchange.getRequestBody().readAllBytes();
-			byte[] body = ANSWER.getBytes(StandardCharsets.UTF_8);
+			byte[] body = STUB_RESPONSE.getBytes(StandardCharsets.UTF_8);
 			// Real servers send both chunked and fixed-length responses. A length of 0
 			// selects chunked encoding.
 			int length = exchange.getRequestMethod().equals("GET") ? 0 : body.length;

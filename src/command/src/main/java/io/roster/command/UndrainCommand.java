@@ -22,7 +22,7 @@ final class UndrainCommand extends Subcommand implements Runnable {
 
 	@Override
 	public void run() {
-		DrainCommand.set(this, this.service, this.instance, "UP", this.why);
+		DrainCommand.setStatus(this, this.service, this.instance, "UP", this.why);
 	}
 
 }

@@ -47,7 +47,7 @@ class LockCommandsTests {
 
 		assertThat(this.server.run("locks").lines()).containsExactly("Nobody holds a lock.", "",
 				"TASK       LAST DUE          STORED AS",
-				"Shop.mail  " + Terminal.time("2020-01-15T04:00:00Z") + "  task:Shop.mail:0123abcd",
+				"Shop.mail  " + Terminal.formatTime("2020-01-15T04:00:00Z") + "  task:Shop.mail:0123abcd",
 				"1 of 2 scheduled tasks. The search in the console finds the others.");
 	}
 

@@ -64,7 +64,7 @@ final class ClassArchive implements AutoCloseable {
 	public synchronized void close() throws InterruptedException {
 		this.closed = true;
 		if (this.writer != null) {
-			this.writer.awaitEnd(Duration.ZERO);
+			this.writer.awaitExitOrKill(Duration.ZERO);
 		}
 	}
 

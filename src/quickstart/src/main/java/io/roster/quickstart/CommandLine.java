@@ -39,7 +39,7 @@ final class CommandLine {
 			  --home FOLDER      the project's folder, with the built applications (default: where this jar was built)
 			""";
 
-	private final Deque<String> rest;
+	private final Deque<String> remainingArgs;
 
 	private Path folder = Path.of(System.getProperty("user.home"), ".roster", "demo");
 
@@ -54,7 +54,7 @@ final class CommandLine {
 	private boolean archiveClasses;
 
 	private CommandLine(String[] args) {
-		this.rest = new ArrayDeque<>(List.of(args));
+		this.remainingArgs = new ArrayDeque<>(List.of(args));
 	}
 
 	/**
@@ -62,11 +62,11 @@ final class CommandLine {
 	 * @throws UsageException if the arguments are invalid
 	 */
 	static Command parse(String... args) {
-		return new CommandLine(args).command();
+		return new CommandLine(args).parseCommand();
 	}
 
-	private Command command() {
-		List<String> words = words();
+	private Command parseCommand() {
+		List<String> words = consumeOptions();
 		if (words.contains("help")) {
 			return new Help();
 		}
@@ -76,7 +76,8 @@ final class CommandLine {
 			return new RunDemo(options);
 		}
 		if (words.size() == 3 && "member".equals(words.get(0))) {
-			return new Member(action(words.get(1)), number("member", words.get(2), 1, Ports.MEMBERS), options);
+			return new Member(parseAction(words.get(1)), parseNumberInRange("member", words.get(2), 1, Ports.MEMBERS),
+					options);
 		}
 		throw new UsageException("'" + String.join(" ", words) + "' is not a command");
 	}
@@ -85,16 +86,17 @@ final class CommandLine {
 	 * Consumes all arguments, stores the options in this parser's fields, and returns the
 	 * other words. Help options are returned as the word {@code help}.
 	 */
-	private List<String> words() {
+	private List<String> consumeOptions() {
 		List<String> words = new ArrayList<>();
-		while (!this.rest.isEmpty()) {
-			String word = this.rest.pop();
+		while (!this.remainingArgs.isEmpty()) {
+			String word = this.remainingArgs.pop();
 			switch (word) {
-				case "--dir" -> this.folder = Path.of(value(word));
-				case "--home" -> this.home = Path.of(value(word));
-				case "--port-offset" -> this.portOffset = number(word, value(word), 0, 50_000);
+				case "--dir" -> this.folder = Path.of(consumeValue(word));
+				case "--home" -> this.home = Path.of(consumeValue(word));
+				case "--port-offset" -> this.portOffset = parseNumberInRange(word, consumeValue(word), 0, 50_000);
 				case "--free-ports" -> this.freePorts = true;
-				case "--bikesvc" -> this.bikesvcs = number(word, value(word), 1, Options.MAX_BIKESVCS);
+				case "--bikesvc" ->
+					this.bikesvcs = parseNumberInRange(word, consumeValue(word), 1, Options.MAX_BIKESVCS);
 				case "--archive-classes" -> this.archiveClasses = true;
 				case "--help", "-h", "help" -> words.add("help");
 				default -> words.add(word);
@@ -107,15 +109,15 @@ final class CommandLine {
 	 * Consumes the next argument as the value of the given option.
 	 * @throws UsageException if there is no further argument
 	 */
-	private String value(String option) {
-		String value = this.rest.poll();
+	private String consumeValue(String option) {
+		String value = this.remainingArgs.poll();
 		if (value == null) {
 			throw new UsageException(option + " needs a value");
 		}
 		return value;
 	}
 
-	private static MemberAction action(String word) {
+	private static MemberAction parseAction(String word) {
 		try {
 			return MemberAction.valueOf(word.toUpperCase(Locale.ROOT));
 		}
@@ -124,7 +126,7 @@ final class CommandLine {
 		}
 	}
 
-	private static int number(String what, String value, int lowest, int highest) {
+	private static int parseNumberInRange(String name, String value, int lowest, int highest) {
 		try {
 			int number = Integer.parseInt(value);
 			if (number >= lowest && number <= highest) {
@@ -134,7 +136,7 @@ final class CommandLine {
 		catch (NumberFormatException ex) {
 			// Reported below, in the same way as a number that is out of range.
 		}
-		throw new UsageException(what + " takes a number from " + lowest + " to " + highest + ", not '" + value + "'");
+		throw new UsageException(name + " takes a number from " + lowest + " to " + highest + ", not '" + value + "'");
 	}
 
 }

@@ -24,15 +24,15 @@ final class Console {
 	/**
 	 * Prints the text as a line.
 	 */
-	void say(String text) {
+	void print(String text) {
 		this.out.println(text);
 	}
 
 	/**
 	 * Prints the text as a line, prefixed with the current time.
 	 */
-	void event(String text) {
-		say(LocalTime.now(this.clock).format(TIME) + "  " + text);
+	void printEvent(String text) {
+		print(LocalTime.now(this.clock).format(TIME) + "  " + text);
 	}
 
 }

@@ -12,13 +12,13 @@ import java.util.Map;
 import io.roster.quickstart.Readiness.Check;
 
 /**
- * The demo, which runs an ensemble and each {@link Application} on loopback, as described
- * in {@code src/docs/tutorials/first-steps.md}. The demo runs until its process is
- * terminated, so {@link #stop} should be called from a shutdown hook.
+ * The demo, which runs an ensemble and each {@link LaunchedApplication} on loopback, as
+ * described in {@code src/docs/tutorials/first-steps.md}. The demo runs until its process
+ * is terminated, so {@link #stop} should be called from a shutdown hook.
  */
 final class Demo {
 
-	private static final Duration READY_BOUND = Duration.ofMinutes(3);
+	private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
 	private final DemoLock lock;
 
@@ -48,7 +48,7 @@ final class Demo {
 		this.members = new Members(folder, ports);
 		this.console = console;
 		this.demoProcesses = new DemoProcesses(folder, console);
-		this.ensembleWatch = new EnsembleWatch(Members.ids().mapToObj(this.members::address).toList(), console);
+		this.ensembleWatch = new EnsembleWatch(Members.ids().mapToObj(this.members::clientAddress).toList(), console);
 		this.rosterWatch = new RosterWatch(console);
 		this.classArchive = new ClassArchive(folder);
 	}
@@ -63,30 +63,30 @@ final class Demo {
 	 */
 	void start(boolean archiveClasses) throws IOException, InterruptedException {
 		Readiness readiness = new Readiness(System::nanoTime, this.console);
-		List<Application> applications = Application.all(this.ports);
+		List<LaunchedApplication> applications = LaunchedApplication.all(this.ports);
 		Map<String, Path> jars = new LinkedHashMap<>();
-		for (Application application : applications) {
-			jars.computeIfAbsent(application.module(), this.installation::application);
+		for (LaunchedApplication application : applications) {
+			jars.computeIfAbsent(application.module(), this.installation::findApplicationJar);
 		}
-		jars.put(Installation.QUICKSTART, this.installation.quickstart());
+		jars.put(Installation.QUICKSTART, this.installation.quickstartJar());
 		Ports.requireFree(this.ports.all());
 		prepareFolder();
 		UnpackedJar.unpack(jars, this.folder);
 		for (int id : Members.ids().toArray()) {
-			this.members.configure(id);
+			this.members.writeConfiguration(id);
 			List<String> command = JavaCommand.member(this.installation, id, this.folder, true);
-			launch(StopOrder.ENSEMBLE, Members.name(id), command, this.members.address(id).toString());
+			launch(ShutdownStage.ENSEMBLE, Members.name(id), command, this.members.clientAddress(id).toString());
 		}
-		for (Application application : applications) {
+		for (LaunchedApplication application : applications) {
 			List<String> command = JavaCommand.application(this.folder, application, this.ports.connectString());
-			launch(application.stopOrder(), application.name(), command, url(application.port()));
+			launch(application.shutdownStage(), application.name(), command, url(application.port()));
 		}
 		this.ensembleWatch.start();
 		readiness.await(List.of(new Check("the members have a quorum", this.ensembleWatch::hasQuorum)),
-				this.demoProcesses.all(), READY_BOUND);
+				this.demoProcesses.all(), READY_TIMEOUT);
 		this.rosterWatch.start(this.ports.connectString());
-		readiness.await(checks(applications), this.demoProcesses.all(), READY_BOUND);
-		this.console.say(readyText(readiness.elapsed()));
+		readiness.await(createReadinessChecks(applications), this.demoProcesses.all(), READY_TIMEOUT);
+		this.console.print(readyText(readiness.elapsed()));
 		if (archiveClasses) {
 			this.classArchive.write();
 		}
@@ -98,7 +98,7 @@ final class Demo {
 	void stop() throws IOException, InterruptedException {
 		boolean started = !this.demoProcesses.all().isEmpty();
 		if (started) {
-			this.console.say("Stopping");
+			this.console.print("Stopping");
 		}
 		this.ensembleWatch.close();
 		this.rosterWatch.close();
@@ -106,7 +106,7 @@ final class Demo {
 		this.demoProcesses.stop();
 		this.lock.close();
 		if (started) {
-			this.console.say("All stopped; the data stays in " + this.folder.root());
+			this.console.print("All stopped; the data stays in " + this.folder.root());
 		}
 	}
 
@@ -116,28 +116,28 @@ final class Demo {
 	 */
 	private void prepareFolder() throws IOException {
 		this.ports.write(this.folder.portsFile());
-		this.folder.keepLastLogs();
-		this.folder.forgetRentals();
+		this.folder.rotateLogs();
+		this.folder.deleteBikeDatabase();
 		this.console
-			.say("Roster demo: data in " + this.folder.root() + ", a log of each process in " + this.folder.logs());
+			.print("Roster demo: data in " + this.folder.root() + ", a log of each process in " + this.folder.logs());
 	}
 
 	/**
 	 * Starts a process and prints its name, process id and address.
 	 */
-	private void launch(StopOrder stopOrder, String name, List<String> command, String address) {
-		DemoProcess process = this.demoProcesses.start(stopOrder, name, command);
-		this.console.say(String.format(Locale.ROOT, "  %-18s pid %-8d %s", name, process.pid(), address));
+	private void launch(ShutdownStage shutdownStage, String name, List<String> command, String address) {
+		DemoProcess process = this.demoProcesses.start(shutdownStage, name, command);
+		this.console.print(String.format(Locale.ROOT, "  %-18s pid %-8d %s", name, process.pid(), address));
 	}
 
 	/**
 	 * Creates the readiness checks: each application is healthy, and the consumer has
 	 * discovered all bikesvc instances.
 	 */
-	private List<Check> checks(List<Application> applications) {
+	private List<Check> createReadinessChecks(List<LaunchedApplication> applications) {
 		HttpProbe probe = new HttpProbe();
 		List<Check> checks = new ArrayList<>();
-		for (Application application : applications) {
+		for (LaunchedApplication application : applications) {
 			checks.add(new Check(application.name() + " is up", () -> probe.isHealthy(application.port())));
 		}
 		int bikesvcs = this.ports.bikesvc().size();

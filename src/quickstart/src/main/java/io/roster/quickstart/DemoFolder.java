@@ -59,7 +59,7 @@ record DemoFolder(Path root) {
 	/**
 	 * Deletes the bike database, so that the demo starts without rentals.
 	 */
-	void forgetRentals() throws IOException {
+	void deleteBikeDatabase() throws IOException {
 		deleteAll(this.root.resolve("run"), Path.of(BIKES).getFileName() + ".*.db");
 	}
 
@@ -75,7 +75,7 @@ record DemoFolder(Path root) {
 	 * Renames each {@code .log} file to {@code .log.1}, replacing the logs of the run
 	 * before.
 	 */
-	void keepLastLogs() throws IOException {
+	void rotateLogs() throws IOException {
 		try (DirectoryStream<Path> found = Files.newDirectoryStream(logs(), "*.log")) {
 			for (Path log : found) {
 				Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);

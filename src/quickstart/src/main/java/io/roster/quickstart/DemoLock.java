@@ -25,7 +25,7 @@ final class DemoLock implements AutoCloseable {
 	 * @return the lock, or empty if another demo or one of its remaining processes holds
 	 * it
 	 */
-	static Optional<DemoLock> tryTake(DemoFolder folder) throws IOException {
+	static Optional<DemoLock> tryAcquire(DemoFolder folder) throws IOException {
 		FileChannel channel = FileChannel.open(folder.lockFile(), StandardOpenOption.CREATE, StandardOpenOption.READ,
 				StandardOpenOption.WRITE);
 		if (channel.tryLock() == null) {
@@ -39,8 +39,8 @@ final class DemoLock implements AutoCloseable {
 	 * Returns whether a demo is running in the folder, by briefly trying to acquire the
 	 * lock. Must not be called from the demo's own process.
 	 */
-	static boolean isTaken(DemoFolder folder) throws IOException {
-		try (DemoLock taken = tryTake(folder).orElse(null)) {
+	static boolean isHeld(DemoFolder folder) throws IOException {
+		try (DemoLock taken = tryAcquire(folder).orElse(null)) {
 			return taken == null;
 		}
 	}

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 
-	private static final int TOLD_LINES = 15;
+	private static final int LOG_TAIL_LINES = 15;
 
 	/**
 	 * Starts a process in the demo's folder and writes its pid file. The output is
@@ -76,7 +76,7 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	 * Describes how the process exited, for example "was killed (SIGKILL)". As in shells,
 	 * the exit code after a signal is 128 plus the signal number.
 	 */
-	String ending() {
+	String describeExit() {
 		int code = this.process.exitValue();
 		return switch (code) {
 			case 128 + 9 -> "was killed (SIGKILL)";
@@ -89,8 +89,8 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	 * Waits for the process to exit, and kills it if the timeout elapses first.
 	 * @return {@code true} if the process exited in time
 	 */
-	boolean awaitEnd(Duration bound) throws InterruptedException {
-		if (this.process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+	boolean awaitExitOrKill(Duration timeout) throws InterruptedException {
+		if (this.process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
 			return true;
 		}
 		this.process.destroyForcibly().waitFor();
@@ -100,11 +100,11 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	/**
 	 * Returns the last lines of the log, for reporting a failed start.
 	 */
-	String lastWords() {
+	String readLogTail() {
 		try {
 			List<String> lines = new String(Files.readAllBytes(this.log), StandardCharsets.UTF_8).lines().toList();
 			return String.join(System.lineSeparator(),
-					lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
+					lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
 		}
 		catch (IOException ex) {
 			return "(its log cannot be read: " + ex.getMessage() + ")";

@@ -23,7 +23,7 @@ final class DemoProcesses {
 
 	private final Console console;
 
-	private final Map<StopOrder, List<DemoProcess>> processes = new EnumMap<>(StopOrder.class);
+	private final Map<ShutdownStage, List<DemoProcess>> processes = new EnumMap<>(ShutdownStage.class);
 
 	private boolean stopping;
 
@@ -36,13 +36,13 @@ final class DemoProcesses {
 	 * Starts a process.
 	 * @throws DemoException if it cannot be started, or all are being stopped
 	 */
-	synchronized DemoProcess start(StopOrder stopOrder, String name, List<String> command) {
+	synchronized DemoProcess start(ShutdownStage shutdownStage, String name, List<String> command) {
 		if (this.stopping) {
 			throw new DemoException("Stopped before everything was started");
 		}
 		DemoProcess process = DemoProcess.start(name, command, this.folder);
-		this.processes.computeIfAbsent(stopOrder, (key) -> new ArrayList<>()).add(process);
-		process.onExit(this::ended);
+		this.processes.computeIfAbsent(shutdownStage, (key) -> new ArrayList<>()).add(process);
+		process.onExit(this::reportExit);
 		return process;
 	}
 
@@ -68,8 +68,8 @@ final class DemoProcesses {
 				return;
 			}
 		}
-		for (StopOrder stopOrder : StopOrder.values()) {
-			stop(this.processes.getOrDefault(stopOrder, List.of()));
+		for (ShutdownStage shutdownStage : ShutdownStage.values()) {
+			stop(this.processes.getOrDefault(shutdownStage, List.of()));
 		}
 		stopMembersStartedByHand();
 	}
@@ -82,9 +82,9 @@ final class DemoProcesses {
 		List<DemoProcess> alive = stage.stream().filter(DemoProcess::isAlive).toList();
 		alive.forEach((each) -> each.process().destroy());
 		for (DemoProcess process : alive) {
-			boolean byItself = process.awaitEnd(GRACE);
-			String outcome = byItself ? " stopped" : " did not stop in time and was killed";
-			this.console.event(process.name() + outcome);
+			boolean exitedInTime = process.awaitExitOrKill(GRACE);
+			String outcome = exitedInTime ? " stopped" : " did not stop in time and was killed";
+			this.console.printEvent(process.name() + outcome);
 		}
 	}
 
@@ -96,11 +96,11 @@ final class DemoProcesses {
 		for (int id : Members.ids().toArray()) {
 			try {
 				if (this.folder.pidFile(Members.name(id)).stop(GRACE)) {
-					this.console.event(Members.name(id) + " stopped");
+					this.console.printEvent(Members.name(id) + " stopped");
 				}
 			}
 			catch (IOException ex) {
-				this.console.event(Members.name(id) + " may still run: " + ex.getMessage());
+				this.console.printEvent(Members.name(id) + " may still run: " + ex.getMessage());
 			}
 		}
 	}
@@ -108,9 +108,9 @@ final class DemoProcesses {
 	/**
 	 * Prints how a process exited, unless the demo is being stopped.
 	 */
-	private synchronized void ended(DemoProcess process) {
+	private synchronized void reportExit(DemoProcess process) {
 		if (!this.stopping) {
-			this.console.event(process.name() + " (pid " + process.pid() + ") " + process.ending());
+			this.console.printEvent(process.name() + " (pid " + process.pid() + ") " + process.describeExit());
 		}
 	}
 

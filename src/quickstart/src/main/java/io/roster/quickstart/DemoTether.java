@@ -42,9 +42,9 @@ public final class DemoTether {
 	 * @throws ReflectiveOperationException if the program cannot be called, or has failed
 	 */
 	public static void main(String[] args) throws ReflectiveOperationException {
-		ignoreTerminal();
+		ignoreTerminalSignals();
 		Path lockFile = Path.of(args[0]);
-		Thread tether = new Thread(() -> endWith(lockFile), "demo-tether");
+		Thread tether = new Thread(() -> exitWhenDemoEnds(lockFile), "demo-tether");
 		tether.setDaemon(true);
 		tether.start();
 		Method program = Class.forName(args[1]).getMethod("main", String[].class);
@@ -53,16 +53,16 @@ public final class DemoTether {
 	}
 
 	/** Ignores the signals that a terminal sends to all processes of its group. */
-	static void ignoreTerminal() {
-		ignore("INT");
-		ignore("HUP");
+	static void ignoreTerminalSignals() {
+		ignoreSignal("INT");
+		ignoreSignal("HUP");
 	}
 
 	/**
 	 * Blocks until the demo releases its lock, and then exits the JVM. Also exits if the
 	 * lock cannot be checked. Halts the JVM if the shutdown exceeds the grace period.
 	 */
-	private static void endWith(Path lockFile) {
+	private static void exitWhenDemoEnds(Path lockFile) {
 		try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.READ);
 				FileLock demoHasEnded = channel.lock(0, Long.MAX_VALUE, true)) {
 			System.err.println("The demo has ended (" + demoHasEnded + "), and so does this process");
@@ -79,7 +79,7 @@ public final class DemoTether {
 	 * Makes this process ignore the given signal. Uses reflection, because javac warns
 	 * about every direct use of {@code sun.misc}.
 	 */
-	private static void ignore(String signal) {
+	private static void ignoreSignal(String signal) {
 		try {
 			Class<?> signalType = Class.forName("sun.misc.Signal");
 			Class<?> handlerType = Class.forName("sun.misc.SignalHandler");

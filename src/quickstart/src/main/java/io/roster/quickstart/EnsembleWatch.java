@@ -36,7 +36,7 @@ final class EnsembleWatch implements AutoCloseable {
 	}
 
 	void start() {
-		this.thread.repeat(this::look, PERIOD);
+		this.thread.repeat(this::poll, PERIOD);
 	}
 
 	/**
@@ -50,26 +50,26 @@ final class EnsembleWatch implements AutoCloseable {
 	 * Queries the members, records whether there is a quorum, and prints any role changes
 	 * or loss of the quorum.
 	 */
-	private void look() {
+	private void poll() {
 		try {
 			EnsembleStatus status = EnsembleStatus.of(this.members, PERIOD);
 			for (int id = 1; id <= this.members.size(); id++) {
-				show(id, status.members().get(id - 1));
+				reportRoleChange(id, status.members().get(id - 1));
 			}
 			if (this.quorum && !status.quorum()) {
-				this.console.event("no quorum: " + status.describe());
+				this.console.printEvent("no quorum: " + status.describe());
 			}
 			this.quorum = status.quorum();
 		}
 		catch (RuntimeException | Error ex) {
-			this.console.event("the members could not be asked: " + ex);
+			this.console.printEvent("the members could not be asked: " + ex);
 		}
 	}
 
 	/**
 	 * Records the member's role, and prints it if it has changed.
 	 */
-	private void show(int id, MemberStatus member) {
+	private void reportRoleChange(int id, MemberStatus member) {
 		Role role = member.role();
 		Role before = Objects.requireNonNullElse(this.roles.put(id, role), Role.UNREACHABLE);
 		if (role == before) {
@@ -80,7 +80,7 @@ final class EnsembleWatch implements AutoCloseable {
 			case UNREACHABLE -> "member " + id + " " + member.problem();
 			default -> "member " + id + " is " + role.text();
 		};
-		this.console.event(message);
+		this.console.printEvent(message);
 	}
 
 	@Override

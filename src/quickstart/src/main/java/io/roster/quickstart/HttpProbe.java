@@ -17,13 +17,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class HttpProbe {
 
-	private static final Duration BOUND = Duration.ofSeconds(2);
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
 	private static final JsonMapper JSON = JsonMapper.builder().build();
 
 	private final HttpClient http = HttpClient.newBuilder()
 		.version(HttpClient.Version.HTTP_1_1)
-		.connectTimeout(BOUND)
+		.connectTimeout(TIMEOUT)
 		.build();
 
 	/**
@@ -50,7 +50,7 @@ final class HttpProbe {
 	 */
 	private JsonNode get(int port, String path) throws InterruptedException {
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-			.timeout(BOUND)
+			.timeout(TIMEOUT)
 			.build();
 		try {
 			HttpResponse<byte[]> response = this.http.send(request, BodyHandlers.ofByteArray());

@@ -13,9 +13,9 @@ import java.util.List;
  * also runs the members.
  *
  * @param home the project's folder
- * @param self the {@code java} arguments that start the quickstart program
+ * @param launchArguments the {@code java} arguments that start the quickstart program
  */
-record Installation(Path home, List<String> self) {
+record Installation(Path home, List<String> launchArguments) {
 
 	/**
 	 * The name of the quickstart program, used alongside the module names of the
@@ -34,7 +34,7 @@ record Installation(Path home, List<String> self) {
 		Path absolute = home.toAbsolutePath().normalize();
 		Path jar = absolute.resolve(OWN_JAR);
 		if (!Files.exists(jar)) {
-			throw notBuilt(jar, absolute);
+			throw notBuiltException(jar, absolute);
 		}
 		return new Installation(absolute, List.of("-jar", jar.toString()));
 	}
@@ -42,7 +42,7 @@ record Installation(Path home, List<String> self) {
 	/**
 	 * Returns the executable jar of the quickstart program.
 	 */
-	Path quickstart() {
+	Path quickstartJar() {
 		return this.home.resolve(OWN_JAR);
 	}
 
@@ -63,7 +63,7 @@ record Installation(Path home, List<String> self) {
 	 * Returns the executable jar in the {@code target} folder of the given module.
 	 * @throws DemoException if there is not exactly one such jar
 	 */
-	Path application(String module) {
+	Path findApplicationJar(String module) {
 		Path target = this.home.resolve(module).resolve("target");
 		List<Path> jars = new ArrayList<>();
 		if (Files.isDirectory(target)) {
@@ -75,7 +75,7 @@ record Installation(Path home, List<String> self) {
 			}
 		}
 		if (jars.isEmpty()) {
-			throw notBuilt(target.resolve(module + "-*.jar"), this.home);
+			throw notBuiltException(target.resolve(module + "-*.jar"), this.home);
 		}
 		if (jars.size() > 1) {
 			throw new DemoException(
@@ -84,7 +84,7 @@ record Installation(Path home, List<String> self) {
 		return jars.get(0);
 	}
 
-	private static DemoException notBuilt(Path missing, Path home) {
+	private static DemoException notBuiltException(Path missing, Path home) {
 		return new DemoException("There is no " + missing + ": run ./mvnw -DskipTests package in " + home
 				+ ", or name the project's folder by --home");
 	}

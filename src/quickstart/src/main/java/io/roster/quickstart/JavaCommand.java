@@ -17,8 +17,8 @@ final class JavaCommand {
 	 * class archive. They disable bytecode verification for this build and its
 	 * dependencies, which is acceptable only for a local demo.
 	 */
-	private static final List<String> TRUST = List.of("-XX:TieredStopAtLevel=1", "-XX:+IgnoreUnrecognizedVMOptions",
-			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+	private static final List<String> COMMON_OPTIONS = List.of("-XX:TieredStopAtLevel=1",
+			"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
 	private static final List<String> FAST_START = List.of("-XX:+UseSerialGC", "-XX:+UseTransparentHugePages",
 			"-XX:+ExitOnOutOfMemoryError", "-Djava.net.preferIPv4Stack=true");
@@ -39,7 +39,7 @@ final class JavaCommand {
 			command.add("@" + folder.program(Installation.QUICKSTART));
 		}
 		else {
-			command.addAll(installation.self());
+			command.addAll(installation.launchArguments());
 		}
 		command.addAll(List.of("member", "run", Integer.toString(id), "--dir", folder.root().toString()));
 		return command;
@@ -49,7 +49,7 @@ final class JavaCommand {
 	 * Returns the command that runs an application on loopback, connected to the given
 	 * ensemble.
 	 */
-	static List<String> application(DemoFolder folder, Application application, String connectString) {
+	static List<String> application(DemoFolder folder, LaunchedApplication application, String connectString) {
 		List<String> command = java("256m");
 		// These sizes reduce garbage collections during startup, and avoid those that
 		// class loading would trigger.
@@ -81,7 +81,7 @@ final class JavaCommand {
 	 * option that records the loaded classes for the registry server, and no options for
 	 * other applications.
 	 */
-	private static List<String> archiveOptions(DemoFolder folder, Application application) {
+	private static List<String> archiveOptions(DemoFolder folder, LaunchedApplication application) {
 		Path archive = folder.program(UnpackedJar.CLASS_ARCHIVE);
 		if (Files.exists(archive)) {
 			return List.of("-XX:SharedArchiveFile=" + archive);
@@ -111,7 +111,7 @@ final class JavaCommand {
 	private static List<String> java() {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		command.addAll(TRUST);
+		command.addAll(COMMON_OPTIONS);
 		return command;
 	}
 

@@ -19,13 +19,13 @@ import io.roster.ensemble.status.MemberStatus;
  */
 final class MemberCommand {
 
-	private static final Duration ANSWER_BOUND = Duration.ofSeconds(2);
+	private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
 	 * The maximum time to wait for a started member to find a leader. There is no leader
 	 * until enough other members are running.
 	 */
-	private static final Duration JOIN_BOUND = Duration.ofSeconds(8);
+	private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(8);
 
 	private static final long PAUSE_MS = 100;
 
@@ -50,18 +50,19 @@ final class MemberCommand {
 	 * @return the exit code
 	 */
 	int start(Installation installation) throws IOException, InterruptedException {
-		Optional<ProcessHandle> running = process().running();
+		Optional<ProcessHandle> running = pidFile().findRunningProcess();
 		if (running.isPresent()) {
-			this.console.say("member " + this.id + " runs already, pid " + running.get().pid());
+			this.console.print("member " + this.id + " runs already, pid " + running.get().pid());
 			return 0;
 		}
-		MemberConfig config = this.members.configure(this.id);
+		MemberConfig config = this.members.writeConfiguration(this.id);
 		Ports.requireFree(List.of(config.client().port()));
-		boolean demoRuns = DemoLock.isTaken(this.members.folder());
+		boolean demoRuns = DemoLock.isHeld(this.members.folder());
 		DemoProcess started = DemoProcess.start(Members.name(this.id),
 				JavaCommand.member(installation, this.id, this.members.folder(), demoRuns), this.members.folder());
 		String lifetime = demoRuns ? ", ends with the demo" : ", runs until it is stopped";
-		this.console.say("member " + this.id + " started, pid " + started.pid() + lifetime + ", log " + started.log());
+		this.console
+			.print("member " + this.id + " started, pid " + started.pid() + lifetime + ", log " + started.log());
 		return awaitRole(started);
 	}
 
@@ -73,19 +74,19 @@ final class MemberCommand {
 	 */
 	private int awaitRole(DemoProcess started) throws InterruptedException {
 		long startedAt = this.ticker.getAsLong();
-		while (this.ticker.getAsLong() - startedAt < JOIN_BOUND.toNanos()) {
+		while (this.ticker.getAsLong() - startedAt < JOIN_TIMEOUT.toNanos()) {
 			if (!started.isAlive()) {
-				throw new DemoException(
-						"member " + this.id + " " + started.ending() + System.lineSeparator() + started.lastWords());
+				throw new DemoException("member " + this.id + " " + started.describeExit() + System.lineSeparator()
+						+ started.readLogTail());
 			}
-			MemberStatus status = ask();
+			MemberStatus status = queryStatus();
 			if (status.isServing()) {
-				this.console.say("member " + this.id + " is " + status.role().text());
+				this.console.print("member " + this.id + " is " + status.role().text());
 				return 0;
 			}
 			TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
 		}
-		this.console.say("member " + this.id + " has no quorum yet: " + ask().problem());
+		this.console.print("member " + this.id + " has no quorum yet: " + queryStatus().problem());
 		return 0;
 	}
 
@@ -94,12 +95,12 @@ final class MemberCommand {
 	 * @return the exit code: 0 if the member was stopped, or 1 if it was not running
 	 */
 	int stop() throws IOException {
-		boolean stopped = process().stop(DemoProcesses.GRACE);
+		boolean stopped = pidFile().stop(DemoProcesses.GRACE);
 		if (!stopped) {
-			this.console.say("member " + this.id + " does not run");
+			this.console.print("member " + this.id + " does not run");
 			return 1;
 		}
-		this.console.say("member " + this.id + " stopped");
+		this.console.print("member " + this.id + " stopped");
 		return 0;
 	}
 
@@ -108,13 +109,13 @@ final class MemberCommand {
 	 * @return the exit code: 0 if the member serves clients, otherwise 1
 	 */
 	int status() throws IOException {
-		String pid = process().running().map((process) -> "pid " + process.pid()).orElse("no process");
-		MemberStatus status = ask();
+		String pid = pidFile().findRunningProcess().map((process) -> "pid " + process.pid()).orElse("no process");
+		MemberStatus status = queryStatus();
 		if (!status.isServing()) {
-			this.console.say("member " + this.id + " at " + status.address() + " (" + pid + ") " + status.problem());
+			this.console.print("member " + this.id + " at " + status.address() + " (" + pid + ") " + status.problem());
 			return 1;
 		}
-		this.console.say("member %d at %s (%s): %s, epoch %s, zxid %s, %s connections".formatted(this.id,
+		this.console.print("member %d at %s (%s): %s, epoch %s, zxid %s, %s connections".formatted(this.id,
 				status.address(), pid, status.role().text(), status.epoch(), status.zxid(), status.connections()));
 		return 0;
 	}
@@ -125,15 +126,15 @@ final class MemberCommand {
 	 * @return the exit code
 	 */
 	int run() throws IOException, InterruptedException {
-		DemoTether.ignoreTerminal();
-		return MemberProcess.run(this.members.configuration(this.id));
+		DemoTether.ignoreTerminalSignals();
+		return MemberProcess.run(this.members.readConfiguration(this.id));
 	}
 
-	private MemberStatus ask() {
-		return EnsembleStatus.of(List.of(this.members.address(this.id)), ANSWER_BOUND).members().get(0);
+	private MemberStatus queryStatus() {
+		return EnsembleStatus.of(List.of(this.members.clientAddress(this.id)), STATUS_TIMEOUT).members().get(0);
 	}
 
-	private PidFile process() {
+	private PidFile pidFile() {
 		return this.members.folder().pidFile(Members.name(this.id));
 	}
 

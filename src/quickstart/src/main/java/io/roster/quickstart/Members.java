@@ -41,7 +41,7 @@ record Members(DemoFolder folder, Ports ports) {
 		return IntStream.rangeClosed(1, Ports.MEMBERS);
 	}
 
-	MemberAddress address(int id) {
+	MemberAddress clientAddress(int id) {
 		return new MemberAddress(MemberAddress.LOOPBACK, this.ports.members().get(id - 1));
 	}
 
@@ -49,7 +49,7 @@ record Members(DemoFolder folder, Ports ports) {
 	 * Creates the member's data directory, writes its configuration file, and returns the
 	 * configuration. The file is always rewritten, because the ports may have changed.
 	 */
-	MemberConfig configure(int id) throws IOException {
+	MemberConfig writeConfiguration(int id) throws IOException {
 		MemberConfig config = MemberConfig.member(id, this.folder.memberData(id), servers());
 		Files.createDirectories(this.folder.memberData(id));
 		try (OutputStream out = Files.newOutputStream(configFile(id))) {
@@ -59,9 +59,9 @@ record Members(DemoFolder folder, Ports ports) {
 	}
 
 	/**
-	 * Reads the configuration that {@link #configure} has written.
+	 * Reads the configuration that {@link #writeConfiguration} has written.
 	 */
-	MemberConfig configuration(int id) throws IOException {
+	MemberConfig readConfiguration(int id) throws IOException {
 		return MemberConfig.read(configFile(id), id);
 	}
 
@@ -72,7 +72,7 @@ record Members(DemoFolder folder, Ports ports) {
 	private List<ServerEntry> servers() {
 		return ids()
 			.mapToObj((id) -> new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.quorum().get(id - 1),
-					this.ports.election().get(id - 1), false, address(id)))
+					this.ports.election().get(id - 1), false, clientAddress(id)))
 			.toList();
 	}
 

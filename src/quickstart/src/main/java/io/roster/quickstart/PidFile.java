@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 record PidFile(Path file) {
 
 	void write(ProcessHandle process) throws IOException {
-		Files.writeString(this.file, process.pid() + " " + startOf(process) + System.lineSeparator());
+		Files.writeString(this.file, process.pid() + " " + formatStartTime(process) + System.lineSeparator());
 	}
 
 	/**
 	 * Returns the recorded process if it is still running. Returns empty if the file is
 	 * missing, malformed or stale.
 	 */
-	Optional<ProcessHandle> running() throws IOException {
+	Optional<ProcessHandle> findRunningProcess() throws IOException {
 		if (!Files.exists(this.file)) {
 			return Optional.empty();
 		}
@@ -32,7 +32,7 @@ record PidFile(Path file) {
 		}
 		return ProcessHandle.of(Long.parseLong(fields[0]))
 			.filter(ProcessHandle::isAlive)
-			.filter((process) -> startOf(process).equals(fields[1]));
+			.filter((process) -> formatStartTime(process).equals(fields[1]));
 	}
 
 	/**
@@ -40,15 +40,15 @@ record PidFile(Path file) {
 	 * the file. Kills the process if it does not exit within the timeout.
 	 * @return whether the process was running
 	 */
-	boolean stop(Duration bound) throws IOException {
-		ProcessHandle process = running().orElse(null);
+	boolean stop(Duration timeout) throws IOException {
+		ProcessHandle process = findRunningProcess().orElse(null);
 		if (process == null) {
 			return false;
 		}
 		process.destroy();
-		if (!ends(process, bound)) {
+		if (!awaitExit(process, timeout)) {
 			process.destroyForcibly();
-			ends(process, bound);
+			awaitExit(process, timeout);
 		}
 		delete();
 		return true;
@@ -57,9 +57,9 @@ record PidFile(Path file) {
 	/**
 	 * Waits for the process to exit, and returns whether it did so within the timeout.
 	 */
-	private static boolean ends(ProcessHandle process, Duration bound) {
+	private static boolean awaitExit(ProcessHandle process, Duration timeout) {
 		ProcessHandle awaited = process.onExit()
-			.completeOnTimeout(process, bound.toMillis(), TimeUnit.MILLISECONDS)
+			.completeOnTimeout(process, timeout.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
 		return !awaited.isAlive();
 	}
@@ -68,7 +68,7 @@ record PidFile(Path file) {
 		Files.deleteIfExists(this.file);
 	}
 
-	private static String startOf(ProcessHandle process) {
+	private static String formatStartTime(ProcessHandle process) {
 		return process.info().startInstant().map(Instant::toString).orElse("-");
 	}
 

@@ -48,9 +48,9 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	 * @throws UsageException if a resulting port is out of range
 	 */
 	static Ports standard(int bikesvcs, int offset) {
-		Ports ports = new Ports(from(2181 + offset, MEMBERS), from(2888 + offset, MEMBERS),
-				from(3888 + offset, MEMBERS), 8760 + offset, 8770 + offset, 8780 + offset,
-				from(8790 + offset, bikesvcs));
+		Ports ports = new Ports(consecutivePorts(2181 + offset, MEMBERS), consecutivePorts(2888 + offset, MEMBERS),
+				consecutivePorts(3888 + offset, MEMBERS), 8760 + offset, 8770 + offset, 8780 + offset,
+				consecutivePorts(8790 + offset, bikesvcs));
 		if (ports.all().stream().anyMatch((port) -> port < 1 || port > HIGHEST_PORT)) {
 			throw new UsageException("--port-offset " + offset + " leads to ports outside of 1 to " + HIGHEST_PORT);
 		}
@@ -83,7 +83,7 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	static void requireFree(List<Integer> ports) {
 		String taken = ports.stream()
 			.filter((port) -> !PortHolder.isFree(port))
-			.map((port) -> "  port " + port + " is in use by " + holder(port))
+			.map((port) -> "  port " + port + " is in use by " + describeHolder(port))
 			.collect(Collectors.joining(System.lineSeparator()));
 		if (!taken.isEmpty()) {
 			throw new DemoException("Nothing was started:" + System.lineSeparator() + taken + System.lineSeparator()
@@ -92,7 +92,7 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		}
 	}
 
-	private static String holder(int port) {
+	private static String describeHolder(int port) {
 		return PortHolder.of(port).map(PortHolder::toString).orElse("a process that this user cannot look at");
 	}
 
@@ -114,13 +114,13 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	 */
 	void write(Path file) throws IOException {
 		Properties properties = new Properties();
-		properties.setProperty("members", joined(this.members));
-		properties.setProperty("quorum", joined(this.quorum));
-		properties.setProperty("election", joined(this.election));
+		properties.setProperty("members", formatPorts(this.members));
+		properties.setProperty("quorum", formatPorts(this.quorum));
+		properties.setProperty("election", formatPorts(this.election));
 		properties.setProperty("registry-server", Integer.toString(this.registry));
 		properties.setProperty("lock-service", Integer.toString(this.lock));
 		properties.setProperty("demo-consumer", Integer.toString(this.consumer));
-		properties.setProperty("demo-bikesvc", joined(this.bikesvc));
+		properties.setProperty("demo-bikesvc", formatPorts(this.bikesvc));
 		try (OutputStream out = Files.newOutputStream(file)) {
 			properties.store(out, "Ports of the last demo in this folder");
 		}
@@ -131,16 +131,17 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		try (InputStream in = Files.newInputStream(file)) {
 			properties.load(in);
 		}
-		return new Ports(list(properties, "members"), list(properties, "quorum"), list(properties, "election"),
-				list(properties, "registry-server").get(0), list(properties, "lock-service").get(0),
-				list(properties, "demo-consumer").get(0), list(properties, "demo-bikesvc"));
+		return new Ports(parsePorts(properties, "members"), parsePorts(properties, "quorum"),
+				parsePorts(properties, "election"), parsePorts(properties, "registry-server").get(0),
+				parsePorts(properties, "lock-service").get(0), parsePorts(properties, "demo-consumer").get(0),
+				parsePorts(properties, "demo-bikesvc"));
 	}
 
-	private static String joined(List<Integer> ports) {
+	private static String formatPorts(List<Integer> ports) {
 		return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
 	}
 
-	private static List<Integer> list(Properties properties, String key) throws IOException {
+	private static List<Integer> parsePorts(Properties properties, String key) throws IOException {
 		try {
 			return Arrays.stream(properties.getProperty(key, "").split(",", -1)).map(Integer::valueOf).toList();
 		}
@@ -149,7 +150,7 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		}
 	}
 
-	private static List<Integer> from(int first, int count) {
+	private static List<Integer> consecutivePorts(int first, int count) {
 		return IntStream.range(first, first + count).boxed().toList();
 	}
 

@@ -54,7 +54,7 @@ public final class Quickstart {
 		if (command instanceof Command.Member member) {
 			return runMember(member);
 		}
-		this.console.say(CommandLine.USAGE);
+		this.console.print(CommandLine.USAGE);
 		return 0;
 	}
 
@@ -64,7 +64,7 @@ public final class Quickstart {
 	 */
 	private int runDemo(Options options) throws IOException, InterruptedException {
 		DemoFolder folder = DemoFolder.open(options.folder());
-		DemoLock lock = DemoLock.tryTake(folder)
+		DemoLock lock = DemoLock.tryAcquire(folder)
 			.orElseThrow(() -> new DemoException(
 					"A demo runs in " + folder.root() + " already. Stop it, or start another one beside it:"
 							+ System.lineSeparator() + "  " + CommandLine.COMMAND + " --dir FOLDER --free-ports"));
@@ -81,11 +81,11 @@ public final class Quickstart {
 			demo.stop();
 		}
 		catch (IOException ex) {
-			this.console.say("Could not release the demo's lock: " + ex);
+			this.console.print("Could not release the demo's lock: " + ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			this.console.say("Interrupted while stopping; the processes that are left end by themselves");
+			this.console.print("Interrupted while stopping; the processes that are left end by themselves");
 		}
 	}
 

@@ -30,31 +30,32 @@ final class Readiness {
 	 * polled one at a time, because polling takes CPU time away from the starting
 	 * processes.
 	 * @param processes the processes that must stay alive during the wait
-	 * @param bound the timeout, measured from the creation of this object
+	 * @param timeout the timeout, measured from the creation of this object
 	 * @throws DemoException if a process exits or the timeout elapses; the message
 	 * describes what is missing
 	 */
-	void await(List<Check> checks, List<DemoProcess> processes, Duration bound) throws InterruptedException {
+	void await(List<Check> checks, List<DemoProcess> processes, Duration timeout) throws InterruptedException {
 		for (Check check : checks) {
-			while (!check.question().isAnswered()) {
+			while (!check.condition().isMet()) {
 				processes.forEach(Readiness::requireAlive);
-				if (elapsed().compareTo(bound) > 0) {
-					throw new DemoException("Not ready after " + bound.toSeconds() + " s; missing: " + missing(checks));
+				if (elapsed().compareTo(timeout) > 0) {
+					throw new DemoException(
+							"Not ready after " + timeout.toSeconds() + " s; missing: " + describeFailingChecks(checks));
 				}
 				TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
 			}
-			this.console.event(check.told());
+			this.console.printEvent(check.description());
 		}
 	}
 
 	/**
 	 * Evaluates all checks again and joins the descriptions of those that fail.
 	 */
-	private static String missing(List<Check> checks) throws InterruptedException {
+	private static String describeFailingChecks(List<Check> checks) throws InterruptedException {
 		List<String> missing = new ArrayList<>();
 		for (Check check : checks) {
-			if (!check.question().isAnswered()) {
-				missing.add(check.told());
+			if (!check.condition().isMet()) {
+				missing.add(check.description());
 			}
 		}
 		return String.join("; ", missing);
@@ -67,27 +68,27 @@ final class Readiness {
 	private static void requireAlive(DemoProcess process) {
 		if (!process.isAlive()) {
 			throw new DemoException(
-					process.name() + " " + process.ending() + " before it was ready. The end of its log, "
-							+ process.log() + ":" + System.lineSeparator() + process.lastWords());
+					process.name() + " " + process.describeExit() + " before it was ready. The end of its log, "
+							+ process.log() + ":" + System.lineSeparator() + process.readLogTail());
 		}
 	}
 
 	/**
 	 * A readiness check.
 	 *
-	 * @param told the text that is printed when the check passes
-	 * @param question the condition to wait for
+	 * @param description the text that is printed when the check passes
+	 * @param condition the condition to wait for
 	 */
-	record Check(String told, Question question) {
+	record Check(String description, Condition condition) {
 	}
 
 	/**
 	 * A condition that is polled until it is met.
 	 */
 	@FunctionalInterface
-	interface Question {
+	interface Condition {
 
-		boolean isAnswered() throws InterruptedException;
+		boolean isMet() throws InterruptedException;
 
 	}
 

@@ -33,29 +33,29 @@ final class RosterWatch implements AutoCloseable {
 	synchronized void start(String connectString) {
 		this.coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
 		Mirror servers = this.coordination.mirror(ROOT, MirrorOptions.namesOnly());
-		servers.subscribe((event) -> event.changes().forEach(this::show));
+		servers.subscribe((event) -> event.changes().forEach(this::printChange));
 	}
 
 	/**
 	 * Prints a created znode as "joined" and a deleted znode as "left". Other changes are
 	 * ignored.
 	 */
-	private void show(NodeChange change) {
+	private void printChange(NodeChange change) {
 		if (change instanceof NodeChange.Created created) {
-			show(created.node(), "joined");
+			printChange(created.node(), "joined");
 		}
 		else if (change instanceof NodeChange.Deleted deleted) {
-			show(deleted.node(), "left");
+			printChange(deleted.node(), "left");
 		}
 	}
 
 	/**
 	 * Prints the znode's name and the given verb, unless the znode is the root.
 	 */
-	private void show(Node node, String what) {
+	private void printChange(Node node, String verb) {
 		// The mirror also reports the creation and deletion of the root itself.
 		if (!node.path().equals(ROOT)) {
-			this.console.event(node.name() + " " + what);
+			this.console.printEvent(node.name() + " " + verb);
 		}
 	}
 

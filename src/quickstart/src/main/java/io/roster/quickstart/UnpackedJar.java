@@ -48,7 +48,7 @@ final class UnpackedJar {
 	 * library at each start, which makes Java read the signatures of its 6,000 files, but
 	 * needs it only for RSA-encrypted properties.
 	 */
-	private static final String UNUSED = "/bcprov-";
+	private static final String EXCLUDED_LIBRARY = "/bcprov-";
 
 	private final DemoFolder folder;
 
@@ -93,24 +93,25 @@ final class UnpackedJar {
 	private void unpack(Map<String, Path> jars) throws IOException {
 		Map<String, Set<String>> libraries = new LinkedHashMap<>();
 		for (Map.Entry<String, Path> jar : jars.entrySet()) {
-			libraries.put(jar.getKey(), libraries(jar.getValue()));
+			libraries.put(jar.getKey(), extractLibraries(jar.getValue()));
 		}
 		writeTether();
-		Set<String> shared = shared(libraries);
+		Set<String> shared = sharedClassPath(libraries);
 		Files.writeString(this.folder.program(SHARED), "-cp " + String.join(File.pathSeparator, shared));
 		for (Map.Entry<String, Path> jar : jars.entrySet()) {
 			Set<String> classPath = new LinkedHashSet<>();
 			if (jar.getKey().equals(Installation.QUICKSTART)) {
 				// Only the applications use the class archive and its shared class path.
-				classPath.add(tether());
+				classPath.add(tetherJarPath());
 			}
 			else {
 				classPath.addAll(shared);
 			}
-			classPath.add(relative(ownJar(jar.getKey(), jar.getValue())));
+			classPath.add(relativize(copyPlainJar(jar.getKey(), jar.getValue())));
 			classPath.addAll(libraries.getOrDefault(jar.getKey(), Set.of()));
-			Files.writeString(this.folder.program(jar.getKey()), "-cp " + String.join(File.pathSeparator, classPath)
-					+ " " + DemoTether.class.getName() + " " + DemoFolder.LOCK_FILE + " " + mainClass(jar.getValue()));
+			Files.writeString(this.folder.program(jar.getKey()),
+					"-cp " + String.join(File.pathSeparator, classPath) + " " + DemoTether.class.getName() + " "
+							+ DemoFolder.LOCK_FILE + " " + readStartClass(jar.getValue()));
 		}
 	}
 
@@ -119,28 +120,28 @@ final class UnpackedJar {
 	 * jar. Each application's class path begins with these entries, because a class
 	 * archive is only used if its own class path is a prefix of the JVM's.
 	 */
-	private Set<String> shared(Map<String, Set<String>> libraries) {
+	private Set<String> sharedClassPath(Map<String, Set<String>> libraries) {
 		Map<String, Set<String>> applications = new LinkedHashMap<>(libraries);
 		applications.remove(Installation.QUICKSTART);
 		Set<String> shared = new LinkedHashSet<>(applications.values().iterator().next());
 		applications.values().forEach(shared::retainAll);
-		shared.add(tether());
+		shared.add(tetherJarPath());
 		return shared;
 	}
 
-	private String tether() {
-		return relative(this.folder.program(TETHER));
+	private String tetherJarPath() {
+		return relativize(this.folder.program(TETHER));
 	}
 
 	/**
 	 * Copies the module's plain jar to the demo's folder and returns the copy. Spring
 	 * Boot's plugin leaves this jar, which has no libraries, next to the executable jar.
 	 */
-	private Path ownJar(String module, Path jar) throws IOException {
+	private Path copyPlainJar(String module, Path jar) throws IOException {
 		return Files.copy(Path.of(jar + ".original"), this.folder.program(module + ".jar"));
 	}
 
-	private static String mainClass(Path jar) throws IOException {
+	private static String readStartClass(Path jar) throws IOException {
 		try (JarFile content = new JarFile(jar.toFile())) {
 			return content.getManifest().getMainAttributes().getValue("Start-Class");
 		}
@@ -150,12 +151,12 @@ final class UnpackedJar {
 	 * Extracts the nested jars, except Bouncy Castle, and returns their paths relative to
 	 * the demo's folder.
 	 */
-	private Set<String> libraries(Path jar) throws IOException {
+	private Set<String> extractLibraries(Path jar) throws IOException {
 		Set<String> libraries = new LinkedHashSet<>();
 		try (JarFile content = new JarFile(jar.toFile())) {
 			for (JarEntry entry : Collections.list(content.entries())) {
-				if (entry.getName().endsWith(".jar") && !entry.getName().contains(UNUSED)) {
-					libraries.add(relative(library(content, entry)));
+				if (entry.getName().endsWith(".jar") && !entry.getName().contains(EXCLUDED_LIBRARY)) {
+					libraries.add(relativize(extractLibrary(content, entry)));
 				}
 			}
 		}
@@ -179,7 +180,7 @@ final class UnpackedJar {
 	 * Extracts a nested jar unless a file of that name already exists, and returns its
 	 * path.
 	 */
-	private Path library(JarFile content, JarEntry entry) throws IOException {
+	private Path extractLibrary(JarFile content, JarEntry entry) throws IOException {
 		Path library = this.folder.program(entry.getName().substring(entry.getName().lastIndexOf('/') + 1));
 		if (!Files.exists(library)) {
 			try (InputStream in = content.getInputStream(entry)) {
@@ -193,7 +194,7 @@ final class UnpackedJar {
 	 * Returns the path relative to the demo's folder, with forward slashes, so that it
 	 * needs no escaping in an argument file.
 	 */
-	private String relative(Path file) {
+	private String relativize(Path file) {
 		return this.folder.root().relativize(file).toString().replace(File.separatorChar, '/');
 	}
 

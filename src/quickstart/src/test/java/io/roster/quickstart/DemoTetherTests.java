@@ -42,13 +42,13 @@ class DemoTetherTests {
 		Process demo = startDemo();
 		ProcessHandle child = child("child");
 		ProcessHandle stubborn = child("stubborn");
-		assertThat(DemoLock.isTaken(this.folder)).isTrue();
+		assertThat(DemoLock.isHeld(this.folder)).isTrue();
 		demo.destroyForcibly();
 		Awaitility.await("the end of the child").atMost(BOUND).until(() -> !child.isAlive());
 		assertThat(this.root.resolve("orderly.hook")).exists();
 		assertThat(this.folder.log("child")).content().contains("The demo has ended");
 		Awaitility.await("the halt of the one that hangs").atMost(BOUND).until(() -> !stubborn.isAlive());
-		assertThat(DemoLock.isTaken(this.folder)).isFalse();
+		assertThat(DemoLock.isHeld(this.folder)).isFalse();
 	}
 
 	@Test
@@ -77,7 +77,7 @@ class DemoTetherTests {
 	}
 
 	private ProcessHandle child(String name) throws IOException {
-		ProcessHandle child = this.folder.pidFile(name).running().orElseThrow();
+		ProcessHandle child = this.folder.pidFile(name).findRunningProcess().orElseThrow();
 		this.started.add(child);
 		return child;
 	}

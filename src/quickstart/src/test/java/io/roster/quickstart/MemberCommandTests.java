@@ -88,11 +88,11 @@ class MemberCommandTests {
 	@Test
 	void aMemberOfARunningDemoNeedsNoFileThatABuildReplaces() {
 		assertThat(JavaCommand.member(this.installation, 1, this.members.folder(), true))
-			.doesNotContainAnyElementsOf(this.installation.self());
+			.doesNotContainAnyElementsOf(this.installation.launchArguments());
 	}
 
 	private void sendWhatATerminalSendsToAll(int id) throws IOException, InterruptedException {
-		ProcessHandle member = this.members.folder().pidFile(Members.name(id)).running().orElseThrow();
+		ProcessHandle member = this.members.folder().pidFile(Members.name(id)).findRunningProcess().orElseThrow();
 		for (String signal : List.of("INT", "HUP")) {
 			assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(member.pid())).start().waitFor())
 				.isZero();

@@ -28,20 +28,20 @@ class PidFileTests {
 	@Test
 	void aProcessThatRunsIsFound() throws IOException {
 		this.file.write(ProcessHandle.current());
-		assertThat(this.file.running()).contains(ProcessHandle.current());
+		assertThat(this.file.findRunningProcess()).contains(ProcessHandle.current());
 	}
 
 	@Test
 	void aPidThatWasGivenToAnotherProcessIsNotTakenForIt() throws IOException {
 		Files.writeString(this.path, ProcessHandle.current().pid() + " 2001-01-01T00:00:00Z\n");
-		assertThat(this.file.running()).isEmpty();
+		assertThat(this.file.findRunningProcess()).isEmpty();
 	}
 
 	@Test
 	void noFileAndGarbageNameNobody() throws IOException {
-		assertThat(this.file.running()).isEmpty();
+		assertThat(this.file.findRunningProcess()).isEmpty();
 		Files.writeString(this.path, "garbage");
-		assertThat(this.file.running()).isEmpty();
+		assertThat(this.file.findRunningProcess()).isEmpty();
 	}
 
 	@Test
@@ -49,7 +49,7 @@ class PidFileTests {
 		this.file.write(ProcessHandle.current());
 		this.file.delete();
 		this.file.delete();
-		assertThat(this.file.running()).isEmpty();
+		assertThat(this.file.findRunningProcess()).isEmpty();
 	}
 
 }

@@ -26,7 +26,7 @@ final class TetherProgram {
 	}
 
 	private static void demo(DemoFolder folder) throws IOException, InterruptedException {
-		DemoLock lock = DemoLock.tryTake(folder).orElseThrow();
+		DemoLock lock = DemoLock.tryAcquire(folder).orElseThrow();
 		DemoProcess.start("child", tethered(folder, "orderly"), folder);
 		DemoProcess.start("stubborn", tethered(folder, "stubborn"), folder);
 		new CountDownLatch(1).await();

@@ -77,7 +77,7 @@ class AclConfiguration {
 		String path = team.strippedPath();
 		try {
 			PathUtils.validatePath(path);
-			Assert.isTrue(!path.equals("/") && reserved.overlap(path).isEmpty(),
+			Assert.isTrue(!path.equals("/") && reserved.findOverlap(path).isEmpty(),
 					"Roster or another team has its data there");
 			return plan.withOwner(path, team.user());
 		}

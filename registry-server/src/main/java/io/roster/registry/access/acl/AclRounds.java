@@ -43,7 +43,7 @@ class AclRounds {
 	 * Starts checking and correcting all ACLs, without waiting for the result.
 	 */
 	@Scheduled(fixedDelayString = "${roster.zookeeper.acl-interval:10m}", initialDelay = 0)
-	void look() {
+	void checkAllAcls() {
 		CompletableFuture<AclKeeper.Summary> unused = this.keeper.converge();
 	}
 

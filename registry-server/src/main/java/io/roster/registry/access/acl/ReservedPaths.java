@@ -34,11 +34,11 @@ public record ReservedPaths(List<String> roots) {
 	 * Returns the first reserved path that is equal to the given path, or is an ancestor
 	 * or descendant of it.
 	 */
-	public Optional<String> overlap(String path) {
-		return this.roots.stream().filter((root) -> isIn(path, root) || isIn(root, path)).findFirst();
+	public Optional<String> findOverlap(String path) {
+		return this.roots.stream().filter((root) -> isAtOrBelow(path, root) || isAtOrBelow(root, path)).findFirst();
 	}
 
-	private static boolean isIn(String path, String root) {
+	private static boolean isAtOrBelow(String path, String root) {
 		return (path + "/").startsWith(root + "/");
 	}
 

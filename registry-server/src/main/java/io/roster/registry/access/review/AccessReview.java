@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 @Component
 class AccessReview {
 
-	private static final Duration BOUND = Duration.ofSeconds(5);
+	private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
 	private final HttpReview http;
 
@@ -51,7 +51,7 @@ class AccessReview {
 				List.of(ZnodeRoots.ROSTER, roots.config(), roots.instances(), roots.services(), roots.locks()));
 		// Review the znodes only after an ACL check, because the znodes of a new
 		// installation are unprotected until the first check.
-		keeper.ifAvailable((rounds) -> rounds.afterEachRound(this::logZnodes));
+		keeper.ifAvailable((aclKeeper) -> aclKeeper.afterEachRound(this::logZnodeWarnings));
 	}
 
 	/**
@@ -59,10 +59,10 @@ class AccessReview {
 	 * seconds while the ACLs are read from ZooKeeper.
 	 */
 	List<Finding> findings() {
-		List<Finding> ofZnodes = this.znodes.findings()
-			.completeOnTimeout(List.of(ZnodeReview.UNKNOWN), BOUND.toMillis(), TimeUnit.MILLISECONDS)
+		List<Finding> znodeFindings = this.znodes.findings()
+			.completeOnTimeout(List.of(ZnodeReview.UNKNOWN), READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
-		return Stream.of(this.http.findings(), this.zooKeeper.findings(), ofZnodes)
+		return Stream.of(this.http.findings(), this.zooKeeper.findings(), znodeFindings)
 			.flatMap(List::stream)
 			.sorted(Comparator.comparing((finding) -> !finding.severity().equals(Finding.WARNING)))
 			.toList();
@@ -73,17 +73,17 @@ class AccessReview {
 	 * other components log.
 	 */
 	@EventListener(ApplicationReadyEvent.class)
-	void logSettings() {
+	void logSettingsWarnings() {
 		// Both services already log these two warnings when they read the settings.
-		Set<String> elsewhere = Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE);
-		logOnce(this.http.findings().stream().filter((finding) -> !elsewhere.contains(finding.code())).toList());
+		Set<String> loggedElsewhere = Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE);
+		logOnce(this.http.findings().stream().filter((finding) -> !loggedElsewhere.contains(finding.code())).toList());
 		logOnce(this.zooKeeper.findings());
 	}
 
 	/**
 	 * Reviews the ACLs asynchronously and logs any new warnings.
 	 */
-	private void logZnodes() {
+	private void logZnodeWarnings() {
 		var unused = this.znodes.findings().thenAccept(this::logOnce);
 	}
 

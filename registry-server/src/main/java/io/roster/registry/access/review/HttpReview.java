@@ -43,16 +43,18 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 					"Set roster.access.api-keys."));
 		}
 		List<Finding> found = new ArrayList<>();
-		if (list("roster.access.api-keys", ApiKey.class).stream().map(ApiKey::hash).anyMatch(DEMO_HASH::equals)) {
+		if (getListProperty("roster.access.api-keys", ApiKey.class).stream()
+			.map(ApiKey::hash)
+			.anyMatch(DEMO_HASH::equals)) {
 			found
 				.add(Finding.warning("demo-key", "Everybody who reaches the server can use the public API key rk_demo.",
 						"Replace its hash in roster.access.api-keys."));
 		}
-		if (isSet("roster.access.session.key") && Sessions.isGuessable(text("roster.access.session.key"))) {
+		if (isSet("roster.access.session.key") && Sessions.isGuessable(getProperty("roster.access.session.key"))) {
 			found.add(Finding.warning(SESSION_KEY, "Everybody who guesses the weak session key is an operator.",
 					"Set roster.access.session.key to the output of: openssl rand -hex 32"));
 		}
-		if (acceptsTokens() && list(JWT + "audiences", String.class).isEmpty()) {
+		if (acceptsTokens() && getListProperty(JWT + "audiences", String.class).isEmpty()) {
 			found.add(Finding.warning(NO_AUDIENCE, "Tokens that the issuer made for other services are accepted.",
 					"Set " + JWT + "audiences."));
 		}
@@ -85,20 +87,20 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 	}
 
 	private boolean isSet(String property) {
-		return !text(property).isBlank();
+		return !getProperty(property).isBlank();
 	}
 
 	/**
 	 * Returns the value of a property, or an empty string if it is not set.
 	 */
-	private String text(String property) {
+	private String getProperty(String property) {
 		return this.settings.bind(property, String.class).orElseGet(() -> "");
 	}
 
 	/**
 	 * Returns the elements of a list property, or an empty list if it is not set.
 	 */
-	private <T> List<T> list(String property, Class<T> type) {
+	private <T> List<T> getListProperty(String property, Class<T> type) {
 		return this.settings.bind(property, Bindable.listOf(type)).orElseGet(List::of);
 	}
 

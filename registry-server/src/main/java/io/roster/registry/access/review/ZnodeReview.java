@@ -42,17 +42,17 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		List<String> paths = Stream.concat(Stream.of("/"), this.roots.stream()).toList();
 		List<CompletableFuture<Void>> reads = new ArrayList<>();
 		for (String path : paths) {
-			reads.add(read(znodes, path).thenAccept((state) -> states.put(path, state)));
+			reads.add(readState(znodes, path).thenAccept((state) -> states.put(path, state)));
 		}
 		return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> findings(states));
+			.thenApply((done) -> toFindings(states));
 	}
 
 	/**
 	 * Reads and classifies the ACL of a znode. A missing znode counts as closed, and a
 	 * lost reply as unknown.
 	 */
-	private CompletableFuture<State> read(Znodes znodes, String path) {
+	private CompletableFuture<State> readState(Znodes znodes, String path) {
 		List<ACL> acl = new ArrayList<>();
 		return znodes.readAcl(path, acl::addAll).thenApply((reply) -> switch (reply.outcome()) {
 			case LOST -> State.UNKNOWN;
@@ -82,7 +82,7 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	 */
 	private State stateOfRoot(List<ACL> acl) {
 		boolean canChangeAcl = acl.stream()
-			.anyMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && isOfThisServer(entry));
+			.anyMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && appliesToThisServer(entry));
 		if (!canChangeAcl) {
 			return State.FOREIGN;
 		}
@@ -94,7 +94,7 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	 * Returns whether the ACL entry applies to everyone, or to one of the server or
 	 * client users that this server is configured with.
 	 */
-	private boolean isOfThisServer(ACL entry) {
+	private boolean appliesToThisServer(ACL entry) {
 		ZnodeAccess access = this.coordination.access();
 		return isWorld(entry) || Stream.concat(access.own().stream(), access.clients().stream())
 			.map(DigestCredentials::id)
@@ -109,7 +109,7 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	 * Creates one finding for each state other than {@code CLOSED} that occurs in the
 	 * given map from path to state.
 	 */
-	private List<Finding> findings(Map<String, State> states) {
+	private List<Finding> toFindings(Map<String, State> states) {
 		List<Finding> found = new ArrayList<>();
 		if (states.containsValue(State.TOP_OPEN)) {
 			found.add(Finding.warning("root-open",
@@ -125,11 +125,12 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 				action = "Remove world:anyone from roster.zookeeper.acl.";
 			}
 			found.add(Finding.warning("znodes-open",
-					"Everybody who reaches ZooKeeper has access to " + paths(states, State.OPEN) + ".", action));
+					"Everybody who reaches ZooKeeper has access to " + joinPaths(states, State.OPEN) + ".", action));
 		}
 		if (states.containsValue(State.FOREIGN)) {
 			found.add(Finding.warning("znodes-foreign",
-					"Another ZooKeeper user owns " + paths(states, State.FOREIGN) + ". Roster cannot change the ACL.",
+					"Another ZooKeeper user owns " + joinPaths(states, State.FOREIGN)
+							+ ". Roster cannot change the ACL.",
 					"Check roster.zookeeper.password. If it is right, check the data there, and replace the znode."));
 		}
 		if (states.containsValue(State.UNKNOWN)) {
@@ -141,7 +142,7 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	/**
 	 * Returns the paths that have the given state, separated by commas.
 	 */
-	private static String paths(Map<String, State> states, State state) {
+	private static String joinPaths(Map<String, State> states, State state) {
 		return String.join(", ", states.keySet().stream().filter((path) -> states.get(path) == state).toList());
 	}
 

@@ -52,11 +52,11 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 							+ "See 'Close an open installation' in 'Secure Roster'."));
 		}
 		else {
-			sharedUser().ifPresent(found::add);
-			sharedCertificate().ifPresent(found::add);
+			checkSharedUser().ifPresent(found::add);
+			checkSharedCertificate().ifPresent(found::add);
 		}
 		if (isOnNetwork()) {
-			plainText().ifPresent(found::add);
+			checkPlainText().ifPresent(found::add);
 		}
 		return found;
 	}
@@ -65,7 +65,7 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	 * Returns a warning for the first configured team that has the same credentials as
 	 * another team or as this installation.
 	 */
-	private Optional<Finding> sharedUser() {
+	private Optional<Finding> checkSharedUser() {
 		Set<DigestCredentials> seen = new HashSet<>(this.coordination.access().own());
 		seen.addAll(this.coordination.access().clients());
 		for (AclProperties.Team team : this.acl.teams()) {
@@ -84,17 +84,17 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	 * default subject. ZooKeeper treats the subject as an additional user of the session,
 	 * so teams with the same subject are not isolated.
 	 */
-	private Optional<Finding> sharedCertificate() {
+	private Optional<Finding> checkSharedCertificate() {
 		boolean hasChroot = connectString().matches(".*/.+");
 		if (!hasChroot) {
 			return Optional.empty();
 		}
-		Stream<String> ofApplications = this.coordination.access()
+		Stream<String> applicationSubjects = this.coordination.access()
 			.clients()
 			.stream()
 			.filter(DigestCredentials::isCertificate)
 			.map(DigestCredentials::username);
-		return Stream.concat(ownSubjects().stream(), ofApplications)
+		return Stream.concat(ownSubjects().stream(), applicationSubjects)
 			.filter(COMMON_SUBJECTS::contains)
 			.findFirst()
 			.map((subject) -> Finding.warning("shared-certificate",
@@ -109,7 +109,7 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	 * an empty list if it has no key store.
 	 */
 	private List<String> ownSubjects() {
-		String bundle = text("roster.zookeeper.ssl.bundle");
+		String bundle = getProperty("roster.zookeeper.ssl.bundle");
 		if (bundle.isBlank()) {
 			return List.of();
 		}
@@ -135,7 +135,7 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	 * Returns a note if this server connects without TLS, or if the embedded ZooKeeper
 	 * server does not require TLS.
 	 */
-	private Optional<Finding> plainText() {
+	private Optional<Finding> checkPlainText() {
 		String detail = "ZooKeeper accepts passwords and data as plain text.";
 		if (this.coordination.tls() == null) {
 			if (isEmbedded()) {
@@ -144,7 +144,7 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 			return Optional
 				.of(Finding.note("zookeeper-plain", detail, "Set roster.zookeeper.ssl.bundle (Helm: tls.mode)."));
 		}
-		String mode = text("roster.embedded.tls");
+		String mode = getProperty("roster.embedded.tls");
 		boolean tlsRequired = mode.isBlank() || mode.equalsIgnoreCase("required");
 		if (isEmbedded() && !tlsRequired) {
 			return Optional.of(Finding.note("zookeeper-plain", detail, "Remove roster.embedded.tls."));
@@ -171,13 +171,13 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	}
 
 	private String connectString() {
-		return text("spring.cloud.zookeeper.connect-string");
+		return getProperty("spring.cloud.zookeeper.connect-string");
 	}
 
 	/**
 	 * Returns the value of a property, or an empty string if it is not set.
 	 */
-	private String text(String property) {
+	private String getProperty(String property) {
 		return this.settings.bind(property, String.class).orElseGet(() -> "");
 	}
 

@@ -14,9 +14,9 @@ final class FailureLog {
 
 	private static final Logger log = LoggerFactory.getLogger(SignIn.class);
 
-	private static final int IN_A_MINUTE = 10;
+	private static final int MAX_LINES_PER_MINUTE = 10;
 
-	private static final int LONGEST = 500;
+	private static final int MAX_REASON_LENGTH = 500;
 
 	private final LongSupplier ticker;
 
@@ -40,9 +40,10 @@ final class FailureLog {
 			this.count = 0;
 		}
 		this.count++;
-		if (this.count <= IN_A_MINUTE) {
-			String sanitized = reason.substring(0, Math.min(reason.length(), LONGEST)).replaceAll("\\p{Cc}", " ");
-			String suffix = (this.count == IN_A_MINUTE) ? ". No further ones are logged in this minute" : "";
+		if (this.count <= MAX_LINES_PER_MINUTE) {
+			String sanitized = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH))
+				.replaceAll("\\p{Cc}", " ");
+			String suffix = (this.count == MAX_LINES_PER_MINUTE) ? ". No further ones are logged in this minute" : "";
 			log.warn("A sign-in has failed: {}{}", sanitized, suffix);
 		}
 	}

@@ -49,31 +49,31 @@ final class SignIn {
 
 	private final SupplierClientRegistrationRepository registrations;
 
-	private final IssuerUsers users;
+	private final IssuerUserClient users;
 
 	private final SignOuts signOuts;
 
 	private final Sessions sessions;
 
-	private final DefaultOAuth2AuthorizationRequestResolver requests;
+	private final DefaultOAuth2AuthorizationRequestResolver requestResolver;
 
 	private final FailureLog failures = new FailureLog(System::nanoTime);
 
 	/**
 	 * Whether the last attempt to read the issuer's metadata failed.
 	 */
-	private final AtomicBoolean away = new AtomicBoolean();
+	private final AtomicBoolean issuerUnavailable = new AtomicBoolean();
 
 	private final AtomicBoolean warnedOfNoRefresh = new AtomicBoolean();
 
-	SignIn(SupplierClientRegistrationRepository registrations, IssuerUsers users, Sessions sessions,
+	SignIn(SupplierClientRegistrationRepository registrations, IssuerUserClient users, Sessions sessions,
 			SignOuts signOuts) {
 		this.registrations = registrations;
 		this.users = users;
 		this.signOuts = signOuts;
 		this.sessions = sessions;
-		this.requests = new DefaultOAuth2AuthorizationRequestResolver(registrations);
-		this.requests.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
+		this.requestResolver = new DefaultOAuth2AuthorizationRequestResolver(registrations);
+		this.requestResolver.setAuthorizationRequestCustomizer(OAuth2AuthorizationRequestCustomizers.withPkce());
 	}
 
 	/**
@@ -85,7 +85,7 @@ final class SignIn {
 	SignInOffer begin(String page, HttpServletRequest http) {
 		ClientRegistration registration = registration();
 		OAuth2AuthorizationRequest request = OAuth2AuthorizationRequest
-			.from(Objects.requireNonNull(this.requests.resolve(http, registration.getRegistrationId())))
+			.from(Objects.requireNonNull(this.requestResolver.resolve(http, registration.getRegistrationId())))
 			.redirectUri(page)
 			.build();
 		return new SignInOffer(registration.getClientName(), request.getAuthorizationRequestUri(), request.getState(),
@@ -97,19 +97,19 @@ final class SignIn {
 	 * a new session. Stores the user in the request for the audit log.
 	 * @param code the authorization code from the issuer
 	 */
-	SignedIn end(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
+	SignedIn complete(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
 		ClientRegistration registration = registration();
-		IssuerUsers.Answer answer = ask(() -> this.users.byCode(registration, code, page,
+		IssuerUserClient.TokenResult result = callIssuer(() -> this.users.exchangeCode(registration, code, page,
 				Map.of(OidcParameterNames.NONCE, nonce, PkceParameterNames.CODE_VERIFIER, codeVerifier)));
-		OidcUser user = Objects.requireNonNull(answer.user());
-		Session session = withRole(() -> this.sessions.begin(user.getClaims()));
+		OidcUser user = Objects.requireNonNull(result.user());
+		Session session = createSessionOrRefuse(() -> this.sessions.begin(user.getClaims()));
 		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
 		log.info("{} has signed in", session.name());
-		if (answer.refreshToken() == null && this.warnedOfNoRefresh.compareAndSet(false, true)) {
+		if (result.refreshToken() == null && this.warnedOfNoRefresh.compareAndSet(false, true)) {
 			log.warn("The issuer gives no refresh token, so a disabled person keeps access until the session ends. "
 					+ "Allow refresh tokens for the client, or add the scope offline_access");
 		}
-		return new SignedIn(tokens(session, String.valueOf(user.getSubject()), answer),
+		return new SignedIn(issueTokens(session, String.valueOf(user.getSubject()), result),
 				signOutPage(registration, user, page));
 	}
 
@@ -118,10 +118,10 @@ final class SignIn {
 	 * accepts the user. The role is updated if the issuer returns current claims. Stores
 	 * the user in the request for the audit log.
 	 */
-	SignedIn renew(String text, HttpServletRequest http) {
+	SignedIn renew(String renewalToken, HttpServletRequest http) {
 		Sessions.Renewal renewal;
 		try {
-			renewal = this.sessions.open(text);
+			renewal = this.sessions.readRenewal(renewalToken);
 		}
 		catch (IllegalArgumentException ex) {
 			throw Problem.SIGN_IN_REFUSED.exception(reason(ex) + ".");
@@ -129,29 +129,29 @@ final class SignIn {
 		http.setAttribute(AuditLog.SIGNED_IN, renewal.session().caller());
 		String subject = Objects.requireNonNull(renewal.issuerData().get(SUBJECT));
 		ClientRegistration registration = registration();
-		IssuerUsers.Answer answer = ask(() -> this.users.byRefreshToken(registration,
+		IssuerUserClient.TokenResult result = callIssuer(() -> this.users.refresh(registration,
 				Objects.requireNonNull(renewal.issuerData().get(REFRESH_TOKEN))));
-		OidcUser user = answer.user();
+		OidcUser user = result.user();
 		if (user != null && !subject.equals(user.getSubject())) {
 			throw Problem.SIGN_IN_REFUSED.exception("The issuer names another person than at the sign-in.");
 		}
 		Session session = renewal.session();
 		if (user != null) {
-			session = withRole(() -> this.sessions.update(renewal.session(), user.getClaims()));
+			session = createSessionOrRefuse(() -> this.sessions.updateRole(renewal.session(), user.getClaims()));
 		}
-		return new SignedIn(tokens(session, subject, answer), null);
+		return new SignedIn(issueTokens(session, subject, result), null);
 	}
 
 	/**
 	 * Issues the tokens of a session. They can be renewed only if the issuer has provided
 	 * a refresh token.
 	 */
-	private Sessions.Tokens tokens(Session session, String subject, IssuerUsers.Answer answer) {
-		OAuth2RefreshToken refresh = answer.refreshToken();
+	private Sessions.Tokens issueTokens(Session session, String subject, IssuerUserClient.TokenResult result) {
+		OAuth2RefreshToken refresh = result.refreshToken();
 		if (refresh == null) {
-			return this.sessions.tokens(session, null);
+			return this.sessions.issueTokens(session, null);
 		}
-		return this.sessions.tokens(session, Map.of(SUBJECT, subject, REFRESH_TOKEN, refresh.getTokenValue()));
+		return this.sessions.issueTokens(session, Map.of(SUBJECT, subject, REFRESH_TOKEN, refresh.getTokenValue()));
 	}
 
 	/**
@@ -175,13 +175,13 @@ final class SignIn {
 	private ClientRegistration registration() {
 		try {
 			ClientRegistration first = this.registrations.iterator().next();
-			if (this.away.compareAndSet(true, false)) {
+			if (this.issuerUnavailable.compareAndSet(true, false)) {
 				log.info("The description of the issuer can be read again.");
 			}
 			return first;
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
-			if (this.away.compareAndSet(false, true)) {
+			if (this.issuerUnavailable.compareAndSet(false, true)) {
 				log.warn("The description of the issuer cannot be read, so nobody can sign in to the console", ex);
 			}
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
@@ -203,9 +203,9 @@ final class SignIn {
 	 * {@link Problem#ISSUER_AWAY} for a network or server error, and otherwise into
 	 * {@link Problem#SIGN_IN_REFUSED}.
 	 */
-	private IssuerUsers.Answer ask(Supplier<IssuerUsers.Answer> question) {
+	private IssuerUserClient.TokenResult callIssuer(Supplier<IssuerUserClient.TokenResult> call) {
 		try {
-			return question.get();
+			return call.get();
 		}
 		catch (AuthenticationException | OAuth2AuthorizationException | JwtException ex) {
 			this.failures.write(reason(ex));
@@ -223,7 +223,7 @@ final class SignIn {
 	 * Returns the supplied session. Logs a warning and refuses the sign-in if the
 	 * supplier finds no valid name or role in the user's claims.
 	 */
-	private static Session withRole(Supplier<Session> session) {
+	private static Session createSessionOrRefuse(Supplier<Session> session) {
 		try {
 			return session.get();
 		}

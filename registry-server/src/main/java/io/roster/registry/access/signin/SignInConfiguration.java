@@ -35,16 +35,16 @@ class SignInConfiguration {
 				"The console has one sign-in, and spring.security.oauth2.client.registration has "
 						+ properties.getRegistration().keySet());
 		return new SupplierClientRegistrationRepository(
-				() -> new InMemoryClientRegistrationRepository(IssuerDescription.read(properties, issuer)));
+				() -> new InMemoryClientRegistrationRepository(ClientRegistrationLoader.read(properties, issuer)));
 	}
 
 	@Bean
 	SignIn signIn(SupplierClientRegistrationRepository registrations, IssuerConnection issuer,
 			ObjectProvider<Sessions> configured, ObjectProvider<SignOuts> signOuts) {
 		Sessions sessions = configured.getIfAvailable(() -> {
-			throw Sessions.noKey();
+			throw Sessions.missingKeyException();
 		});
-		return new SignIn(registrations, new IssuerUsers(issuer, sessions), sessions, signOuts.getObject());
+		return new SignIn(registrations, new IssuerUserClient(issuer, sessions), sessions, signOuts.getObject());
 	}
 
 }

@@ -49,25 +49,25 @@ class SignInController {
 		String page = SignInBody.require("page", body.page());
 		String nonce = SignInBody.require("nonce", body.nonce());
 		String codeVerifier = SignInBody.require("codeVerifier", body.codeVerifier());
-		return configured().end(code, page, nonce, codeVerifier, request);
+		return requireSignIn().complete(code, page, nonce, codeVerifier, request);
 	}
 
 	@PostMapping("/sign-in/renew")
 	SignedIn renew(@RequestBody TokenBody body, HttpServletRequest request) {
 		String token = SignInBody.require("token", body.token());
-		return configured().renew(token, request);
+		return requireSignIn().renew(token, request);
 	}
 
 	@PostMapping("/sign-out")
 	CompletableFuture<ResponseEntity<Void>> signOut(@RequestBody TokenBody body, HttpServletRequest request) {
 		String token = SignInBody.require("token", body.token());
-		return configured().signOut(token, request).thenApply((done) -> ResponseEntity.noContent().build());
+		return requireSignIn().signOut(token, request).thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
 	/**
 	 * Returns the {@link SignIn}, or rejects the request if no issuer is configured.
 	 */
-	private SignIn configured() {
+	private SignIn requireSignIn() {
 		return this.signIn.getIfAvailable(() -> {
 			throw Problem.SIGN_IN_REFUSED.exception("No issuer is configured.");
 		});

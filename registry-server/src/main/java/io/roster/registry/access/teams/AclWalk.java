@@ -25,7 +25,7 @@ record AclWalk(Znodes znodes) {
 	/**
 	 * The maximum number of requests that are sent before waiting for a reply.
 	 */
-	private static final int AT_ONCE = 200;
+	private static final int BATCH_SIZE = 200;
 
 	/**
 	 * Passes the root and all its descendants to the visitor, parents first. Blocks, and
@@ -35,8 +35,8 @@ record AclWalk(Znodes znodes) {
 		List<String> paths = new ArrayList<>(List.of(root));
 		int done = 0;
 		while (done < paths.size()) {
-			List<String> batch = List.copyOf(paths.subList(done, Math.min(paths.size(), done + AT_ONCE)));
-			for (Map.Entry<String, List<ACL>> znode : acls(batch).entrySet()) {
+			List<String> batch = List.copyOf(paths.subList(done, Math.min(paths.size(), done + BATCH_SIZE)));
+			for (Map.Entry<String, List<ACL>> znode : readAcls(batch).entrySet()) {
 				visitor.visit(znode.getKey(), znode.getValue());
 			}
 			List<CompletableFuture<Reply>> listings = new ArrayList<>();
@@ -44,7 +44,7 @@ record AclWalk(Znodes znodes) {
 				listings.add(this.znodes.list(path));
 			}
 			for (CompletableFuture<Reply> listing : listings) {
-				TeamStore.decided(listing).nodes().forEach((child) -> paths.add(child.path()));
+				TeamStore.awaitReply(listing).nodes().forEach((child) -> paths.add(child.path()));
 			}
 			done += batch.size();
 		}
@@ -54,14 +54,14 @@ record AclWalk(Znodes znodes) {
 	 * Returns the ACLs of the given znodes by path, omitting znodes that do not exist.
 	 * Blocks until all have been read.
 	 */
-	Map<String, List<ACL>> acls(List<String> paths) throws KeeperException, InterruptedException {
+	Map<String, List<ACL>> readAcls(List<String> paths) throws KeeperException, InterruptedException {
 		Map<String, List<ACL>> acls = new ConcurrentHashMap<>();
 		List<CompletableFuture<Reply>> reads = new ArrayList<>();
 		for (String path : paths) {
 			reads.add(this.znodes.readAcl(path, (acl) -> acls.put(path, acl)));
 		}
 		for (CompletableFuture<Reply> read : reads) {
-			TeamStore.decided(read);
+			TeamStore.awaitReply(read);
 		}
 		return acls;
 	}

@@ -10,7 +10,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.SeparateSession;
-import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.access.teams.TeamStore.StoredTeam;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
@@ -32,11 +32,11 @@ final class PasswordReplacement {
 	 * The maximum size of a response in bytes. A list of children may exceed ZooKeeper's
 	 * default limit of 1 MB.
 	 */
-	private static final int LARGEST_LIST = 64 << 20;
+	private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
 	private final Coordination coordination;
 
-	private final Stored team;
+	private final StoredTeam team;
 
 	/**
 	 * Supplies the operation that records a step in the change log.
@@ -49,16 +49,16 @@ final class PasswordReplacement {
 	 * so a lost response is harmless.
 	 */
 	TeamUsers begin() throws KeeperException, InterruptedException {
-		try (SeparateSession session = open()) {
+		try (SeparateSession session = openSession()) {
 			TeamStore store = lock(session);
 			TeamRecord record = this.team.record();
 			TeamUsers users = newUsers().orElse(null);
 			if (users == null) {
 				users = TeamUsers.random(this.team.name());
-				record = record.withNext(TeamRecord.of(users, keys()));
+				record = record.withNext(TeamRecord.of(users, encryptionKeys()));
 				store.commit(this.team.replaceWith(record), this.change.get());
 			}
-			session.setAcl(path(), record.acl(this.coordination.access()));
+			session.setAcl(teamPath(), record.acl(this.coordination.access()));
 			return users;
 		}
 	}
@@ -71,11 +71,11 @@ final class PasswordReplacement {
 	void finish(boolean force) throws KeeperException, InterruptedException {
 		TeamUsers users = newUsers().orElseThrow(() -> Problem.TEAM_REFUSED
 			.exception("The team '%s' has no new passwords. Make them first.".formatted(this.team.name().text())));
-		try (SeparateSession session = open()) {
+		try (SeparateSession session = openSession()) {
 			TeamStore store = lock(session);
-			check(session, users, force);
-			new AclWalk(session.znodes()).visit(path(), (path, acl) -> replace(session, path, acl, users));
-			store.commit(this.team.replaceWith(TeamRecord.of(users, keys())), this.change.get());
+			checkReplaceable(session, users, force);
+			new AclWalk(session.znodes()).visit(teamPath(), (path, acl) -> replaceInAcl(session, path, acl, users));
+			store.commit(this.team.replaceWith(TeamRecord.of(users, encryptionKeys())), this.change.get());
 		}
 	}
 
@@ -83,9 +83,9 @@ final class PasswordReplacement {
 	 * Opens a separate session that is also authenticated with the team's old and new
 	 * credentials.
 	 */
-	private SeparateSession open() throws KeeperException, InterruptedException {
-		return SeparateSession.open(this.coordination, this.team.record().users(this.team.name(), keys()),
-				LARGEST_LIST);
+	private SeparateSession openSession() throws KeeperException, InterruptedException {
+		return SeparateSession.open(this.coordination, this.team.record().users(this.team.name(), encryptionKeys()),
+				MAX_RESPONSE_BYTES);
 	}
 
 	/**
@@ -94,11 +94,11 @@ final class PasswordReplacement {
 	 */
 	private TeamStore lock(SeparateSession session) throws KeeperException, InterruptedException {
 		TeamStore store = TeamLock.acquire(session.znodes(), this.team);
-		List<ACL> acl = new AclWalk(session.znodes()).acls(List.of(path())).getOrDefault(path(), List.of());
+		List<ACL> acl = new AclWalk(session.znodes()).readAcls(List.of(teamPath())).getOrDefault(teamPath(), List.of());
 		if (!this.team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList())) {
 			throw Problem.TEAM_REFUSED.exception(("'%s' is gone, or its ACL does not name the user of the team. "
 					+ "Correct the ACL, or remove the team.")
-				.formatted(path()));
+				.formatted(teamPath()));
 		}
 		return store;
 	}
@@ -108,10 +108,10 @@ final class PasswordReplacement {
 	 * an affected ACL. Unless forced, also rejects it if the ACL of an ephemeral znode
 	 * still has old credentials.
 	 */
-	private void check(SeparateSession session, TeamUsers users, boolean force)
+	private void checkReplaceable(SeparateSession session, TeamUsers users, boolean force)
 			throws KeeperException, InterruptedException {
 		try {
-			new AclWalk(session.znodes()).visit(path(), (path, acl) -> {
+			new AclWalk(session.znodes()).visit(teamPath(), (path, acl) -> {
 				// ZooKeeper masks the hash as "x" for a user who may not change the ACL.
 				boolean masked = acl.stream()
 					.anyMatch((entry) -> isOld(entry, users) && entry.getId().getId().endsWith(":x"));
@@ -134,7 +134,7 @@ final class PasswordReplacement {
 
 	private static boolean isEphemeral(SeparateSession session, String path)
 			throws KeeperException, InterruptedException {
-		List<Node> found = TeamStore.decided(session.stat(path)).nodes();
+		List<Node> found = TeamStore.awaitReply(session.stat(path)).nodes();
 		return found.stream().map(Node::stat).anyMatch((stat) -> stat != null && stat.getEphemeralOwner() != 0);
 	}
 
@@ -142,13 +142,14 @@ final class PasswordReplacement {
 	 * Replaces the old credentials in the ACL of one znode. Does nothing if the ACL has
 	 * none, or the znode no longer exists.
 	 */
-	private void replace(SeparateSession session, String path, List<ACL> acl, TeamUsers users)
+	private void replaceInAcl(SeparateSession session, String path, List<ACL> acl, TeamUsers users)
 			throws KeeperException, InterruptedException {
 		if (acl.stream().noneMatch((entry) -> isOld(entry, users))) {
 			return;
 		}
 		try {
-			Stream<ACL> next = acl.stream().map((entry) -> new ACL(entry.getPerms(), successor(entry.getId(), users)));
+			Stream<ACL> next = acl.stream()
+				.map((entry) -> new ACL(entry.getPerms(), replacementId(entry.getId(), users)));
 			session.setAcl(path, new ArrayList<>(next.distinct().toList()));
 		}
 		catch (NoNodeException ex) {
@@ -161,7 +162,7 @@ final class PasswordReplacement {
 	 * the new one.
 	 */
 	private boolean isOld(ACL entry, TeamUsers users) {
-		return !successor(entry.getId(), users).equals(entry.getId());
+		return !replacementId(entry.getId(), users).equals(entry.getId());
 	}
 
 	/**
@@ -169,8 +170,9 @@ final class PasswordReplacement {
 	 * are matched by name, so ids with even earlier passwords are replaced too. The ids
 	 * of this server are never replaced.
 	 */
-	private Id successor(Id id, TeamUsers users) {
-		if (!id.getScheme().equals("digest") || keys().stream().map(DigestCredentials::id).anyMatch(id::equals)) {
+	private Id replacementId(Id id, TeamUsers users) {
+		if (!id.getScheme().equals("digest")
+				|| encryptionKeys().stream().map(DigestCredentials::id).anyMatch(id::equals)) {
 			return id;
 		}
 		for (DigestCredentials user : users.both()) {
@@ -190,17 +192,17 @@ final class PasswordReplacement {
 		if (next == null) {
 			return Optional.empty();
 		}
-		return TeamUsers.decrypt(this.team.name(), next.passwords(), keys());
+		return TeamUsers.decrypt(this.team.name(), next.passwords(), encryptionKeys());
 	}
 
 	/**
 	 * Returns the credentials of this server that encrypt the team's passwords.
 	 */
-	private List<DigestCredentials> keys() {
-		return TeamUsers.keys(this.coordination.access().own());
+	private List<DigestCredentials> encryptionKeys() {
+		return TeamUsers.encryptionKeys(this.coordination.access().own());
 	}
 
-	private String path() {
+	private String teamPath() {
 		return this.team.name().path();
 	}
 

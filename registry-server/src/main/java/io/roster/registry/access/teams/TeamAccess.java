@@ -31,8 +31,8 @@ public final class TeamAccess {
 			Map<String, byte[]> saved) throws KeeperException, InterruptedException {
 		Map<String, @Nullable TeamRecord> records = new HashMap<>();
 		saved.forEach((name, data) -> records.put(name, TeamRecord.read(data)));
-		TeamStore.of(coordination).all().forEach((team) -> records.put(team.name().text(), team.record()));
-		List<DigestCredentials> keys = TeamUsers.keys(coordination.access().own());
+		TeamStore.of(coordination).findAll().forEach((team) -> records.put(team.name().text(), team.record()));
+		List<DigestCredentials> keys = TeamUsers.encryptionKeys(coordination.access().own());
 		Map<String, ZnodeAccess> teams = new TreeMap<>();
 		records.forEach((name, record) -> {
 			if (TeamName.isValid(name) && record != null && record.removing() == null) {

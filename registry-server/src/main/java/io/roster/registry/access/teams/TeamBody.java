@@ -24,8 +24,8 @@ record TeamBody(
 	 */
 	StatsTrack quota() {
 		StatsTrack quota = new StatsTrack();
-		quota.setCountHardLimit(limit("maxZnodes", this.maxZnodes, 100, 100_000));
-		quota.setByteHardLimit(limit("maxBytes", this.maxBytes, 100_000, 100_000_000));
+		quota.setCountHardLimit(limitOrDefault("maxZnodes", this.maxZnodes, 100, 100_000));
+		quota.setByteHardLimit(limitOrDefault("maxBytes", this.maxBytes, 100_000, 100_000_000));
 		return quota;
 	}
 
@@ -34,11 +34,11 @@ record TeamBody(
 	 * @throws InvalidRequestException if the limit is below the minimum that the team's
 	 * servers need for their own data
 	 */
-	private static long limit(String field, @Nullable Long value, long least, long usual) {
-		if (value != null && value < least) {
-			throw new InvalidRequestException(field, "%s is at least %d, and not %d.".formatted(field, least, value));
+	private static long limitOrDefault(String field, @Nullable Long value, long minimum, long defaultValue) {
+		if (value != null && value < minimum) {
+			throw new InvalidRequestException(field, "%s is at least %d, and not %d.".formatted(field, minimum, value));
 		}
-		return (value != null) ? value : usual;
+		return (value != null) ? value : defaultValue;
 	}
 
 }

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
-import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.access.teams.TeamStore.StoredTeam;
 import io.roster.registry.shared.problem.Problem;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -27,7 +27,7 @@ final class TeamLock {
 	 * The maximum time to wait for the lock, which exceeds the session timeout of a
 	 * holder that was killed.
 	 */
-	private static final Duration WAIT = Duration.ofSeconds(40);
+	private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(40);
 
 	private TeamLock() {
 	}
@@ -41,18 +41,20 @@ final class TeamLock {
 	 * since it was read
 	 * @return a store that uses the given session
 	 */
-	static TeamStore acquire(Znodes session, Stored team) throws KeeperException, InterruptedException {
-		Outcome outcome = create(session, team);
-		if (outcome == Outcome.EXISTS) {
-			session.awaitChange(path(team)).completeOnTimeout(null, WAIT.toSeconds(), TimeUnit.SECONDS).join();
-			outcome = create(session, team);
+	static TeamStore acquire(Znodes session, StoredTeam team) throws KeeperException, InterruptedException {
+		RequestOutcome outcome = tryCreateLockNode(session, team);
+		if (outcome == RequestOutcome.EXISTS) {
+			session.awaitChange(lockPath(team))
+				.completeOnTimeout(null, ACQUIRE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+				.join();
+			outcome = tryCreateLockNode(session, team);
 		}
-		if (outcome == Outcome.EXISTS) {
+		if (outcome == RequestOutcome.EXISTS) {
 			throw Problem.TEAM_REFUSED.exception(
 					"Another call still changes the team '%s'. Repeat this call later.".formatted(team.name().text()));
 		}
 		TeamStore store = new TeamStore(session);
-		if (outcome != Outcome.DONE || !team.equals(store.find(team.name()))) {
+		if (outcome != RequestOutcome.DONE || !team.equals(store.find(team.name()))) {
 			throw Problem.TEAM_REFUSED.exception(("Another call has just changed or removed the team '%s'. "
 					+ "Read the list of the teams before you repeat this call.")
 				.formatted(team.name().text()));
@@ -64,16 +66,18 @@ final class TeamLock {
 	 * Returns the operation that releases the lock, for use in the transaction that
 	 * deletes the record.
 	 */
-	static Op release(Stored team) {
-		return Op.delete(path(team), Znodes.ANY);
+	static Op releaseOperation(StoredTeam team) {
+		return Op.delete(lockPath(team), Znodes.ANY_VERSION);
 	}
 
-	private static Outcome create(Znodes session, Stored team) throws KeeperException, InterruptedException {
-		return TeamStore.decided(session.create(path(team), new byte[0], ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL))
+	private static RequestOutcome tryCreateLockNode(Znodes session, StoredTeam team)
+			throws KeeperException, InterruptedException {
+		return TeamStore
+			.awaitReply(session.create(lockPath(team), new byte[0], ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL))
 			.outcome();
 	}
 
-	private static String path(Stored team) {
+	private static String lockPath(StoredTeam team) {
 		return team.name().recordPath() + "/lock";
 	}
 

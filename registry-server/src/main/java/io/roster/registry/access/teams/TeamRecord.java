@@ -74,17 +74,17 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 	 * the keys can decrypt the passwords.
 	 */
 	TeamRecord encryptedFor(TeamName team, List<DigestCredentials> keys) {
-		boolean fits = this.passwords.size() == keys.size()
+		boolean upToDate = this.passwords.size() == keys.size()
 				&& keys.stream().allMatch((key) -> TeamUsers.decrypt(team, this.passwords, List.of(key)).isPresent());
-		List<String> texts = this.passwords;
-		if (!fits) {
+		List<String> ciphertexts = this.passwords;
+		if (!upToDate) {
 			Optional<TeamUsers> users = TeamUsers.decrypt(team, this.passwords, keys);
 			if (users.isPresent()) {
-				texts = users.get().encrypt(keys);
+				ciphertexts = users.get().encrypt(keys);
 			}
 		}
 		TeamRecord nextRecord = (this.next != null) ? this.next.encryptedFor(team, keys) : null;
-		return new TeamRecord(this.owner, texts, this.removing, nextRecord);
+		return new TeamRecord(this.owner, ciphertexts, this.removing, nextRecord);
 	}
 
 	/**
@@ -92,7 +92,7 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 	 * can decrypt.
 	 */
 	List<DigestCredentials> users(TeamName team, List<DigestCredentials> keys) {
-		return withItsNext().flatMap((record) -> TeamUsers.decrypt(team, record.passwords, keys).stream())
+		return currentAndNext().flatMap((record) -> TeamUsers.decrypt(team, record.passwords, keys).stream())
 			.flatMap((users) -> users.both().stream())
 			.toList();
 	}
@@ -121,13 +121,13 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 	 * new owner.
 	 */
 	private Stream<Id> owners() {
-		return withItsNext().map((record) -> new Id("digest", record.owner));
+		return currentAndNext().map((record) -> new Id("digest", record.owner));
 	}
 
 	/**
 	 * Returns this record, followed by the record for the new passwords if there is one.
 	 */
-	private Stream<TeamRecord> withItsNext() {
+	private Stream<TeamRecord> currentAndNext() {
 		return Stream.concat(Stream.of(this), Stream.ofNullable(this.next));
 	}
 

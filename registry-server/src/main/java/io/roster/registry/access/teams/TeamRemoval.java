@@ -9,7 +9,7 @@ import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.acl.SubtreeRemoval;
 import io.roster.coordination.acl.SubtreeRemoval.Ownership;
 import io.roster.coordination.znode.Znodes;
-import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.access.teams.TeamStore.StoredTeam;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
@@ -29,7 +29,7 @@ final class TeamRemoval {
 
 	private final Coordination coordination;
 
-	private final Stored team;
+	private final StoredTeam team;
 
 	/**
 	 * Deletes the team's znodes, quota and record, blocking until done.
@@ -39,15 +39,15 @@ final class TeamRemoval {
 	void run(boolean force, Supplier<Op> change) throws KeeperException, TimeoutException, InterruptedException {
 		try (SubtreeRemoval removal = SubtreeRemoval.open(this.coordination, users())) {
 			TeamStore store = TeamLock.acquire(removal.znodes(), this.team);
-			long czxid = check(removal, force);
-			Stored marked = this.team;
+			long czxid = checkRemovable(removal, force);
+			StoredTeam marked = this.team;
 			if (this.team.record().removing() == null) {
-				marked = mark(store, czxid, change.get());
+				marked = markAsRemoving(store, czxid, change.get());
 			}
 			delete(removal, marked, czxid != 0);
-			store.commit(TeamLock.release(marked), Op.delete(marked.name().recordPath(), marked.version()));
+			store.commit(TeamLock.releaseOperation(marked), Op.delete(marked.name().recordPath(), marked.version()));
 			// Deleting the parent of the records has no effect if other teams exist.
-			TeamStore.decided(store.znodes().commit(List.of(Op.delete(ZnodeRoots.TEAMS, Znodes.ANY))));
+			TeamStore.awaitReply(store.znodes().commit(List.of(Op.delete(ZnodeRoots.TEAMS, Znodes.ANY_VERSION))));
 		}
 	}
 
@@ -60,7 +60,7 @@ final class TeamRemoval {
 		if (!this.coordination.access().closed()) {
 			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user. Set roster.zookeeper.username.");
 		}
-		return this.team.record().users(this.team.name(), TeamUsers.keys(this.coordination.access().own()));
+		return this.team.record().users(this.team.name(), TeamUsers.encryptionKeys(this.coordination.access().own()));
 	}
 
 	/**
@@ -69,7 +69,7 @@ final class TeamRemoval {
 	 * znodes, unless the removal is forced or has already begun.
 	 * @return the czxid of the team's znode, or 0 if the znode does not exist
 	 */
-	private long check(SubtreeRemoval removal, boolean force)
+	private long checkRemovable(SubtreeRemoval removal, boolean force)
 			throws KeeperException, TimeoutException, InterruptedException {
 		String path = this.team.name().path();
 		TeamRecord record = this.team.record();
@@ -95,7 +95,7 @@ final class TeamRemoval {
 			return top.czxid();
 		}
 		catch (NoAuthException ex) {
-			throw Problem.TEAM_REFUSED.exception(notDeletable(ex));
+			throw Problem.TEAM_REFUSED.exception(notDeletableMessage(ex));
 		}
 	}
 
@@ -103,10 +103,11 @@ final class TeamRemoval {
 	 * Marks the record as being removed and writes the change log entry in one
 	 * transaction. Returns the updated record.
 	 */
-	private Stored mark(TeamStore store, long czxid, Op change) throws KeeperException, InterruptedException {
+	private StoredTeam markAsRemoving(TeamStore store, long czxid, Op change)
+			throws KeeperException, InterruptedException {
 		TeamRecord marked = this.team.record().withRemoving(czxid);
 		store.commit(this.team.replaceWith(marked), change);
-		return new Stored(this.team.name(), this.team.id(), marked, this.team.version() + 1);
+		return new StoredTeam(this.team.name(), this.team.id(), marked, this.team.version() + 1);
 	}
 
 	/**
@@ -114,22 +115,22 @@ final class TeamRemoval {
 	 * @param hasZnode whether the team's znode existed when the removal was checked. If
 	 * not, only the quota is deleted
 	 */
-	private void delete(SubtreeRemoval removal, Stored marked, boolean hasZnode)
+	private void delete(SubtreeRemoval removal, StoredTeam marked, boolean hasZnode)
 			throws KeeperException, TimeoutException, InterruptedException {
 		TeamName name = marked.name();
 		try {
 			// A znode that was created after the check does not belong to the team.
 			if (hasZnode) {
-				removal.delete(name.path(), marked.check());
+				removal.delete(name.path(), marked.versionCheck());
 			}
-			removal.delete(Quotas.quotaPath(name.path()), marked.check());
+			removal.delete(Quotas.quotaPath(name.path()), marked.versionCheck());
 		}
 		catch (NoAuthException | NotEmptyException ex) {
-			throw Problem.TEAM_PARTLY_REMOVED.exception(notDeletable(ex));
+			throw Problem.TEAM_PARTLY_REMOVED.exception(notDeletableMessage(ex));
 		}
 	}
 
-	private static String notDeletable(KeeperException failure) {
+	private static String notDeletableMessage(KeeperException failure) {
 		return ("The ZooKeeper users that this server knows may not delete '%s'. Delete this znode as its owner, "
 				+ "and repeat the removal.")
 			.formatted(failure.getPath());

@@ -20,7 +20,7 @@ public final class TeamRoots {
 
 	static final ZnodeRoots DEFAULT = new ZnodeRoots("/servers", "/services", "/locks", "/config");
 
-	private static final String HEAD = "roster-roots";
+	private static final String HEADER_LINE = "roster-roots";
 
 	private TeamRoots() {
 	}
@@ -29,9 +29,9 @@ public final class TeamRoots {
 	 * Returns the roots listed in a team's znode, the default roots if it lists none, or
 	 * {@code null} if a listed root is not a valid path.
 	 */
-	public static @Nullable ZnodeRoots of(@Nullable Node top) {
-		List<String> lines = text(top).lines().toList();
-		if (lines.size() < 5 || !lines.get(0).equals(HEAD)) {
+	public static @Nullable ZnodeRoots of(@Nullable Node teamNode) {
+		List<String> lines = dataAsText(teamNode).lines().toList();
+		if (lines.size() < 5 || !lines.get(0).equals(HEADER_LINE)) {
 			return DEFAULT;
 		}
 		try {
@@ -49,23 +49,23 @@ public final class TeamRoots {
 	 * written by another program is never overwritten.
 	 */
 	static void publish(TeamStore store, ZnodeRoots roots) throws KeeperException, InterruptedException {
-		String now = text(store.read("/"));
+		String stored = dataAsText(store.read("/"));
 		String wanted = format(roots);
-		String published = now.isEmpty() ? format(DEFAULT) : now;
-		if (published.startsWith(HEAD) && !wanted.equals(published)) {
-			store.commit(Op.setData("/", wanted.getBytes(StandardCharsets.UTF_8), Znodes.ANY));
+		String published = stored.isEmpty() ? format(DEFAULT) : stored;
+		if (published.startsWith(HEADER_LINE) && !wanted.equals(published)) {
+			store.commit(Op.setData("/", wanted.getBytes(StandardCharsets.UTF_8), Znodes.ANY_VERSION));
 		}
 	}
 
 	private static String format(ZnodeRoots roots) {
-		return String.join("\n", HEAD, roots.instances(), roots.services(), roots.locks(), roots.config());
+		return String.join("\n", HEADER_LINE, roots.instances(), roots.services(), roots.locks(), roots.config());
 	}
 
 	/**
 	 * Returns the data of the znode as UTF-8 text, or an empty string if there is none.
 	 */
-	private static String text(@Nullable Node top) {
-		byte[] data = (top != null) ? top.data() : null;
+	private static String dataAsText(@Nullable Node teamNode) {
+		byte[] data = (teamNode != null) ? teamNode.data() : null;
 		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";
 	}
 

@@ -16,7 +16,7 @@ import io.roster.coordination.thread.TaskThread;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.access.acl.AclProperties;
-import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.access.teams.TeamStore.StoredTeam;
 import io.roster.registry.shared.ZnodeRoots;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -43,9 +43,9 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class TeamRounds {
 
-	private static final Duration RETRY = Duration.ofSeconds(2);
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
-	private static final int LARGEST_ANSWER = 1 << 20;
+	private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
 	private final Coordination coordination;
 
@@ -63,7 +63,7 @@ class TeamRounds {
 	@PostConstruct
 	void start() {
 		if (this.coordination.access().closed()) {
-			this.thread.execute(this::round);
+			this.thread.execute(this::maintainTeams);
 		}
 	}
 
@@ -71,17 +71,17 @@ class TeamRounds {
 	 * Maintains all teams once and schedules the next run, after a short delay if a team
 	 * could not be checked.
 	 */
-	private void round() {
-		Duration pause = RETRY;
+	private void maintainTeams() {
+		Duration pause = RETRY_DELAY;
 		try {
 			TeamStore store = TeamStore.of(this.coordination);
-			for (Stored team : store.all()) {
+			for (StoredTeam team : store.findAll()) {
 				if (team.record().removing() == null) {
-					keep(team);
+					syncWithServerUsers(team);
 				}
 			}
 			for (AclProperties.Team team : this.properties.teams()) {
-				giveFloor(store, team);
+				copyFencingFloor(store, team);
 			}
 			pause = this.properties.aclInterval();
 			String connectString = this.coordination.client().getZookeeperClient().getCurrentConnectionString();
@@ -98,7 +98,7 @@ class TeamRounds {
 			log.debug("The teams could not be checked", ex);
 		}
 		finally {
-			this.thread.runAfter(pause, this::round);
+			this.thread.runAfter(pause, this::maintainTeams);
 		}
 	}
 
@@ -108,21 +108,21 @@ class TeamRounds {
 	 * ACL check first if the znode does not exist yet. Logs a warning if an ACL or a
 	 * quota prevents the copy.
 	 */
-	private void giveFloor(TeamStore store, AclProperties.Team team) throws Exception {
+	private void copyFencingFloor(TeamStore store, AclProperties.Team team) throws Exception {
 		String path = team.strippedPath();
 		try {
 			if (store.read(path) == null) {
 				this.keeper.converge().get();
 			}
-			Node top = store.read(path);
-			ZnodeRoots ofTeam = TeamRoots.of(top);
-			if (top == null || ofTeam == null) {
+			Node teamNode = store.read(path);
+			ZnodeRoots teamRoots = TeamRoots.of(teamNode);
+			if (teamNode == null || teamRoots == null) {
 				return;
 			}
-			for (String floor : store.floor(this.roots.locks(), top.czxid()).paths(ofTeam.locks())) {
+			for (String floor : store.readFencingFloor(this.roots.locks(), teamNode.czxid()).paths(teamRoots.locks())) {
 				try (SeparateSession session = SeparateSession.openBelow(this.coordination, path,
-						ZnodeAccess.as(team.user()), LARGEST_ANSWER)) {
-					TeamStore.done(session.znodes().ensure(floor, FencingFloor.data(), ZnodeGrant.SHARED));
+						ZnodeAccess.as(team.user()), MAX_RESPONSE_BYTES)) {
+					TeamStore.awaitSuccess(session.znodes().ensure(floor, FencingFloor.data(), ZnodeGrant.SHARED));
 				}
 			}
 		}
@@ -135,19 +135,20 @@ class TeamRounds {
 	 * Re-encrypts the team's passwords and corrects its ACLs to match the current users
 	 * of this server. Acquires the {@link TeamLock} only if something must change.
 	 */
-	private void keep(Stored team) throws Exception {
-		TeamRecord renewed = team.record().encryptedFor(team.name(), TeamUsers.keys(this.coordination.access().own()));
+	private void syncWithServerUsers(StoredTeam team) throws Exception {
+		TeamRecord renewed = team.record()
+			.encryptedFor(team.name(), TeamUsers.encryptionKeys(this.coordination.access().own()));
 		boolean changed = !renewed.equals(team.record());
-		if (!changed && corrections(team).isEmpty()) {
+		if (!changed && findAclCorrections(team).isEmpty()) {
 			return;
 		}
-		try (SeparateSession session = SeparateSession.open(this.coordination, List.of(), LARGEST_ANSWER)) {
+		try (SeparateSession session = SeparateSession.open(this.coordination, List.of(), MAX_RESPONSE_BYTES)) {
 			TeamStore store = TeamLock.acquire(session.znodes(), team);
 			if (changed) {
 				store.commit(team.replaceWith(renewed));
 			}
-			for (Map.Entry<String, List<ACL>> correction : corrections(team).entrySet()) {
-				changed |= setAcl(session, correction.getKey(), correction.getValue());
+			for (Map.Entry<String, List<ACL>> correction : findAclCorrections(team).entrySet()) {
+				changed |= trySetAcl(session, correction.getKey(), correction.getValue());
 			}
 		}
 		if (changed) {
@@ -159,18 +160,18 @@ class TeamRounds {
 	 * Returns the required ACL, by path, for each of the team's top-level and quota
 	 * znodes whose current ACL is different.
 	 */
-	private Map<String, List<ACL>> corrections(Stored team) throws Exception {
+	private Map<String, List<ACL>> findAclCorrections(StoredTeam team) throws Exception {
 		ZnodeAccess access = this.coordination.access();
 		String path = team.name().path();
 		Map<String, List<ACL>> corrections = new LinkedHashMap<>();
 		// If the ACL does not name the owner, the znode belongs to another program or is
 		// being removed.
 		Predicate<List<ACL>> namesOwner = (acl) -> team.record().hasOwnerIn(acl.stream().map(ACL::getId).toList());
-		if (differs(path, team.record().acl(access), namesOwner)) {
+		if (needsCorrection(path, team.record().acl(access), namesOwner)) {
 			corrections.put(path, team.record().acl(access));
 		}
 		for (String quota : List.of(Quotas.quotaPath(path), Quotas.limitPath(path), Quotas.statPath(path))) {
-			if (differs(quota, access.acl(ZnodeGrant.READABLE), (acl) -> true)) {
+			if (needsCorrection(quota, access.acl(ZnodeGrant.READABLE), (acl) -> true)) {
 				corrections.put(quota, access.acl(ZnodeGrant.READABLE));
 			}
 		}
@@ -182,10 +183,11 @@ class TeamRounds {
 	 * given ACL. Returns {@code false} if the znode is missing or its ACL may not be
 	 * read.
 	 */
-	private boolean differs(String path, List<ACL> wanted, Predicate<List<ACL>> isOfTeam) throws Exception {
+	private boolean needsCorrection(String path, List<ACL> wanted, Predicate<List<ACL>> belongsToTeam)
+			throws Exception {
 		try {
-			List<ACL> now = this.coordination.client().getACL().forPath(path);
-			return isOfTeam.test(now) && !Set.copyOf(now).equals(Set.copyOf(wanted));
+			List<ACL> current = this.coordination.client().getACL().forPath(path);
+			return belongsToTeam.test(current) && !Set.copyOf(current).equals(Set.copyOf(wanted));
 		}
 		catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
 			log.debug("The ACL of {} cannot be read", path, ex);
@@ -197,7 +199,7 @@ class TeamRounds {
 	 * Sets the ACL of a znode. Returns {@code false} if the znode is missing or its ACL
 	 * may not be changed.
 	 */
-	private static boolean setAcl(SeparateSession session, String path, List<ACL> acl) throws Exception {
+	private static boolean trySetAcl(SeparateSession session, String path, List<ACL> acl) throws Exception {
 		try {
 			session.setAcl(path, acl);
 			return true;

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.queue.FencingFloor;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TeamStore(Znodes znodes) {
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * Creates a store after the connected ZooKeeper member has caught up with the leader,
@@ -35,7 +35,7 @@ record TeamStore(Znodes znodes) {
 	 */
 	static TeamStore of(Coordination coordination) throws KeeperException, InterruptedException {
 		Znodes znodes = Znodes.of(coordination);
-		done(znodes.sync());
+		awaitSuccess(znodes.sync());
 		return new TeamStore(znodes);
 	}
 
@@ -43,13 +43,13 @@ record TeamStore(Znodes znodes) {
 	 * Returns the records of all teams, skipping znodes with an invalid name or invalid
 	 * data.
 	 */
-	List<Stored> all() throws KeeperException, InterruptedException {
-		List<Stored> teams = new ArrayList<>();
-		for (Node node : decided(this.znodes.list(ZnodeRoots.TEAMS)).nodes()) {
+	List<StoredTeam> findAll() throws KeeperException, InterruptedException {
+		List<StoredTeam> teams = new ArrayList<>();
+		for (Node node : awaitReply(this.znodes.list(ZnodeRoots.TEAMS)).nodes()) {
 			if (!TeamName.isValid(node.name())) {
 				continue;
 			}
-			Stored team = find(new TeamName(node.name()));
+			StoredTeam team = find(new TeamName(node.name()));
 			if (team != null) {
 				teams.add(team);
 			}
@@ -58,13 +58,13 @@ record TeamStore(Znodes znodes) {
 	}
 
 	void commit(Op... operations) throws KeeperException, InterruptedException {
-		done(this.znodes.commit(List.of(operations)));
+		awaitSuccess(this.znodes.commit(List.of(operations)));
 	}
 
 	/**
 	 * Returns the record of a team, or {@code null} if it is missing or invalid.
 	 */
-	@Nullable Stored find(TeamName team) throws KeeperException, InterruptedException {
+	@Nullable StoredTeam find(TeamName team) throws KeeperException, InterruptedException {
 		Node node = read(team.recordPath());
 		if (node == null) {
 			return null;
@@ -74,17 +74,17 @@ record TeamStore(Znodes znodes) {
 			return null;
 		}
 		Stat stat = Objects.requireNonNull(node.stat());
-		return new Stored(team, Long.toHexString(stat.getCzxid()), record, stat.getVersion());
+		return new StoredTeam(team, Long.toHexString(stat.getCzxid()), record, stat.getVersion());
 	}
 
 	/**
 	 * Returns the base of the fencing token floor under the given lock root, counting
 	 * only floor znodes that were created before the given transaction.
 	 */
-	FencingFloor floor(String locks, long zxid) throws KeeperException, InterruptedException {
+	FencingFloor readFencingFloor(String locks, long zxid) throws KeeperException, InterruptedException {
 		FencingFloor floor = FencingFloor.NONE;
-		for (Node child : decided(this.znodes.list(locks)).nodes()) {
-			if (FencingFloor.isStoredIn(child.name())) {
+		for (Node child : awaitReply(this.znodes.list(locks)).nodes()) {
+			if (FencingFloor.isFloorZnode(child.name())) {
 				Node node = read(child.path());
 				if (node != null && node.czxid() < zxid) {
 					floor = floor.with(node.name());
@@ -98,8 +98,8 @@ record TeamStore(Znodes znodes) {
 	 * Reads a znode, or returns {@code null} if it does not exist.
 	 */
 	@Nullable Node read(String path) throws KeeperException, InterruptedException {
-		Reply reply = decided(this.znodes.read(path));
-		return (reply.outcome() == Outcome.NO_NODE) ? null : reply.node();
+		Reply reply = awaitReply(this.znodes.read(path));
+		return (reply.outcome() == RequestOutcome.NO_NODE) ? null : reply.node();
 	}
 
 	/**
@@ -107,16 +107,16 @@ record TeamStore(Znodes znodes) {
 	 * znode.
 	 * @throws KeeperException if the reply is lost or ZooKeeper refuses the request
 	 */
-	static Reply decided(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
-		return BoundedCall.await(asked.thenApply(Reply::decided), BOUND);
+	static Reply awaitReply(CompletableFuture<Reply> request) throws KeeperException, InterruptedException {
+		return BoundedCall.await(request.thenApply(Reply::requireDecided), TIMEOUT);
 	}
 
 	/**
 	 * Waits for a request to complete.
 	 * @throws KeeperException if the request does not succeed
 	 */
-	static void done(CompletableFuture<Reply> asked) throws KeeperException, InterruptedException {
-		decided(asked.thenApply(Reply::required));
+	static void awaitSuccess(CompletableFuture<Reply> request) throws KeeperException, InterruptedException {
+		awaitReply(request.thenApply(Reply::requireSuccess));
 	}
 
 	/**
@@ -128,13 +128,13 @@ record TeamStore(Znodes znodes) {
 	 * @param record the stored data
 	 * @param version the data version of the record's znode
 	 */
-	record Stored(TeamName name, String id, TeamRecord record, int version) {
+	record StoredTeam(TeamName name, String id, TeamRecord record, int version) {
 
 		/**
 		 * Returns an operation that fails its transaction if the record has been modified
 		 * since it was read.
 		 */
-		Op check() {
+		Op versionCheck() {
 			return Op.check(this.name.recordPath(), this.version);
 		}
 

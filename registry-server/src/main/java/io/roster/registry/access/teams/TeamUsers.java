@@ -57,7 +57,7 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	 * Returns the credentials that can serve as encryption keys, which are those with a
 	 * password rather than a certificate.
 	 */
-	static List<DigestCredentials> keys(List<DigestCredentials> own) {
+	static List<DigestCredentials> encryptionKeys(List<DigestCredentials> own) {
 		return own.stream().filter((user) -> !user.isCertificate()).toList();
 	}
 
@@ -74,7 +74,8 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		byte[] nonce = KeyGenerators.secureRandom(NONCE_BYTES).generateKey();
 		byte[] passwords = HexFormat.of().parseHex(this.servers.password() + this.applications.password());
 		try {
-			byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, this.servers.username(), key, nonce).doFinal(passwords);
+			byte[] encrypted = createCipher(Cipher.ENCRYPT_MODE, this.servers.username(), key, nonce)
+				.doFinal(passwords);
 			return Base64.getEncoder()
 				.encodeToString(ByteBuffer.allocate(ENCRYPTED_BYTES).put(nonce).put(encrypted).array());
 		}
@@ -87,10 +88,10 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	 * Tries each key on each ciphertext and returns the first users that can be
 	 * decrypted, if any.
 	 */
-	static Optional<TeamUsers> decrypt(TeamName team, List<String> texts, List<DigestCredentials> keys) {
+	static Optional<TeamUsers> decrypt(TeamName team, List<String> ciphertexts, List<DigestCredentials> keys) {
 		for (DigestCredentials key : keys) {
-			for (String text : texts) {
-				Optional<TeamUsers> users = decryptOne(team, text, key);
+			for (String ciphertext : ciphertexts) {
+				Optional<TeamUsers> users = decryptOne(team, ciphertext, key);
 				if (users.isPresent()) {
 					return users;
 				}
@@ -102,13 +103,13 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	/**
 	 * Decrypts one ciphertext. Returns empty if it is malformed or the key is wrong.
 	 */
-	private static Optional<TeamUsers> decryptOne(TeamName team, String text, DigestCredentials key) {
+	private static Optional<TeamUsers> decryptOne(TeamName team, String ciphertext, DigestCredentials key) {
 		try {
-			byte[] bytes = Base64.getDecoder().decode(text);
+			byte[] bytes = Base64.getDecoder().decode(ciphertext);
 			if (bytes.length != ENCRYPTED_BYTES) {
 				return Optional.empty();
 			}
-			Cipher cipher = cipher(Cipher.DECRYPT_MODE, team.text(), key, bytes);
+			Cipher cipher = createCipher(Cipher.DECRYPT_MODE, team.text(), key, bytes);
 			byte[] passwords = cipher.doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES);
 			return Optional.of(of(team, passwords));
 		}
@@ -125,7 +126,7 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	 * team's name.
 	 * @param nonce an array that begins with the nonce
 	 */
-	private static Cipher cipher(int mode, String team, DigestCredentials key, byte[] nonce)
+	private static Cipher createCipher(int mode, String team, DigestCredentials key, byte[] nonce)
 			throws GeneralSecurityException {
 		Mac derivation = Mac.getInstance("HmacSHA256");
 		derivation.init(new SecretKeySpec(key.password().getBytes(StandardCharsets.UTF_8), derivation.getAlgorithm()));

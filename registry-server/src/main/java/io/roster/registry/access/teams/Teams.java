@@ -13,17 +13,17 @@ import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.access.acl.ReservedPaths;
-import io.roster.registry.access.teams.TeamStore.Stored;
+import io.roster.registry.access.teams.TeamStore.StoredTeam;
 import io.roster.registry.access.teams.TeamView.State;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
@@ -60,7 +60,7 @@ class Teams {
 	/**
 	 * Returns the paths of the teams in {@code roster.zookeeper.teams}.
 	 */
-	private List<String> configured() {
+	private List<String> configuredPaths() {
 		return this.properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
 	}
 
@@ -70,11 +70,11 @@ class Teams {
 	List<TeamView> list() throws KeeperException, InterruptedException {
 		TeamStore store = TeamStore.of(this.coordination);
 		List<TeamView> teams = new ArrayList<>();
-		for (String path : configured()) {
-			teams.add(view(store, path, null));
+		for (String path : configuredPaths()) {
+			teams.add(readView(store, path, null));
 		}
-		for (Stored team : store.all()) {
-			teams.add(view(store, team.name().path(), team));
+		for (StoredTeam team : store.findAll()) {
+			teams.add(readView(store, team.name().path(), team));
 		}
 		teams.sort(Comparator.comparing(TeamView::name));
 		return teams;
@@ -85,10 +85,10 @@ class Teams {
 	 * @param team the team's record, or {@code null} for a team in the configuration
 	 * properties
 	 */
-	private static TeamView view(TeamStore store, String path, @Nullable Stored team)
+	private static TeamView readView(TeamStore store, String path, @Nullable StoredTeam team)
 			throws KeeperException, InterruptedException {
-		StatsTrack used = numbers(store.read(Quotas.statPath(path)));
-		StatsTrack quota = numbers(store.read(Quotas.limitPath(path)));
+		StatsTrack used = parseStats(store.read(Quotas.statPath(path)));
+		StatsTrack quota = parseStats(store.read(Quotas.limitPath(path)));
 		String id = null;
 		State state = State.CONFIGURED;
 		Boolean replacing = null;
@@ -97,15 +97,16 @@ class Teams {
 			state = (team.record().removing() != null) ? State.REMOVING : State.ADDED;
 			replacing = (team.record().next() != null) ? Boolean.TRUE : null;
 		}
-		return new TeamView(path.substring(1), path, id, state, replacing, known(used.getCount()),
-				known(quota.getCountHardLimit()), known(used.getBytes()), known(quota.getByteHardLimit()));
+		return new TeamView(path.substring(1), path, id, state, replacing, nullIfNegative(used.getCount()),
+				nullIfNegative(quota.getCountHardLimit()), nullIfNegative(used.getBytes()),
+				nullIfNegative(quota.getByteHardLimit()));
 	}
 
 	/**
 	 * Parses a quota or usage znode. Returns empty statistics if the data is missing or
 	 * malformed.
 	 */
-	private static StatsTrack numbers(@Nullable Node node) {
+	private static StatsTrack parseStats(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
 		if (data == null) {
 			return new StatsTrack();
@@ -119,7 +120,7 @@ class Teams {
 		}
 	}
 
-	private static @Nullable Long known(long number) {
+	private static @Nullable Long nullIfNegative(long number) {
 		return (number >= 0) ? number : null;
 	}
 
@@ -129,24 +130,25 @@ class Teams {
 	 * is reserved or one of these znodes already exists.
 	 */
 	AddedTeam add(TeamName name, StatsTrack quota, Author author) throws KeeperException, InterruptedException {
-		List<DigestCredentials> keys = TeamUsers.keys(this.coordination.access().own());
-		requirePossible(keys);
+		List<DigestCredentials> keys = TeamUsers.encryptionKeys(this.coordination.access().own());
+		requireCanManageTeams(keys);
 		requireNotReserved(name);
 		requireNotLikeZookeeper(name);
 		TeamStore store = TeamStore.of(this.coordination);
-		Stored existing = store.find(name);
+		StoredTeam existing = store.find(name);
 		if (existing != null) {
 			boolean removing = existing.record().removing() != null;
 			String advice = removing ? " Its removal has not ended: repeat it first." : "";
 			throw Problem.TEAM_REFUSED.exception("The team '%s' exists already.".formatted(name.text()) + advice);
 		}
 		TeamUsers users = TeamUsers.random(name);
-		List<Op> creation = creation(store.znodes(), name, TeamRecord.of(users, keys), quota);
-		creation.addAll(floor(store, name, users));
-		creation.add(change(Change.Action.CREATED, name, author).get());
-		Reply reply = TeamStore.decided(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
+		List<Op> creation = creationOperations(store.znodes(), name, TeamRecord.of(users, keys), quota);
+		creation.addAll(fencingFloorOperations(store, name, users));
+		creation.add(changeLogOperation(ChangeLogEntry.Action.CREATED, name, author).get());
+		Reply reply = TeamStore
+			.awaitReply(store.znodes().commit(creation, Map.of(ZnodeRoots.TEAMS, ZnodeGrant.PRIVATE)));
 		KeeperException failure = reply.failure();
-		if (failure != null && reply.outcome() == Outcome.EXISTS) {
+		if (failure != null && reply.outcome() == RequestOutcome.EXISTS) {
 			throw Problem.TEAM_REFUSED
 				.exception("The znode '%s' exists already. Choose another name.".formatted(failure.getPath()));
 		}
@@ -166,13 +168,13 @@ class Teams {
 	 * The team's tokens must start at that floor, because the team may be one that was
 	 * lost with the ensemble, is in no backup, and is now being added again.
 	 */
-	private List<Op> floor(TeamStore store, TeamName name, TeamUsers users)
+	private List<Op> fencingFloorOperations(TeamStore store, TeamName name, TeamUsers users)
 			throws KeeperException, InterruptedException {
 		List<ACL> acl = new ZnodeAccess(List.of(users.servers()), List.of(users.applications()),
 				List.of(new ACL(Perms.CREATE, store.znodes().access().own().get(0).id())))
 			.acl(ZnodeGrant.SHARED);
 		String root = name.path() + TeamRoots.DEFAULT.locks();
-		List<String> paths = store.floor(this.roots.locks(), Long.MAX_VALUE).paths(root);
+		List<String> paths = store.readFencingFloor(this.roots.locks(), Long.MAX_VALUE).paths(root);
 		if (paths.isEmpty()) {
 			return List.of();
 		}
@@ -184,7 +186,7 @@ class Teams {
 	 * Rejects the request if this server has no ZooKeeper password or is connected
 	 * through a chroot.
 	 */
-	private void requirePossible(List<DigestCredentials> keys) {
+	private void requireCanManageTeams(List<DigestCredentials> keys) {
 		if (keys.isEmpty()) {
 			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user with a password. "
 					+ "Set roster.zookeeper.username and roster.zookeeper.password.");
@@ -200,12 +202,12 @@ class Teams {
 	 * configured team.
 	 */
 	private void requireNotReserved(TeamName name) {
-		ReservedPaths reserved = ReservedPaths.of(this.roots, this.properties).with(configured());
-		String root = reserved.overlap(name.path()).orElse(null);
+		ReservedPaths reserved = ReservedPaths.of(this.roots, this.properties).with(configuredPaths());
+		String root = reserved.findOverlap(name.path()).orElse(null);
 		if (root == null) {
 			return;
 		}
-		if (configured().contains(root)) {
+		if (configuredPaths().contains(root)) {
 			throw Problem.TEAM_REFUSED.exception("'%s' belongs to a team in roster.zookeeper.teams.".formatted(root));
 		}
 		throw Problem.TEAM_REFUSED
@@ -234,22 +236,22 @@ class Teams {
 	 * and record. ZooKeeper computes the actual usage when the statistics znode is
 	 * created.
 	 */
-	private static List<Op> creation(Znodes znodes, TeamName name, TeamRecord record, StatsTrack quota) {
+	private static List<Op> creationOperations(Znodes znodes, TeamName name, TeamRecord record, StatsTrack quota) {
 		String path = name.path();
 		StatsTrack used = new StatsTrack();
 		used.setCount(0);
 		used.setBytes(0);
 		CreateMode mode = CreateMode.PERSISTENT;
 		return new ArrayList<>(List.of(Op.create(path, EMPTY, record.acl(znodes.access()), mode),
-				znodes.creation(Quotas.quotaPath(path), EMPTY, ZnodeGrant.READABLE, mode),
-				znodes.creation(Quotas.limitPath(path), quota.getStatsBytes(), ZnodeGrant.READABLE, mode),
-				znodes.creation(Quotas.statPath(path), used.getStatsBytes(), ZnodeGrant.READABLE, mode),
-				znodes.creation(name.recordPath(), record.bytes(), ZnodeGrant.PRIVATE, mode)));
+				znodes.createOp(Quotas.quotaPath(path), EMPTY, ZnodeGrant.READABLE, mode),
+				znodes.createOp(Quotas.limitPath(path), quota.getStatsBytes(), ZnodeGrant.READABLE, mode),
+				znodes.createOp(Quotas.statPath(path), used.getStatsBytes(), ZnodeGrant.READABLE, mode),
+				znodes.createOp(name.recordPath(), record.bytes(), ZnodeGrant.PRIVATE, mode)));
 	}
 
 	/** Gives a team new passwords. The old ones stay valid. */
 	NewPasswords addPasswords(TeamName name, Author author) throws KeeperException, InterruptedException {
-		TeamUsers users = replacement(name, author).begin();
+		TeamUsers users = prepareReplacement(name, author).begin();
 		log.info("The new passwords of the team {} were given to {}", name.text(), author.by());
 		return NewPasswords.of(users);
 	}
@@ -259,7 +261,7 @@ class Teams {
 	 * @param force whether to proceed even if processes still use them
 	 */
 	void removeOldPasswords(TeamName name, boolean force, Author author) throws KeeperException, InterruptedException {
-		replacement(name, author).finish(force);
+		prepareReplacement(name, author).finish(force);
 		log.info("The old passwords of the team {} were removed by {}", name.text(), author.by());
 	}
 
@@ -267,13 +269,15 @@ class Teams {
 	 * Prepares a password replacement. Rejects the request if the team does not exist or
 	 * is being removed, or if this server cannot manage teams.
 	 */
-	private PasswordReplacement replacement(TeamName name, Author author) throws KeeperException, InterruptedException {
-		Stored team = existing(name);
-		requirePossible(TeamUsers.keys(this.coordination.access().own()));
+	private PasswordReplacement prepareReplacement(TeamName name, Author author)
+			throws KeeperException, InterruptedException {
+		StoredTeam team = requireTeam(name);
+		requireCanManageTeams(TeamUsers.encryptionKeys(this.coordination.access().own()));
 		if (team.record().removing() != null) {
 			throw Problem.TEAM_REFUSED.exception("The removal of the team '%s' has begun.".formatted(name.text()));
 		}
-		return new PasswordReplacement(this.coordination, team, change(Change.Action.CHANGED, name, author));
+		return new PasswordReplacement(this.coordination, team,
+				changeLogOperation(ChangeLogEntry.Action.CHANGED, name, author));
 	}
 
 	/**
@@ -284,13 +288,14 @@ class Teams {
 	 */
 	void remove(TeamName name, @Nullable String id, boolean force, Author author)
 			throws KeeperException, TimeoutException, InterruptedException {
-		Stored team = existing(name);
+		StoredTeam team = requireTeam(name);
 		if (id != null && !id.equals(team.id())) {
 			throw Problem.TEAM_REFUSED.exception(("The team '%s' was removed and added again: its id is %s. "
 					+ "Read the list of the teams before you repeat the removal.")
 				.formatted(name.text(), team.id()));
 		}
-		new TeamRemoval(this.coordination, team).run(force, change(Change.Action.DELETED, name, author));
+		new TeamRemoval(this.coordination, team).run(force,
+				changeLogOperation(ChangeLogEntry.Action.DELETED, name, author));
 		log.info("The team {} was removed by {}", name.text(), author.by());
 	}
 
@@ -298,9 +303,9 @@ class Teams {
 	 * Returns the record of a team. Rejects the request if the name is reserved or the
 	 * team does not exist.
 	 */
-	private Stored existing(TeamName name) throws KeeperException, InterruptedException {
+	private StoredTeam requireTeam(TeamName name) throws KeeperException, InterruptedException {
 		requireNotReserved(name);
-		Stored team = TeamStore.of(this.coordination).find(name);
+		StoredTeam team = TeamStore.of(this.coordination).find(name);
 		if (team == null) {
 			throw Problem.NO_SUCH_TEAM.exception("There is no team '%s'.".formatted(name.text()));
 		}
@@ -310,8 +315,8 @@ class Teams {
 	/**
 	 * Returns a supplier of the operation that records the action in the change log.
 	 */
-	private Supplier<Op> change(Change.Action action, TeamName name, Author author) {
-		return () -> this.changes.toOperation(Change.ofZnode(action, name.path(), author));
+	private Supplier<Op> changeLogOperation(ChangeLogEntry.Action action, TeamName name, Author author) {
+		return () -> this.changes.toOperation(ChangeLogEntry.ofZnode(action, name.path(), author));
 	}
 
 }

@@ -44,9 +44,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class AgentController extends ConsulErrors {
 
-	private static final String CHECK = "service:";
+	private static final String CHECK_ID_PREFIX = "service:";
 
-	private static final int LONGEST_REASON = 200;
+	private static final int MAX_REASON_LENGTH = 200;
 
 	private final Registrations registrations;
 
@@ -64,37 +64,37 @@ class AgentController extends ConsulErrors {
 	CompletableFuture<Void> register(@RequestBody(required = false) byte @Nullable [] body,
 			@RequestParam(name = "replace-existing-checks", required = false) @Nullable String replace,
 			HttpServletRequest request) {
-		ConsulRegistration read = ConsulRegistration.read(ConsulBody.parse(body), request.getRemoteAddr(),
+		ConsulRegistration parsed = ConsulRegistration.read(ConsulBody.parse(body), request.getRemoteAddr(),
 				this.properties);
-		List<HealthCheck> checks = read.registration().checks();
-		ClientState known = this.clients.state(read.key().registrationId());
+		List<HealthCheck> checks = parsed.registration().checks();
+		ClientState previous = this.clients.state(parsed.key().registrationId());
 		return this.registrations
-			.register(read.key(), read.registration(),
+			.register(parsed.key(), parsed.registration(),
 					(before) -> ConsulRegistration.merge(before, checks, ConsulQueries.isSet(replace)),
 					RegistrationOwner.of(request))
-			.thenRun(() -> warnOfAnotherAddress(known, read));
+			.thenRun(() -> warnIfAddressChanged(previous, parsed));
 	}
 
 	/**
 	 * Logs a warning if a service is registered again with a different address. The cause
 	 * may be two instances with the same id, which overwrite each other.
 	 */
-	private static void warnOfAnotherAddress(@Nullable ClientState known, ConsulRegistration read) {
-		String now = read.registration().fields().path(Field.ADDRESS.key).asString("");
-		String before = (known != null) ? Field.ADDRESS.of(known) : now;
-		if (!now.equals(before)) {
+	private static void warnIfAddressChanged(@Nullable ClientState previous, ConsulRegistration parsed) {
+		String newAddress = parsed.registration().fields().path(Field.ADDRESS.key).asString("");
+		String before = (previous != null) ? Field.ADDRESS.of(previous) : newAddress;
+		if (!newAddress.equals(before)) {
 			log.warn(
 					"The Consul service '{}' has moved from {} to {}. If both addresses have an instance, "
 							+ "give each instance an id of its own",
-					read.key().id().replaceAll("\\p{Cntrl}", "?"), before, now);
+					parsed.key().id().replaceAll("\\p{Cntrl}", "?"), before, newAddress);
 		}
 	}
 
 	@PutMapping("/service/deregister/{*id}")
 	CompletableFuture<Void> deregister(@PathVariable String id, HttpServletRequest request) {
-		return this.registrations.deregister(key(id, request), RegistrationOwner.of(request)).thenAccept((there) -> {
-			if (!there) {
-				throw unknown("service", withoutSlash(id));
+		return this.registrations.deregister(key(id, request), RegistrationOwner.of(request)).thenAccept((existed) -> {
+			if (!existed) {
+				throw unknownIdException("service", stripLeadingSlash(id));
 			}
 		});
 	}
@@ -108,14 +108,15 @@ class AgentController extends ConsulErrors {
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
 		RegistrationKey key = key(id, request);
 		InstanceStatus override = ConsulQueries.isSet(enable) ? InstanceStatus.OUT_OF_SERVICE : null;
-		return this.registrations.overrideStatus(key, override, null, line(reason), RegistrationOwner.of(request));
+		return this.registrations.overrideStatus(key, override, null, toSingleLine(reason),
+				RegistrationOwner.of(request));
 	}
 
 	/**
 	 * Converts a reason to a single line of limited length for display in the console.
 	 * Returns {@code null} if the reason is missing or blank.
 	 */
-	private static @Nullable String line(@Nullable String reason) {
+	private static @Nullable String toSingleLine(@Nullable String reason) {
 		if (reason == null) {
 			return null;
 		}
@@ -123,7 +124,7 @@ class AgentController extends ConsulErrors {
 		if (text.isEmpty()) {
 			return null;
 		}
-		int[] codePoints = text.codePoints().limit(LONGEST_REASON).toArray();
+		int[] codePoints = text.codePoints().limit(MAX_REASON_LENGTH).toArray();
 		return new String(codePoints, 0, codePoints.length);
 	}
 
@@ -132,14 +133,14 @@ class AgentController extends ConsulErrors {
 	 * caller's address.
 	 */
 	private RegistrationKey key(String path, HttpServletRequest request) {
-		return ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), withoutSlash(path));
+		return ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), stripLeadingSlash(path));
 	}
 
 	/**
 	 * Removes the leading slash from a captured id. The id is captured as the rest of the
 	 * path because it may contain slashes, as in Consul.
 	 */
-	private static String withoutSlash(String path) {
+	private static String stripLeadingSlash(String path) {
 		return path.startsWith("/") ? path.substring(1) : path;
 	}
 
@@ -158,35 +159,36 @@ class AgentController extends ConsulErrors {
 		String id = ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), service).registrationId();
 		ClientState state = this.clients.state(id);
 		if (state == null) {
-			throw unknown("service", service);
+			throw unknownIdException("service", service);
 		}
 		String address = Field.ADDRESS.of(state);
-		HealthCheck read = ConsulCheck.read(check, check.text("Name", CHECK + service), check.text("Name"), address);
+		HealthCheck parsed = ConsulCheck.read(check, check.text("Name", CHECK_ID_PREFIX + service), check.text("Name"),
+				address);
 		return this.registrations.addChecks(id, service,
-				(before) -> ConsulRegistration.merge(before, List.of(read), false), RegistrationOwner.of(request));
+				(before) -> ConsulRegistration.merge(before, List.of(parsed), false), RegistrationOwner.of(request));
 	}
 
 	@PutMapping("/check/deregister/{*check}")
 	CompletableFuture<Void> removeCheck(@PathVariable String check, HttpServletRequest request) {
-		return change(check, (found) -> null, request);
+		return updateCheck(check, (found) -> null, request);
 	}
 
 	@PutMapping("/check/pass/{*check}")
 	CompletableFuture<Void> pass(@PathVariable String check, @RequestParam(defaultValue = "") String note,
 			HttpServletRequest request) {
-		return report(check, "passing", note, request);
+		return reportCheckStatus(check, "passing", note, request);
 	}
 
 	@PutMapping("/check/warn/{*check}")
 	CompletableFuture<Void> warn(@PathVariable String check, @RequestParam(defaultValue = "") String note,
 			HttpServletRequest request) {
-		return report(check, "warning", note, request);
+		return reportCheckStatus(check, "warning", note, request);
 	}
 
 	@PutMapping("/check/fail/{*check}")
 	CompletableFuture<Void> fail(@PathVariable String check, @RequestParam(defaultValue = "") String note,
 			HttpServletRequest request) {
-		return report(check, "critical", note, request);
+		return reportCheckStatus(check, "critical", note, request);
 	}
 
 	/**
@@ -196,25 +198,26 @@ class AgentController extends ConsulErrors {
 	CompletableFuture<Void> update(@PathVariable String check, @RequestBody(required = false) byte @Nullable [] body,
 			HttpServletRequest request) {
 		ConsulBody report = ConsulBody.parse(body);
-		return report(check, report.text("Status"), report.text("Output"), request);
+		return reportCheckStatus(check, report.text("Status"), report.text("Output"), request);
 	}
 
 	/**
 	 * Stores the status and output that a client reports for a TTL check. Rejects unknown
 	 * statuses and checks without a TTL.
 	 */
-	private CompletableFuture<Void> report(String check, String word, String output, HttpServletRequest request) {
-		HealthCheck.State state = ConsulRegistration.state(word);
+	private CompletableFuture<Void> reportCheckStatus(String check, String status, String output,
+			HttpServletRequest request) {
+		HealthCheck.State state = ConsulRegistration.parseState(status);
 		if (state == null) {
 			throw new InvalidRequestException("Status",
-					"Status must be passing, warning or critical, but is '" + word + "'.");
+					"Status must be passing, warning or critical, but is '" + status + "'.");
 		}
-		return change(check, (found) -> {
+		return updateCheck(check, (found) -> {
 			if (found.ttlMs() == 0) {
 				throw new InvalidRequestException("CheckID",
 						"Check '" + found.id() + "' has no TTL: Roster runs this check itself.");
 			}
-			return found.reported(state, output);
+			return found.withResult(state, output);
 		}, request);
 	}
 
@@ -223,13 +226,13 @@ class AgentController extends ConsulErrors {
 	 * removes the check if the result is {@code null}. The future fails if the check does
 	 * not exist.
 	 */
-	private CompletableFuture<Void> change(String path, Function<HealthCheck, @Nullable HealthCheck> change,
+	private CompletableFuture<Void> updateCheck(String path, Function<HealthCheck, @Nullable HealthCheck> change,
 			HttpServletRequest request) {
-		String check = withoutSlash(path);
+		String check = stripLeadingSlash(path);
 		String id = findRegistrationId(check, request.getRemoteAddr());
 		UnaryOperator<List<HealthCheck>> changes = (before) -> {
 			if (before.stream().noneMatch((each) -> each.id().equals(check))) {
-				throw unknown("check", check);
+				throw unknownIdException("check", check);
 			}
 			List<HealthCheck> after = new ArrayList<>();
 			for (HealthCheck existing : before) {
@@ -250,40 +253,40 @@ class AgentController extends ConsulErrors {
 	 */
 	private String findRegistrationId(String checkId, String clientAddress) {
 		String scope = this.properties.scope(clientAddress);
-		String serviceId = checkId.startsWith(CHECK) ? checkId.substring(CHECK.length()) : checkId;
+		String serviceId = checkId.startsWith(CHECK_ID_PREFIX) ? checkId.substring(CHECK_ID_PREFIX.length()) : checkId;
 		String derivedId = ConsulRegistration.key(scope, serviceId).registrationId();
 		if (ConsulClients.hasCheck(this.clients.state(derivedId), checkId)) {
 			return derivedId;
 		}
-		return this.clients.withCheck(scope, checkId, clientAddress).orElse(derivedId);
+		return this.clients.findByCheck(scope, checkId, clientAddress).orElse(derivedId);
 	}
 
-	private static RuntimeException unknown(String kind, String id) {
+	private static RuntimeException unknownIdException(String kind, String id) {
 		return Problem.INSTANCE_GONE.exception("Unknown " + kind + " ID '" + id + "' at the address of this client.");
 	}
 
 	@GetMapping("/services")
 	JsonNode services(HttpServletRequest request) {
 		ObjectNode services = JsonNodeFactory.instance.objectNode();
-		own(request).forEach((entry) -> services.set(entry.id(), this.views.service(entry)));
+		findCallerInstances(request).forEach((entry) -> services.set(entry.id(), this.views.toServiceJson(entry)));
 		return services;
 	}
 
 	@GetMapping("/service/{*id}")
 	JsonNode service(@PathVariable String id, HttpServletRequest request) {
-		return own(request).stream()
-			.filter((entry) -> entry.id().equals(withoutSlash(id)))
+		return findCallerInstances(request).stream()
+			.filter((entry) -> entry.id().equals(stripLeadingSlash(id)))
 			.findFirst()
-			.map(this.views::service)
-			.orElseThrow(() -> unknown("service", withoutSlash(id)));
+			.map(this.views::toServiceJson)
+			.orElseThrow(() -> unknownIdException("service", stripLeadingSlash(id)));
 	}
 
 	@GetMapping("/checks")
 	JsonNode checks(HttpServletRequest request) {
 		ObjectNode checks = JsonNodeFactory.instance.objectNode();
-		for (ConsulViews.Entry entry : own(request)) {
+		for (ConsulViews.Entry entry : findCallerInstances(request)) {
 			for (HealthCheck check : entry.checks()) {
-				ObjectNode json = this.views.check(entry, check);
+				ObjectNode json = this.views.toCheckJson(entry, check);
 				checks.set(json.get("CheckID").asString(), json);
 			}
 		}
@@ -295,8 +298,8 @@ class AgentController extends ConsulErrors {
 	 * rejecting unsupported query parameters. Other instances are hidden because cleanup
 	 * tools deregister everything that their agent lists.
 	 */
-	private List<ConsulViews.Entry> own(HttpServletRequest request) {
-		ConsulQueries.requireKnown(request);
+	private List<ConsulViews.Entry> findCallerInstances(HttpServletRequest request) {
+		ConsulQueries.rejectUnsupportedParameters(request);
 		return this.views.entriesOfAgent(request.getRemoteAddr());
 	}
 

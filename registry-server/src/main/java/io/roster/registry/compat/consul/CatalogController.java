@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import io.roster.discovery.directory.Directory;
 import io.roster.http.access.Caller;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.compat.consul.ConsulAnswers.Question;
+import io.roster.registry.compat.consul.ConsulAnswers.Query;
 import io.roster.registry.compat.consul.ConsulViews.Entry;
 import io.roster.registry.instances.registration.HealthCheck;
 import io.swagger.v3.oas.annotations.Hidden;
@@ -59,20 +59,20 @@ class CatalogController extends ConsulErrors {
 		if (Caller.of(request).map(Caller::role).isEmpty()) {
 			return ConsulQueries.answerWithoutToken(request);
 		}
-		return this.queries.answer(ConsulIndex.ALL, new Question<>("services", false,
+		return this.queries.answer(ConsulIndex.ALL, new Query<>("services", false,
 				() -> List.of(this.views.tagsOfServices()), (services) -> services, (all) -> true), request);
 	}
 
 	@GetMapping("/catalog/service/{name}")
 	Object service(@PathVariable String name, HttpServletRequest request) {
-		return this.queries.answer(name, new Question<>("catalog", true, () -> this.views.entriesInAnyCase(name),
-				this.views::catalog, hasTags(request)), request);
+		return this.queries.answer(name, new Query<>("catalog", true, () -> this.views.entriesIgnoringCase(name),
+				this.views::toCatalogJson, createTagFilter(request)), request);
 	}
 
 	@GetMapping("/catalog/nodes")
 	Object nodes(HttpServletRequest request) {
 		return this.queries.answer(ConsulIndex.ALL,
-				new Question<>("nodes", true, this.overview::nodes, this.views::node, (all) -> true), request);
+				new Query<>("nodes", true, this.overview::nodes, this.views::toNodeJson, (all) -> true), request);
 	}
 
 	@GetMapping("/catalog/datacenters")
@@ -88,14 +88,15 @@ class CatalogController extends ConsulErrors {
 	Object health(@PathVariable String name, @RequestParam(required = false) @Nullable String passing,
 			HttpServletRequest request) {
 		boolean passingOnly = ConsulQueries.isSet(passing);
-		Predicate<Entry> hasTags = hasTags(request);
-		return this.queries.answer(name, new Question<>("health", true, () -> this.views.entriesInAnyCase(name),
-				this.views::health, (entry) -> hasTags.test(entry) && (!passingOnly || entry.passes())), request);
+		Predicate<Entry> hasTags = createTagFilter(request);
+		return this.queries.answer(name, new Query<>("health", true, () -> this.views.entriesIgnoringCase(name),
+				this.views::toHealthJson, (entry) -> hasTags.test(entry) && (!passingOnly || entry.allChecksPass())),
+				request);
 	}
 
 	@GetMapping("/health/checks/{name}")
 	Object checks(@PathVariable String name, HttpServletRequest request) {
-		return this.queries.answer(name, checks(() -> this.views.entriesInAnyCase(name), null), request);
+		return this.queries.answer(name, checks(() -> this.views.entriesIgnoringCase(name), null), request);
 	}
 
 	/**
@@ -104,12 +105,13 @@ class CatalogController extends ConsulErrors {
 	 */
 	@GetMapping("/health/state/{state}")
 	Object state(@PathVariable String state, HttpServletRequest request) {
-		HealthCheck.State only = ConsulRegistration.state(state);
-		if (only == null && !state.equals("any")) {
+		HealthCheck.State requiredState = ConsulRegistration.parseState(state);
+		if (requiredState == null && !state.equals("any")) {
 			throw new InvalidRequestException("state",
 					"The state must be any, passing, warning or critical, but is '" + state + "'.");
 		}
-		return this.queries.answer(ConsulIndex.ALL, checks(() -> this.overview.withCheck(only), only), request);
+		return this.queries.answer(ConsulIndex.ALL,
+				checks(() -> this.overview.findByCheckState(requiredState), requiredState), request);
 	}
 
 	/**
@@ -117,14 +119,14 @@ class CatalogController extends ConsulErrors {
 	 * {@code null}. The checks are filtered before serialization, because only a few of
 	 * them are critical.
 	 */
-	private Question<CheckOf> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State only) {
-		Supplier<List<CheckOf>> found = () -> entries.get()
+	private Query<InstanceCheck> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State requiredState) {
+		Supplier<List<InstanceCheck>> found = () -> entries.get()
 			.stream()
-			.flatMap((entry) -> entry.checks().stream().map((check) -> new CheckOf(entry, check)))
-			.filter((each) -> only == null || each.check().state() == only)
+			.flatMap((entry) -> entry.checks().stream().map((check) -> new InstanceCheck(entry, check)))
+			.filter((each) -> requiredState == null || each.check().state() == requiredState)
 			.toList();
-		return new Question<>("checks " + only, true, found, (each) -> this.views.check(each.entry(), each.check()),
-				(all) -> true);
+		return new Query<>("checks " + requiredState, true, found,
+				(each) -> this.views.toCheckJson(each.entry(), each.check()), (all) -> true);
 	}
 
 	/**
@@ -132,7 +134,7 @@ class CatalogController extends ConsulErrors {
 	 * tags are read directly from the request, because Spring would split a tag at its
 	 * commas.
 	 */
-	private static Predicate<Entry> hasTags(HttpServletRequest request) {
+	private static Predicate<Entry> createTagFilter(HttpServletRequest request) {
 		String[] tags = request.getParameterValues("tag");
 		if (tags == null) {
 			return (entry) -> true;
@@ -167,11 +169,11 @@ class CatalogController extends ConsulErrors {
 					"/operator/**", "/peering/**", "/peerings", "/snapshot", "/status/peers" },
 			method = { RequestMethod.GET, RequestMethod.PUT, RequestMethod.POST, RequestMethod.DELETE })
 	ResponseEntity<String> others(HttpServletRequest request) {
-		return answer(HttpStatus.NOT_IMPLEMENTED, "Roster does not offer " + request.getRequestURI()
+		return textResponse(HttpStatus.NOT_IMPLEMENTED, "Roster does not offer " + request.getRequestURI()
 				+ ": it has services and their health, and no key-value store, sessions, ACLs, events or service mesh.");
 	}
 
-	private record CheckOf(Entry entry, HealthCheck check) {
+	private record InstanceCheck(Entry entry, HealthCheck check) {
 	}
 
 }

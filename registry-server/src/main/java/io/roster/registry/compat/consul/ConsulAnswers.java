@@ -42,54 +42,54 @@ class ConsulAnswers {
 	 * How long a result is cached. This limits the age of data that does not affect the
 	 * index, such as the output of a check.
 	 */
-	private static final long KEPT_MILLIS = 1_000;
+	private static final long CACHE_MILLIS = 1_000;
 
 	private final JsonMapper json;
 
-	private final Map<Object, Written> written = new ConcurrentHashMap<>();
+	private final Map<Object, CachedResult> cache = new ConcurrentHashMap<>();
 
 	/**
 	 * Limits concurrent serialization to the number of processors. Building more JSON
 	 * trees at once would use more memory without saving time.
 	 */
-	private final Semaphore writers = new Semaphore(Runtime.getRuntime().availableProcessors());
+	private final Semaphore serializationPermits = new Semaphore(Runtime.getRuntime().availableProcessors());
 
 	/**
 	 * Returns the response body for a query, using the cached entries if they are recent
 	 * enough.
 	 * @param service the queried service
-	 * @param question the query
+	 * @param query the query
 	 * @param changed the index of the service's last change
 	 * @param index the index that is sent with the response. The body is at least as
 	 * recent
 	 * @return the body as JSON
 	 */
-	<T> Resource get(String service, Question<T> question, long changed, long index) {
-		Written all = this.written.compute(List.of(service, question.name()), (key, cached) -> {
+	<T> Resource get(String service, Query<T> query, long changed, long index) {
+		CachedResult all = this.cache.compute(List.of(service, query.name()), (key, cached) -> {
 			if (cached != null && cached.changed() >= changed && cached.index() >= index) {
 				return cached;
 			}
-			return write(key, cached, changed, index, question);
+			return serialize(key, cached, changed, index, query);
 		});
-		List<byte[]> wanted = all.entries().stream().filter(question::wants).map(Entry::json).toList();
-		List<byte[]> parts = question.list() ? inBrackets(wanted) : wanted;
-		return new Answer(parts);
+		List<byte[]> wanted = all.entries().stream().filter(query::matches).map(Entry::json).toList();
+		List<byte[]> parts = query.list() ? toJsonArray(wanted) : wanted;
+		return new CompositeBody(parts);
 	}
 
 	/**
 	 * Adds the brackets and commas that turn the entries into a JSON array.
 	 */
-	private static List<byte[]> inBrackets(List<byte[]> entries) {
+	private static List<byte[]> toJsonArray(List<byte[]> entries) {
 		if (entries.isEmpty()) {
-			return List.of(Answer.NOTHING);
+			return List.of(CompositeBody.EMPTY_ARRAY);
 		}
 		List<byte[]> list = new ArrayList<>();
 		for (byte[] entry : entries) {
-			byte[] prefix = list.isEmpty() ? Answer.BEGIN : Answer.COMMA;
+			byte[] prefix = list.isEmpty() ? CompositeBody.BEGIN : CompositeBody.COMMA;
 			list.add(prefix);
 			list.add(entry);
 		}
-		list.add(Answer.END);
+		list.add(CompositeBody.END);
 		return list;
 	}
 
@@ -97,27 +97,28 @@ class ConsulAnswers {
 	 * Serializes all items of a query, and schedules the eviction of the result from the
 	 * cache. Blocks until a permit is available.
 	 */
-	private <T> Written write(Object key, @Nullable Written before, long changed, long index, Question<T> question) {
-		this.writers.acquireUninterruptibly();
+	private <T> CachedResult serialize(Object key, @Nullable CachedResult before, long changed, long index,
+			Query<T> query) {
+		this.serializationPermits.acquireUninterruptibly();
 		try {
 			// Reuse the byte arrays of unchanged entries, which are the majority. Slow
 			// clients may still hold them in memory.
-			Map<ByteBuffer, byte[]> last = new HashMap<>();
+			Map<ByteBuffer, byte[]> previousBytes = new HashMap<>();
 			if (before != null) {
-				before.entries().forEach((entry) -> last.put(ByteBuffer.wrap(entry.json()), entry.json()));
+				before.entries().forEach((entry) -> previousBytes.put(ByteBuffer.wrap(entry.json()), entry.json()));
 			}
 			List<Entry> entries = new ArrayList<>();
-			for (T each : question.all().get()) {
-				byte[] bytes = this.json.writeValueAsBytes(question.show().apply(each));
-				entries.add(new Entry(each, last.getOrDefault(ByteBuffer.wrap(bytes), bytes)));
+			for (T each : query.items().get()) {
+				byte[] bytes = this.json.writeValueAsBytes(query.toJson().apply(each));
+				entries.add(new Entry(each, previousBytes.getOrDefault(ByteBuffer.wrap(bytes), bytes)));
 			}
-			Written now = new Written(changed, index, entries);
-			CompletableFuture.delayedExecutor(KEPT_MILLIS, TimeUnit.MILLISECONDS)
-				.execute(() -> this.written.remove(key, now));
-			return now;
+			CachedResult result = new CachedResult(changed, index, entries);
+			CompletableFuture.delayedExecutor(CACHE_MILLIS, TimeUnit.MILLISECONDS)
+				.execute(() -> this.cache.remove(key, result));
+			return result;
 		}
 		finally {
-			this.writers.release();
+			this.serializationPermits.release();
 		}
 	}
 
@@ -128,36 +129,36 @@ class ConsulAnswers {
 	 * @param name the part of the cache key that is equal for all queries with the same
 	 * entries before filtering
 	 * @param list whether the response is an array of entries rather than a single entry
-	 * @param all supplies the unfiltered items
-	 * @param show converts an item to JSON
-	 * @param wanted selects the items that the client has requested
+	 * @param items supplies the unfiltered items
+	 * @param toJson converts an item to JSON
+	 * @param filter selects the items that the client has requested
 	 */
-	record Question<T>(String name, boolean list, Supplier<? extends Collection<T>> all,
-			Function<? super T, ? extends JsonNode> show, Predicate<? super T> wanted) {
+	record Query<T>(String name, boolean list, Supplier<? extends Collection<T>> items,
+			Function<? super T, ? extends JsonNode> toJson, Predicate<? super T> filter) {
 
 		/**
 		 * Returns whether the entry's item passes the filter. The cast is safe because
 		 * queries with the same name have the same item type.
 		 */
 		@SuppressWarnings("unchecked")
-		boolean wants(Entry entry) {
-			return this.wanted.test((T) entry.of());
+		boolean matches(Entry entry) {
+			return this.filter.test((T) entry.item());
 		}
 
 	}
 
-	private record Written(long changed, long index, List<Entry> entries) {
+	private record CachedResult(long changed, long index, List<Entry> entries) {
 	}
 
 	@SuppressWarnings("ArrayRecordComponent") // shared by all responses
-	private record Entry(Object of, byte[] json) {
+	private record Entry(Object item, byte[] json) {
 	}
 
 	/**
 	 * A response body made of byte arrays that are shared with other responses.
 	 */
 	@RequiredArgsConstructor
-	private static final class Answer extends AbstractResource {
+	private static final class CompositeBody extends AbstractResource {
 
 		private static final byte[] BEGIN = { '[' };
 
@@ -165,7 +166,7 @@ class ConsulAnswers {
 
 		private static final byte[] END = { ']' };
 
-		private static final byte[] NOTHING = { '[', ']' };
+		private static final byte[] EMPTY_ARRAY = { '[', ']' };
 
 		private final List<byte[]> parts;
 

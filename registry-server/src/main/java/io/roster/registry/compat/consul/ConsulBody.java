@@ -28,7 +28,7 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		byte[] bytes = (body != null) ? body : new byte[0];
 		try {
 			JsonNode root = JsonMapper.shared().readTree(bytes);
-			Problem.requireCharacters("body", root.toString());
+			Problem.requireValidUnicode("body", root.toString());
 			if (root.isObject()) {
 				return of(root);
 			}
@@ -43,18 +43,18 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		Map<String, JsonNode> fields = new HashMap<>();
 		for (Map.Entry<String, JsonNode> entry : object.properties()) {
 			if (!entry.getValue().isNull()) {
-				fields.put(name(entry.getKey()), entry.getValue());
+				fields.put(normalizeName(entry.getKey()), entry.getValue());
 			}
 		}
 		return new ConsulBody(fields);
 	}
 
-	private static String name(String field) {
+	private static String normalizeName(String field) {
 		return field.replace("_", "").toLowerCase(Locale.ROOT);
 	}
 
 	private JsonNode get(String field) {
-		return this.fields.getOrDefault(name(field), MissingNode.getInstance());
+		return this.fields.getOrDefault(normalizeName(field), MissingNode.getInstance());
 	}
 
 	/**
@@ -65,24 +65,24 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return get(field).asString("").strip();
 	}
 
-	String text(String field, String byDefault) {
+	String text(String field, String defaultValue) {
 		String text = text(field);
-		return text.isEmpty() ? byDefault : text;
+		return text.isEmpty() ? defaultValue : text;
 	}
 
-	int number(String field, int byDefault) {
+	int number(String field, int defaultValue) {
 		String text = text(field);
 		try {
-			return text.isEmpty() ? byDefault : Integer.parseInt(text);
+			return text.isEmpty() ? defaultValue : Integer.parseInt(text);
 		}
 		catch (NumberFormatException ex) {
 			throw new InvalidRequestException(field, field + " must be a number, but is '" + text + "'.");
 		}
 	}
 
-	Duration duration(String field, Duration byDefault) {
+	Duration duration(String field, Duration defaultValue) {
 		String text = text(field);
-		return text.isEmpty() ? byDefault : GoDuration.parse(field, text);
+		return text.isEmpty() ? defaultValue : GoDuration.parse(field, text);
 	}
 
 	/**
@@ -90,16 +90,16 @@ record ConsulBody(Map<String, JsonNode> fields) {
 	 * {@code false}. An object or array must contain such a value.
 	 */
 	boolean has(String field) {
-		return !get(field).isMissingNode() && meansSomething(get(field));
+		return !get(field).isMissingNode() && hasNonZeroValue(get(field));
 	}
 
 	/**
 	 * Returns whether the node is, or contains at any depth, a value other than
 	 * {@code null}, a blank string, 0 or {@code false}.
 	 */
-	private static boolean meansSomething(JsonNode value) {
+	private static boolean hasNonZeroValue(JsonNode value) {
 		if (value.isContainer()) {
-			return value.valueStream().anyMatch(ConsulBody::meansSomething);
+			return value.valueStream().anyMatch(ConsulBody::hasNonZeroValue);
 		}
 		if (value.isNull()) {
 			return false;

@@ -26,25 +26,25 @@ import org.springframework.web.util.UriUtils;
  */
 final class ConsulCheck {
 
-	private static final List<String> OTHERS = List.of("Args", "Script", "DockerContainerID", "GRPC", "H2PING", "UDP",
-			"OSService", "AliasNode", "AliasService");
+	private static final List<String> UNSUPPORTED_TYPES = List.of("Args", "Script", "DockerContainerID", "GRPC",
+			"H2PING", "UDP", "OSService", "AliasNode", "AliasService");
 
 	private static final Set<String> METHODS = Set.of("GET", "HEAD");
 
 	/**
 	 * The minimum of {@code DeregisterCriticalServiceAfter}, as in Consul.
 	 */
-	private static final Duration SHORTEST_REMOVAL = Duration.ofMinutes(1);
+	private static final Duration MIN_REMOVAL_DELAY = Duration.ofMinutes(1);
 
 	/**
 	 * The default of {@code DeregisterCriticalServiceAfter}. A Consul agent would keep a
 	 * critical service forever.
 	 */
-	private static final Duration REMOVAL = Duration.ofDays(3);
+	private static final Duration DEFAULT_REMOVAL_DELAY = Duration.ofDays(3);
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
+	private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
 	private static final int HTTP_PORT = 80;
 
@@ -65,35 +65,35 @@ final class ConsulCheck {
 	 * type
 	 */
 	static HealthCheck read(ConsulBody check, String id, String name, String address) {
-		for (String other : OTHERS) {
-			if (check.has(other)) {
-				throw new InvalidRequestException(other,
-						"Roster supports TTL, HTTP and TCP checks, but not " + other + ".");
+		for (String type : UNSUPPORTED_TYPES) {
+			if (check.has(type)) {
+				throw new InvalidRequestException(type,
+						"Roster supports TTL, HTTP and TCP checks, but not " + type + ".");
 			}
 		}
 		Duration ttl = check.duration("TTL", Duration.ZERO);
 		Probe probe = null;
 		if (check.has("HTTP")) {
-			probe = http(check, address);
+			probe = createHttpProbe(check, address);
 		}
 		else if (check.has("TCP")) {
-			probe = tcp(check, address);
+			probe = createTcpProbe(check, address);
 		}
 		boolean hasNoType = ttl.isZero() && probe == null;
 		boolean hasTtlAndProbe = !ttl.isZero() && probe != null;
 		if (hasNoType || hasTtlAndProbe) {
 			throw new InvalidRequestException("Check", "A check must have one of TTL, HTTP and TCP.");
 		}
-		State state = ConsulRegistration.state(check.text("Status", "critical"));
+		State state = ConsulRegistration.parseState(check.text("Status", "critical"));
 		if (state == null) {
 			state = State.CRITICAL;
 		}
 		long ttlMillis = 0;
 		if (probe == null) {
-			ttlMillis = Math.max(ttl.toMillis(), Probe.SHORTEST.toMillis());
+			ttlMillis = Math.max(ttl.toMillis(), Probe.MIN_INTERVAL.toMillis());
 		}
-		Duration removal = check.duration("DeregisterCriticalServiceAfter", REMOVAL);
-		long removalMillis = Math.max(removal.toMillis(), SHORTEST_REMOVAL.toMillis());
+		Duration removal = check.duration("DeregisterCriticalServiceAfter", DEFAULT_REMOVAL_DELAY);
+		long removalMillis = Math.max(removal.toMillis(), MIN_REMOVAL_DELAY.toMillis());
 		String checkId = check.text("CheckID", check.text("ID", id));
 		return new HealthCheck(checkId, check.text("Name", name), state, "", 0, ttlMillis, removalMillis, probe);
 	}
@@ -103,13 +103,13 @@ final class ConsulCheck {
 	 * address. The host of the URL, which is often {@code localhost}, is only used for
 	 * the {@code Host} header.
 	 */
-	private static Probe http(ConsulBody check, String address) {
+	private static Probe createHttpProbe(ConsulBody check, String address) {
 		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);
 		if (!METHODS.contains(method)) {
 			throw new InvalidRequestException("Method",
 					"Roster checks with GET and HEAD, and not with " + method + ".");
 		}
-		URI uri = uri(check.text("HTTP"));
+		URI uri = parseUri(check.text("HTTP"));
 		String scheme = "";
 		if (uri != null && uri.getScheme() != null) {
 			scheme = uri.getScheme().toLowerCase(Locale.ROOT);
@@ -126,7 +126,7 @@ final class ConsulCheck {
 		int at = authority.lastIndexOf('@');
 		String host = authority.substring(at + 1);
 		int defaultPort = secure ? HTTPS_PORT : HTTP_PORT;
-		int port = port(host, defaultPort);
+		int port = parsePort(host, defaultPort);
 		Map<String, String> fromUrl = new HashMap<>();
 		if (!host.equals(address + ":" + port)) {
 			fromUrl.put("Host", host);
@@ -138,7 +138,7 @@ final class ConsulCheck {
 		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		headers.putAll(Probe.requireHeaders(fromUrl));
 		headers.putAll(Probe.requireHeaders(check.map("Header")));
-		return probe(check, address, port, secure, path + query, method, Map.copyOf(headers));
+		return createProbe(check, address, port, secure, path + query, method, Map.copyOf(headers));
 	}
 
 	/**
@@ -155,7 +155,7 @@ final class ConsulCheck {
 	 * Parses a URI and escapes its non-ASCII characters. Returns {@code null} if the URI
 	 * is invalid.
 	 */
-	private static @Nullable URI uri(String text) {
+	private static @Nullable URI parseUri(String text) {
 		try {
 			return URI.create(URI.create(text).toASCIIString());
 		}
@@ -164,8 +164,9 @@ final class ConsulCheck {
 		}
 	}
 
-	private static Probe tcp(ConsulBody check, String address) {
-		return probe(check, address, port(check.text("TCP"), 0), check.has("TCPUseTLS"), null, "GET", Map.of());
+	private static Probe createTcpProbe(ConsulBody check, String address) {
+		return createProbe(check, address, parsePort(check.text("TCP"), 0), check.has("TCPUseTLS"), null, "GET",
+				Map.of());
 	}
 
 	/**
@@ -173,12 +174,12 @@ final class ConsulCheck {
 	 * colons within a bracketed IPv6 address are ignored.
 	 * @throws InvalidRequestException if the result is not a valid port
 	 */
-	private static int port(String authority, int byDefault) {
+	private static int parsePort(String authority, int defaultPort) {
 		String text = authority.substring(authority.lastIndexOf(':') + 1);
 		boolean portMissing = authority.indexOf(':') < 0 || text.indexOf(']') >= 0 || text.isEmpty();
 		int port = 0;
 		if (portMissing) {
-			port = byDefault;
+			port = defaultPort;
 		}
 		else if (text.matches("\\d{1,5}")) {
 			port = Integer.parseInt(text);
@@ -194,16 +195,16 @@ final class ConsulCheck {
 	 * clamped to its supported range. The interval is required. A {@code null} path means
 	 * a TCP probe.
 	 */
-	private static Probe probe(ConsulBody check, String address, int port, boolean secure, @Nullable String path,
+	private static Probe createProbe(ConsulBody check, String address, int port, boolean secure, @Nullable String path,
 			String method, Map<String, String> headers) {
 		Duration interval = check.duration("Interval", Duration.ZERO);
 		if (interval.isZero()) {
 			throw new InvalidRequestException("Interval", "A check by HTTP or TCP needs an Interval.");
 		}
-		Duration timeout = check.duration("Timeout", TIMEOUT);
+		Duration timeout = check.duration("Timeout", DEFAULT_TIMEOUT);
 		return new Probe(address, port, secure, path, method, headers,
-				Math.max(interval.toMillis(), Probe.SHORTEST.toMillis()),
-				Math.min(Math.max(timeout.toMillis(), 1), LONGEST_TIMEOUT.toMillis()),
+				Math.max(interval.toMillis(), Probe.MIN_INTERVAL.toMillis()),
+				Math.min(Math.max(timeout.toMillis(), 1), MAX_TIMEOUT.toMillis()),
 				Math.max(1, check.number("SuccessBeforePassing", 0)),
 				Math.max(1, check.number("FailuresBeforeCritical", 0)));
 	}

@@ -36,7 +36,7 @@ class ConsulClients implements ClientStates.Listener {
 	 * The placeholder for an agent's address under which the checks of all agents are
 	 * indexed.
 	 */
-	private static final String ANYWHERE = "*";
+	private static final String ANY_AGENT = "*";
 
 	/**
 	 * The placeholder for an agent's address under which the registrations imported from
@@ -48,12 +48,12 @@ class ConsulClients implements ClientStates.Listener {
 	 * The maximum number of removed registrations to retain. They are needed because
 	 * their instances may remain listed for a while.
 	 */
-	private static final int MOST_DEPARTED = 10_000;
+	private static final int MAX_REMOVED_STATES = 10_000;
 
 	private final Map<String, ClientState> states = new ConcurrentHashMap<>();
 
 	/**
-	 * The registration ids, indexed by the keys from {@link #keys}.
+	 * The registration ids, indexed by the keys from {@link #indexKeys}.
 	 */
 	private final SetMap<List<String>, String> ids = new SetMap<>();
 
@@ -61,7 +61,7 @@ class ConsulClients implements ClientStates.Listener {
 	 * The last states of removed registrations, oldest first. Guarded by the map's own
 	 * monitor.
 	 */
-	private final Map<String, ClientState> departed = new LinkedHashMap<>();
+	private final Map<String, ClientState> removedStates = new LinkedHashMap<>();
 
 	private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
@@ -93,40 +93,40 @@ class ConsulClients implements ClientStates.Listener {
 		if (!RegistrationKey.clientOf(registrationId).equals(ConsulRegistration.CLIENT)) {
 			return;
 		}
-		ClientState now = state.get();
-		ClientState before = replace(registrationId, now);
-		List<List<String>> keys = keys(now);
+		ClientState current = state.get();
+		ClientState before = replace(registrationId, current);
+		List<List<String>> keys = indexKeys(current);
 		keys.forEach((key) -> this.ids.add(key, registrationId));
-		for (List<String> oldKey : keys(before)) {
+		for (List<String> oldKey : indexKeys(before)) {
 			if (!keys.contains(oldKey)) {
 				this.ids.remove(oldKey, registrationId);
 			}
 		}
-		if (now != null && (before == null || !says(now).equals(says(before)))) {
-			this.listeners.forEach((listener) -> listener.accept(Field.SERVICE.of(now)));
+		if (current != null && (before == null || !visibleState(current).equals(visibleState(before)))) {
+			this.listeners.forEach((listener) -> listener.accept(Field.SERVICE.of(current)));
 		}
 	}
 
 	/**
 	 * Stores a state and returns the previous one. A {@code null} state moves the
-	 * registration to {@link #departed}. During that move, a concurrent reader finds the
-	 * state in one of the two maps.
+	 * registration to {@link #removedStates}. During that move, a concurrent reader finds
+	 * the state in one of the two maps.
 	 */
-	private @Nullable ClientState replace(String registrationId, @Nullable ClientState now) {
-		synchronized (this.departed) {
-			if (now != null) {
-				this.departed.remove(registrationId);
-				return this.states.put(registrationId, now);
+	private @Nullable ClientState replace(String registrationId, @Nullable ClientState current) {
+		synchronized (this.removedStates) {
+			if (current != null) {
+				this.removedStates.remove(registrationId);
+				return this.states.put(registrationId, current);
 			}
 			ClientState before = this.states.remove(registrationId);
 			if (before != null) {
-				this.departed.put(registrationId, before);
+				this.removedStates.put(registrationId, before);
 			}
 			else {
-				this.departed.remove(registrationId);
+				this.removedStates.remove(registrationId);
 			}
-			if (this.departed.size() > MOST_DEPARTED) {
-				this.departed.remove(this.departed.keySet().iterator().next());
+			if (this.removedStates.size() > MAX_REMOVED_STATES) {
+				this.removedStates.remove(this.removedStates.keySet().iterator().next());
 			}
 			return before;
 		}
@@ -134,10 +134,10 @@ class ConsulClients implements ClientStates.Listener {
 
 	/**
 	 * Returns the keys under which a registration is indexed: its agent, and each check
-	 * id paired with that agent and with {@link #ANYWHERE}. An imported registration is
+	 * id paired with that agent and with {@link #ANY_AGENT}. An imported registration is
 	 * only indexed under {@link #PEER}.
 	 */
-	private static List<List<String>> keys(@Nullable ClientState state) {
+	private static List<List<String>> indexKeys(@Nullable ClientState state) {
 		if (state == null) {
 			return List.of();
 		}
@@ -147,7 +147,7 @@ class ConsulClients implements ClientStates.Listener {
 		String agent = Field.AGENT.of(state);
 		List<List<String>> keys = new ArrayList<>(List.of(List.of(agent)));
 		for (HealthCheck check : state.checks()) {
-			keys.addAll(List.of(List.of(agent, check.id()), List.of(ANYWHERE, check.id())));
+			keys.addAll(List.of(List.of(agent, check.id()), List.of(ANY_AGENT, check.id())));
 		}
 		return keys;
 	}
@@ -156,7 +156,7 @@ class ConsulClients implements ClientStates.Listener {
 	 * Returns the fields, check states and status override as one value for detecting
 	 * changes. A heartbeat alone does not change this value.
 	 */
-	private static Object says(ClientState state) {
+	private static Object visibleState(ClientState state) {
 		return List.of(state.fields(), state.checks().stream().map((check) -> check.id() + check.state()).toList(),
 				Optional.ofNullable(state.override()));
 	}
@@ -177,23 +177,24 @@ class ConsulClients implements ClientStates.Listener {
 	@Nullable ClientState state(Instance instance) {
 		String id = String.valueOf(instance.registrationId());
 		ClientState state = this.states.get(id);
-		synchronized (this.departed) {
-			return (state != null) ? state : this.departed.get(id);
+		synchronized (this.removedStates) {
+			return (state != null) ? state : this.removedStates.get(id);
 		}
 	}
 
 	/**
 	 * Returns the registrations that were made from the given address.
 	 */
-	Stream<ClientState> of(String agent) {
+	Stream<ClientState> findByAgent(String agent) {
 		return this.ids.get(List.of(agent)).map(this.states::get).filter(Objects::nonNull);
 	}
 
 	/**
 	 * Returns the keys of the registrations that were imported from a real Consul agent.
 	 */
-	Set<RegistrationKey> replicated() {
-		return of(PEER).map((state) -> ConsulRegistration.replicatedKey(Field.AGENT.of(state), Field.ID.of(state)))
+	Set<RegistrationKey> replicatedKeys() {
+		return findByAgent(PEER)
+			.map((state) -> ConsulRegistration.replicatedKey(Field.AGENT.of(state), Field.ID.of(state)))
 			.collect(Collectors.toSet());
 	}
 
@@ -214,10 +215,10 @@ class ConsulClients implements ClientStates.Listener {
 	 * service registered from this address takes precedence
 	 * @throws InvalidRequestException if the check id is ambiguous
 	 */
-	Optional<String> withCheck(String scope, String check, String caller) {
+	Optional<String> findByCheck(String scope, String check, String caller) {
 		List<String> found = this.ids.get(List.of(caller, check)).limit(2).toList();
 		if (found.isEmpty() && scope.isEmpty()) {
-			found = this.ids.get(List.of(ANYWHERE, check)).limit(2).toList();
+			found = this.ids.get(List.of(ANY_AGENT, check)).limit(2).toList();
 		}
 		if (found.size() > 1) {
 			throw new InvalidRequestException("CheckID", "Several services have a check '" + check

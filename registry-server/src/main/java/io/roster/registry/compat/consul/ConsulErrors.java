@@ -28,7 +28,7 @@ abstract class ConsulErrors {
 
 	@ExceptionHandler
 	ResponseEntity<String> onInvalidRequest(InvalidRequestException ex, HttpServletRequest request) {
-		return reject(HttpStatus.BAD_REQUEST, ex.fact(), request);
+		return reject(HttpStatus.BAD_REQUEST, ex.reason(), request);
 	}
 
 	@ExceptionHandler
@@ -39,13 +39,13 @@ abstract class ConsulErrors {
 	/**
 	 * Creates an error response, and logs a warning unless the request is a {@code GET}.
 	 */
-	private static ResponseEntity<String> reject(HttpStatus status, String fact, HttpServletRequest request) {
+	private static ResponseEntity<String> reject(HttpStatus status, String message, HttpServletRequest request) {
 		if (!request.getMethod().equals("GET")) {
 			// Replace control characters so that a client cannot forge log lines.
 			log.warn("A client of Consul at {} was rejected: {}", request.getRemoteAddr(),
-					fact.replaceAll("\\p{Cntrl}", "?"));
+					message.replaceAll("\\p{Cntrl}", "?"));
 		}
-		return answer(status, fact);
+		return textResponse(status, message);
 	}
 
 	/**
@@ -58,9 +58,9 @@ abstract class ConsulErrors {
 		String detail = String.valueOf(ex.getBody().getDetail());
 		return switch (status) {
 			case TOO_MANY_REQUESTS -> reject(status, detail, request);
-			case GONE, CONFLICT -> answer(HttpStatus.NOT_FOUND, detail);
-			case SERVICE_UNAVAILABLE -> answer(HttpStatus.INTERNAL_SERVER_ERROR, detail);
-			default -> answer(status, detail);
+			case GONE, CONFLICT -> textResponse(HttpStatus.NOT_FOUND, detail);
+			case SERVICE_UNAVAILABLE -> textResponse(HttpStatus.INTERNAL_SERVER_ERROR, detail);
+			default -> textResponse(status, detail);
 		};
 	}
 
@@ -75,10 +75,10 @@ abstract class ConsulErrors {
 	 */
 	@ExceptionHandler({ KeeperException.class, TimeoutException.class })
 	ResponseEntity<String> onOutage(Exception ex) {
-		return answer(HttpStatus.INTERNAL_SERVER_ERROR, "ZooKeeper cannot be reached: " + ex.getMessage());
+		return textResponse(HttpStatus.INTERNAL_SERVER_ERROR, "ZooKeeper cannot be reached: " + ex.getMessage());
 	}
 
-	static ResponseEntity<String> answer(HttpStatusCode status, String text) {
+	static ResponseEntity<String> textResponse(HttpStatusCode status, String text) {
 		return ResponseEntity.status(status).contentType(MediaType.TEXT_PLAIN).body(text + "\n");
 	}
 

@@ -35,7 +35,7 @@ class ConsulIndex {
 	/**
 	 * Limits the size of {@link #changedServices} while no client sends queries.
 	 */
-	private static final int MOST_CHANGED_SERVICES = 10_000;
+	private static final int MAX_CHANGED_SERVICES = 10_000;
 
 	private final Directory directory;
 
@@ -45,7 +45,7 @@ class ConsulIndex {
 	 * Map from lower-case service name to the index of the service's last change.
 	 * Contains no services without instances.
 	 */
-	private final Map<String, Long> services = new HashMap<>();
+	private final Map<String, Long> indexByService = new HashMap<>();
 
 	/**
 	 * Map from lower-case name to the exact names of the matching services that have
@@ -53,7 +53,7 @@ class ConsulIndex {
 	 */
 	private final SetMap<String, String> names = new SetMap<>();
 
-	private final SetMap<String, Runnable> waiting = new SetMap<>();
+	private final SetMap<String, Runnable> listeners = new SetMap<>();
 
 	/**
 	 * The services that {@link ConsulOverview} must read again, or {@code null} for all
@@ -78,13 +78,13 @@ class ConsulIndex {
 	ConsulIndex(Directory directory, @Qualifier("rosterDiscoveryMirror") Mirror instances, ConsulClients clients) {
 		this.directory = directory;
 		this.instances = instances;
-		clients.subscribe(this::changed);
+		clients.subscribe(this::onServiceChanged);
 		directory.subscribe((event) -> {
 			if (event instanceof ServiceEvent.Snapshot) {
 				updateName(event.service());
 			}
 			else {
-				changed(event.service());
+				onServiceChanged(event.service());
 			}
 		});
 	}
@@ -93,23 +93,23 @@ class ConsulIndex {
 	 * Assigns a new index to a changed service, and notifies the listeners for that
 	 * service and for {@link #ALL}.
 	 */
-	private void changed(String name) {
+	private void onServiceChanged(String name) {
 		String service = name.toLowerCase(Locale.ROOT);
 		synchronized (this) {
-			begin();
+			ensureInitialIndex();
 			this.newest = Math.max(this.newest + 1, this.instances.snapshot().revision());
-			this.services.put(ALL, this.newest);
+			this.indexByService.put(ALL, this.newest);
 			updateName(name);
-			if (names(service).isEmpty()) {
-				this.services.remove(service);
+			if (findNamesIgnoringCase(service).isEmpty()) {
+				this.indexByService.remove(service);
 				this.newestWithoutInstances = this.newest;
 			}
 			else {
-				this.services.put(service, this.newest);
+				this.indexByService.put(service, this.newest);
 			}
 		}
-		this.waiting.get(service).forEach(Runnable::run);
-		this.waiting.get(ALL).forEach(Runnable::run);
+		this.listeners.get(service).forEach(Runnable::run);
+		this.listeners.get(ALL).forEach(Runnable::run);
 	}
 
 	/**
@@ -119,7 +119,7 @@ class ConsulIndex {
 	private synchronized void updateName(String name) {
 		if (this.changedServices != null) {
 			this.changedServices.add(name);
-			if (this.changedServices.size() > MOST_CHANGED_SERVICES) {
+			if (this.changedServices.size() > MAX_CHANGED_SERVICES) {
 				this.changedServices = null;
 			}
 		}
@@ -145,8 +145,8 @@ class ConsulIndex {
 	/**
 	 * Returns the sorted names of the services that match the given name, ignoring case.
 	 */
-	synchronized List<String> names(String name) {
-		begin();
+	synchronized List<String> findNamesIgnoringCase(String name) {
+		ensureInitialIndex();
 		return this.names.get(name.toLowerCase(Locale.ROOT)).sorted().toList();
 	}
 
@@ -155,7 +155,7 @@ class ConsulIndex {
 	 * has loaded initializes this index and the name lookup. All earlier changes are
 	 * treated as if they had happened at the initial index.
 	 */
-	private synchronized long begin() {
+	private synchronized long ensureInitialIndex() {
 		if (this.initialIndex == 0 && this.directory.loaded()) {
 			this.initialIndex = Math.max(1, this.instances.snapshot().revision());
 			this.newest = Math.max(this.newest, this.initialIndex);
@@ -168,15 +168,15 @@ class ConsulIndex {
 	/**
 	 * Returns the index of a service's last change. The name must be in lower case.
 	 */
-	synchronized long of(String service) {
-		return Math.max(begin(), this.services.getOrDefault(service, this.newestWithoutInstances));
+	synchronized long lastChangeOf(String service) {
+		return Math.max(ensureInitialIndex(), this.indexByService.getOrDefault(service, this.newestWithoutInstances));
 	}
 
 	/**
 	 * Returns the highest index that this replica knows.
 	 */
 	synchronized long newest() {
-		begin();
+		ensureInitialIndex();
 		return Math.max(this.newest, this.instances.snapshot().revision());
 	}
 
@@ -187,8 +187,8 @@ class ConsulIndex {
 	 * @return a subscription that removes the listener when closed
 	 */
 	Subscription subscribe(String service, Runnable listener) {
-		this.waiting.add(service, listener);
-		return () -> this.waiting.remove(service, listener);
+		this.listeners.add(service, listener);
+		return () -> this.listeners.remove(service, listener);
 	}
 
 }

@@ -44,7 +44,7 @@ class ConsulOverview {
 	/**
 	 * The instances that have at least one check, grouped by service.
 	 */
-	private final Map<String, List<Instance>> checked = new TreeMap<>();
+	private final Map<String, List<Instance>> instancesWithChecks = new TreeMap<>();
 
 	/** Returns the names of all nodes, sorted. */
 	synchronized List<String> nodes() {
@@ -57,10 +57,10 @@ class ConsulOverview {
 	 * because a new output of a check does not count as a change.
 	 * @param state the state, or {@code null} for any state
 	 */
-	synchronized List<Entry> withCheck(HealthCheck.@Nullable State state) {
+	synchronized List<Entry> findByCheckState(HealthCheck.@Nullable State state) {
 		update();
-		Map<String, List<Instance>> found = (state != null) ? inState(state) : this.checked;
-		return found.values().stream().flatMap(List::stream).map(this.views::entry).filter(Objects::nonNull).toList();
+		Map<String, List<Instance>> found = (state != null) ? inState(state) : this.instancesWithChecks;
+		return found.values().stream().flatMap(List::stream).map(this.views::toEntry).filter(Objects::nonNull).toList();
 	}
 
 	/**
@@ -78,11 +78,11 @@ class ConsulOverview {
 		Set<String> changed = this.index.takeChangedServices();
 		if (changed == null) {
 			changed = new HashSet<>(this.nodesByService.keySet());
-			this.views.services().forEach(changed::add);
+			this.views.serviceNames().forEach(changed::add);
 		}
 		for (String service : changed) {
 			if (Lanes.laneOf(service) == null) {
-				read(service);
+				reindex(service);
 			}
 		}
 	}
@@ -90,7 +90,7 @@ class ConsulOverview {
 	/**
 	 * Replaces the indexed nodes and checks of a service with its current ones.
 	 */
-	private void read(String service) {
+	private void reindex(String service) {
 		List<Entry> entries = this.views.entries(Stream.of(service));
 		for (String node : this.nodesByService.getOrDefault(service, List.of())) {
 			this.instancesPerNode.computeIfPresent(node, (key, count) -> count - 1);
@@ -99,13 +99,14 @@ class ConsulOverview {
 		List<String> nodes = entries.stream().map(Entry::node).toList();
 		nodes.forEach((node) -> this.instancesPerNode.merge(node, 1, Integer::sum));
 		putOrRemove(this.nodesByService, service, nodes);
-		putOrRemove(this.checked, service, instancesWith(entries, (check) -> true));
+		putOrRemove(this.instancesWithChecks, service, instancesWithMatchingCheck(entries, (check) -> true));
 		for (HealthCheck.State state : HealthCheck.State.values()) {
-			putOrRemove(inState(state), service, instancesWith(entries, (check) -> check.state() == state));
+			putOrRemove(inState(state), service,
+					instancesWithMatchingCheck(entries, (check) -> check.state() == state));
 		}
 	}
 
-	private static List<Instance> instancesWith(List<Entry> entries, Predicate<HealthCheck> wanted) {
+	private static List<Instance> instancesWithMatchingCheck(List<Entry> entries, Predicate<HealthCheck> wanted) {
 		return entries.stream()
 			.filter((entry) -> entry.checks().stream().anyMatch(wanted))
 			.map(Entry::instance)

@@ -22,13 +22,13 @@ import org.springframework.http.HttpStatus;
  */
 final class ConsulPeer {
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private final URI address;
 
 	private final @Nullable String token;
 
-	private final HttpClient http = BoundedCall.client(BOUND);
+	private final HttpClient http = BoundedCall.createClient(TIMEOUT);
 
 	/**
 	 * Creates a client for an agent.
@@ -45,11 +45,11 @@ final class ConsulPeer {
 	 * @throws IOException if the agent does not respond with 200
 	 */
 	JsonNode get(String path) throws IOException {
-		HttpResponse<byte[]> answer = call(path, "GET", "");
-		if (answer.statusCode() != HttpStatus.OK.value()) {
-			throw failure(answer, path);
+		HttpResponse<byte[]> response = call(path, "GET", "");
+		if (response.statusCode() != HttpStatus.OK.value()) {
+			throw unexpectedStatusException(response, path);
 		}
-		return JsonMapper.shared().readTree(answer.body());
+		return JsonMapper.shared().readTree(response.body());
 	}
 
 	/**
@@ -59,30 +59,30 @@ final class ConsulPeer {
 	 * @throws IOException if the agent does not respond, or reports a server error
 	 */
 	String put(String path, String body) throws IOException {
-		HttpResponse<byte[]> answer = call(path, "PUT", body);
-		if (answer.statusCode() >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
-			throw failure(answer, path);
+		HttpResponse<byte[]> response = call(path, "PUT", body);
+		if (response.statusCode() >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
+			throw unexpectedStatusException(response, path);
 		}
-		if (answer.statusCode() == HttpStatus.OK.value()) {
+		if (response.statusCode() == HttpStatus.OK.value()) {
 			return "";
 		}
-		String message = new String(answer.body(), StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}", "?");
-		return answer.statusCode() + " " + message;
+		String message = new String(response.body(), StandardCharsets.UTF_8).strip().replaceAll("\\p{Cntrl}", "?");
+		return response.statusCode() + " " + message;
 	}
 
-	private static IOException failure(HttpResponse<byte[]> answer, String path) {
-		return new IOException("the agent responded with " + answer.statusCode() + " to " + path);
+	private static IOException unexpectedStatusException(HttpResponse<byte[]> response, String path) {
+		return new IOException("the agent responded with " + response.statusCode() + " to " + path);
 	}
 
 	private HttpResponse<byte[]> call(String path, String method, String body) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.address + path))
-			.timeout(BOUND)
+			.timeout(TIMEOUT)
 			.method(method, BodyPublishers.ofString(body));
 		if (this.token != null) {
 			request.header("X-Consul-Token", this.token);
 		}
 		try {
-			return BoundedCall.send(this.http, request.build(), BOUND);
+			return BoundedCall.send(this.http, request.build(), TIMEOUT);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -49,7 +49,7 @@ class ConsulPeerSync implements AutoCloseable {
 	/**
 	 * The metadata key that marks exported instances.
 	 */
-	private static final String MARK = "registered-by";
+	private static final String MARKER_KEY = "registered-by";
 
 	private static final String ROSTER = "roster";
 
@@ -62,13 +62,13 @@ class ConsulPeerSync implements AutoCloseable {
 	private static final String LANE_TAG = "traefik.enable=false";
 
 	/** Each Consul server registers itself as an instance of this service. */
-	private static final String ITSELF = "consul";
+	private static final String CONSUL_SERVICE = "consul";
 
-	private static final String HEALTH = "/v1/health/service/";
+	private static final String HEALTH_PATH = "/v1/health/service/";
 
-	private static final Duration PAUSE = Duration.ofSeconds(1);
+	private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
-	private static final Duration RENEWAL = Duration.ofSeconds(10);
+	private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
 
 	/**
 	 * The time after which imported instances expire if no replica renews them.
@@ -79,20 +79,20 @@ class ConsulPeerSync implements AutoCloseable {
 	 * The pattern of valid metadata keys. Consul rejects an instance that has any other
 	 * key.
 	 */
-	private static final Pattern KEY = Pattern.compile("(?!consul-)[a-zA-Z0-9_-]{1,128}");
+	private static final Pattern VALID_METADATA_KEY = Pattern.compile("(?!consul-)[a-zA-Z0-9_-]{1,128}");
 
-	private static final int LONGEST_VALUE = 512;
+	private static final int MAX_VALUE_BYTES = 512;
 
-	private static final int MOST_KEYS = 64;
+	private static final int MAX_METADATA_KEYS = 64;
 
-	private static final int HIGHEST_WEIGHT = 65_535;
+	private static final int MAX_WEIGHT = 65_535;
 
 	/**
 	 * The number of rounds after which this replica assumes that another one has taken
 	 * over. One round is not enough, because the connection to ZooKeeper may have been
 	 * lost at that very moment.
 	 */
-	private static final int HANDED_OVER = 2;
+	private static final int HANDOVER_ROUNDS = 2;
 
 	private final Directory directory;
 
@@ -107,7 +107,7 @@ class ConsulPeerSync implements AutoCloseable {
 	/**
 	 * The exported registrations that the agent holds, by service id.
 	 */
-	private final Map<String, JsonNode> told = new HashMap<>();
+	private final Map<String, JsonNode> exported = new HashMap<>();
 
 	/**
 	 * The registrations that the agent has rejected, by service id.
@@ -118,7 +118,7 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private final TaskThread thread = new TaskThread("roster-consul-peer");
 
-	private long renewed;
+	private long lastRenewalNanos;
 
 	private boolean failing;
 
@@ -126,13 +126,13 @@ class ConsulPeerSync implements AutoCloseable {
 	 * Whether the last exchange did not complete, so that the agent may lack instances or
 	 * may have restarted.
 	 */
-	private boolean behind;
+	private boolean resyncNeeded;
 
 	/**
 	 * The number of rounds in which another replica has been responsible since this
 	 * replica last was.
 	 */
-	private int roundsOfOthers = HANDED_OVER;
+	private int roundsNotResponsible = HANDOVER_ROUNDS;
 
 	ConsulPeerSync(Directory directory, ConsulViews views, ConsulClients clients, Registrations registrations,
 			CheckingReplicas replicas, ConsulProperties properties) {
@@ -152,7 +152,7 @@ class ConsulPeerSync implements AutoCloseable {
 	void start() {
 		if (this.properties.peer() != null) {
 			ConsulPeer agent = new ConsulPeer(this.properties.peer());
-			this.thread.repeat(() -> sync(agent), PAUSE);
+			this.thread.repeat(() -> sync(agent), SYNC_INTERVAL);
 		}
 	}
 
@@ -163,39 +163,39 @@ class ConsulPeerSync implements AutoCloseable {
 	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
-		boolean holds = this.replicas.hold("consul-peer");
-		if (holds) {
-			this.roundsOfOthers = 0;
+		boolean responsible = this.replicas.isResponsibleFor("consul-peer");
+		if (responsible) {
+			this.roundsNotResponsible = 0;
 		}
-		else if (!stale && this.roundsOfOthers < HANDED_OVER) {
-			this.roundsOfOthers++;
+		else if (!stale && this.roundsNotResponsible < HANDOVER_ROUNDS) {
+			this.roundsNotResponsible++;
 		}
-		if (!this.directory.loaded() || !this.clients.isLoaded() || this.roundsOfOthers == HANDED_OVER) {
-			this.told.clear();
+		if (!this.directory.loaded() || !this.clients.isLoaded() || this.roundsNotResponsible == HANDOVER_ROUNDS) {
+			this.exported.clear();
 			this.rejected.clear();
-			this.imported.forget(this.clients.replicated());
+			this.imported.forget(this.clients.replicatedKeys());
 			return;
 		}
-		boolean due = System.nanoTime() - this.renewed >= RENEWAL.toNanos();
+		boolean due = System.nanoTime() - this.lastRenewalNanos >= RENEWAL_INTERVAL.toNanos();
 		if (due) {
-			this.renewed = System.nanoTime();
-			if (holds) {
-				this.imported.renew(this.clients.replicated());
+			this.lastRenewalNanos = System.nanoTime();
+			if (responsible) {
+				this.imported.renew(this.clients.replicatedKeys());
 			}
 		}
 		// After a restart of the agent, all checks fail until they are renewed.
-		boolean renews = due || this.behind;
+		boolean renew = due || this.resyncNeeded;
 		try {
-			this.behind = true;
-			if (renews) {
-				compare(agent, holds && !stale);
+			this.resyncNeeded = true;
+			if (renew) {
+				reconcileExports(agent, responsible && !stale);
 			}
-			tell(agent, renews);
-			Map<RegistrationKey, ClientRegistration> there = holds ? read(agent) : Map.of();
-			this.behind = false;
-			if (holds) {
+			exportInstances(agent, renew);
+			Map<RegistrationKey, ClientRegistration> remote = responsible ? fetchInstances(agent) : Map.of();
+			this.resyncNeeded = false;
+			if (responsible) {
 				requireReadable(agent);
-				this.imported.take(there, this.clients.replicated());
+				this.imported.reconcileAndEndRound(remote, this.clients.replicatedKeys());
 			}
 			if (this.failing) {
 				this.failing = false;
@@ -211,48 +211,48 @@ class ConsulPeerSync implements AutoCloseable {
 	}
 
 	/**
-	 * Reconciles {@link #told} with the agent's services. Drops the entries that the
+	 * Reconciles {@link #exported} with the agent's services. Drops the entries that the
 	 * agent has lost, so that they are exported again.
 	 * @param agent the agent to query
-	 * @param decides whether to also adopt the services that other replicas have
+	 * @param adoptOthers whether to also adopt the services that other replicas have
 	 * exported, so that this replica deregisters the obsolete ones
 	 */
-	private void compare(ConsulPeer agent, boolean decides) throws IOException {
-		JsonNode there = agent.get("/v1/agent/services");
-		this.told.keySet().retainAll(there.propertyNames());
-		if (decides) {
-			for (Map.Entry<String, JsonNode> service : there.properties()) {
-				if (service.getKey().startsWith(PREFIX) && isMarked(service.getValue())) {
-					this.told.putIfAbsent(service.getKey(), MissingNode.getInstance());
+	private void reconcileExports(ConsulPeer agent, boolean adoptOthers) throws IOException {
+		JsonNode remote = agent.get("/v1/agent/services");
+		this.exported.keySet().retainAll(remote.propertyNames());
+		if (adoptOthers) {
+			for (Map.Entry<String, JsonNode> service : remote.properties()) {
+				if (service.getKey().startsWith(PREFIX) && isExportedByRoster(service.getValue())) {
+					this.exported.putIfAbsent(service.getKey(), MissingNode.getInstance());
 				}
 			}
 		}
 	}
 
-	private static boolean isMarked(JsonNode service) {
-		return service.path("Meta").path(MARK).asString("").equals(ROSTER);
+	private static boolean isExportedByRoster(JsonNode service) {
+		return service.path("Meta").path(MARKER_KEY).asString("").equals(ROSTER);
 	}
 
 	/**
 	 * Exports all instances that were not imported and have no failing check, and
 	 * deregisters the other exported instances from the agent.
 	 */
-	private void tell(ConsulPeer agent, boolean renews) throws IOException {
-		Map<String, ConsulViews.Entry> here = new LinkedHashMap<>();
-		for (ConsulViews.Entry entry : this.views.all()) {
+	private void exportInstances(ConsulPeer agent, boolean renew) throws IOException {
+		Map<String, ConsulViews.Entry> local = new LinkedHashMap<>();
+		for (ConsulViews.Entry entry : this.views.allEntries()) {
 			if (!entry.replicated() && entry.checks().stream().noneMatch(HealthCheck::fails)) {
-				here.put(PREFIX + entry.instance().id(), entry);
+				local.put(PREFIX + entry.instance().id(), entry);
 			}
 		}
-		this.rejected.keySet().retainAll(here.keySet());
+		this.rejected.keySet().retainAll(local.keySet());
 		// Register before deregistering, so that no service is temporarily empty.
-		for (Map.Entry<String, ConsulViews.Entry> each : here.entrySet()) {
-			tell(agent, each.getKey(), each.getValue(), renews);
+		for (Map.Entry<String, ConsulViews.Entry> each : local.entrySet()) {
+			exportInstance(agent, each.getKey(), each.getValue(), renew);
 		}
-		for (String id : List.copyOf(this.told.keySet())) {
-			if (!here.containsKey(id)) {
+		for (String id : List.copyOf(this.exported.keySet())) {
+			if (!local.containsKey(id)) {
 				String unused = agent.put("/v1/agent/service/deregister/" + ConsulPeer.encode(id), "");
-				this.told.remove(id);
+				this.exported.remove(id);
 			}
 		}
 	}
@@ -262,15 +262,16 @@ class ConsulPeerSync implements AutoCloseable {
 	 * TTL check. An unchanged or previously rejected instance is only handled in a
 	 * renewal round. Nothing is registered while the directory is stale.
 	 */
-	private void tell(ConsulPeer agent, String id, ConsulViews.Entry entry, boolean renews) throws IOException {
+	private void exportInstance(ConsulPeer agent, String id, ConsulViews.Entry entry, boolean renew)
+			throws IOException {
 		ObjectNode body = createRegistrationBody(id, entry);
-		boolean changed = !body.equals(this.told.get(id));
+		boolean changed = !body.equals(this.exported.get(id));
 		if (changed && this.directory.stale()) {
 			// Another replica may already know that the instance is gone.
 			return;
 		}
 		boolean alreadySent = !changed || body.equals(this.rejected.get(id));
-		if (alreadySent && !renews) {
+		if (alreadySent && !renew) {
 			return;
 		}
 		String reason = "";
@@ -283,7 +284,7 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 		if (reason.isEmpty()) {
 			this.rejected.remove(id);
-			this.told.put(id, body);
+			this.exported.put(id, body);
 			return;
 		}
 		boolean firstRejection = this.rejected.put(id, body) == null;
@@ -298,16 +299,16 @@ class ConsulPeerSync implements AutoCloseable {
 	 * check.
 	 */
 	private ObjectNode createRegistrationBody(String id, ConsulViews.Entry entry) {
-		ObjectNode body = this.views.service(entry);
+		ObjectNode body = this.views.toServiceJson(entry);
 		body.remove("Datacenter");
 		body.set("Name", body.remove("Service"));
 		body.put("ID", id);
 		if (Lanes.laneOf(entry.instance().name()) != null) {
 			body.putArray("Tags").add(LANE_TAG);
 		}
-		body.set("Meta", metadata(body.path("Meta")));
+		body.set("Meta", toConsulMetadata(body.path("Meta")));
 		body.putObject("Weights")
-			.put("Passing", Math.max(1, Math.min(entry.instance().weight(), HIGHEST_WEIGHT)))
+			.put("Passing", Math.max(1, Math.min(entry.instance().weight(), MAX_WEIGHT)))
 			.put("Warning", 1);
 		body.putObject("Check").put("TTL", "30s").put("Status", "passing").put("DeregisterCriticalServiceAfter", "1m");
 		return body;
@@ -317,32 +318,32 @@ class ConsulPeerSync implements AutoCloseable {
 	 * Returns the metadata entries that are within Consul's limits, plus the marker for
 	 * exported instances.
 	 */
-	private static ObjectNode metadata(JsonNode all) {
+	private static ObjectNode toConsulMetadata(JsonNode all) {
 		ObjectNode metadata = JsonNodeFactory.instance.objectNode();
 		for (Map.Entry<String, JsonNode> entry : all.properties()) {
 			// One key is reserved for the marker.
-			if (metadata.size() == MOST_KEYS - 1) {
+			if (metadata.size() == MAX_METADATA_KEYS - 1) {
 				break;
 			}
-			boolean valid = KEY.matcher(entry.getKey()).matches()
-					&& entry.getValue().asString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_VALUE;
+			boolean valid = VALID_METADATA_KEY.matcher(entry.getKey()).matches()
+					&& entry.getValue().asString().getBytes(StandardCharsets.UTF_8).length <= MAX_VALUE_BYTES;
 			if (valid) {
 				metadata.set(entry.getKey(), entry.getValue());
 			}
 		}
-		return metadata.put(MARK, ROSTER);
+		return metadata.put(MARKER_KEY, ROSTER);
 	}
 
 	/**
 	 * Fetches the instances of the agent's datacenter, except for the Consul servers and
 	 * the instances that Roster has exported.
 	 */
-	private Map<RegistrationKey, ClientRegistration> read(ConsulPeer agent) throws IOException {
+	private Map<RegistrationKey, ClientRegistration> fetchInstances(ConsulPeer agent) throws IOException {
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
 		for (String service : agent.get("/v1/catalog/services").propertyNames()) {
-			for (JsonNode entry : agent.get(HEALTH + ConsulPeer.encode(service))) {
-				if (!service.equals(ITSELF) && !isMarked(entry.path("Service"))) {
-					read(entry, all);
+			for (JsonNode entry : agent.get(HEALTH_PATH + ConsulPeer.encode(service))) {
+				if (!service.equals(CONSUL_SERVICE) && !isExportedByRoster(entry.path("Service"))) {
+					addRegistration(entry, all);
 				}
 			}
 		}
@@ -354,7 +355,7 @@ class ConsulPeerSync implements AutoCloseable {
 	 * themselves are visible.
 	 */
 	private static void requireReadable(ConsulPeer agent) throws IOException {
-		if (agent.get(HEALTH + ITSELF).isEmpty()) {
+		if (agent.get(HEALTH_PATH + CONSUL_SERVICE).isEmpty()) {
 			throw new IOException(
 					"the agent hides its instances. The token needs service_prefix \"\" { policy = \"write\" }"
 							+ " and node_prefix \"\" { policy = \"read\" }");
@@ -365,20 +366,21 @@ class ConsulPeerSync implements AutoCloseable {
 	 * Converts an entry of Consul's health API to a registration and adds it to the map.
 	 * An invalid entry is skipped and logged once.
 	 */
-	private void read(JsonNode entry, Map<RegistrationKey, ClientRegistration> all) {
+	private void addRegistration(JsonNode entry, Map<RegistrationKey, ClientRegistration> all) {
 		ObjectNode service = ((ObjectNode) entry.path("Service")).deepCopy();
-		boolean works = entry.path("Checks")
+		boolean healthy = entry.path("Checks")
 			.valueStream()
 			.noneMatch((check) -> check.path("Status").asString("").equals("critical"));
 		service.remove(List.of("Proxy", "Connect", "Kind"));
 		service.set("Name", service.remove("Service"));
 		String node = entry.path("Node").path("Address").asString("");
 		try {
-			ConsulRegistration read = ConsulRegistration.read(ConsulBody.of(service), node, this.properties);
-			all.put(ConsulRegistration.replicatedKey(node, read.key().id()), read.replicated(works, TTL));
+			ConsulRegistration parsed = ConsulRegistration.read(ConsulBody.of(service), node, this.properties);
+			all.put(ConsulRegistration.replicatedKey(node, parsed.key().id()), parsed.toReplicated(healthy, TTL));
 		}
 		catch (InvalidRequestException ex) {
-			this.imported.warnOnce(ConsulRegistration.replicatedKey(node, service.path("ID").asString("")), ex.fact());
+			this.imported.warnOnce(ConsulRegistration.replicatedKey(node, service.path("ID").asString("")),
+					ex.reason());
 		}
 	}
 

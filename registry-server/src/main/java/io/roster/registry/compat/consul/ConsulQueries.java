@@ -9,7 +9,7 @@ import java.util.Set;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.directory.Directory;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.compat.consul.ConsulAnswers.Question;
+import io.roster.registry.compat.consul.ConsulAnswers.Query;
 import io.roster.registry.instances.catalog.LongPolls;
 import io.roster.registry.shared.problem.Problem;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,20 +32,21 @@ import org.springframework.util.StringUtils;
 @RequiredArgsConstructor
 class ConsulQueries {
 
-	private static final Duration WAIT = Duration.ofMinutes(5);
+	private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
-	private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+	private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
 	/**
 	 * How long this replica may lag behind the replica that the client queried before.
 	 * Limits the wait if the client's index is ahead of this replica.
 	 */
-	private static final Duration BEHIND = Duration.ofSeconds(1);
+	private static final Duration MAX_REPLICA_LAG = Duration.ofSeconds(1);
 
 	/**
 	 * The unsupported query parameters. Ignoring them would return wrong entries.
 	 */
-	private static final List<String> UNKNOWN = List.of("filter", "node-meta", "ns", "partition", "peer");
+	private static final List<String> UNSUPPORTED_PARAMETERS = List.of("filter", "node-meta", "ns", "partition",
+			"peer");
 
 	private final Directory directory;
 
@@ -61,47 +62,47 @@ class ConsulQueries {
 	 * Answers a query. If the request has an {@code index} and the service has not
 	 * changed since, the response is deferred until a change or the timeout.
 	 * @param name the name of the service, ignoring case, or {@link ConsulIndex#ALL}
-	 * @param question the query
+	 * @param query the query
 	 * @param request the HTTP request
 	 * @return a {@code ResponseEntity}, or a {@code DeferredResult} if the response is
 	 * deferred
 	 */
-	Object answer(String name, Question<?> question, HttpServletRequest request) {
+	Object answer(String name, Query<?> query, HttpServletRequest request) {
 		String service = name.toLowerCase(Locale.ROOT);
-		requireKnown(request);
+		rejectUnsupportedParameters(request);
 		requireDatacenter(request);
-		long asked = index(request);
-		Duration wait = wait(request);
-		if (asked == 0 || this.index.of(service) > asked) {
-			return now(service, question, asked);
+		long clientIndex = parseIndex(request);
+		Duration wait = parseWait(request);
+		if (clientIndex == 0 || this.index.lastChangeOf(service) > clientIndex) {
+			return createResponse(service, query, clientIndex);
 		}
-		boolean clientIsAhead = asked > this.index.newest();
-		if (clientIsAhead && wait.compareTo(BEHIND) > 0) {
-			wait = BEHIND;
+		boolean clientIsAhead = clientIndex > this.index.newest();
+		if (clientIsAhead && wait.compareTo(MAX_REPLICA_LAG) > 0) {
+			wait = MAX_REPLICA_LAG;
 		}
-		return this.longPolls.answer(request, wait, (changed) -> {
+		return this.longPolls.respondOnChange(request, wait, (changed) -> {
 			Subscription subscription = this.index.subscribe(service, changed);
-			if (this.index.of(service) > asked) {
+			if (this.index.lastChangeOf(service) > clientIndex) {
 				changed.run();
 			}
 			return subscription;
-		}, () -> now(service, question, asked));
+		}, () -> createResponse(service, query, clientIndex));
 	}
 
 	/**
 	 * Creates a response with the current data and Consul's headers. The index is read
 	 * first, so that the body is at least as recent as the index.
 	 */
-	private ResponseEntity<Resource> now(String service, Question<?> question, long asked) {
-		long changed = this.index.of(service);
-		long number = Math.max(changed, Math.min(asked, this.index.newest()));
+	private ResponseEntity<Resource> createResponse(String service, Query<?> query, long clientIndex) {
+		long changed = this.index.lastChangeOf(service);
+		long responseIndex = Math.max(changed, Math.min(clientIndex, this.index.newest()));
 		Problem.requireLoaded(this.directory.loaded(), this.directory::refusal);
 		return ResponseEntity.ok()
 			.contentType(MediaType.APPLICATION_JSON)
-			.header("X-Consul-Index", Long.toString(number))
+			.header("X-Consul-Index", Long.toString(responseIndex))
 			.header("X-Consul-KnownLeader", Boolean.toString(!this.directory.stale()))
 			.header("X-Consul-LastContact", Long.toString(Math.max(0, this.directory.age().toMillis())))
-			.body(this.answers.get(service, question, changed, number));
+			.body(this.answers.get(service, query, changed, responseIndex));
 	}
 
 	/**
@@ -110,7 +111,7 @@ class ConsulQueries {
 	 * repeats its request without a pause.
 	 */
 	static ResponseEntity<String> answerWithoutToken(HttpServletRequest request) {
-		if (index(request) > 0) {
+		if (parseIndex(request) > 0) {
 			return ResponseEntity.status(HttpStatus.UNAUTHORIZED)
 				.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
 				.contentType(MediaType.TEXT_PLAIN)
@@ -124,8 +125,8 @@ class ConsulQueries {
 			.body("{}");
 	}
 
-	static void requireKnown(HttpServletRequest request) {
-		for (String parameter : UNKNOWN) {
+	static void rejectUnsupportedParameters(HttpServletRequest request) {
+		for (String parameter : UNSUPPORTED_PARAMETERS) {
 			if (StringUtils.hasLength(request.getParameter(parameter))) {
 				throw new InvalidRequestException(parameter, "Roster does not know the parameter '" + parameter + "'.");
 			}
@@ -155,7 +156,7 @@ class ConsulQueries {
 	/**
 	 * Returns the {@code index} parameter, or 0 if it is missing.
 	 */
-	private static long index(HttpServletRequest request) {
+	private static long parseIndex(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("index"), "");
 		if (!text.matches("\\d{0,18}")) {
 			throw new InvalidRequestException("index", "index must be a number, but is '" + text + "'.");
@@ -167,16 +168,16 @@ class ConsulQueries {
 	 * Returns the {@code wait} parameter, limited to the maximum. As in Consul, 0 or no
 	 * value selects the default, and any other number needs a unit.
 	 */
-	private static Duration wait(HttpServletRequest request) {
+	private static Duration parseWait(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("wait"), "");
 		if (text.matches("0*[1-9]\\d*")) {
 			throw new InvalidRequestException("wait", "wait needs a unit, such as 60s, and is '" + text + "'.");
 		}
-		Duration wait = text.isEmpty() ? WAIT : GoDuration.parse("wait", text);
+		Duration wait = text.isEmpty() ? DEFAULT_WAIT : GoDuration.parse("wait", text);
 		if (wait.isZero()) {
-			return WAIT;
+			return DEFAULT_WAIT;
 		}
-		return (wait.compareTo(LONGEST_WAIT) > 0) ? LONGEST_WAIT : wait;
+		return (wait.compareTo(MAX_WAIT) > 0) ? MAX_WAIT : wait;
 	}
 
 }

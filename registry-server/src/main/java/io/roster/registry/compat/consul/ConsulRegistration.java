@@ -45,12 +45,12 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	private static final Duration FOR_EVER = Duration.ofDays(3_650);
 
-	private static final int HIGHEST_PORT = 65_535;
+	private static final int MAX_PORT = 65_535;
 
 	/**
 	 * The wildcard addresses, which a server uses to listen on all interfaces.
 	 */
-	private static final Set<String> ANY = Set.of("0.0.0.0", "::", "[::]");
+	private static final Set<String> WILDCARD_ADDRESSES = Set.of("0.0.0.0", "::", "[::]");
 
 	static RegistrationKey key(String scope, String id) {
 		return new RegistrationKey(CLIENT, scope, id);
@@ -71,30 +71,30 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 			throw new InvalidRequestException("Kind", "Roster has no service mesh: leave out Kind, Connect and Proxy.");
 		}
 		String address = body.text("Address", caller);
-		if (ANY.contains(address)) {
+		if (WILDCARD_ADDRESSES.contains(address)) {
 			throw new InvalidRequestException("Address",
 					"Address is '" + address + "', a wildcard address that other services cannot call.");
 		}
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		fields.put(Field.ID.key, id).put(Field.SERVICE.key, name);
 		fields.put(Field.AGENT.key, caller).put(Field.ADDRESS.key, address);
-		Map<String, String> metadata = metadata(body);
-		InstanceData data = data(address, body.number("Port", 0)).withMetadata(metadata)
+		Map<String, String> metadata = readMetadata(body);
+		InstanceData data = createInstanceData(address, body.number("Port", 0)).withMetadata(metadata)
 			.withSecure("true".equals(metadata.get("secure")));
 		return new ConsulRegistration(key(properties.scope(caller), id),
-				new ClientRegistration(name, data, FOR_EVER, fields, checks(body, id, name, address)));
+				new ClientRegistration(name, data, FOR_EVER, fields, readChecks(body, id, name, address)));
 	}
 
 	/**
 	 * Marks this registration as imported from a real Consul agent, and returns a copy
 	 * without checks.
-	 * @param works whether the checks pass in Consul, which selects the status {@code UP}
-	 * or {@code OUT_OF_SERVICE}
+	 * @param healthy whether the checks pass in Consul, which selects the status
+	 * {@code UP} or {@code OUT_OF_SERVICE}
 	 * @param ttl the time after which the instance expires if no replica renews it
 	 */
-	ClientRegistration replicated(boolean works, Duration ttl) {
+	ClientRegistration toReplicated(boolean healthy, Duration ttl) {
 		((ObjectNode) this.registration.fields()).put(REPLICATED, true);
-		InstanceStatus status = works ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
+		InstanceStatus status = healthy ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
 		InstanceData data = this.registration.data().withStatus(status);
 		return this.registration.copy(data, ttl, List.of());
 	}
@@ -115,7 +115,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Builds the instance's metadata from {@code Meta}, {@code Tags} and {@code Weights}.
 	 * Rejects the reserved status key.
 	 */
-	private static Map<String, String> metadata(ConsulBody body) {
+	private static Map<String, String> readMetadata(ConsulBody body) {
 		Map<String, String> metadata = new LinkedHashMap<>(body.map("Meta"));
 		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
 			throw new InvalidRequestException("Meta",
@@ -138,13 +138,13 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Validates the address and port, and creates the instance data. A Consul service may
 	 * have no port (0), in which case the data has neither address nor port.
 	 */
-	private static InstanceData data(String address, int port) {
+	private static InstanceData createInstanceData(String address, int port) {
 		if (port == 0) {
 			// The placeholder port only serves to validate the address.
 			InvalidRequestException.checked("Address", () -> InstanceData.at(address, 1));
 			return new InstanceData(null, null, false, InstanceStatus.UP, Map.of());
 		}
-		int validPort = InvalidRequestException.checked("Port", port, HIGHEST_PORT);
+		int validPort = InvalidRequestException.checked("Port", port, MAX_PORT);
 		return InvalidRequestException.checked("Address", () -> InstanceData.at(address, validPort));
 	}
 
@@ -152,20 +152,20 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Parses the {@code Check} and {@code Checks} fields. The default check id is
 	 * {@code service:<id>}, followed by a number if there are several checks.
 	 */
-	private static List<HealthCheck> checks(ConsulBody body, String id, String name, String address) {
-		List<ConsulBody> all = new ArrayList<>();
+	private static List<HealthCheck> readChecks(ConsulBody body, String id, String name, String address) {
+		List<ConsulBody> definitions = new ArrayList<>();
 		// As in Consul, an empty Check is ignored.
 		if (body.has("Check")) {
-			all.addAll(body.objects("Check"));
+			definitions.addAll(body.objects("Check"));
 		}
-		all.addAll(body.objects("Checks"));
+		definitions.addAll(body.objects("Checks"));
 		List<HealthCheck> checks = new ArrayList<>();
-		for (ConsulBody check : all) {
-			String byDefault = "service:" + id;
-			if (all.size() > 1) {
-				byDefault += ":" + (checks.size() + 1);
+		for (ConsulBody check : definitions) {
+			String defaultId = "service:" + id;
+			if (definitions.size() > 1) {
+				defaultId += ":" + (checks.size() + 1);
 			}
-			checks.add(ConsulCheck.read(check, byDefault, "Service '" + name + "' check", address));
+			checks.add(ConsulCheck.read(check, defaultId, "Service '" + name + "' check", address));
 		}
 		return checks;
 	}
@@ -184,7 +184,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		if (replace) {
 			merged.keySet().retainAll(next.stream().map(HealthCheck::id).toList());
 		}
-		next.forEach((check) -> merged.merge(check.id(), check, (old, now) -> now.continuing(old)));
+		next.forEach((check) -> merged.merge(check.id(), check, (old, now) -> now.withResultOf(old)));
 		return List.copyOf(merged.values());
 	}
 
@@ -193,7 +193,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * @param text a Consul status, such as {@code passing}
 	 * @return the state, or {@code null} if the status is unknown
 	 */
-	static HealthCheck.@Nullable State state(String text) {
+	static HealthCheck.@Nullable State parseState(String text) {
 		return switch (text.toLowerCase(Locale.ROOT)) {
 			case "passing", "pass" -> HealthCheck.State.PASSING;
 			case "warning", "warn" -> HealthCheck.State.WARNING;

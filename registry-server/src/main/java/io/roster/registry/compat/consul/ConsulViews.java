@@ -51,7 +51,7 @@ class ConsulViews {
 		this.clients = clients;
 		this.index = index;
 		this.properties = properties;
-		this.tags = new ServiceCache<>(directory, (all) -> array(
+		this.tags = new ServiceCache<>(directory, (all) -> toJsonArray(
 				all.stream().flatMap((each) -> ConsulTags.read(each.metadata()).stream()).distinct().sorted()));
 	}
 
@@ -62,12 +62,12 @@ class ConsulViews {
 	ObjectNode tagsOfServices() {
 		ObjectNode services = JSON.objectNode();
 		for (String name : servicesOutsideLanes().toList()) {
-			services.set(name, this.tags.of(this.directory.instances(name)));
+			services.set(name, this.tags.get(this.directory.instances(name)));
 		}
 		return services;
 	}
 
-	Stream<String> services() {
+	Stream<String> serviceNames() {
 		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
 	}
 
@@ -76,25 +76,25 @@ class ConsulViews {
 	 * of its service, so a proxy would route normal requests to the lane.
 	 */
 	private Stream<String> servicesOutsideLanes() {
-		return services().filter((name) -> Lanes.laneOf(name) == null);
+		return serviceNames().filter((name) -> Lanes.laneOf(name) == null);
 	}
 
 	/**
 	 * Returns the instances of all services with the given name, ignoring case.
 	 */
-	List<Entry> entriesInAnyCase(String service) {
-		return entries(this.index.names(service).stream());
+	List<Entry> entriesIgnoringCase(String service) {
+		return entries(this.index.findNamesIgnoringCase(service).stream());
 	}
 
-	List<Entry> all() {
-		return entries(services());
+	List<Entry> allEntries() {
+		return entries(serviceNames());
 	}
 
 	/**
 	 * Returns the instances that Consul clients have registered from the given address.
 	 */
 	List<Entry> entriesOfAgent(String agent) {
-		return entries(this.clients.of(agent).map(Field.SERVICE::of).distinct()).stream()
+		return entries(this.clients.findByAgent(agent).map(Field.SERVICE::of).distinct()).stream()
 			.filter((entry) -> !entry.replicated() && entry.node().equals(agent))
 			.filter((entry) -> this.clients.state(String.valueOf(entry.instance().registrationId())) != null)
 			.toList();
@@ -106,7 +106,7 @@ class ConsulViews {
 	 */
 	List<Entry> entries(Stream<String> services) {
 		return services.flatMap((service) -> this.directory.instances(service).instances().stream())
-			.map(this::entry)
+			.map(this::toEntry)
 			.filter(Objects::nonNull)
 			.toList();
 	}
@@ -116,14 +116,14 @@ class ConsulViews {
 	 * instance whose registration is not known yet, and for any other instance without an
 	 * address.
 	 */
-	@Nullable Entry entry(Instance instance) {
+	@Nullable Entry toEntry(Instance instance) {
 		List<String> tags = ConsulTags.read(instance.metadata());
 		if (!RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT)) {
 			String address = instance.address();
 			if (address == null) {
 				return null;
 			}
-			return new Entry(instance, instance.id(), address, address, checks(instance, null), tags, false);
+			return new Entry(instance, instance.id(), address, address, effectiveChecks(instance, null), tags, false);
 		}
 		// An instance becomes visible shortly before the state of its registration.
 		ClientState state = this.clients.state(instance);
@@ -131,14 +131,14 @@ class ConsulViews {
 			return null;
 		}
 		return new Entry(instance, Field.ID.of(state), Field.AGENT.of(state), Field.ADDRESS.of(state),
-				checks(instance, state), tags, ConsulRegistration.isReplicated(state));
+				effectiveChecks(instance, state), tags, ConsulRegistration.isReplicated(state));
 	}
 
 	/**
 	 * Returns the checks of an instance. Adds a critical maintenance check if the
 	 * instance is not {@code UP} for a reason other than its checks.
 	 */
-	private static List<HealthCheck> checks(Instance instance, @Nullable ClientState state) {
+	private static List<HealthCheck> effectiveChecks(Instance instance, @Nullable ClientState state) {
 		List<HealthCheck> checks = new ArrayList<>();
 		if (state != null) {
 			checks.addAll(state.checks());
@@ -161,18 +161,18 @@ class ConsulViews {
 	/**
 	 * Returns an instance in the format of {@code /v1/health/service}.
 	 */
-	ObjectNode health(Entry entry) {
-		ObjectNode shown = JSON.objectNode().set("Node", node(entry.node())).set("Service", service(entry));
-		ArrayNode checks = shown.putArray("Checks");
-		entry.checks().forEach((check) -> checks.add(check(entry, check)));
-		return shown;
+	ObjectNode toHealthJson(Entry entry) {
+		ObjectNode json = JSON.objectNode().set("Node", toNodeJson(entry.node())).set("Service", toServiceJson(entry));
+		ArrayNode checks = json.putArray("Checks");
+		entry.checks().forEach((check) -> checks.add(toCheckJson(entry, check)));
+		return json;
 	}
 
-	ObjectNode node(String name) {
-		return node(name, "Meta");
+	ObjectNode toNodeJson(String name) {
+		return toNodeJson(name, "Meta");
 	}
 
-	private ObjectNode node(String name, String metadataField) {
+	private ObjectNode toNodeJson(String name, String metadataField) {
 		ObjectNode node = JSON.objectNode();
 		node.put("ID", UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
 		node.put("Node", name).put("Address", name).put("Datacenter", this.properties.datacenter());
@@ -184,10 +184,10 @@ class ConsulViews {
 	/**
 	 * Returns an instance in the format in which an agent lists its services.
 	 */
-	ObjectNode service(Entry entry) {
+	ObjectNode toServiceJson(Entry entry) {
 		ObjectNode service = JSON.objectNode();
 		service.put("ID", entry.id()).put("Service", entry.instance().name());
-		service.set("Tags", array(entry.tags().stream()));
+		service.set("Tags", toJsonArray(entry.tags().stream()));
 		ObjectNode metadata = service.put("Address", entry.address()).putObject("Meta");
 		StatusSetting.metadataOf(entry.instance()).forEach(metadata::put);
 		metadata.remove(ConsulTags.KEY);
@@ -203,27 +203,27 @@ class ConsulViews {
 	/**
 	 * Returns an instance in the format of {@code /v1/catalog/service}.
 	 */
-	ObjectNode catalog(Entry entry) {
-		ObjectNode shown = node(entry.node(), "NodeMeta");
-		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
-		ObjectNode service = service(entry);
+	ObjectNode toCatalogJson(Entry entry) {
+		ObjectNode json = toNodeJson(entry.node(), "NodeMeta");
+		json.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
+		ObjectNode service = toServiceJson(entry);
 		for (String field : List.of("Tags", "Address", "Port", "Meta", "Weights", "EnableTagOverride")) {
-			shown.set("Service" + field, service.get(field));
+			json.set("Service" + field, service.get(field));
 		}
-		return shown;
+		return json;
 	}
 
-	ObjectNode check(Entry entry, HealthCheck check) {
-		ObjectNode shown = JSON.objectNode();
+	ObjectNode toCheckJson(Entry entry, HealthCheck check) {
+		ObjectNode json = JSON.objectNode();
 		// Append the service id to the id of a built-in check, because check ids are
 		// unique per node.
 		String id = check.id().startsWith("_") ? check.id() + ":" + entry.id() : check.id();
-		shown.put("Node", entry.node()).put("CheckID", id).put("Name", check.name());
-		shown.put("Status", check.state().name().toLowerCase(Locale.ROOT));
-		shown.put("Notes", "").put("Output", check.output());
-		shown.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
-		shown.set("ServiceTags", array(entry.tags().stream()));
-		return shown.put("Type", checkType(check));
+		json.put("Node", entry.node()).put("CheckID", id).put("Name", check.name());
+		json.put("Status", check.state().name().toLowerCase(Locale.ROOT));
+		json.put("Notes", "").put("Output", check.output());
+		json.put("ServiceID", entry.id()).put("ServiceName", entry.instance().name());
+		json.set("ServiceTags", toJsonArray(entry.tags().stream()));
+		return json.put("Type", checkType(check));
 	}
 
 	/** Returns Consul's name for the type of a check. */
@@ -238,7 +238,7 @@ class ConsulViews {
 		return (probe.path() != null) ? "http" : "tcp";
 	}
 
-	private static ArrayNode array(Stream<String> texts) {
+	private static ArrayNode toJsonArray(Stream<String> texts) {
 		return JSON.arrayNode().addAll(texts.map(JSON::stringNode).toList());
 	}
 
@@ -257,7 +257,7 @@ class ConsulViews {
 	record Entry(Instance instance, String id, String node, String address, List<HealthCheck> checks, List<String> tags,
 			boolean replicated) {
 
-		boolean passes() {
+		boolean allChecksPass() {
 			return this.checks.stream().allMatch((check) -> check.state() == HealthCheck.State.PASSING);
 		}
 

@@ -22,7 +22,7 @@ final class GoDuration {
 
 	private static final Pattern NANOS = Pattern.compile("\\d{1,18}");
 
-	private static final BigDecimal LONGEST = BigDecimal.valueOf(Duration.ofDays(36_500).toNanos());
+	private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Duration.ofDays(36_500).toNanos());
 
 	private GoDuration() {
 	}
@@ -36,7 +36,7 @@ final class GoDuration {
 	 */
 	static Duration parse(String field, String text) {
 		if (NANOS.matcher(text).matches()) {
-			return Duration.ofNanos(Math.min(Long.parseLong(text), LONGEST.longValue()));
+			return Duration.ofNanos(Math.min(Long.parseLong(text), MAX_NANOS.longValue()));
 		}
 		BigDecimal nanos = BigDecimal.ZERO;
 		Matcher part = PART.matcher(text);
@@ -50,7 +50,7 @@ final class GoDuration {
 			throw new InvalidRequestException(field,
 					field + " must be a duration such as 10s or 1m30s, but is '" + text + "'.");
 		}
-		return Duration.ofNanos(nanos.min(LONGEST).longValue());
+		return Duration.ofNanos(nanos.min(MAX_NANOS).longValue());
 	}
 
 }

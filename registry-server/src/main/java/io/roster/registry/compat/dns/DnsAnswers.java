@@ -54,25 +54,25 @@ final class DnsAnswers {
 	 * The UDP payload size that this server advertises for queries. DNS Flag Day 2020
 	 * recommends this size to avoid fragmentation.
 	 */
-	private static final int ADVERTISED_UDP = 1232;
+	private static final int ADVERTISED_UDP_SIZE = 1232;
 
 	/** Limits the traffic that a query with a forged sender can cause. */
-	private static final int LARGEST_UDP = 8192;
+	private static final int MAX_UDP_SIZE = 8192;
 
-	private static final int SMALLEST_UDP = 512;
+	private static final int MIN_UDP_SIZE = 512;
 
-	static final int LARGEST_TCP = 65_535;
+	static final int MAX_TCP_SIZE = 65_535;
 
 	/**
 	 * The maximum number of instances in a response. Together with their addresses, they
 	 * fit into 64 kB.
 	 */
-	private static final int MOST_INSTANCES = 500;
+	private static final int MAX_INSTANCES = 500;
 
 	/**
 	 * The maximum weight, which is a 16-bit field of an SRV record.
 	 */
-	private static final int HIGHEST_WEIGHT = 65_535;
+	private static final int MAX_WEIGHT = 65_535;
 
 	private static final int HOUR = 3600;
 
@@ -80,7 +80,7 @@ final class DnsAnswers {
 
 	private final Name zone;
 
-	private final DnsQuestion questions;
+	private final DnsNameResolver resolver;
 
 	private final long ttl;
 
@@ -98,7 +98,7 @@ final class DnsAnswers {
 			throw new IllegalArgumentException(
 					"roster.dns.zone must be a valid DNS name, but is '" + properties.zone() + "'", ex);
 		}
-		this.questions = new DnsQuestion(directory, this.zone);
+		this.resolver = new DnsNameResolver(directory, this.zone);
 	}
 
 	/**
@@ -107,13 +107,13 @@ final class DnsAnswers {
 	 * @return the encoded response, truncated and flagged TC if it exceeds the size that
 	 * the client accepts, or {@code null} if the message must be ignored
 	 */
-	byte @Nullable [] udp(byte[] query) {
-		return answer(query, (read) -> {
-			OPTRecord edns = read.getOPT();
+	byte @Nullable [] answerUdp(byte[] query) {
+		return answer(query, (parsedQuery) -> {
+			OPTRecord edns = parsedQuery.getOPT();
 			if (edns == null) {
-				return SMALLEST_UDP;
+				return MIN_UDP_SIZE;
 			}
-			return Math.max(SMALLEST_UDP, Math.min(edns.getPayloadSize(), LARGEST_UDP));
+			return Math.max(MIN_UDP_SIZE, Math.min(edns.getPayloadSize(), MAX_UDP_SIZE));
 		});
 	}
 
@@ -122,8 +122,8 @@ final class DnsAnswers {
 	 * @param query the encoded query
 	 * @return the encoded response, or {@code null} if the message must be ignored
 	 */
-	byte @Nullable [] tcp(byte[] query) {
-		return answer(query, (read) -> LARGEST_TCP);
+	byte @Nullable [] answerTcp(byte[] query) {
+		return answer(query, (parsedQuery) -> MAX_TCP_SIZE);
 	}
 
 	/**
@@ -134,25 +134,25 @@ final class DnsAnswers {
 	 * Returns {@code null} if the message has no header or is itself a response.
 	 * Answering responses could make two servers exchange errors forever.
 	 */
-	private byte @Nullable [] answer(byte[] query, ToIntFunction<Message> takes) {
-		Header asked = header(query);
-		if (asked == null || asked.getFlag(Flags.QR)) {
+	private byte @Nullable [] answer(byte[] query, ToIntFunction<Message> sizeLimit) {
+		Header queryHeader = parseHeader(query);
+		if (queryHeader == null || queryHeader.getFlag(Flags.QR)) {
 			return null;
 		}
-		Message answer = answerTo(asked);
+		Message response = createEmptyResponse(queryHeader);
 		try {
-			Message read = new Message(query);
-			return DnsTruncation.toWire(completeResponse(answer, read), takes.applyAsInt(read));
+			Message parsedQuery = new Message(query);
+			return DnsTruncation.toWire(completeResponse(response, parsedQuery), sizeLimit.applyAsInt(parsedQuery));
 		}
 		catch (IOException ex) {
 			log.debug("Received a malformed DNS query", ex);
-			int rcode = (asked.getOpcode() == Opcode.QUERY) ? Rcode.FORMERR : Rcode.NOTIMP;
-			answer.getHeader().setRcode(rcode);
-			return answer.toWire();
+			int rcode = (queryHeader.getOpcode() == Opcode.QUERY) ? Rcode.FORMERR : Rcode.NOTIMP;
+			response.getHeader().setRcode(rcode);
+			return response.toWire();
 		}
 	}
 
-	private static @Nullable Header header(byte[] query) {
+	private static @Nullable Header parseHeader(byte[] query) {
 		try {
 			return new Header(query);
 		}
@@ -165,14 +165,14 @@ final class DnsAnswers {
 	/**
 	 * Creates an empty response with the id, opcode and RD flag of the query.
 	 */
-	private static Message answerTo(Header asked) {
-		Message answer = new Message(asked.getID());
-		answer.getHeader().setFlag(Flags.QR);
-		answer.getHeader().setOpcode(asked.getOpcode());
-		if (asked.getFlag(Flags.RD)) {
-			answer.getHeader().setFlag(Flags.RD);
+	private static Message createEmptyResponse(Header queryHeader) {
+		Message response = new Message(queryHeader.getID());
+		response.getHeader().setFlag(Flags.QR);
+		response.getHeader().setOpcode(queryHeader.getOpcode());
+		if (queryHeader.getFlag(Flags.RD)) {
+			response.getHeader().setFlag(Flags.RD);
 		}
-		return answer;
+		return response;
 	}
 
 	/**
@@ -180,54 +180,54 @@ final class DnsAnswers {
 	 * response, and returns that response. An unsupported EDNS version results in
 	 * BADVERS.
 	 */
-	private Message completeResponse(Message answer, Message query) {
+	private Message completeResponse(Message response, Message query) {
 		Record question = query.getQuestion();
 		if (question != null) {
-			answer.addRecord(question, Section.QUESTION);
+			response.addRecord(question, Section.QUESTION);
 		}
 		OPTRecord edns = query.getOPT();
 		if (edns != null && edns.getVersion() != 0) {
 			// BADVERS is 16. Its upper bits are stored in the OPT record, and its lower
 			// bits equal NOERROR.
-			answer.addRecord(new OPTRecord(ADVERTISED_UDP, 1, 0), Section.ADDITIONAL);
-			return answer;
+			response.addRecord(new OPTRecord(ADVERTISED_UDP_SIZE, 1, 0), Section.ADDITIONAL);
+			return response;
 		}
-		answer.getHeader().setRcode(fill(answer, query, question));
+		response.getHeader().setRcode(resolve(response, query, question));
 		if (edns != null) {
 			// Echo the DO bit (RFC 3225). Otherwise, a resolver may retry without EDNS.
-			answer.addRecord(new OPTRecord(ADVERTISED_UDP, 0, 0, edns.getFlags() & ExtendedFlags.DO),
+			response.addRecord(new OPTRecord(ADVERTISED_UDP_SIZE, 0, 0, edns.getFlags() & ExtendedFlags.DO),
 					Section.ADDITIONAL);
 		}
-		return answer;
+		return response;
 	}
 
 	/**
 	 * Validates a query, adds the matching records to the response, and returns the
 	 * response code. A negative response receives the zone's SOA record.
 	 */
-	private int fill(Message answer, Message query, @Nullable Record question) {
-		Header asked = query.getHeader();
-		if (asked.getOpcode() != Opcode.QUERY) {
+	private int resolve(Message response, Message query, @Nullable Record question) {
+		Header queryHeader = query.getHeader();
+		if (queryHeader.getOpcode() != Opcode.QUERY) {
 			return Rcode.NOTIMP;
 		}
 		// RFC 6891 allows at most one OPT record.
-		long edns = query.getSection(Section.ADDITIONAL).stream().filter(OPTRecord.class::isInstance).count();
-		if (question == null || asked.getCount(Section.QUESTION) != 1 || edns > 1) {
+		long optRecordCount = query.getSection(Section.ADDITIONAL).stream().filter(OPTRecord.class::isInstance).count();
+		if (question == null || queryHeader.getCount(Section.QUESTION) != 1 || optRecordCount > 1) {
 			return Rcode.FORMERR;
 		}
-		boolean ours = question.getName().subdomain(this.zone) && question.getDClass() == DClass.IN
+		boolean supported = question.getName().subdomain(this.zone) && question.getDClass() == DClass.IN
 				&& question.getType() != Type.AXFR && question.getType() != Type.IXFR;
-		if (!ours) {
+		if (!supported) {
 			return Rcode.REFUSED;
 		}
 		if (!this.directory.loaded()) {
 			return Rcode.SERVFAIL;
 		}
-		answer.getHeader().setFlag(Flags.AA);
-		Optional<DnsQuestion.Found> found = this.questions.find(question.getName());
-		found.ifPresent((each) -> records(answer, question, each));
-		if (answer.getSection(Section.ANSWER).isEmpty()) {
-			answer.addRecord(this.soa, Section.AUTHORITY);
+		response.getHeader().setFlag(Flags.AA);
+		Optional<DnsNameResolver.Resolution> found = this.resolver.find(question.getName());
+		found.ifPresent((each) -> addRecords(response, question, each));
+		if (response.getSection(Section.ANSWER).isEmpty()) {
+			response.addRecord(this.soa, Section.AUTHORITY);
 		}
 		return found.isPresent() ? Rcode.NOERROR : Rcode.NXDOMAIN;
 	}
@@ -236,35 +236,35 @@ final class DnsAnswers {
 	 * Adds the records of the queried type for the routable instances, in random order.
 	 * The name of the zone itself only has an SOA record.
 	 */
-	private void records(Message answer, Record question, DnsQuestion.Found found) {
+	private void addRecords(Message response, Record question, DnsNameResolver.Resolution found) {
 		Name name = question.getName();
 		int type = question.getType();
 		// Shuffle to spread the load of clients that always use the first record.
 		List<Instance> all = new ArrayList<>(found.instances());
 		Collections.shuffle(all);
-		List<Instance> up = all.stream().filter(Instance::routable).limit(MOST_INSTANCES).toList();
+		List<Instance> up = all.stream().filter(Instance::routable).limit(MAX_INSTANCES).toList();
 		boolean any = type == Type.ANY;
 		if (name.equals(this.zone)) {
 			if (type == Type.SOA || any) {
-				answer.addRecord(this.soa, Section.ANSWER);
+				response.addRecord(this.soa, Section.ANSWER);
 			}
 			return;
 		}
 		if (type == Type.A || type == Type.AAAA || any) {
 			List<Record> addresses = up.stream()
-				.flatMap((instance) -> address(name, instance).stream())
+				.flatMap((instance) -> createAddressRecord(name, instance).stream())
 				.filter((record) -> any || record.getType() == type)
 				.distinct()
 				.toList();
 			for (Record address : addresses) {
-				answer.addRecord(address, Section.ANSWER);
+				response.addRecord(address, Section.ANSWER);
 			}
 		}
 		if (type == Type.A || type == Type.AAAA || type == Type.CNAME) {
-			alias(name, up).ifPresent((record) -> answer.addRecord(record, Section.ANSWER));
+			createCnameRecord(name, up).ifPresent((record) -> response.addRecord(record, Section.ANSWER));
 		}
 		if ((type == Type.SRV || any) && found.service()) {
-			up.forEach((instance) -> service(answer, name, instance));
+			up.forEach((instance) -> addSrvRecord(response, name, instance));
 		}
 	}
 
@@ -274,13 +274,14 @@ final class DnsAnswers {
 	 * result is therefore empty if any instance has an IP address, or if the name is
 	 * meant for SRV queries.
 	 */
-	private Optional<Record> alias(Name name, List<Instance> instances) {
-		boolean hasIpAddress = instances.stream().anyMatch((instance) -> address(name, instance).isPresent());
+	private Optional<Record> createCnameRecord(Name name, List<Instance> instances) {
+		boolean hasIpAddress = instances.stream()
+			.anyMatch((instance) -> createAddressRecord(name, instance).isPresent());
 		if (hasIpAddress || name.getLabelString(0).startsWith("_")) {
 			return Optional.empty();
 		}
 		for (Instance instance : instances) {
-			Name host = target(instance);
+			Name host = targetName(instance);
 			if (host != null && !host.equals(name)) {
 				return Optional.of(new CNAMERecord(name, DClass.IN, this.ttl, host));
 			}
@@ -292,16 +293,16 @@ final class DnsAnswers {
 	 * Adds the SRV record of an instance, and an additional address record if the target
 	 * is in this zone. Skips an instance without a target or port.
 	 */
-	private void service(Message answer, Name name, Instance instance) {
-		Name target = target(instance);
+	private void addSrvRecord(Message response, Name name, Instance instance) {
+		Name target = targetName(instance);
 		Integer port = instance.port();
 		if (target == null || port == null) {
 			return;
 		}
-		int weight = Math.min(instance.weight(), HIGHEST_WEIGHT);
-		answer.addRecord(new SRVRecord(name, DClass.IN, this.ttl, 0, weight, port, target), Section.ANSWER);
+		int weight = Math.min(instance.weight(), MAX_WEIGHT);
+		response.addRecord(new SRVRecord(name, DClass.IN, this.ttl, 0, weight, port, target), Section.ANSWER);
 		if (target.subdomain(this.zone)) {
-			address(target, instance).ifPresent((record) -> answer.addRecord(record, Section.ADDITIONAL));
+			createAddressRecord(target, instance).ifPresent((record) -> response.addRecord(record, Section.ADDITIONAL));
 		}
 	}
 
@@ -310,20 +311,20 @@ final class DnsAnswers {
 	 * or a generated name in this zone if the instance has an IP address. Returns
 	 * {@code null} if the instance has no address or no valid DNS name.
 	 */
-	private @Nullable Name target(Instance instance) {
+	private @Nullable Name targetName(Instance instance) {
 		String address = instance.address();
 		if (address == null) {
 			return null;
 		}
 		try {
-			if (literal(address).isEmpty()) {
+			if (parseIpAddress(address).isEmpty()) {
 				String absoluteName = address.endsWith(".") ? address : address + ".";
 				return Name.fromString(absoluteName);
 			}
 			String service = Stream.of(instance.name().split("\\.", -1))
 				.map(DnsAnswers::escape)
 				.collect(Collectors.joining("."));
-			return Name.fromString(escape(DnsQuestion.label(instance)) + "." + service + "." + this.zone);
+			return Name.fromString(escape(DnsNameResolver.label(instance)) + "." + service + "." + this.zone);
 		}
 		catch (TextParseException ex) {
 			// A service whose name is not valid in DNS is omitted.
@@ -355,12 +356,12 @@ final class DnsAnswers {
 	 * Returns an A or AAAA record for the instance, or an empty result if the instance
 	 * has no IP address.
 	 */
-	private Optional<Record> address(Name name, Instance instance) {
+	private Optional<Record> createAddressRecord(Name name, Instance instance) {
 		String host = instance.address();
 		if (host == null) {
 			return Optional.empty();
 		}
-		return literal(host).map((address) -> {
+		return parseIpAddress(host).map((address) -> {
 			if (address instanceof Inet4Address) {
 				return new ARecord(name, DClass.IN, this.ttl, address);
 			}
@@ -371,7 +372,7 @@ final class DnsAnswers {
 	/**
 	 * Parses an IP address without a DNS lookup. The result is empty for a host name.
 	 */
-	private static Optional<InetAddress> literal(String address) {
+	private static Optional<InetAddress> parseIpAddress(String address) {
 		try {
 			return Optional.of(Address.getByAddress(address));
 		}

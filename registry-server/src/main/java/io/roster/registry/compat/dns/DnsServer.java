@@ -38,7 +38,7 @@ import org.springframework.stereotype.Component;
 @ConditionalOnProperty("roster.dns.port")
 final class DnsServer implements AutoCloseable {
 
-	private static final int TRIES = 20;
+	private static final int MAX_BIND_ATTEMPTS = 20;
 
 	private final DnsAnswers answers;
 
@@ -51,7 +51,7 @@ final class DnsServer implements AutoCloseable {
 	 */
 	private final Map<Socket, Long> connections = new ConcurrentHashMap<>();
 
-	private @Nullable DnsDatagrams udp;
+	private @Nullable DnsUdpListener udp;
 
 	private @Nullable ServerSocket tcp;
 
@@ -72,7 +72,7 @@ final class DnsServer implements AutoCloseable {
 	@PostConstruct
 	void start() {
 		if (this.properties.port() >= 0) {
-			bind(TRIES);
+			bind(MAX_BIND_ATTEMPTS);
 			log.info("DNS for {} on {}, port {}, UDP and TCP", this.properties.zone(), this.properties.address(),
 					port());
 		}
@@ -89,12 +89,12 @@ final class DnsServer implements AutoCloseable {
 			this.tcp = listening;
 			listening.setReuseAddress(true);
 			listening.bind(new InetSocketAddress(address, this.properties.port()));
-			this.udp = new DnsDatagrams(this.answers, new InetSocketAddress(address, listening.getLocalPort()));
+			this.udp = new DnsUdpListener(this.answers, new InetSocketAddress(address, listening.getLocalPort()));
 			this.threads.execute(this.udp::run);
 			this.threads.execute(() -> accept(listening));
 		}
 		catch (IOException ex) {
-			close(this.tcp);
+			closeQuietly(this.tcp);
 			if (this.properties.port() == 0 && tries > 1) {
 				// The random port was free for TCP, but not for UDP.
 				bind(tries - 1);
@@ -117,9 +117,9 @@ final class DnsServer implements AutoCloseable {
 	/**
 	 * Logs a warning about a failed operation, unless the server has been closed.
 	 */
-	private void failed(String what, Throwable ex) {
+	private void logFailure(String operation, Throwable ex) {
 		if (!this.closed) {
-			log.warn("{} failed", what, ex);
+			log.warn("{} failed", operation, ex);
 		}
 	}
 
@@ -132,13 +132,13 @@ final class DnsServer implements AutoCloseable {
 			try {
 				Socket connection = listening.accept();
 				if (this.connections.size() >= this.properties.maxTcpConnections()) {
-					makeRoom();
+					evictConnection();
 				}
 				this.connections.put(connection, System.nanoTime());
-				serveLater(connection);
+				serveAsync(connection);
 			}
 			catch (IOException | RuntimeException | Error ex) {
-				failed("A DNS connection over TCP", ex);
+				logFailure("A DNS connection over TCP", ex);
 			}
 		}
 	}
@@ -147,14 +147,14 @@ final class DnsServer implements AutoCloseable {
 	 * Serves a connection on its own thread. Closes the connection and rethrows the
 	 * failure if the task cannot be started.
 	 */
-	private void serveLater(Socket connection) {
+	private void serveAsync(Socket connection) {
 		try {
 			this.threads.execute(() -> serve(connection));
 		}
 		catch (RuntimeException | Error ex) {
 			// The executor may be unable to create another thread.
 			this.connections.remove(connection);
-			close(connection);
+			closeQuietly(connection);
 			throw ex;
 		}
 	}
@@ -162,21 +162,21 @@ final class DnsServer implements AutoCloseable {
 	/**
 	 * Closes the least recently used connection of the address with the most connections.
 	 */
-	private void makeRoom() {
+	private void evictConnection() {
 		Map<InetAddress, Long> counts = this.connections.keySet()
 			.stream()
 			.collect(Collectors.groupingBy(Socket::getInetAddress, Collectors.counting()));
 		long now = System.nanoTime();
-		Comparator<Map.Entry<Socket, Long>> byClient = Comparator
+		Comparator<Map.Entry<Socket, Long>> byConnectionCount = Comparator
 			.comparing((each) -> counts.getOrDefault(each.getKey().getInetAddress(), 0L));
-		Comparator<Map.Entry<Socket, Long>> bySilence = Comparator.comparing((each) -> now - each.getValue());
+		Comparator<Map.Entry<Socket, Long>> byIdleTime = Comparator.comparing((each) -> now - each.getValue());
 		Optional<Map.Entry<Socket, Long>> evicted = this.connections.entrySet()
 			.stream()
-			.max(byClient.thenComparing(bySilence));
+			.max(byConnectionCount.thenComparing(byIdleTime));
 		if (evicted.isPresent()) {
 			Socket connection = evicted.get().getKey();
 			this.connections.remove(connection);
-			close(connection);
+			closeQuietly(connection);
 		}
 	}
 
@@ -189,11 +189,12 @@ final class DnsServer implements AutoCloseable {
 			connection.setSoTimeout(Math.toIntExact(this.properties.tcpIdle().toMillis()));
 			DataInputStream queries = new DataInputStream(connection.getInputStream());
 			OutputStream out = connection.getOutputStream();
-			for (int length = queries.read(); length >= 0 && !this.closed; length = queries.read()) {
-				byte[] query = new byte[(length << 8) | queries.readUnsignedByte()];
+			for (int lengthHighByte = queries.read(); lengthHighByte >= 0
+					&& !this.closed; lengthHighByte = queries.read()) {
+				byte[] query = new byte[(lengthHighByte << 8) | queries.readUnsignedByte()];
 				queries.readFully(query);
 				this.connections.replace(connection, System.nanoTime());
-				byte[] answer = this.answers.tcp(query);
+				byte[] answer = this.answers.answerTcp(query);
 				if (answer == null) {
 					return;
 				}
@@ -204,7 +205,7 @@ final class DnsServer implements AutoCloseable {
 			log.debug("A DNS connection was closed or timed out", ex);
 		}
 		catch (RuntimeException | Error ex) {
-			failed("A DNS query over TCP", ex);
+			logFailure("A DNS query over TCP", ex);
 		}
 		finally {
 			this.connections.remove(connection);
@@ -214,13 +215,13 @@ final class DnsServer implements AutoCloseable {
 	@Override
 	public void close() {
 		this.closed = true;
-		close(this.tcp);
-		close(this.udp);
-		this.connections.keySet().forEach(DnsServer::close);
+		closeQuietly(this.tcp);
+		closeQuietly(this.udp);
+		this.connections.keySet().forEach(DnsServer::closeQuietly);
 		this.threads.shutdownNow();
 	}
 
-	private static void close(@Nullable AutoCloseable socket) {
+	private static void closeQuietly(@Nullable AutoCloseable socket) {
 		try {
 			if (socket != null) {
 				socket.close();

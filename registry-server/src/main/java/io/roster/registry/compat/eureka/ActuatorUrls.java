@@ -17,7 +17,7 @@ import org.springframework.web.util.UriUtils;
  */
 record ActuatorUrls(String health, String info) {
 
-	private static final int HIGHEST_PORT = 65_535;
+	private static final int MAX_PORT = 65_535;
 
 	/**
 	 * Returns the URLs, with Spring Boot's defaults for missing or invalid metadata.
@@ -53,7 +53,7 @@ record ActuatorUrls(String health, String info) {
 	 */
 	private static int port(Map<String, String> metadata, int defaultPort) {
 		String port = metadata.getOrDefault("management.port", "");
-		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= HIGHEST_PORT;
+		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= MAX_PORT;
 		return valid ? Integer.parseInt(port) : defaultPort;
 	}
 

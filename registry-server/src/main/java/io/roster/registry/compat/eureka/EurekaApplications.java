@@ -53,7 +53,7 @@ class EurekaApplications {
 	private final SetMap<String, String> servicesByRegistration = new SetMap<>();
 
 	/**
-	 * The value of {@link ClientStates#changes()} at the last update. Guarded by
+	 * The value of {@link ClientStates#changeCount()} at the last update. Guarded by
 	 * {@code this}.
 	 */
 	private long listedChanges;
@@ -101,20 +101,21 @@ class EurekaApplications {
 		long now = this.clock.millis();
 		String revision = revision();
 		if (!revision.equals(this.listedRevision)) {
-			List<EurekaInstance> gone = new ArrayList<>();
+			List<EurekaInstance> removed = new ArrayList<>();
 			List<EurekaInstance> added = new ArrayList<>();
 			Set<String> withNewRecords = takeServicesWithNewRecords();
 			Map<String, Service> next = new HashMap<>();
 			for (ServiceCatalog.Entry service : this.directory.services().services()) {
-				next.put(service.name(), read(service.name(), withNewRecords.contains(service.name()), gone, added));
+				next.put(service.name(),
+						refreshService(service.name(), withNewRecords.contains(service.name()), removed, added));
 			}
 			this.services.keySet().removeAll(next.keySet());
 			this.services.forEach((name, service) -> {
-				gone.addAll(service.shown().values());
+				removed.addAll(service.converted().values());
 				indexRegistrations(name, service.instances(), List.of());
 			});
 			this.services = next;
-			this.list.change(gone, added, now);
+			this.list.applyChanges(removed, added, now);
 			this.listedRevision = revision;
 		}
 		return this.list;
@@ -127,7 +128,7 @@ class EurekaApplications {
 	 */
 	private Set<String> takeServicesWithNewRecords() {
 		long since = this.listedChanges;
-		this.listedChanges = this.states.changes();
+		this.listedChanges = this.states.changeCount();
 		return this.states.changedSince(since)
 			.stream()
 			.flatMap(this.servicesByRegistration::get)
@@ -151,7 +152,8 @@ class EurekaApplications {
 	 * state to the two lists. A changed instance is reported as both removed and added.
 	 */
 	@SuppressWarnings("ReferenceEquality")
-	private Service read(String name, boolean hasNewRecords, List<EurekaInstance> gone, List<EurekaInstance> added) {
+	private Service refreshService(String name, boolean hasNewRecords, List<EurekaInstance> removed,
+			List<EurekaInstance> added) {
 		List<Instance> instances = this.directory.instances(name).instances();
 		Service before = this.services.get(name);
 		if (before != null && before.instances() == instances && !hasNewRecords) {
@@ -161,12 +163,13 @@ class EurekaApplications {
 		Map<String, EurekaInstance> old = new HashMap<>();
 		if (before != null) {
 			oldInstances = before.instances();
-			old.putAll(before.shown());
+			old.putAll(before.converted());
 		}
 		indexRegistrations(name, oldInstances, instances);
-		Map<String, EurekaInstance> shown = new HashMap<>();
+		Map<String, EurekaInstance> converted = new HashMap<>();
 		for (Instance instance : instances) {
-			EurekaInstance each = shown.computeIfAbsent(instance.path(), (path) -> show(instance, old.get(path)));
+			EurekaInstance each = converted.computeIfAbsent(instance.path(),
+					(path) -> convert(instance, old.get(path)));
 			if (each == old.get(instance.path())) {
 				old.remove(instance.path());
 			}
@@ -174,8 +177,8 @@ class EurekaApplications {
 				added.add(each);
 			}
 		}
-		gone.addAll(old.values());
-		return new Service(instances, shown);
+		removed.addAll(old.values());
+		return new Service(instances, converted);
 	}
 
 	/**
@@ -185,7 +188,7 @@ class EurekaApplications {
 	 */
 	private String revision() {
 		Problem.requireLoaded(this.directory.loaded() && this.states.loaded(), this.directory::refusal);
-		return this.directory.revision() + "-" + this.states.changes();
+		return this.directory.revision() + "-" + this.states.changeCount();
 	}
 
 	/**
@@ -198,35 +201,35 @@ class EurekaApplications {
 	 * another replica.
 	 */
 	@SuppressWarnings("ReferenceEquality")
-	private @Nullable EurekaInstance show(Instance instance, @Nullable EurekaInstance known) {
+	private @Nullable EurekaInstance convert(Instance instance, @Nullable EurekaInstance previous) {
 		String id = instance.registrationId();
-		boolean registered = id != null && RegistrationKey.clientOf(id).equals(EurekaRegistration.CLIENT);
-		long version = registered ? this.states.version(instance) : 0;
-		if (known != null && known.instance() == instance && known.version() == version) {
-			return known;
+		boolean registeredByEureka = id != null && RegistrationKey.clientOf(id).equals(EurekaRegistration.CLIENT);
+		long version = registeredByEureka ? this.states.version(instance) : 0;
+		if (previous != null && previous.instance() == instance && previous.version() == version) {
+			return previous;
 		}
 		if (instance.address() == null || instance.port() == null) {
 			return null;
 		}
-		ClientState state = registered ? this.states.state(instance) : null;
+		ClientState state = registeredByEureka ? this.states.state(instance) : null;
 		JsonNode fields = null;
 		String overrideText = null;
-		if (!registered) {
-			fields = EurekaInstance.fieldsOf(instance, instance.address(), instance.port());
+		if (!registeredByEureka) {
+			fields = EurekaInstance.generateFields(instance, instance.address(), instance.port());
 		}
 		else if (state != null) {
 			fields = state.fields();
 			overrideText = state.overrideText();
 		}
-		if (fields == null && known != null) {
+		if (fields == null && previous != null) {
 			// A suspect instance no longer has a record, so keep its last fields.
-			fields = known.fields();
+			fields = previous.fields();
 		}
 		if (!(fields instanceof ObjectNode object)) {
 			// An instance becomes visible shortly before its record.
 			return null;
 		}
-		String action = (known != null) ? EurekaInstance.MODIFIED : EurekaInstance.ADDED;
+		String action = (previous != null) ? EurekaInstance.MODIFIED : EurekaInstance.ADDED;
 		return EurekaInstance.of(instance, version, object, overrideText, action);
 	}
 
@@ -237,8 +240,8 @@ class EurekaApplications {
 	 * @return the document, or {@code null} if there is no such instance
 	 */
 	@Nullable EurekaDocument instance(@Nullable String app, String id) {
-		return list().newest(app, id)
-			.map((each) -> EurekaDocument.of("instance", each.renewed(renewedAt(each.instance()))))
+		return list().findNewest(app, id)
+			.map((each) -> EurekaDocument.of("instance", each.jsonWithRenewalTime(renewedAt(each.instance()))))
 			.orElse(null);
 	}
 
@@ -254,9 +257,9 @@ class EurekaApplications {
 	/**
 	 * The state of a service at the last update.
 	 *
-	 * @param shown the converted instances, by znode path
+	 * @param converted the converted instances, by znode path
 	 */
-	private record Service(List<Instance> instances, Map<String, EurekaInstance> shown) {
+	private record Service(List<Instance> instances, Map<String, EurekaInstance> converted) {
 	}
 
 }

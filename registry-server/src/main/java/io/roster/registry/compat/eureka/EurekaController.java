@@ -61,7 +61,7 @@ class EurekaController {
 	/**
 	 * The statuses that are translated to 404, so that the client registers again.
 	 */
-	private static final Set<HttpStatus> MISSING = Set.of(HttpStatus.GONE, HttpStatus.CONFLICT);
+	private static final Set<HttpStatus> NOT_FOUND_STATUSES = Set.of(HttpStatus.GONE, HttpStatus.CONFLICT);
 
 	/**
 	 * The reserved application name with which clients request the recent changes.
@@ -74,9 +74,9 @@ class EurekaController {
 	 * to fetch the whole list. The hash code is not sufficient for this, because it stays
 	 * the same when one instance replaces another.
 	 */
-	private static final String AS_OF = "roster-eureka-as-of";
+	private static final String AS_OF_COOKIE = "roster-eureka-as-of";
 
-	private static final Duration MOMENT = Duration.ofMillis(50);
+	private static final Duration HEARTBEAT_WAIT = Duration.ofMillis(50);
 
 	private final EurekaApplications applications;
 
@@ -87,15 +87,16 @@ class EurekaController {
 	@GetMapping({ "/apps", "/apps/" })
 	void all(HttpServletRequest request, HttpServletResponse response) throws IOException {
 		EurekaDocument all = this.applications.list().all();
-		response.addCookie(asOf());
-		answer(all, request, response);
+		response.addCookie(createAsOfCookie());
+		writeDocument(all, request, response);
 	}
 
 	/**
-	 * Creates the {@link #AS_OF} cookie for a response that brings the client up to date.
+	 * Creates the {@link #AS_OF_COOKIE} cookie for a response that brings the client up
+	 * to date.
 	 */
-	private Cookie asOf() {
-		Cookie cookie = new Cookie(AS_OF, String.valueOf(this.applications.asOf()));
+	private Cookie createAsOfCookie() {
+		Cookie cookie = new Cookie(AS_OF_COOKIE, String.valueOf(this.applications.asOf()));
 		cookie.setPath("/eureka");
 		cookie.setHttpOnly(true);
 		return cookie;
@@ -106,35 +107,35 @@ class EurekaController {
 	 * {@code delta}.
 	 */
 	@GetMapping("/apps/{app}")
-	void application(@PathVariable String app, @CookieValue(name = AS_OF, required = false) @Nullable Long asOf,
+	void application(@PathVariable String app, @CookieValue(name = AS_OF_COOKIE, required = false) @Nullable Long asOf,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		if (!app.equals(DELTA)) {
-			answer(this.applications.list().application(app), request, response);
+			writeDocument(this.applications.list().application(app), request, response);
 			return;
 		}
 		EurekaDocument changes = this.applications.changes(asOf);
 		if (changes != EurekaList.UNKNOWN_CHANGES) {
-			response.addCookie(asOf());
+			response.addCookie(createAsOfCookie());
 		}
-		answer(changes, request, response);
+		writeDocument(changes, request, response);
 	}
 
 	@GetMapping({ "/apps/{app}/{id}", "/instances/{id}" })
 	void instance(@PathVariable(required = false) @Nullable String app, @PathVariable String id,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		answer(this.applications.instance(app, id), request, response);
+		writeDocument(this.applications.instance(app, id), request, response);
 	}
 
 	@GetMapping("/vips/{address}")
 	void withAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
-		answer(this.applications.list().withAddress("vipAddress", address), request, response);
+		writeDocument(this.applications.list().withAddress("vipAddress", address), request, response);
 	}
 
 	@GetMapping("/svips/{address}")
 	void withSecureAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
-		answer(this.applications.list().withAddress("secureVipAddress", address), request, response);
+		writeDocument(this.applications.list().withAddress("secureVipAddress", address), request, response);
 	}
 
 	/**
@@ -142,7 +143,7 @@ class EurekaController {
 	 * {@code null}. Uses XML unless the client accepts JSON, and gzip if the client
 	 * accepts it. The document provides its bytes, so no message converter is needed.
 	 */
-	private static void answer(@Nullable EurekaDocument document, HttpServletRequest request,
+	private static void writeDocument(@Nullable EurekaDocument document, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		if (document == null) {
 			response.setStatus(HttpStatus.NOT_FOUND.value());
@@ -191,7 +192,7 @@ class EurekaController {
 		Predicate<JsonNode> isCurrent = (fields) -> EurekaRegistration.changedAt(fields) >= lastDirtyTimestamp
 				&& !EurekaRegistration.isReplicated(fields);
 		RegistrationKey key = EurekaRegistration.key(app, id);
-		return promptly(this.registrations.heartbeat(key, isCurrent, RegistrationOwner.of(request)));
+		return awaitBriefly(this.registrations.heartbeat(key, isCurrent, RegistrationOwner.of(request)));
 	}
 
 	/**
@@ -200,17 +201,17 @@ class EurekaController {
 	 * second dispatch through the filters and Spring MVC.
 	 * @return {@code null} if the future succeeded in time, or else the future
 	 */
-	private static @Nullable CompletableFuture<Void> promptly(CompletableFuture<Void> answer) {
+	private static @Nullable CompletableFuture<Void> awaitBriefly(CompletableFuture<Void> future) {
 		try {
-			answer.get(MOMENT.toNanos(), TimeUnit.NANOSECONDS);
+			future.get(HEARTBEAT_WAIT.toNanos(), TimeUnit.NANOSECONDS);
 			return null;
 		}
 		catch (TimeoutException | ExecutionException ex) {
-			return answer;
+			return future;
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return answer;
+			return future;
 		}
 	}
 
@@ -231,8 +232,9 @@ class EurekaController {
 			throw new InvalidRequestException("value",
 					"value must be UP, OUT_OF_SERVICE, DOWN, STARTING or UNKNOWN, but is '" + value + "'.");
 		}
-		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), EurekaRegistration.status(value),
-				EurekaRegistration.overrideText(value), null, RegistrationOwner.of(request));
+		return this.registrations.overrideStatus(EurekaRegistration.key(app, id),
+				EurekaRegistration.toInstanceStatus(value), EurekaRegistration.overrideText(value), null,
+				RegistrationOwner.of(request));
 	}
 
 	@DeleteMapping("/apps/{app}/{id}/status")
@@ -260,7 +262,7 @@ class EurekaController {
 	 */
 	@ExceptionHandler
 	ResponseEntity<@Nullable ProblemDetail> onProblem(ProblemException ex) {
-		boolean gone = MISSING.contains(HttpStatus.valueOf(ex.getStatusCode().value()));
+		boolean gone = NOT_FOUND_STATUSES.contains(HttpStatus.valueOf(ex.getStatusCode().value()));
 		if (gone) {
 			return ResponseEntity.notFound().build();
 		}

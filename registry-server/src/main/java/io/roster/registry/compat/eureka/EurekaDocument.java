@@ -31,25 +31,25 @@ final class EurekaDocument {
 	 * serialized lazily, so it must not be modified afterwards.
 	 */
 	static EurekaDocument of(String root, JsonNode content) {
-		return new EurekaDocument(List.of(new Part((format) -> format.either("{\"" + root + "\":", "")
-				+ format.value(root, content) + format.either("}", ""))));
+		return new EurekaDocument(List.of(new Part((format) -> format.select("{\"" + root + "\":", "")
+				+ format.serializeValue(root, content) + format.select("}", ""))));
 	}
 
 	byte[] bytes(Format format, boolean gzip) {
 		if (gzip) {
-			return this.compressed.computeIfAbsent(format, this::compress);
+			return this.compressed.computeIfAbsent(format, this::joinCompressedParts);
 		}
-		return this.plain.computeIfAbsent(format, this::write);
+		return this.plain.computeIfAbsent(format, this::joinPlainParts);
 	}
 
-	private byte[] write(Format format) {
+	private byte[] joinPlainParts(Format format) {
 		return this.parts.stream()
 			.map((part) -> part.plain.computeIfAbsent(format, part.text))
 			.collect(Collectors.joining())
 			.getBytes(StandardCharsets.UTF_8);
 	}
 
-	private byte[] compress(Format format) {
+	private byte[] joinCompressedParts(Format format) {
 		return GzipPart.join(this.parts.stream()
 			.map((part) -> part.compressed.computeIfAbsent(format, part.text.andThen(GzipPart::of)))
 			.toList());
@@ -65,7 +65,7 @@ final class EurekaDocument {
 		/**
 		 * Returns the argument that belongs to this format.
 		 */
-		<T> T either(T json, T xml) {
+		<T> T select(T json, T xml) {
 			return (this == JSON) ? json : xml;
 		}
 
@@ -73,7 +73,7 @@ final class EurekaDocument {
 		 * Serializes a value. XML wraps the value in an element with the given name,
 		 * whereas JSON ignores the name.
 		 */
-		String value(String name, JsonNode value) {
+		String serializeValue(String name, JsonNode value) {
 			if (this == JSON) {
 				return new String(JsonMapper.shared().writeValueAsBytes(value), StandardCharsets.UTF_8);
 			}
@@ -84,9 +84,9 @@ final class EurekaDocument {
 		 * Serializes a named text field. The JSON form ends with a comma, so another
 		 * field must follow.
 		 */
-		String field(String name, String text) {
-			String value = value(name, JsonNodeFactory.instance.stringNode(text));
-			return either("\"" + name + "\":" + value + ",", value);
+		String serializeField(String name, String text) {
+			String value = serializeValue(name, JsonNodeFactory.instance.stringNode(text));
+			return select("\"" + name + "\":" + value + ",", value);
 		}
 
 	}

@@ -17,9 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param version the version of the fields
  * @param fields the fields that the Eureka client registered, or generated fields for
  * other instances
- * @param shown the JSON that is sent to Eureka clients, which must not be modified
+ * @param json the JSON that is sent to Eureka clients, which must not be modified
  */
-record EurekaInstance(Instance instance, long version, ObjectNode fields, ObjectNode shown) {
+record EurekaInstance(Instance instance, long version, ObjectNode fields, ObjectNode json) {
 
 	static final String ADDED = "ADDED";
 
@@ -29,21 +29,22 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 
 	private static final String RENEWED_AT = "lastRenewalTimestamp";
 
-	private static final int USUAL_PORT = 80;
+	private static final int DEFAULT_PORT = 80;
 
-	private static final int USUAL_SECURE_PORT = 443;
+	private static final int DEFAULT_SECURE_PORT = 443;
 
 	static EurekaInstance of(Instance instance, long version, ObjectNode fields, @Nullable String overrideText,
 			String action) {
-		return new EurekaInstance(instance, version, fields, show(instance, fields, overrideText).put(ACTION, action));
+		return new EurekaInstance(instance, version, fields,
+				createJson(instance, fields, overrideText).put(ACTION, action));
 	}
 
 	/**
 	 * Returns a copy with the action type {@code DELETED}.
 	 */
-	EurekaInstance deleted() {
+	EurekaInstance asDeleted() {
 		return new EurekaInstance(this.instance, this.version, this.fields,
-				this.shown.deepCopy().put(ACTION, "DELETED"));
+				this.json.deepCopy().put(ACTION, "DELETED"));
 	}
 
 	/**
@@ -51,18 +52,18 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	 * instance alone. Lists are shared by all clients and are not updated by heartbeats.
 	 * @param renewedAt the time of the last heartbeat, in milliseconds since the epoch
 	 */
-	ObjectNode renewed(long renewedAt) {
-		ObjectNode renewed = this.shown.deepCopy();
+	ObjectNode jsonWithRenewalTime(long renewedAt) {
+		ObjectNode renewed = this.json.deepCopy();
 		((ObjectNode) renewed.get("leaseInfo")).put(RENEWED_AT, renewedAt);
 		return renewed;
 	}
 
 	String app() {
-		return this.shown.get("app").asString();
+		return this.json.get("app").asString();
 	}
 
 	String id() {
-		return this.shown.get("instanceId").asString();
+		return this.json.get("instanceId").asString();
 	}
 
 	/**
@@ -73,26 +74,26 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	}
 
 	String status() {
-		return this.shown.get("status").asString();
+		return this.json.get("status").asString();
 	}
 
 	/**
 	 * Generates Eureka's registration fields for an instance that was not registered by a
 	 * Eureka client.
 	 */
-	static ObjectNode fieldsOf(Instance instance, String address, int port) {
+	static ObjectNode generateFields(Instance instance, String address, int port) {
 		String host = (address.indexOf(':') >= 0) ? "[" + address + "]" : address;
 		String app = instance.name().toUpperCase(Locale.ROOT);
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		fields.put("instanceId", instance.id()).put("hostName", host).put("app", app);
 		fields.put("ipAddr", address).put("status", "UP");
 		boolean secure = instance.secure();
-		int plainPort = secure ? USUAL_PORT : port;
-		int securePort = secure ? port : USUAL_SECURE_PORT;
+		int plainPort = secure ? DEFAULT_PORT : port;
+		int securePort = secure ? port : DEFAULT_SECURE_PORT;
 		String scheme = secure ? "https" : "http";
 		fields.set("port", EurekaRegistration.port(plainPort, !secure));
 		fields.set("securePort", EurekaRegistration.port(securePort, secure));
-		fields.set("dataCenterInfo", EurekaRegistration.dataCenter(MissingNode.getInstance()));
+		fields.set("dataCenterInfo", EurekaRegistration.normalizeDataCenter(MissingNode.getInstance()));
 		fields.put("homePageUrl", scheme + "://" + host + ":" + port + "/");
 		ActuatorUrls actuator = ActuatorUrls.of(instance, host, port);
 		fields.put("statusPageUrl", actuator.info()).put("healthCheckUrl", actuator.health());
@@ -107,36 +108,36 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	 * Creates the JSON for clients from a copy of the registered fields, adding the
 	 * effective status, the timestamps and the current metadata.
 	 */
-	private static ObjectNode show(Instance instance, ObjectNode fields, @Nullable String overrideText) {
-		ObjectNode shown = fields.deepCopy();
-		shown.remove(EurekaRegistration.REPLICATED);
-		String own = fields.get("status").asString();
-		String status = status(instance.status(), own, overrideText);
+	private static ObjectNode createJson(Instance instance, ObjectNode fields, @Nullable String overrideText) {
+		ObjectNode json = fields.deepCopy();
+		json.remove(EurekaRegistration.REPLICATED);
+		String reportedStatus = fields.get("status").asString();
+		String status = effectiveStatus(instance.status(), reportedStatus, overrideText);
 		long since = (instance.registeredAt() != null) ? instance.registeredAt().toEpochMilli() : 0;
-		String overriddenStatus = status.equals(own) ? "UNKNOWN" : status;
-		shown.put("status", status).put("overriddenStatus", overriddenStatus);
-		shown.put("countryId", 1);
+		String overriddenStatus = status.equals(reportedStatus) ? "UNKNOWN" : status;
+		json.put("status", status).put("overriddenStatus", overriddenStatus);
+		json.put("countryId", 1);
 		ObjectNode lease;
-		if (shown.get("leaseInfo") instanceof ObjectNode registeredLease) {
+		if (json.get("leaseInfo") instanceof ObjectNode registeredLease) {
 			lease = registeredLease;
 		}
 		else {
-			lease = shown.putObject("leaseInfo");
+			lease = json.putObject("leaseInfo");
 		}
 		lease.put("registrationTimestamp", since)
 			.put(RENEWED_AT, since)
 			.put("evictionTimestamp", 0)
 			.put("serviceUpTimestamp", since);
-		ObjectNode metadata = shown.putObject("metadata");
+		ObjectNode metadata = json.putObject("metadata");
 		StatusSetting.metadataOf(instance).forEach((key, value) -> {
 			// Skip the keys that clients would interpret as instructions for the parser.
 			if (!key.isEmpty() && !key.startsWith("@") && !key.equals("$")) {
 				metadata.put(key, value);
 			}
 		});
-		shown.put("isCoordinatingDiscoveryServer", "false").put("lastUpdatedTimestamp", String.valueOf(since));
-		shown.put("lastDirtyTimestamp", fields.path("lastDirtyTimestamp").asString(String.valueOf(since)));
-		return shown;
+		json.put("isCoordinatingDiscoveryServer", "false").put("lastUpdatedTimestamp", String.valueOf(since));
+		json.put("lastDirtyTimestamp", fields.path("lastDirtyTimestamp").asString(String.valueOf(since)));
+		return json;
 	}
 
 	/**
@@ -145,12 +146,12 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	 * instance that is not {@code UP}, its own report of being down or starting takes
 	 * precedence over an operator's override, as in Eureka's {@code DownOrStartingRule}.
 	 */
-	private static String status(InstanceStatus status, String own, @Nullable String overrideText) {
+	private static String effectiveStatus(InstanceStatus status, String reportedStatus, @Nullable String overrideText) {
 		if (status == InstanceStatus.UP) {
 			return "UP";
 		}
-		if (!own.equals("UP") && !own.equals("OUT_OF_SERVICE")) {
-			return own;
+		if (!reportedStatus.equals("UP") && !reportedStatus.equals("OUT_OF_SERVICE")) {
+			return reportedStatus;
 		}
 		return (overrideText != null) ? overrideText : "OUT_OF_SERVICE";
 	}

@@ -34,30 +34,30 @@ final class EurekaList {
 	 * An empty delta without a hash code, which makes clients fetch the whole list
 	 * immediately.
 	 */
-	static final EurekaDocument UNKNOWN_CHANGES = new EurekaPages().document(1, null, List.of());
+	static final EurekaDocument UNKNOWN_CHANGES = new EurekaPages().createDocument(1, null, List.of());
 
 	/**
 	 * How long changes are retained, as on a Eureka server.
 	 */
-	private static final long KEPT = Duration.ofMinutes(3).toMillis();
+	private static final long RETENTION_MILLIS = Duration.ofMinutes(3).toMillis();
 
 	/**
 	 * The tolerated difference between two replicas, due to clock skew and replication
 	 * lag.
 	 */
-	private static final long TOLERANCE = Duration.ofSeconds(10).toMillis();
+	private static final long TOLERANCE_MILLIS = Duration.ofSeconds(10).toMillis();
 
 	/**
 	 * How far a delta reaches back before the time in the client's cookie. A client may
 	 * have lost the responses of this period, but still have stored their cookie.
 	 */
-	private static final long LOST = Duration.ofSeconds(90).toMillis();
+	private static final long OVERLAP_MILLIS = Duration.ofSeconds(90).toMillis();
 
 	/**
 	 * The length of a time bucket. Clients whose deltas start in the same bucket share a
 	 * response.
 	 */
-	private static final long STEP = Duration.ofSeconds(10).toMillis();
+	private static final long BUCKET_MILLIS = Duration.ofSeconds(10).toMillis();
 
 	/**
 	 * The instances of all applications, by instance id. After a client has registered
@@ -67,7 +67,7 @@ final class EurekaList {
 	private final Map<String, List<EurekaInstance>> byId = new HashMap<>();
 
 	/**
-	 * The listed and the recently deleted instances, ordered by {@link #position}.
+	 * The listed and the recently deleted instances, ordered by {@link #sortKey}.
 	 */
 	private final NavigableMap<String, Entry> entries = new TreeMap<>();
 
@@ -76,43 +76,43 @@ final class EurekaList {
 	 */
 	private final SetMap<List<String>, String> byAddress = new SetMap<>();
 
-	private final Map<String, Integer> statuses = new TreeMap<>();
+	private final Map<String, Integer> statusCounts = new TreeMap<>();
 
-	private final EurekaPages whole = new EurekaPages();
+	private final EurekaPages fullListPages = new EurekaPages();
 
 	/**
 	 * The page caches for deltas, by the number of the time bucket in which the delta
 	 * starts.
 	 */
-	private final NavigableMap<Long, EurekaPages> steps = new TreeMap<>();
+	private final NavigableMap<Long, EurekaPages> deltaPages = new TreeMap<>();
 
 	/**
 	 * The documents that were created since the last change, by query.
 	 */
-	private final Map<Object, EurekaDocument> answers = new HashMap<>();
+	private final Map<Object, EurekaDocument> documentCache = new HashMap<>();
 
-	private long firstMadeAt = Long.MAX_VALUE;
+	private long firstUpdatedAt = Long.MAX_VALUE;
 
-	private long madeAt;
+	private long updatedAt;
 
 	/**
 	 * Applies changes atomically, and invalidates the cached documents.
-	 * @param gone the removed instances, and the old versions of changed instances
+	 * @param removed the removed instances, and the old versions of changed instances
 	 * @param added the new instances, and the new versions of changed instances
 	 * @param now the time at which the instances were read, or slightly earlier, in
 	 * milliseconds
 	 */
-	synchronized void change(Collection<EurekaInstance> gone, Collection<EurekaInstance> added, long now) {
-		gone.forEach((each) -> withSameId(each).remove(each));
+	synchronized void applyChanges(Collection<EurekaInstance> removed, Collection<EurekaInstance> added, long now) {
+		removed.forEach((each) -> withSameId(each).remove(each));
 		added.forEach((each) -> withSameId(each).add(each));
-		gone.forEach((each) -> listNewest(each, now));
-		added.forEach((each) -> listNewest(each, now));
-		if (now / STEP != this.madeAt / STEP) {
-			this.entries.values().removeIf((each) -> each.deleted && each.changedAt < now - KEPT);
+		removed.forEach((each) -> updateEntry(each, now));
+		added.forEach((each) -> updateEntry(each, now));
+		if (now / BUCKET_MILLIS != this.updatedAt / BUCKET_MILLIS) {
+			this.entries.values().removeIf((each) -> each.deleted && each.changedAt < now - RETENTION_MILLIS);
 		}
-		this.firstMadeAt = Math.min(this.firstMadeAt, now);
-		this.madeAt = now;
-		this.answers.clear();
+		this.firstUpdatedAt = Math.min(this.firstUpdatedAt, now);
+		this.updatedAt = now;
+		this.documentCache.clear();
 	}
 
 	/**
@@ -128,24 +128,24 @@ final class EurekaList {
 	 * newest such instance, or records a deletion if none is left. Also updates the
 	 * status counts and the address index.
 	 */
-	private void listNewest(EurekaInstance changed, long now) {
-		String position = position(changed, false);
-		Entry before = this.entries.remove(position);
+	private void updateEntry(EurekaInstance changed, long now) {
+		String sortKey = sortKey(changed, false);
+		Entry before = this.entries.remove(sortKey);
 		if (before != null) {
-			addresses(before.instance).forEach((address) -> this.byAddress.remove(address, position));
+			addressKeys(before.instance).forEach((address) -> this.byAddress.remove(address, sortKey));
 			String oldStatus = before.instance.status();
-			this.statuses.computeIfPresent(oldStatus, (status, count) -> count - 1);
-			this.statuses.remove(oldStatus, 0);
+			this.statusCounts.computeIfPresent(oldStatus, (status, count) -> count - 1);
+			this.statusCounts.remove(oldStatus, 0);
 		}
-		EurekaInstance newest = newest(changed.app(), changed.id()).orElse(null);
+		EurekaInstance newest = findNewest(changed.app(), changed.id()).orElse(null);
 		if (newest != null) {
-			this.statuses.merge(newest.status(), 1, Integer::sum);
-			this.entries.remove(position(newest, true));
-			addresses(newest).forEach((address) -> this.byAddress.add(address, position));
-			this.entries.put(position, new Entry(newest, false, now));
+			this.statusCounts.merge(newest.status(), 1, Integer::sum);
+			this.entries.remove(sortKey(newest, true));
+			addressKeys(newest).forEach((address) -> this.byAddress.add(address, sortKey));
+			this.entries.put(sortKey, new Entry(newest, false, now));
 		}
 		else {
-			this.entries.put(position(changed, true), new Entry(changed, true, now));
+			this.entries.put(sortKey(changed, true), new Entry(changed, true, now));
 		}
 		this.byId.remove(changed.id(), List.of());
 	}
@@ -155,7 +155,7 @@ final class EurekaList {
 	 * @param app the name of the application, ignoring case, or {@code null} for the
 	 * alphabetically first application that has the id
 	 */
-	synchronized Optional<EurekaInstance> newest(@Nullable String app, String id) {
+	synchronized Optional<EurekaInstance> findNewest(@Nullable String app, String id) {
 		return this.byId.getOrDefault(id, List.of())
 			.stream()
 			.filter((each) -> app == null || each.app().equals(app.toUpperCase(Locale.ROOT)))
@@ -167,7 +167,7 @@ final class EurekaList {
 	 * by id. A client that does not know an application yet adopts all instances that it
 	 * receives for it. Deleted instances come last so that the client removes them again.
 	 */
-	private static String position(EurekaInstance instance, boolean deleted) {
+	private static String sortKey(EurekaInstance instance, boolean deleted) {
 		String separator = deleted ? "\1" : "\0";
 		return instance.app() + separator + instance.id();
 	}
@@ -176,9 +176,9 @@ final class EurekaList {
 	 * Returns a pair of field name and address for each plain and secure virtual address
 	 * of an instance.
 	 */
-	private static Stream<List<String>> addresses(EurekaInstance instance) {
+	private static Stream<List<String>> addressKeys(EurekaInstance instance) {
 		return Stream.of("vipAddress", "secureVipAddress").flatMap((field) -> {
-			String addresses = instance.shown().path(field).asString("");
+			String addresses = instance.json().path(field).asString("");
 			return Stream.of(addresses.split(",")).map((address) -> List.of(field, address));
 		});
 	}
@@ -198,9 +198,9 @@ final class EurekaList {
 	 * Returns the document that is cached for the given pages, or creates it from the
 	 * entries that match the filter.
 	 */
-	private EurekaDocument document(EurekaPages pages, Predicate<Entry> wanted) {
-		return this.answers.computeIfAbsent(pages, (key) -> pages.document(this.madeAt, hash(this.statuses),
-				this.entries.values().stream().filter(wanted).toList()));
+	private EurekaDocument document(EurekaPages pages, Predicate<Entry> filter) {
+		return this.documentCache.computeIfAbsent(pages, (key) -> pages.createDocument(this.updatedAt,
+				hash(this.statusCounts), this.entries.values().stream().filter(filter).toList()));
 	}
 
 	/**
@@ -217,7 +217,7 @@ final class EurekaList {
 	}
 
 	synchronized EurekaDocument all() {
-		return document(this.whole, (each) -> !each.deleted);
+		return document(this.fullListPages, (each) -> !each.deleted);
 	}
 
 	/**
@@ -228,9 +228,9 @@ final class EurekaList {
 	 */
 	synchronized @Nullable EurekaDocument application(String name) {
 		String app = name.toUpperCase(Locale.ROOT);
-		return this.answers.computeIfAbsent(app, (key) -> {
+		return this.documentCache.computeIfAbsent(app, (key) -> {
 			ObjectNode content = JsonNodeFactory.instance.objectNode().put("name", app);
-			instances(app).forEach((each) -> content.withArrayProperty("instance").add(each.shown()));
+			instances(app).forEach((each) -> content.withArrayProperty("instance").add(each.json()));
 			return content.has("instance") ? EurekaDocument.of("application", content) : null;
 		});
 	}
@@ -243,7 +243,7 @@ final class EurekaList {
 	 * @return the document, which is empty if no instance matches
 	 */
 	synchronized EurekaDocument withAddress(String field, String address) {
-		EurekaDocument known = this.answers.computeIfAbsent(List.of(field, address), (key) -> {
+		EurekaDocument cached = this.documentCache.computeIfAbsent(List.of(field, address), (key) -> {
 			List<Entry> found = this.byAddress.get(List.of(field, address)).sorted().map(this.entries::get).toList();
 			if (found.isEmpty()) {
 				return null;
@@ -252,12 +252,12 @@ final class EurekaList {
 			for (Entry entry : found) {
 				counted.merge(entry.instance.status(), 1, Integer::sum);
 			}
-			return new EurekaPages().document(this.madeAt, hash(counted), found);
+			return new EurekaPages().createDocument(this.updatedAt, hash(counted), found);
 		});
-		if (known != null) {
-			return known;
+		if (cached != null) {
+			return cached;
 		}
-		return new EurekaPages().document(this.madeAt, "", List.of());
+		return new EurekaPages().createDocument(this.updatedAt, "", List.of());
 	}
 
 	/**
@@ -270,22 +270,22 @@ final class EurekaList {
 	 * of them
 	 */
 	synchronized EurekaDocument changes(@Nullable Long asOf, long now) {
-		long kept = now - KEPT;
-		long from = (asOf != null) ? asOf - TOLERANCE : kept;
-		if (from < Math.max(kept, this.firstMadeAt)) {
+		long retainedSince = now - RETENTION_MILLIS;
+		long from = (asOf != null) ? asOf - TOLERANCE_MILLIS : retainedSince;
+		if (from < Math.max(retainedSince, this.firstUpdatedAt)) {
 			return UNKNOWN_CHANGES;
 		}
-		Map<Long, EurekaPages> old = this.steps.headMap(kept / STEP);
-		old.values().forEach(this.answers::remove);
+		Map<Long, EurekaPages> old = this.deltaPages.headMap(retainedSince / BUCKET_MILLIS);
+		old.values().forEach(this.documentCache::remove);
 		old.clear();
-		long deltaStart = kept;
+		long deltaStart = retainedSince;
 		if (asOf != null) {
-			deltaStart = Math.max(kept, Math.min(asOf - LOST, now));
+			deltaStart = Math.max(retainedSince, Math.min(asOf - OVERLAP_MILLIS, now));
 		}
-		long step = deltaStart / STEP;
+		long bucket = deltaStart / BUCKET_MILLIS;
 		// The entries of the initial list may be old, so they do not count as changes.
-		return document(this.steps.computeIfAbsent(step, (key) -> new EurekaPages()),
-				(each) -> each.changedAt >= step * STEP && each.changedAt > this.firstMadeAt);
+		return document(this.deltaPages.computeIfAbsent(bucket, (key) -> new EurekaPages()),
+				(each) -> each.changedAt >= bucket * BUCKET_MILLIS && each.changedAt > this.firstUpdatedAt);
 	}
 
 }

@@ -25,7 +25,7 @@ final class EurekaPages {
 	 * @param hash the hash code for clients, or {@code null} to omit it
 	 * @param entries the entries, ordered by application
 	 */
-	EurekaDocument document(long version, @Nullable String hash, List<Entry> entries) {
+	EurekaDocument createDocument(long version, @Nullable String hash, List<Entry> entries) {
 		List<Part> parts = new ArrayList<>();
 		parts.add(new Part((format) -> header(format, version, hash)));
 		Map<Page, Part> before = this.pages;
@@ -35,7 +35,8 @@ final class EurekaPages {
 			if (to == entries.size() || entries.get(to - 1).endsPage) {
 				String precedingApp = (from > 0) ? entries.get(from - 1).app : null;
 				Page page = new Page(precedingApp, List.copyOf(entries.subList(from, to)));
-				parts.add(this.pages.computeIfAbsent(page, (key) -> before.getOrDefault(key, new Part(key::text))));
+				parts
+					.add(this.pages.computeIfAbsent(page, (key) -> before.getOrDefault(key, new Part(key::serialize))));
 				from = to;
 			}
 		}
@@ -46,20 +47,20 @@ final class EurekaPages {
 	/** Returns the text that precedes the first application. */
 	private static String header(Format format, long version, @Nullable String hash) {
 		StringBuilder text = new StringBuilder();
-		text.append(format.either("{\"applications\":{", "<applications>"));
-		text.append(format.field("versions__delta", String.valueOf(version)));
+		text.append(format.select("{\"applications\":{", "<applications>"));
+		text.append(format.serializeField("versions__delta", String.valueOf(version)));
 		if (hash != null) {
-			text.append(format.field("apps__hashcode", hash));
+			text.append(format.serializeField("apps__hashcode", hash));
 		}
-		text.append(format.either("\"application\":[", ""));
+		text.append(format.select("\"application\":[", ""));
 		return text.toString();
 	}
 
 	/** Returns the text that closes the last application, if any, and the document. */
 	private static String footer(Format format, boolean hasApplications) {
-		String documentEnd = format.either("]}}", "</applications>");
+		String documentEnd = format.select("]}}", "</applications>");
 		if (hasApplications) {
-			return format.either("]}", "</application>") + documentEnd;
+			return format.select("]}", "</application>") + documentEnd;
 		}
 		return documentEnd;
 	}
@@ -84,7 +85,7 @@ final class EurekaPages {
 		private final boolean endsPage;
 
 		Entry(EurekaInstance instance, boolean deleted, long changedAt) {
-			this.instance = deleted ? instance.deleted() : instance;
+			this.instance = deleted ? instance.asDeleted() : instance;
 			this.deleted = deleted;
 			this.changedAt = changedAt;
 			this.app = instance.app();
@@ -97,30 +98,30 @@ final class EurekaPages {
 	/**
 	 * A sequence of consecutive entries.
 	 *
-	 * @param open the last application of the previous page, or {@code null} for the
-	 * first page
+	 * @param openApplication the last application of the previous page, or {@code null}
+	 * for the first page
 	 */
-	private record Page(@Nullable String open, List<Entry> entries) {
+	private record Page(@Nullable String openApplication, List<Entry> entries) {
 
 		/**
 		 * Serializes the entries, grouped by application. The element of the last
 		 * application is left open.
 		 */
-		String text(Format format) {
+		String serialize(Format format) {
 			StringBuilder text = new StringBuilder();
-			String app = this.open;
+			String app = this.openApplication;
 			for (Entry entry : this.entries) {
 				if (entry.app.equals(app)) {
-					text.append(format.either(",", ""));
+					text.append(format.select(",", ""));
 				}
 				else {
 					if (app != null) {
-						text.append(format.either("]},", "</application>"));
+						text.append(format.select("]},", "</application>"));
 					}
-					String name = format.field("name", entry.app);
-					text.append(format.either("{" + name + "\"instance\":[", "<application>" + name));
+					String name = format.serializeField("name", entry.app);
+					text.append(format.select("{" + name + "\"instance\":[", "<application>" + name));
 				}
-				text.append(format.value("instance", entry.instance.shown()));
+				text.append(format.serializeValue("instance", entry.instance.json()));
 				app = entry.app;
 			}
 			return text.toString();

@@ -31,7 +31,7 @@ import org.springframework.http.HttpStatus;
 @Slf4j
 final class EurekaPeer {
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * The interval between heartbeats. A Eureka server keeps an instance for 90 seconds
@@ -42,20 +42,20 @@ final class EurekaPeer {
 	/**
 	 * The maximum number of changes per request, as on a Eureka server.
 	 */
-	private static final int BATCH = 250;
+	private static final int BATCH_SIZE = 250;
 
 	private final URI address;
 
 	private final @Nullable String credentials;
 
-	private final HttpClient http = BoundedCall.client(BOUND);
+	private final HttpClient http = BoundedCall.createClient(TIMEOUT);
 
 	/**
 	 * The instances that the server has accepted, by name.
 	 */
-	private final Map<String, JsonNode> told = new HashMap<>();
+	private final Map<String, JsonNode> exported = new HashMap<>();
 
-	private long renewed;
+	private long lastRenewalNanos;
 
 	private boolean failing;
 
@@ -82,33 +82,33 @@ final class EurekaPeer {
 	 * Sends the registrations and cancellations since the last call, and heartbeats if
 	 * they are due. Stops at the first batch that fails.
 	 * @param instances all instances to export, by name
-	 * @param others the names of the instances that were replicated from a Eureka server,
-	 * which are never cancelled
+	 * @param importedNames the names of the instances that were replicated from a Eureka
+	 * server, which are never cancelled
 	 */
-	void tell(Map<String, JsonNode> instances, Set<String> others) {
-		boolean renews = System.nanoTime() - this.renewed >= RENEWAL_NANOS;
+	void replicate(Map<String, JsonNode> instances, Set<String> importedNames) {
+		boolean renewalDue = System.nanoTime() - this.lastRenewalNanos >= RENEWAL_NANOS;
 		List<ObjectNode> changes = new ArrayList<>();
 		instances.forEach((name, instance) -> {
 			// After a failure, the server may have lost all instances.
-			if (this.failing || !instance.equals(this.told.get(name))) {
-				changes.add(change("Register", instance));
+			if (this.failing || !instance.equals(this.exported.get(name))) {
+				changes.add(createChange("Register", instance));
 			}
-			else if (renews) {
-				changes.add(change("Heartbeat", instance));
+			else if (renewalDue) {
+				changes.add(createChange("Heartbeat", instance));
 			}
 		});
-		this.told.forEach((name, instance) -> {
+		this.exported.forEach((name, instance) -> {
 			// Do not cancel an instance that has moved back to the Eureka server.
-			if (!instances.containsKey(name) && !others.contains(name)) {
-				changes.add(change("Cancel", instance));
+			if (!instances.containsKey(name) && !importedNames.contains(name)) {
+				changes.add(createChange("Cancel", instance));
 			}
 		});
-		if (renews) {
-			this.renewed = System.nanoTime();
+		if (renewalDue) {
+			this.lastRenewalNanos = System.nanoTime();
 		}
-		this.told.keySet().removeIf((name) -> others.contains(name) && !instances.containsKey(name));
-		for (int from = 0; from < changes.size(); from += BATCH) {
-			if (!send(changes.subList(from, Math.min(from + BATCH, changes.size())), instances)) {
+		this.exported.keySet().removeIf((name) -> importedNames.contains(name) && !instances.containsKey(name));
+		for (int from = 0; from < changes.size(); from += BATCH_SIZE) {
+			if (!send(changes.subList(from, Math.min(from + BATCH_SIZE, changes.size())), instances)) {
 				return;
 			}
 		}
@@ -118,7 +118,7 @@ final class EurekaPeer {
 	 * Creates an item of a replication batch. Only a {@code Register} item contains the
 	 * whole instance.
 	 */
-	private static ObjectNode change(String action, JsonNode instance) {
+	private static ObjectNode createChange(String action, JsonNode instance) {
 		ObjectNode change = JsonNodeFactory.instance.objectNode();
 		change.put("appName", instance.get("app").asString()).put("id", instance.get("instanceId").asString());
 		change.put("lastDirtyTimestamp", instance.get("lastDirtyTimestamp").asLong(0));
@@ -141,20 +141,20 @@ final class EurekaPeer {
 		body.putArray("replicationList").addAll(changes);
 		try {
 			HttpRequest.Builder request = HttpRequest.newBuilder(this.address)
-				.timeout(BOUND)
+				.timeout(TIMEOUT)
 				.header("Content-Type", "application/json")
 				.header("Accept", "application/json")
 				.POST(HttpRequest.BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body)));
 			if (this.credentials != null) {
 				request.header("Authorization", this.credentials);
 			}
-			HttpResponse<byte[]> response = BoundedCall.send(this.http, request.build(), BOUND);
+			HttpResponse<byte[]> response = BoundedCall.send(this.http, request.build(), TIMEOUT);
 			if (response.statusCode() != HttpStatus.OK.value()) {
 				throw new IOException("the server responded with " + response.statusCode());
 			}
 			JsonNode answers = EurekaRegistration.parse(response.body()).path("responseList");
 			for (int i = 0; i < changes.size(); i++) {
-				took(changes.get(i), answers.path(i).path("statusCode").asInt(0), instances);
+				recordResult(changes.get(i), answers.path(i).path("statusCode").asInt(0), instances);
 			}
 			if (this.failing) {
 				this.failing = false;
@@ -176,17 +176,17 @@ final class EurekaPeer {
 	}
 
 	/**
-	 * Updates {@link #told} with the result of one change. A cancelled or rejected
+	 * Updates {@link #exported} with the result of one change. A cancelled or rejected
 	 * instance is removed, so that the next round registers it again if it still exists.
 	 */
-	private void took(ObjectNode change, int status, Map<String, JsonNode> instances) {
+	private void recordResult(ObjectNode change, int status, Map<String, JsonNode> instances) {
 		String name = change.get("appName").asString() + "/" + change.get("id").asString();
 		JsonNode instance = instances.get(name);
 		if (instance != null && HttpStatus.Series.resolve(status) == HttpStatus.Series.SUCCESSFUL) {
-			this.told.put(name, instance);
+			this.exported.put(name, instance);
 		}
 		else {
-			this.told.remove(name);
+			this.exported.remove(name);
 		}
 	}
 

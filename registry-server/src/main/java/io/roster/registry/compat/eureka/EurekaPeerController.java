@@ -51,9 +51,9 @@ class EurekaPeerController {
 		if (!changes.isArray()) {
 			throw new InvalidRequestException("replicationList", "The body has no array 'replicationList'.");
 		}
-		List<CompletableFuture<Integer>> answers = changes.valueStream().map(this::answer).toList();
-		return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply((done) -> {
-			List<?> list = answers.stream().map((each) -> Map.of("statusCode", each.join())).toList();
+		List<CompletableFuture<Integer>> statuses = changes.valueStream().map(this::applyAndGetStatus).toList();
+		return CompletableFuture.allOf(statuses.toArray(CompletableFuture[]::new)).thenApply((done) -> {
+			List<?> list = statuses.stream().map((each) -> Map.of("statusCode", each.join())).toList();
 			return ResponseEntity.ok()
 				.contentType(MediaType.APPLICATION_JSON)
 				.body(JsonMapper.shared().writeValueAsBytes(Map.of("responseList", list)));
@@ -64,11 +64,11 @@ class EurekaPeerController {
 	 * Applies one change and completes with its HTTP status. A failure is converted to a
 	 * status so that it does not affect the rest of the batch.
 	 */
-	private CompletableFuture<Integer> answer(JsonNode change) {
+	private CompletableFuture<Integer> applyAndGetStatus(JsonNode change) {
 		try {
 			return apply(change).handle((done, failure) -> {
 				if (failure != null) {
-					return status(failure);
+					return toStatusCode(failure);
 				}
 				return HttpStatus.OK.value();
 			});
@@ -90,20 +90,20 @@ class EurekaPeerController {
 			case "Register" -> {
 				EurekaRegistration registration = EurekaRegistration
 					.read(app, change.path("instanceInfo"), this.properties)
-					.replicated();
+					.markReplicated();
 				// Changes may arrive late, and from several servers.
 				yield this.registrations.registerUnlessOlder(registration.key(), registration.registration(),
 						registration::isOlderThan, RegistrationOwner.SERVER);
 			}
 			case "Heartbeat" -> {
-				long told = EurekaRegistration.changedAt(change);
-				yield this.registrations.heartbeat(key, (fields) -> EurekaRegistration.changedAt(fields) >= told,
+				long changedAt = EurekaRegistration.changedAt(change);
+				yield this.registrations.heartbeat(key, (fields) -> EurekaRegistration.changedAt(fields) >= changedAt,
 						RegistrationOwner.SERVER);
 			}
 			case "Cancel" -> this.registrations.deregister(key, RegistrationOwner.SERVER);
 			case "StatusUpdate" -> {
 				String status = change.path("status").asString("");
-				yield this.registrations.overrideStatus(key, EurekaRegistration.status(status),
+				yield this.registrations.overrideStatus(key, EurekaRegistration.toInstanceStatus(status),
 						EurekaRegistration.overrideText(status), null, RegistrationOwner.SERVER);
 			}
 			case "DeleteStatusOverride" -> {
@@ -123,7 +123,7 @@ class EurekaPeerController {
 	 * 404 for a missing or outdated instance, and otherwise 503. A 404 makes the Eureka
 	 * server send the whole instance, which would not help in the other cases.
 	 */
-	private static int status(Throwable failure) {
+	private static int toStatusCode(Throwable failure) {
 		if (failure instanceof QuotaExceededException || failure.getCause() instanceof QuotaExceededException) {
 			return HttpStatus.TOO_MANY_REQUESTS.value();
 		}

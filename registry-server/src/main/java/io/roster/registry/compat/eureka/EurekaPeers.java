@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class EurekaPeers implements AutoCloseable {
 
-	private static final Duration PAUSE = Duration.ofMillis(500);
+	private static final Duration REPLICATION_INTERVAL = Duration.ofMillis(500);
 
 	private final EurekaApplications applications;
 
@@ -39,7 +39,7 @@ class EurekaPeers implements AutoCloseable {
 	void start() {
 		List<EurekaPeer> peers = this.properties.peers().stream().map(EurekaPeer::new).toList();
 		if (!peers.isEmpty()) {
-			this.thread.repeat(() -> tell(peers), PAUSE);
+			this.thread.repeat(() -> replicate(peers), REPLICATION_INTERVAL);
 		}
 	}
 
@@ -47,7 +47,7 @@ class EurekaPeers implements AutoCloseable {
 	 * Runs one round of replication to all peers. Does nothing until the instances are
 	 * loaded.
 	 */
-	private void tell(List<EurekaPeer> peers) {
+	private void replicate(List<EurekaPeer> peers) {
 		try {
 			Map<String, JsonNode> instances = new HashMap<>();
 			Set<String> replicated = new HashSet<>();
@@ -56,10 +56,10 @@ class EurekaPeers implements AutoCloseable {
 					replicated.add(each.name());
 				}
 				else {
-					instances.put(each.name(), each.shown());
+					instances.put(each.name(), each.json());
 				}
 			}
-			peers.forEach((peer) -> peer.tell(instances, replicated));
+			peers.forEach((peer) -> peer.replicate(instances, replicated));
 		}
 		catch (ProblemException ex) {
 			log.debug("Skipping replication to Eureka because the instances are not loaded yet", ex);

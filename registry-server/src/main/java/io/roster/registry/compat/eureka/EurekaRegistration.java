@@ -53,8 +53,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	private static final String CHANGED_AT = "lastDirtyTimestamp";
 
-	private static final List<String> TEXTS = List.of("appGroupName", "homePageUrl", "statusPageUrl", "healthCheckUrl",
-			"secureHealthCheckUrl", "secureVipAddress", "asgName");
+	private static final List<String> OPTIONAL_TEXT_FIELDS = List.of("appGroupName", "homePageUrl", "statusPageUrl",
+			"healthCheckUrl", "secureHealthCheckUrl", "secureVipAddress", "asgName");
 
 	private static final String AMAZON = "Amazon";
 
@@ -65,9 +65,9 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	private static final int DEFAULT_RENEWAL = 30;
 
-	private static final int HIGHEST_PORT = 65_535;
+	private static final int MAX_PORT = 65_535;
 
-	private static final int LONGEST = 10_000;
+	private static final int MAX_FIELDS_LENGTH = 10_000;
 
 	static RegistrationKey key(String app, String id) {
 		return new RegistrationKey(CLIENT, app.toUpperCase(Locale.ROOT), id);
@@ -85,77 +85,78 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		if (!instance.isObject()) {
 			throw new InvalidRequestException("instance", "There is no object 'instance'.");
 		}
-		Problem.requireCharacters("instance", instance.toString());
+		Problem.requireValidUnicode("instance", instance.toString());
 		// Validate the application name even if vipAddress names the service, because
 		// clients see both names.
 		InvalidRequestException.checked("app", () -> {
 			ServiceName.requireNode("the name of an application", app);
 			return app;
 		});
-		String host = text(instance, "hostName", text(instance, "ipAddr", ""));
-		String id = id(text(instance, "instanceId", uniqueId(instance.path("dataCenterInfo"), host)));
+		String host = textOrDefault(instance, "hostName", textOrDefault(instance, "ipAddr", ""));
+		String id = requireValidId(
+				textOrDefault(instance, "instanceId", defaultId(instance.path("dataCenterInfo"), host)));
 		String name = app.toUpperCase(Locale.ROOT);
-		String service = service(text(instance, "vipAddress", ""), app);
+		String service = serviceName(textOrDefault(instance, "vipAddress", ""), app);
 		ObjectNode port = port(instance.path("port"), true);
 		ObjectNode securePort = port(instance.path("securePort"), false);
 		boolean secure = securePort.get("@enabled").asString().equals("true");
-		String status = text(instance, "status", "UP").toUpperCase(Locale.ROOT);
-		String word = STATUSES.contains(status) ? status : "UNKNOWN";
+		String status = textOrDefault(instance, "status", "UP").toUpperCase(Locale.ROOT);
+		String eurekaStatus = STATUSES.contains(status) ? status : "UNKNOWN";
 		JsonNode lease = instance.path("leaseInfo");
-		int duration = number(lease.path("durationInSecs"), DEFAULT_DURATION);
+		int duration = positiveIntOrDefault(lease.path("durationInSecs"), DEFAULT_DURATION);
 
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		fields.put("instanceId", id).put("hostName", host).put("app", name);
-		fields.put("ipAddr", text(instance, "ipAddr", host)).put("status", word);
+		fields.put("ipAddr", textOrDefault(instance, "ipAddr", host)).put("status", eurekaStatus);
 		fields.set("port", port).set("securePort", securePort);
-		fields.set("dataCenterInfo", dataCenter(instance.path("dataCenterInfo")));
+		fields.set("dataCenterInfo", normalizeDataCenter(instance.path("dataCenterInfo")));
 		fields.putObject("leaseInfo")
-			.put("renewalIntervalInSecs", number(lease.path("renewalIntervalInSecs"), DEFAULT_RENEWAL))
+			.put("renewalIntervalInSecs", positiveIntOrDefault(lease.path("renewalIntervalInSecs"), DEFAULT_RENEWAL))
 			.put("durationInSecs", duration);
-		fields.put("vipAddress", text(instance, "vipAddress", service));
-		for (String field : TEXTS) {
-			String text = text(instance, field, "");
+		fields.put("vipAddress", textOrDefault(instance, "vipAddress", service));
+		for (String field : OPTIONAL_TEXT_FIELDS) {
+			String text = textOrDefault(instance, field, "");
 			if (!text.isEmpty()) {
 				fields.put(field, text);
 			}
 		}
 		fields.put(CHANGED_AT, changedAt(instance));
-		if (fields.toString().length() > LONGEST) {
+		if (fields.toString().length() > MAX_FIELDS_LENGTH) {
 			throw new InvalidRequestException("instance",
-					"The fields besides metadata have more than " + LONGEST + " characters.");
+					"The fields besides metadata have more than " + MAX_FIELDS_LENGTH + " characters.");
 		}
 		ObjectNode activePort = secure ? securePort : port;
-		InstanceData data = data(host, activePort.get("$").intValue()).withSecure(secure)
-			.withStatus(status(word))
-			.withMetadata(metadata(instance.path("metadata")));
+		InstanceData data = createInstanceData(host, activePort.get("$").intValue()).withSecure(secure)
+			.withStatus(toInstanceStatus(eurekaStatus))
+			.withMetadata(readMetadata(instance.path("metadata")));
 		return new EurekaRegistration(key(app, id),
-				new ClientRegistration(service, data, ttl(duration, properties), fields));
+				new ClientRegistration(service, data, clampTtl(duration, properties), fields));
 	}
 
 	/**
 	 * Converts a Eureka status to Roster's status. Everything except {@code UP} becomes
 	 * {@code OUT_OF_SERVICE}.
 	 */
-	static InstanceStatus status(String word) {
-		return word.equals("UP") ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
+	static InstanceStatus toInstanceStatus(String eurekaStatus) {
+		return eurekaStatus.equals("UP") ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
 	}
 
 	/**
-	 * Returns the Eureka status if {@link #status} cannot represent it ({@code DOWN},
-	 * {@code STARTING} or {@code UNKNOWN}), or else {@code null}.
+	 * Returns the Eureka status if {@link #toInstanceStatus} cannot represent it
+	 * ({@code DOWN}, {@code STARTING} or {@code UNKNOWN}), or else {@code null}.
 	 */
-	static @Nullable String overrideText(String word) {
-		if (word.equals("UP") || word.equals("OUT_OF_SERVICE")) {
+	static @Nullable String overrideText(String eurekaStatus) {
+		if (eurekaStatus.equals("UP") || eurekaStatus.equals("OUT_OF_SERVICE")) {
 			return null;
 		}
-		return STATUSES.contains(word) ? word : null;
+		return STATUSES.contains(eurekaStatus) ? eurekaStatus : null;
 	}
 
 	/**
 	 * Marks this registration as replicated from a Eureka server, and returns this
 	 * registration.
 	 */
-	EurekaRegistration replicated() {
+	EurekaRegistration markReplicated() {
 		((ObjectNode) this.registration.fields()).put(REPLICATED, true);
 		return this;
 	}
@@ -167,8 +168,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * @param fields the fields of the stored registration
 	 */
 	boolean isOlderThan(JsonNode fields) {
-		long said = changedAt(this.registration.fields());
-		return said > 0 && said < changedAt(fields);
+		long ownTimestamp = changedAt(this.registration.fields());
+		return ownTimestamp > 0 && ownTimestamp < changedAt(fields);
 	}
 
 	static boolean isReplicated(JsonNode fields) {
@@ -219,9 +220,9 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * if there is one, or else the host. This follows {@code InstanceInfo.getId} of
 	 * Eureka's client.
 	 */
-	private static String uniqueId(JsonNode dataCenter, String host) {
+	private static String defaultId(JsonNode dataCenter, String host) {
 		if (dataCenter.path("name").asString("").equals(AMAZON)) {
-			return text(dataCenter.path("metadata"), "instance-id", host);
+			return textOrDefault(dataCenter.path("metadata"), "instance-id", host);
 		}
 		return host;
 	}
@@ -230,7 +231,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Returns the id after checking that it is usable as a path segment. Clients put the
 	 * id into the path of each heartbeat without encoding it.
 	 */
-	private static String id(String id) {
+	private static String requireValidId(String id) {
 		if (id.isBlank() || id.chars().anyMatch((each) -> "/\\;?#".indexOf(each) >= 0)) {
 			throw new InvalidRequestException("instanceId",
 					"instanceId is '" + id + "', and needs at least one character, and none of / \\ ; ? #.");
@@ -242,7 +243,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Returns the validated service name: the first virtual address, or else the
 	 * application name in lower case.
 	 */
-	private static String service(String vipAddress, String app) {
+	private static String serviceName(String vipAddress, String app) {
 		String first = vipAddress.split(",", 2)[0].strip();
 		String name = first.isEmpty() ? app.toLowerCase(Locale.ROOT) : first;
 		return InvalidRequestException.checked("vipAddress", () -> ServiceName.requireValid(name));
@@ -254,7 +255,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	private static ObjectNode port(JsonNode node, boolean enabledByDefault) {
 		JsonNode value = node.isObject() ? node.path("$") : node;
-		int number = number(value, 0);
+		int number = positiveIntOrDefault(value, 0);
 		boolean enabled = number > 0 && node.path("@enabled").asBoolean(enabledByDefault);
 		return port(number, enabled);
 	}
@@ -266,9 +267,9 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return JsonNodeFactory.instance.objectNode().put("$", number).put("@enabled", String.valueOf(enabled));
 	}
 
-	private static int number(JsonNode node, int byDefault) {
-		int number = node.asInt(byDefault);
-		return (number > 0) ? number : byDefault;
+	private static int positiveIntOrDefault(JsonNode node, int defaultValue) {
+		int number = node.asInt(defaultValue);
+		return (number > 0) ? number : defaultValue;
 	}
 
 	/**
@@ -276,14 +277,14 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * default data center. Clients reject the whole list if it names a class that they do
 	 * not know.
 	 */
-	static ObjectNode dataCenter(JsonNode node) {
+	static ObjectNode normalizeDataCenter(JsonNode node) {
 		ObjectNode info = JsonNodeFactory.instance.objectNode();
 		if (!node.path("name").asString("").equals(AMAZON) || !node.path("metadata").isObject()) {
 			return info.put("@class", "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo").put("name", "MyOwn");
 		}
 		info.put("@class", "com.netflix.appinfo.AmazonInfo").put("name", AMAZON);
 		ObjectNode metadata = info.putObject("metadata");
-		metadata(node.path("metadata")).forEach(metadata::put);
+		readMetadata(node.path("metadata")).forEach(metadata::put);
 		return info;
 	}
 
@@ -291,10 +292,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Validates the host and port, and creates the instance data. Removes the brackets
 	 * around an IPv6 address.
 	 */
-	private static InstanceData data(String host, int port) {
+	private static InstanceData createInstanceData(String host, int port) {
 		boolean bracketed = host.startsWith("[") && host.endsWith("]");
 		String address = bracketed ? host.substring(1, host.length() - 1) : host;
-		if (port < 1 || port > HIGHEST_PORT) {
+		if (port < 1 || port > MAX_PORT) {
 			throw new InvalidRequestException("port", "No port from 1 to 65535 is enabled.");
 		}
 		return InvalidRequestException.checked("hostName", () -> InstanceData.at(address, port));
@@ -304,7 +305,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Returns the non-null scalar fields of an object as strings, except for attributes
 	 * such as {@code @class}.
 	 */
-	private static Map<String, String> metadata(JsonNode node) {
+	private static Map<String, String> readMetadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
 		for (Map.Entry<String, JsonNode> entry : node.properties()) {
 			// Clients serialize an empty map with an attribute that names its class.
@@ -317,17 +318,17 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return metadata;
 	}
 
-	private static Duration ttl(int seconds, RegistrationProperties properties) {
-		Duration asked = Duration.ofSeconds(seconds);
-		if (asked.compareTo(properties.minTtl()) < 0) {
+	private static Duration clampTtl(int seconds, RegistrationProperties properties) {
+		Duration requested = Duration.ofSeconds(seconds);
+		if (requested.compareTo(properties.minTtl()) < 0) {
 			return properties.minTtl();
 		}
-		return (asked.compareTo(properties.maxTtl()) > 0) ? properties.maxTtl() : asked;
+		return (requested.compareTo(properties.maxTtl()) > 0) ? properties.maxTtl() : requested;
 	}
 
-	private static String text(JsonNode node, String field, String byDefault) {
+	private static String textOrDefault(JsonNode node, String field, String defaultValue) {
 		String text = node.path(field).asString("");
-		return text.isBlank() ? byDefault : text.strip();
+		return text.isBlank() ? defaultValue : text.strip();
 	}
 
 }

@@ -25,9 +25,9 @@ final class EurekaXml {
 	 * The maximum length of an element name. Java rejects a document with a longer name
 	 * ({@code jdk.xml.maxXMLNameLimit}).
 	 */
-	private static final int LONGEST_NAME = 1_000;
+	private static final int MAX_NAME_LENGTH = 1_000;
 
-	private static final Pattern NO_CHARACTER = Pattern
+	private static final Pattern ILLEGAL_CHARACTER = Pattern
 		.compile("[^\\t\\n\\r -\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
 
 	private final XMLStreamWriter writer;
@@ -39,7 +39,7 @@ final class EurekaXml {
 		StringWriter text = new StringWriter();
 		try {
 			XMLStreamWriter writer = FACTORY.createXMLStreamWriter(text);
-			new EurekaXml(writer).element(name, json);
+			new EurekaXml(writer).writeElement(name, json);
 			writer.close();
 		}
 		catch (XMLStreamException ex) {
@@ -48,19 +48,19 @@ final class EurekaXml {
 		return text.toString();
 	}
 
-	private void children(JsonNode parent) throws XMLStreamException {
+	private void writeChildren(JsonNode parent) throws XMLStreamException {
 		for (var field : parent.properties()) {
 			String name = field.getKey();
 			if (name.equals("$")) {
-				this.writer.writeCharacters(characters(field.getValue().asString()));
+				this.writer.writeCharacters(replaceIllegalCharacters(field.getValue().asString()));
 			}
 			else if (field.getValue().isArray()) {
 				for (JsonNode each : field.getValue()) {
-					element(name, each);
+					writeElement(name, each);
 				}
 			}
 			else if (!name.startsWith("@")) {
-				element(name, field.getValue());
+				writeElement(name, field.getValue());
 			}
 		}
 	}
@@ -69,22 +69,23 @@ final class EurekaXml {
 	 * Writes an element with its attributes and content. Skips the element if its name is
 	 * empty or too long, so that clients can still parse the rest of the document.
 	 */
-	private void element(String key, JsonNode value) throws XMLStreamException {
-		String name = name(key);
-		if (name.isEmpty() || name.length() > LONGEST_NAME) {
+	private void writeElement(String key, JsonNode value) throws XMLStreamException {
+		String name = encodeName(key);
+		if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
 			return;
 		}
 		this.writer.writeStartElement(name);
 		if (value.isObject()) {
 			for (var field : value.properties()) {
 				if (field.getKey().startsWith("@")) {
-					this.writer.writeAttribute(field.getKey().substring(1), characters(field.getValue().asString()));
+					this.writer.writeAttribute(field.getKey().substring(1),
+							replaceIllegalCharacters(field.getValue().asString()));
 				}
 			}
-			children(value);
+			writeChildren(value);
 		}
 		else {
-			this.writer.writeCharacters(characters(value.asString()));
+			this.writer.writeCharacters(replaceIllegalCharacters(value.asString()));
 		}
 		this.writer.writeEndElement();
 	}
@@ -93,7 +94,7 @@ final class EurekaXml {
 	 * Encodes a field name or an arbitrary metadata key as an XML name. Eureka clients
 	 * expect the encoding of XStream's {@code XmlFriendlyNameCoder}.
 	 */
-	static String name(String name) {
+	static String encodeName(String name) {
 		if (name.equals("overriddenStatus")) {
 			return "overriddenstatus";
 		}
@@ -121,8 +122,8 @@ final class EurekaXml {
 	 * Replaces the characters that XML does not allow with U+FFFD. Most control
 	 * characters are illegal even when escaped.
 	 */
-	private static String characters(String text) {
-		return NO_CHARACTER.matcher(text).replaceAll("\uFFFD");
+	private static String replaceIllegalCharacters(String text) {
+		return ILLEGAL_CHARACTER.matcher(text).replaceAll("\uFFFD");
 	}
 
 }

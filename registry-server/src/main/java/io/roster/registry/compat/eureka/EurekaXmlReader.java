@@ -26,7 +26,7 @@ final class EurekaXmlReader {
 	/**
 	 * The maximum nesting depth. An instance needs four levels.
 	 */
-	private static final int DEEPEST = 10;
+	private static final int MAX_DEPTH = 10;
 
 	private static final Pattern ESCAPE = Pattern.compile("__|_-|_\\.([0-9a-f]{4})");
 
@@ -37,7 +37,7 @@ final class EurekaXmlReader {
 	 * expansion. The factory is not shared because the JDK's implementation is not
 	 * thread-safe.
 	 */
-	private static XMLInputFactory factory() {
+	private static XMLInputFactory createFactory() {
 		XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
 		factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
 		factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -54,11 +54,11 @@ final class EurekaXmlReader {
 	 */
 	static JsonNode read(byte[] xml) throws XMLStreamException {
 		// An in-memory reader does not need to be closed.
-		XMLStreamReader reader = factory().createXMLStreamReader(new ByteArrayInputStream(xml));
+		XMLStreamReader reader = createFactory().createXMLStreamReader(new ByteArrayInputStream(xml));
 		// This call fails if the document has a DTD.
 		reader.nextTag();
 		ObjectNode document = JsonNodeFactory.instance.objectNode();
-		document.set(name(reader.getLocalName()), new EurekaXmlReader(reader).element(1));
+		document.set(decodeName(reader.getLocalName()), new EurekaXmlReader(reader).readElement(1));
 		while (reader.hasNext()) {
 			reader.next();
 		}
@@ -69,26 +69,26 @@ final class EurekaXmlReader {
 	 * Reads the current element up to its end tag. Returns an object if the element has
 	 * children or attributes, or else a string.
 	 */
-	private JsonNode element(int depth) throws XMLStreamException {
-		if (depth > DEEPEST) {
-			throw new XMLStreamException("There are more than " + DEEPEST + " levels", this.reader.getLocation());
+	private JsonNode readElement(int depth) throws XMLStreamException {
+		if (depth > MAX_DEPTH) {
+			throw new XMLStreamException("There are more than " + MAX_DEPTH + " levels", this.reader.getLocation());
 		}
 		ObjectNode fields = JsonNodeFactory.instance.objectNode();
 		for (int i = 0; i < this.reader.getAttributeCount(); i++) {
 			fields.put("@" + this.reader.getAttributeLocalName(i), this.reader.getAttributeValue(i));
 		}
 		StringBuilder text = new StringBuilder();
-		boolean parent = false;
+		boolean hasChildren = false;
 		while (this.reader.next() != XMLStreamConstants.END_ELEMENT) {
 			if (this.reader.isStartElement()) {
-				parent = true;
-				fields.set(name(this.reader.getLocalName()), element(depth + 1));
+				hasChildren = true;
+				fields.set(decodeName(this.reader.getLocalName()), readElement(depth + 1));
 			}
 			else if (this.reader.isCharacters()) {
 				text.append(this.reader.getText());
 			}
 		}
-		if (parent) {
+		if (hasChildren) {
 			return fields;
 		}
 		if (fields.isEmpty()) {
@@ -98,11 +98,11 @@ final class EurekaXmlReader {
 	}
 
 	/**
-	 * Decodes the escape sequences of {@link EurekaXml#name}. All other characters are
-	 * kept, because clients that do not use XStream send unescaped names.
+	 * Decodes the escape sequences of {@link EurekaXml#encodeName}. All other characters
+	 * are kept, because clients that do not use XStream send unescaped names.
 	 */
-	static String name(String written) {
-		return ESCAPE.matcher(written).replaceAll((escape) -> {
+	static String decodeName(String encoded) {
+		return ESCAPE.matcher(encoded).replaceAll((escape) -> {
 			String decoded = switch (escape.group()) {
 				case "__" -> "_";
 				case "_-" -> "$";

@@ -58,7 +58,7 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 		int checksum = 0;
 		for (GzipPart part : parts) {
 			gzip.put(part.blocks);
-			checksum = product(checksum, part.shift) ^ part.checksum;
+			checksum = multiply(checksum, part.shift) ^ part.checksum;
 		}
 		return gzip.put(FINAL_BLOCK).putInt(checksum).putInt(parts.stream().mapToInt(GzipPart::length).sum()).array();
 	}
@@ -70,13 +70,13 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 		if (exponent == 0) {
 			return ONE;
 		}
-		int evenPower = power(product(base, base), exponent / 2);
+		int evenPower = power(multiply(base, base), exponent / 2);
 		int remainingFactor = (exponent % 2 == 0) ? ONE : base;
-		return product(remainingFactor, evenPower);
+		return multiply(remainingFactor, evenPower);
 	}
 
 	/** Multiplies two polynomials, modulo the polynomial of CRC-32. */
-	private static int product(int left, int right) {
+	private static int multiply(int left, int right) {
 		int sum = 0;
 		for (int bit = 0; bit < Integer.SIZE; bit++) {
 			int sumTimesX = (sum >>> 1) ^ ((sum & 1) * POLYNOMIAL);

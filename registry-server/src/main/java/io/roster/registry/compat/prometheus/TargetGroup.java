@@ -41,7 +41,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 
 	private static final Set<String> SCHEMES = Set.of("http", "https");
 
-	private static final int HIGHEST_PORT = 65_535;
+	private static final int MAX_PORT = 65_535;
 
 	static TargetGroup of(Instance instance) {
 		Map<String, String> labels = new TreeMap<>();
@@ -58,7 +58,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		}
 		labels.put(PREFIX + "instance", instance.id());
 		labels.put(PREFIX + "status", instance.status().name());
-		metadata.forEach((key, value) -> labels.put(PREFIX + "metadata_" + labelName(key), value));
+		metadata.forEach((key, value) -> labels.put(PREFIX + "metadata_" + sanitizeLabelName(key), value));
 		return new TargetGroup(List.of(target(instance)), labels);
 	}
 
@@ -81,7 +81,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 	 */
 	private static String target(Instance instance) {
 		String port = instance.metadata().getOrDefault(MANAGEMENT_PORT, "");
-		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= HIGHEST_PORT;
+		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= MAX_PORT;
 		String host = String.valueOf(instance.address());
 		if (host.contains(":")) {
 			host = "[" + host + "]";
@@ -92,7 +92,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		return host + ":" + instance.port();
 	}
 
-	private static String labelName(String key) {
+	private static String sanitizeLabelName(String key) {
 		return key.replaceAll("[^a-zA-Z0-9_]", "_");
 	}
 

@@ -77,9 +77,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		}
 		// Concatenated files can have a byte order mark in the middle.
 		String plain = text.replaceAll("(?m)^\ufeff", "");
-		FileFormat actualFormat = (format != null) ? format : FileFormat.of(plain);
+		FileFormat actualFormat = (format != null) ? format : FileFormat.detect(plain);
 		for (PropertySource<?> document : load(plain, actualFormat)) {
-			add(values(document), fileProfile);
+			addDocument(toStringValues(document), fileProfile);
 		}
 	}
 
@@ -117,9 +117,11 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * @return a predicate on property names
 	 */
 	public Predicate<String> replacedBy(Collection<String> keys) {
-		Set<String> settings = keys.stream().map(ConfigFile::setting).collect(Collectors.toCollection(HashSet::new));
-		settings.addAll(findListNames(settings));
-		return (key) -> isOverridden(setting(key), settings);
+		Set<String> overridingNames = keys.stream()
+			.map(ConfigFile::normalizeName)
+			.collect(Collectors.toCollection(HashSet::new));
+		overridingNames.addAll(findListNames(overridingNames));
+		return (key) -> isOverridden(normalizeName(key), overridingNames);
 	}
 
 	/**
@@ -167,11 +169,11 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * Normalizes a property name, so that different spellings are equal. The part before
 	 * the first bracket is converted to lower case, and loses its dashes and underscores.
 	 */
-	private static String setting(String name) {
+	private static String normalizeName(String name) {
 		// A map key in brackets is taken literally.
-		int literal = name.contains("[") ? name.indexOf('[') : name.length();
-		return name.substring(0, literal).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "")
-				+ name.substring(literal);
+		int literalStart = name.contains("[") ? name.indexOf('[') : name.length();
+		return name.substring(0, literalStart).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "")
+				+ name.substring(literalStart);
 	}
 
 	/**
@@ -181,13 +183,13 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 */
 	private List<PropertySource<?>> load(String text, FileFormat format) {
 		try {
-			return format.load(text, (map) -> this.maps.add(setting(map)));
+			return format.load(text, (map) -> this.maps.add(normalizeName(map)));
 		}
 		catch (IOException | RuntimeException ex) {
 			// The loaders throw many exception types, and SnakeYAML's messages span
 			// several lines.
-			String why = String.valueOf(ex.getMessage()).replaceAll("in '\\w+', |\\^", "").replaceAll("\\s+", " ");
-			throw invalid("The file cannot be read as %s: %s.".formatted(format, why.strip()));
+			String detail = String.valueOf(ex.getMessage()).replaceAll("in '\\w+', |\\^", "").replaceAll("\\s+", " ");
+			throw invalid("The file cannot be read as %s: %s.".formatted(format, detail.strip()));
 		}
 	}
 
@@ -195,7 +197,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * Returns the properties of a document as strings, in their original order. Rejects a
 	 * value that is not a string, a number or a boolean.
 	 */
-	private static Map<String, String> values(PropertySource<?> document) {
+	private static Map<String, String> toStringValues(PropertySource<?> document) {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
 			Object value = document.getProperty(key);
@@ -212,12 +214,12 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * values that it overrides. A document without a profile also overrides earlier
 	 * documents that have one.
 	 */
-	private void add(Map<String, String> document, String fileProfile) {
-		List<String> active = within(fileProfile, takeProfiles(document));
+	private void addDocument(Map<String, String> document, String fileProfile) {
+		List<String> active = resolveProfiles(fileProfile, extractProfiles(document));
 		Predicate<String> replaced = replacedBy(document.keySet());
 		this.profiles.forEach((profile, values) -> {
 			if (active.isEmpty() || active.contains(profile)) {
-				noteRespelled(values.keySet(), document.keySet());
+				recordRespelledNames(values.keySet(), document.keySet());
 				values.keySet().removeIf(replaced);
 			}
 		});
@@ -231,11 +233,11 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * Records each earlier name that the later names contain only in a different
 	 * spelling.
 	 */
-	private void noteRespelled(Set<String> earlier, Set<String> later) {
+	private void recordRespelledNames(Set<String> earlier, Set<String> later) {
 		Map<String, String> spellings = new HashMap<>();
-		later.forEach((key) -> spellings.put(setting(key), key));
+		later.forEach((key) -> spellings.put(normalizeName(key), key));
 		for (String key : earlier) {
-			String spelling = spellings.get(setting(key));
+			String spelling = spellings.get(normalizeName(key));
 			if (spelling != null && !later.contains(key)) {
 				this.respelled.put(key, spelling);
 			}
@@ -248,7 +250,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * @throws InvalidRequestException if the document's profiles exclude the profile of
 	 * the file
 	 */
-	private static List<String> within(String fileProfile, List<String> documentProfiles) {
+	private static List<String> resolveProfiles(String fileProfile, List<String> documentProfiles) {
 		if (fileProfile.equals(NO_PROFILE)) {
 			return documentProfiles;
 		}
@@ -257,7 +259,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 					String.join(", ", documentProfiles))
 					+ "Roster cannot store values that need two profiles at once.");
 		}
-		return List.of(requireName(fileProfile));
+		return List.of(requireProfileName(fileProfile));
 	}
 
 	/**
@@ -265,20 +267,20 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * the profiles that it lists.
 	 * @throws InvalidRequestException if the document has any other activation condition
 	 */
-	private static List<String> takeProfiles(Map<String, String> document) {
+	private static List<String> extractProfiles(Map<String, String> document) {
 		List<String> profiles = new ArrayList<>();
 		for (String key : List.copyOf(document.keySet())) {
-			String setting = setting(INDEX.split(key, 2)[0]);
-			if (setting.equals(ON_PROFILE)) {
+			String normalizedName = normalizeName(INDEX.split(key, 2)[0]);
+			if (normalizedName.equals(ON_PROFILE)) {
 				String expression = String.valueOf(document.remove(key));
 				for (String part : expression.split("[,|]", -1)) {
 					String profile = part.strip();
 					if (!profile.isEmpty()) {
-						profiles.add(requireName(profile));
+						profiles.add(requireProfileName(profile));
 					}
 				}
 			}
-			else if (setting.startsWith(ACTIVATE) || setting.equals("spring.profiles")) {
+			else if (normalizedName.startsWith(ACTIVATE) || normalizedName.equals("spring.profiles")) {
 				throw invalid("Roster cannot store the condition '%s'. Use spring.config.activate.on-profile."
 					.formatted(key));
 			}
@@ -290,7 +292,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * Returns the profile if it is a plain name, and rejects anything else, such as
 	 * {@code !dev}.
 	 */
-	private static String requireName(String profile) {
+	private static String requireProfileName(String profile) {
 		if (!PROFILE.matcher(profile).matches()) {
 			throw invalid("Roster stores values for the name of a profile, such as dev, and not for '%s'."
 				.formatted(profile));

@@ -39,20 +39,20 @@ public enum FileFormat {
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("[^\\s:=]++\\s*+=|!");
 
-	private static final int MOST_NODES = 100_000;
+	private static final int MAX_NODES = 100_000;
 
-	private static final int DEEPEST = 50;
+	private static final int MAX_DEPTH = 50;
 
 	/**
 	 * The maximum length of a property name that can be stored.
 	 */
-	private static final int LONGEST_NAME = 200;
+	private static final int MAX_NAME_LENGTH = 200;
 
 	/**
 	 * Detects the format from the first line that is neither blank nor a {@code #}
 	 * comment. Defaults to YAML.
 	 */
-	static FileFormat of(String text) {
+	static FileFormat detect(String text) {
 		String firstLine = text.lines()
 			.map(String::strip)
 			.filter((line) -> !line.isEmpty() && !line.startsWith("#"))
@@ -64,14 +64,14 @@ public enum FileFormat {
 
 	/**
 	 * Parses the text into one property source per document.
-	 * @param maps a callback that receives the property name of each YAML map
+	 * @param mapNameConsumer a callback that receives the property name of each YAML map
 	 */
-	List<PropertySource<?>> load(String text, Consumer<String> maps) throws IOException {
+	List<PropertySource<?>> load(String text, Consumer<String> mapNameConsumer) throws IOException {
 		ByteArrayResource bytes = new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8));
 		if (this == PROPERTIES) {
 			return new PropertiesPropertySourceLoader().load("file", bytes, StandardCharsets.UTF_8);
 		}
-		requireMappings(text, maps);
+		validateYaml(text, mapNameConsumer);
 		return new YamlPropertySourceLoader().load("file", bytes);
 	}
 
@@ -80,44 +80,46 @@ public enum FileFormat {
 	 * neither too large nor too deep once aliases are expanded. Spring Boot would read
 	 * any other text as a property named {@code document}, and follows aliases without a
 	 * limit.
-	 * @param maps a callback that receives the property name of each map
+	 * @param mapNameConsumer a callback that receives the property name of each map
 	 */
-	private static void requireMappings(String text, Consumer<String> maps) {
+	private static void validateYaml(String text, Consumer<String> mapNameConsumer) {
 		LoaderOptions options = new LoaderOptions();
-		options.setMaxAliasesForCollections(MOST_NODES);
-		int room = MOST_NODES;
+		options.setMaxAliasesForCollections(MAX_NODES);
+		int nodeBudget = MAX_NODES;
 		for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
 			boolean isEmpty = document instanceof ScalarNode scalar && scalar.getValue().isEmpty();
 			Assert.isTrue(isEmpty || document instanceof MappingNode,
 					() -> "line %d is not of the form 'name: value'".formatted(document.getStartMark().getLine() + 1));
-			room = roomAfter(document, room, 0, "", maps);
+			nodeBudget = visitNode(document, nodeBudget, 0, "", mapNameConsumer);
 		}
 	}
 
 	/**
 	 * Visits a YAML node and its descendants, and passes the property name of each map to
 	 * the callback.
-	 * @param room the number of nodes that may still be visited
+	 * @param nodeBudget the number of nodes that may still be visited
 	 * @return the number of nodes that may be visited afterwards
 	 * @throws IllegalArgumentException if there are too many nodes, or they are nested
 	 * too deeply
 	 */
-	private static int roomAfter(Node node, int room, int depth, String name, Consumer<String> maps) {
-		Assert.isTrue(room > 0 && depth <= DEEPEST, "it has too many values, or an alias that refers to itself");
-		int left = room - 1;
+	private static int visitNode(Node node, int nodeBudget, int depth, String name, Consumer<String> mapNameConsumer) {
+		Assert.isTrue(nodeBudget > 0 && depth <= MAX_DEPTH,
+				"it has too many values, or an alias that refers to itself");
+		int remaining = nodeBudget - 1;
 		if (node instanceof MappingNode mapping) {
-			maps.accept(name);
+			mapNameConsumer.accept(name);
 			for (NodeTuple entry : mapping.getValue()) {
-				left = roomAfter(entry.getKeyNode(), left, depth + 1, name, maps);
-				left = roomAfter(entry.getValueNode(), left, depth + 1, below(name, entry.getKeyNode()), maps);
+				remaining = visitNode(entry.getKeyNode(), remaining, depth + 1, name, mapNameConsumer);
+				remaining = visitNode(entry.getValueNode(), remaining, depth + 1, appendKey(name, entry.getKeyNode()),
+						mapNameConsumer);
 			}
 		}
 		else if (node instanceof SequenceNode sequence) {
 			for (Node element : sequence.getValue()) {
-				left = roomAfter(element, left, depth + 1, name + "[]", maps);
+				remaining = visitNode(element, remaining, depth + 1, name + "[]", mapNameConsumer);
 			}
 		}
-		return left;
+		return remaining;
 	}
 
 	/**
@@ -125,12 +127,12 @@ public enum FileFormat {
 	 * map. Returns the name of the map unchanged for a merge key, a key that is not a
 	 * scalar, or a name that would be too long.
 	 */
-	private static String below(String name, Node key) {
+	private static String appendKey(String name, Node key) {
 		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)) {
 			return name;
 		}
 		String element = scalar.getValue();
-		if (name.length() + element.length() > LONGEST_NAME) {
+		if (name.length() + element.length() > MAX_NAME_LENGTH) {
 			return name;
 		}
 		if (!key.getTag().equals(Tag.STR)) {

@@ -25,7 +25,7 @@ final class PatternOrder {
 		keys.forEach((key) -> positions.put(key, positions.size()));
 		return keys.stream()
 			.filter((key) -> key.contains("*"))
-			.map(PatternOrder::mapOf)
+			.map(PatternOrder::getMapName)
 			.distinct()
 			.filter((map) -> isReordered(map, positions))
 			.toList();
@@ -35,7 +35,7 @@ final class PatternOrder {
 	 * Returns the name of the map that has the pattern as a key: the part of the property
 	 * name before the first element with a {@code *}.
 	 */
-	private static String mapOf(String key) {
+	private static String getMapName(String key) {
 		String head = key.substring(0, key.indexOf('*'));
 		boolean isInBrackets = head.lastIndexOf('[') > head.lastIndexOf(']');
 		char separator = isInBrackets ? '[' : '.';

@@ -30,9 +30,9 @@ public final class RepositoryFiles {
 
 	private final String application;
 
-	private final List<Source> own = new ArrayList<>();
+	private final List<Source> ownFiles = new ArrayList<>();
 
-	private final List<Source> shared = new ArrayList<>();
+	private final List<Source> sharedFiles = new ArrayList<>();
 
 	/**
 	 * Classifies the files by name as the application's own files or as shared files.
@@ -44,7 +44,7 @@ public final class RepositoryFiles {
 	public RepositoryFiles(String application, Map<String, String> texts) {
 		this.application = application;
 		texts.forEach(this::add);
-		if (this.own.isEmpty()) {
+		if (this.ownFiles.isEmpty()) {
 			throw invalid("files has no file of %s, such as %s.yml.".formatted(application, application));
 		}
 	}
@@ -61,10 +61,10 @@ public final class RepositoryFiles {
 		}
 		String stem = name.substring(0, dot);
 		if (belongsTo(this.application, stem)) {
-			this.own.add(new Source(name, profile(this.application, stem), extension, text));
+			this.ownFiles.add(new Source(name, extractProfile(this.application, stem), extension, text));
 		}
 		else if (belongsTo(SHARED, stem)) {
-			this.shared.add(new Source(name, profile(SHARED, stem), extension, text));
+			this.sharedFiles.add(new Source(name, extractProfile(SHARED, stem), extension, text));
 		}
 		else {
 			throw invalid("%s is not a file of %s.".formatted(name, this.application));
@@ -83,7 +83,7 @@ public final class RepositoryFiles {
 	 * Returns the profile in a file name without its extension, or
 	 * {@link ConfigFile#NO_PROFILE} if there is none.
 	 */
-	private static String profile(String application, String stem) {
+	private static String extractProfile(String application, String stem) {
 		return stem.equals(application) ? ConfigFile.NO_PROFILE : stem.substring(application.length() + 1);
 	}
 
@@ -93,7 +93,7 @@ public final class RepositoryFiles {
 	 * @throws InvalidRequestException if a file cannot be read or stored
 	 */
 	public ConfigFile values() {
-		return merge(this.own);
+		return merge(this.ownFiles);
 	}
 
 	/**
@@ -123,10 +123,10 @@ public final class RepositoryFiles {
 	 * whereas Roster gives it the priority of the profile's file.
 	 */
 	private List<String> priorityWarnings(ConfigFile values) {
-		ConfigFile ownProfileFiles = merge(this.own.stream().filter(Source::hasProfile).toList());
-		ConfigFile sharedProfileFiles = merge(this.shared.stream().filter(Source::hasProfile).toList());
+		ConfigFile ownProfileFiles = merge(this.ownFiles.stream().filter(Source::hasProfile).toList());
+		ConfigFile sharedProfileFiles = merge(this.sharedFiles.stream().filter(Source::hasProfile).toList());
 		List<String> warnings = new ArrayList<>();
-		merge(this.shared).profiles().forEach((profile, sharedValues) -> {
+		merge(this.sharedFiles).profiles().forEach((profile, sharedValues) -> {
 			Predicate<String> isInOwnBase = setBy(values, ConfigFile.NO_PROFILE);
 			Predicate<String> isInOwnProfile = setBy(values, profile);
 			Predicate<String> isInOwnProfileFile = setBy(ownProfileFiles, profile);

@@ -30,7 +30,7 @@ record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<
 	/**
 	 * Returns the number of instances that report that they import the context.
 	 */
-	int importers() {
+	int countImporters() {
 		return this.complete.size() + this.incomplete.size();
 	}
 
@@ -46,7 +46,7 @@ record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<
 		 * Returns whether the instance reports that it imports the context of the entry.
 		 * Earlier versions of the starter do not report their imports.
 		 */
-		boolean isOfImporter() {
+		boolean isContextImported() {
 			return this.report.contexts().contains(this.entry.context());
 		}
 

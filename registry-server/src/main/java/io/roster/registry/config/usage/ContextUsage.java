@@ -29,7 +29,7 @@ public final class ContextUsage {
 	/**
 	 * The maximum number of instances or reasons that are listed as examples.
 	 */
-	static final int EXAMPLES = 10;
+	static final int MAX_EXAMPLES = 10;
 
 	private final ContextReports reports;
 
@@ -38,15 +38,15 @@ public final class ContextUsage {
 	/**
 	 * Whether the context is shared by all applications.
 	 */
-	private final boolean isForAll;
+	private final boolean isSharedContext;
 
 	/**
 	 * Counts the running instances that import the context, or that may do so without
 	 * reporting it.
 	 * @return the number of instances
 	 */
-	public int instances() {
-		return this.reports.importers() + this.silent.count();
+	public int countInstances() {
+		return this.reports.countImporters() + this.silent.count();
 	}
 
 	/**
@@ -65,10 +65,10 @@ public final class ContextUsage {
 	 * @param version the zxid of the value
 	 * @return the summary, or {@code null} if no instance refuses the value
 	 */
-	public @Nullable RefusalView refusal(String key, long version) {
+	public @Nullable RefusalView findRefusal(String key, long version) {
 		List<Mention> refusals = new ArrayList<>();
 		for (Mention mention : mentions(key)) {
-			boolean isOutdated = mention.isOfImporter() && mention.report().revision() < version;
+			boolean isOutdated = mention.isContextImported() && mention.report().revision() < version;
 			if (mention.isRefusal() && !isOutdated) {
 				refusals.add(mention);
 			}
@@ -80,9 +80,9 @@ public final class ContextUsage {
 			.map((each) -> each.entry().reason())
 			.filter(Objects::nonNull)
 			.distinct()
-			.limit(EXAMPLES)
+			.limit(MAX_EXAMPLES)
 			.toList();
-		Integer total = (instances() >= refusals.size()) ? instances() : null;
+		Integer total = (countInstances() >= refusals.size()) ? countInstances() : null;
 		return new RefusalView(refusals.size(), total, reasons);
 	}
 
@@ -92,36 +92,37 @@ public final class ContextUsage {
 	 * @param version the zxid of the value or the deletion
 	 * @return the instances, grouped by state
 	 */
-	public UsageView of(String key, long version) {
+	public UsageView getUsage(String key, long version) {
 		Tally tally = new Tally();
 		Set<Report> counted = Collections.newSetFromMap(new IdentityHashMap<>());
-		int earlierVersions = 0;
+		int legacyReports = 0;
 		for (Mention mention : mentions(key)) {
 			Report report = mention.report();
 			boolean hasRead = report.revision() >= version;
 			if (report.application() == null) {
-				earlierVersions++;
+				legacyReports++;
 			}
 			if (hasRead) {
 				tally.add(mention.entry().state(), 1,
 						Stream.of(new Example(report.instance(), mention.entry().reason())));
-				if (mention.isOfImporter()) {
+				if (mention.isContextImported()) {
 					counted.add(report);
 				}
 			}
-			else if (!mention.isOfImporter()) {
-				tally.add(UseState.PENDING, 1, Stream.of(example(report)));
+			else if (!mention.isContextImported()) {
+				tally.add(UseState.PENDING, 1, Stream.of(toExample(report)));
 			}
 		}
 		int complete = (int) counted.stream().filter(Report::complete).count();
-		addOthers(tally, this.reports.complete(), version, counted, complete, UseState.IN_USE);
-		addOthers(tally, this.reports.incomplete(), version, counted, counted.size() - complete, UseState.UNKNOWN);
+		addRemainingReports(tally, this.reports.complete(), version, counted, complete, UseState.IN_USE);
+		addRemainingReports(tally, this.reports.incomplete(), version, counted, counted.size() - complete,
+				UseState.UNKNOWN);
 		// An instance with an earlier starter is also among the silent instances. It
 		// cannot be identified there, so no examples are given in that case.
-		List<String> silentNames = (earlierVersions > 0) ? List.of() : this.silent.names();
-		tally.add(UseState.UNKNOWN, this.silent.count() - earlierVersions,
+		List<String> silentNames = (legacyReports > 0) ? List.of() : this.silent.names();
+		tally.add(UseState.UNKNOWN, this.silent.count() - legacyReports,
 				silentNames.stream().map((name) -> new Example(name, null)));
-		if (this.isForAll) {
+		if (this.isSharedContext) {
 			tally.ignoreUnreadIfAnyReads();
 		}
 		return tally.view(warnings(key));
@@ -154,20 +155,20 @@ public final class ContextUsage {
 	 * @param counted all reports that the tally already includes
 	 * @param countedHere the number of those reports that are in the given list
 	 */
-	private static void addOthers(Tally tally, List<Report> byRevision, long version, Set<Report> counted,
+	private static void addRemainingReports(Tally tally, List<Report> byRevision, long version, Set<Report> counted,
 			int countedHere, UseState state) {
-		int behind = behind(byRevision, version);
+		int behind = countOlderReports(byRevision, version);
 		List<Report> current = byRevision.subList(behind, byRevision.size());
-		tally.add(UseState.PENDING, behind, byRevision.subList(0, behind).stream().map(ContextUsage::example));
+		tally.add(UseState.PENDING, behind, byRevision.subList(0, behind).stream().map(ContextUsage::toExample));
 		tally.add(state, current.size() - countedHere,
-				current.stream().filter((report) -> !counted.contains(report)).map(ContextUsage::example));
+				current.stream().filter((report) -> !counted.contains(report)).map(ContextUsage::toExample));
 	}
 
 	/**
 	 * Returns the number of reports that are older than the version, using a binary
 	 * search.
 	 */
-	private static int behind(List<Report> byRevision, long version) {
+	private static int countOlderReports(List<Report> byRevision, long version) {
 		int from = 0;
 		int to = byRevision.size();
 		while (from < to) {
@@ -182,7 +183,7 @@ public final class ContextUsage {
 		return from;
 	}
 
-	private static Example example(Report report) {
+	private static Example toExample(Report report) {
 		return new Example(report.instance(), null);
 	}
 
@@ -197,11 +198,11 @@ public final class ContextUsage {
 		 * Adds instances to a state, and keeps their examples up to the limit. Does
 		 * nothing unless the count is positive.
 		 */
-		void add(UseState state, int count, Stream<Example> more) {
+		void add(UseState state, int count, Stream<Example> newExamples) {
 			if (count > 0) {
 				UsageView.Group before = this.groups.getOrDefault(state, new UsageView.Group(state, 0, List.of()));
 				List<Example> examples = new ArrayList<>(before.examples());
-				examples.addAll(more.limit(EXAMPLES - examples.size()).toList());
+				examples.addAll(newExamples.limit(MAX_EXAMPLES - examples.size()).toList());
 				this.groups.put(state, new UsageView.Group(state, before.count() + count, examples));
 			}
 		}

@@ -46,7 +46,7 @@ final class ReportIndex {
 			this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);
 		}
 		for (String path : report.contexts()) {
-			ContextReports context = at(path);
+			ContextReports context = getOrCreateContext(path);
 			if (report.complete()) {
 				context.complete().add(report);
 			}
@@ -55,10 +55,10 @@ final class ReportIndex {
 			}
 		}
 		for (HiddenList hidden : report.hiddenLists()) {
-			at(hidden.context()).hiddenElements().merge(hidden.list(), hidden.elements(), Math::max);
+			getOrCreateContext(hidden.context()).hiddenElements().merge(hidden.list(), hidden.elements(), Math::max);
 		}
 		for (Report.Entry entry : report.entries()) {
-			at(entry.context()).mentions()
+			getOrCreateContext(entry.context()).mentions()
 				.computeIfAbsent(entry.property(), (key) -> new ArrayList<>())
 				.add(new Mention(report, entry));
 		}
@@ -69,7 +69,7 @@ final class ReportIndex {
 	 * necessary. For a path that is not a direct child of the root, returns a throwaway
 	 * object, so that reports about the path are discarded.
 	 */
-	private ContextReports at(String path) {
+	private ContextReports getOrCreateContext(String path) {
 		if (!path.startsWith(this.prefix) || path.indexOf('/', this.prefix.length()) >= 0) {
 			return new ContextReports();
 		}
@@ -96,7 +96,7 @@ final class ReportIndex {
 	 * Returns the values that at least one instance refuses, sorted by context and
 	 * property name.
 	 */
-	List<RefusedValue> refused() {
+	List<RefusedValue> findRefusedValues() {
 		List<RefusedValue> refused = new ArrayList<>();
 		this.contexts.forEach((name, context) -> context.mentions().forEach((key, mentions) -> {
 			List<Mention> refusals = mentions.stream().filter(Mention::isRefusal).toList();

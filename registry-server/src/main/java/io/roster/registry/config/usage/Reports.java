@@ -33,7 +33,7 @@ public class Reports {
 	 * The interval at which listeners are notified. Notifications are batched, because
 	 * all instances report at once after a change of the shared configuration.
 	 */
-	private static final Duration PAUSE = Duration.ofMillis(500);
+	private static final Duration NOTIFICATION_INTERVAL = Duration.ofMillis(500);
 
 	private final ReportChanges changes;
 
@@ -47,12 +47,12 @@ public class Reports {
 	 * The reports by znode path. This field and the following fields are guarded by
 	 * {@code this}.
 	 */
-	private final Map<String, Report> parsed = new TreeMap<>();
+	private final Map<String, Report> reportsByPath = new TreeMap<>();
 
 	/**
 	 * The reports that contain a refusal, by znode path.
 	 */
-	private final Map<String, Report> refusing = new TreeMap<>();
+	private final Map<String, Report> reportsWithRefusals = new TreeMap<>();
 
 	/**
 	 * The contexts whose reports have changed since the listeners were last notified.
@@ -65,9 +65,9 @@ public class Reports {
 	private @Nullable ReportIndex index;
 
 	Reports(ReportNodes nodes, ZnodeRoots roots) {
-		this.changes = nodes.follow();
+		this.changes = nodes.subscribe();
 		this.root = roots.config();
-		this.thread.repeat(this::publish, PAUSE);
+		this.thread.repeat(this::notifyListeners, NOTIFICATION_INTERVAL);
 	}
 
 	/**
@@ -84,8 +84,8 @@ public class Reports {
 	/**
 	 * Notifies the listeners if any reports have changed since the last notification.
 	 */
-	private void publish() {
-		Set<String> changed = changedContexts();
+	private void notifyListeners() {
+		Set<String> changed = drainChangedContexts();
 		if (!changed.isEmpty()) {
 			this.listeners.forEach((listener) -> listener.accept(changed));
 		}
@@ -94,8 +94,8 @@ public class Reports {
 	/**
 	 * Applies pending updates, and then returns and resets the set of changed contexts.
 	 */
-	private synchronized Set<String> changedContexts() {
-		this.changes.take(this::update);
+	private synchronized Set<String> drainChangedContexts() {
+		this.changes.drain(this::update);
 		Set<String> taken = this.changed;
 		this.changed = new TreeSet<>();
 		return taken;
@@ -106,9 +106,9 @@ public class Reports {
 	 * necessary.
 	 */
 	synchronized ReportIndex index() {
-		this.changes.take(this::update);
+		this.changes.drain(this::update);
 		if (this.index == null) {
-			this.index = new ReportIndex(this.root, this.parsed.values());
+			this.index = new ReportIndex(this.root, this.reportsByPath.values());
 		}
 		return this.index;
 	}
@@ -117,9 +117,9 @@ public class Reports {
 	 * Returns the values and deletions that running instances refuse, sorted by
 	 * application and property name. Must not be called on ZooKeeper's event thread.
 	 */
-	public synchronized List<RefusedValue> refused() {
-		this.changes.take(this::update);
-		return new ReportIndex(this.root, this.refusing.values()).refused();
+	public synchronized List<RefusedValue> findRefusedValues() {
+		this.changes.drain(this::update);
+		return new ReportIndex(this.root, this.reportsWithRefusals.values()).findRefusedValues();
 	}
 
 	/**
@@ -128,25 +128,25 @@ public class Reports {
 	 * report as changed.
 	 */
 	private void update(ReportData data) {
-		Report now = Report.of(data);
-		Report before;
-		if (now != null) {
-			before = this.parsed.put(data.path(), now);
+		Report current = Report.of(data);
+		Report previous;
+		if (current != null) {
+			previous = this.reportsByPath.put(data.path(), current);
 		}
 		else {
-			before = this.parsed.remove(data.path());
+			previous = this.reportsByPath.remove(data.path());
 		}
-		if (Objects.equals(before, now)) {
+		if (Objects.equals(previous, current)) {
 			return;
 		}
 		this.index = null;
-		if (now != null && hasRefusal(now)) {
-			this.refusing.put(data.path(), now);
+		if (current != null && hasRefusal(current)) {
+			this.reportsWithRefusals.put(data.path(), current);
 		}
 		else {
-			this.refusing.remove(data.path());
+			this.reportsWithRefusals.remove(data.path());
 		}
-		List<Report> affected = Stream.of(before, now).filter(Objects::nonNull).toList();
+		List<Report> affected = Stream.of(previous, current).filter(Objects::nonNull).toList();
 		this.changed.addAll(new ReportIndex(this.root, affected).contexts());
 	}
 

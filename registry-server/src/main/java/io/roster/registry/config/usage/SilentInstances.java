@@ -31,8 +31,8 @@ record SilentInstances(int count, List<String> names) {
 			List<Instance> registered = directory.instances(service).instances();
 			int silent = registered.size() - reports.ofApplication(service).size();
 			count += Math.max(0, silent);
-			if (silent > 0 && names.size() < ContextUsage.EXAMPLES) {
-				List<String> others = withoutReport(registered, reports.ofApplication(service));
+			if (silent > 0 && names.size() < ContextUsage.MAX_EXAMPLES) {
+				List<String> others = findNamesWithoutReport(registered, reports.ofApplication(service));
 				if (others.size() == silent) {
 					names.addAll(others);
 				}
@@ -45,7 +45,7 @@ record SilentInstances(int count, List<String> names) {
 	 * Returns the names of the registered instances for which no report has the same
 	 * name.
 	 */
-	private static List<String> withoutReport(List<Instance> registered, List<Report> reports) {
+	private static List<String> findNamesWithoutReport(List<Instance> registered, List<Report> reports) {
 		Set<String> reporting = new HashSet<>();
 		reports.forEach((report) -> reporting.add(String.valueOf(report.instance())));
 		return registered.stream().map(SilentInstances::nameOf).filter((name) -> !reporting.contains(name)).toList();

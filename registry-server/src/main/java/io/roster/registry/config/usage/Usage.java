@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class Usage {
 
-	private static final String ALL = "application";
+	private static final String SHARED_CONTEXT = "application";
 
 	private final Reports reports;
 
@@ -31,7 +31,7 @@ public class Usage {
 	Usage(Reports reports, Directory directory, MeterRegistry meters) {
 		this.reports = reports;
 		this.directory = directory;
-		Gauge.builder("roster.config.refused", reports, (all) -> all.refused().size())
+		Gauge.builder("roster.config.refused", reports, (all) -> all.findRefusedValues().size())
 			.description("Values and deletions that running instances refuse")
 			.register(meters);
 	}
@@ -42,21 +42,21 @@ public class Usage {
 	 * values, with or without a profile
 	 * @return a snapshot of the usage
 	 */
-	public ContextUsage of(String context) {
+	public ContextUsage forContext(String context) {
 		ReportIndex index = this.reports.index();
-		ContextReports about = index.context(context);
+		ContextReports contextReports = index.context(context);
 		String application = context.split(",", 2)[0];
-		boolean isForAll = application.equals(ALL);
-		Set<String> services = isForAll ? services() : new TreeSet<>(Set.of(application));
+		boolean isSharedContext = application.equals(SHARED_CONTEXT);
+		Set<String> services = isSharedContext ? getServiceNames() : new TreeSet<>(Set.of(application));
 		// spring.cloud.zookeeper.config.name may differ from the name of the service.
-		List<Report> importers = new ArrayList<>(about.complete());
-		importers.addAll(about.incomplete());
+		List<Report> importers = new ArrayList<>(contextReports.complete());
+		importers.addAll(contextReports.incomplete());
 		for (Report report : importers) {
 			if (report.application() != null) {
 				services.add(report.application());
 			}
 		}
-		return new ContextUsage(about, SilentInstances.of(services, this.directory, index), isForAll);
+		return new ContextUsage(contextReports, SilentInstances.of(services, this.directory, index), isSharedContext);
 	}
 
 	/**
@@ -65,8 +65,8 @@ public class Usage {
 	 * @param context the name of a context that no instance imports
 	 * @return the similar name, or {@code null} if there is none
 	 */
-	public @Nullable String nearest(String context) {
-		Set<String> names = services();
+	public @Nullable String findSimilarName(String context) {
+		Set<String> names = getServiceNames();
 		names.addAll(this.reports.index().contexts());
 		return NearestName.of(context, names);
 	}
@@ -74,7 +74,7 @@ public class Usage {
 	/**
 	 * Returns the names of all registered services, as a new modifiable set.
 	 */
-	private Set<String> services() {
+	private Set<String> getServiceNames() {
 		return new TreeSet<>(this.directory.services().services().stream().map(ServiceCatalog.Entry::name).toList());
 	}
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import io.roster.registry.console.Activity;
 import io.roster.registry.console.ActivityEvent;
 import io.roster.registry.console.ActivityFold;
-import io.roster.registry.console.ActivityNews;
+import io.roster.registry.console.ActivityDelta;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,7 +26,7 @@ final class LockActivity {
 	 * The types of audit records to show. Grants are omitted because they are too
 	 * frequent.
 	 */
-	private static final Set<String> CHANGES = Set.of("EXPIRED", "REVOKED", "FORCED");
+	private static final Set<String> SHOWN_CHANGES = Set.of("EXPIRED", "REVOKED", "FORCED");
 
 	/**
 	 * The type of change that is shown for a waiter, which loses no lock when it is
@@ -34,12 +34,12 @@ final class LockActivity {
 	 */
 	private static final String REMOVED = "REMOVED";
 
-	private static final int MOST = 200;
+	private static final int MAX_EVENTS = 200;
 
 	/**
 	 * The minimum interval between reads of the audit trail, including retries.
 	 */
-	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+	private static final long READ_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private final Deque<ActivityEvent> events = new ArrayDeque<>();
 
@@ -51,25 +51,25 @@ final class LockActivity {
 
 	private boolean outdated;
 
-	private long readAt = System.nanoTime() - PAUSE_NANOS;
+	private long readAt = System.nanoTime() - READ_INTERVAL_NANOS;
 
 	/**
 	 * Reads new audit records and updates the lines. Does nothing if no change is
 	 * pending, the last read was too recent, or the credentials have been rejected.
 	 * @param changed whether any lock has changed since the last call
-	 * @param trail fetches a path from the lock service
+	 * @param fetch fetches a path from the lock service
 	 * @return the changes to the lines, or empty if there are none
 	 */
-	Optional<ActivityNews> read(boolean changed, Function<String, JsonNode> trail) {
+	Optional<ActivityDelta> read(boolean changed, Function<String, JsonNode> fetch) {
 		this.outdated |= changed;
-		if (this.refused || !this.outdated || System.nanoTime() - this.readAt < PAUSE_NANOS) {
+		if (this.refused || !this.outdated || System.nanoTime() - this.readAt < READ_INTERVAL_NANOS) {
 			return Optional.empty();
 		}
 		this.readAt = System.nanoTime();
 		try {
 			JsonNode page;
 			do {
-				page = trail.apply("/audit?limit=1000&after=" + this.revision);
+				page = fetch.apply("/audit?limit=1000&after=" + this.revision);
 				page.path("records").forEach(this::add);
 			}
 			while (page.path("more").asBoolean(false));
@@ -78,19 +78,19 @@ final class LockActivity {
 		catch (LockServiceException ex) {
 			// Do not propagate the failure, so that the queues stay visible without the
 			// audit trail.
-			this.refused = ex.trouble() == LocksView.Trouble.REFUSED;
+			this.refused = ex.kind() == LocksView.FailureKind.REFUSED;
 		}
-		List<Activity> now = ActivityFold.fold(this.events);
-		ActivityNews news = ActivityNews.between(this.lines, now);
-		this.lines = now;
-		return news.empty() ? Optional.empty() : Optional.of(news);
+		List<Activity> current = ActivityFold.fold(this.events);
+		ActivityDelta delta = ActivityDelta.between(this.lines, current);
+		this.lines = current;
+		return delta.empty() ? Optional.empty() : Optional.of(delta);
 	}
 
 	/**
 	 * Returns all current lines, for a new subscriber. May be called on any thread.
 	 */
-	ActivityNews all() {
-		return ActivityNews.between(List.of(), this.lines);
+	ActivityDelta snapshot() {
+		return ActivityDelta.between(List.of(), this.lines);
 	}
 
 	/**
@@ -100,7 +100,7 @@ final class LockActivity {
 	private void add(JsonNode entry) {
 		this.revision = entry.path("revision").asString();
 		String change = entry.path("change").asString();
-		if (!CHANGES.contains(change)) {
+		if (!SHOWN_CHANGES.contains(change)) {
 			return;
 		}
 		boolean waited = entry.path("state").asString("").equals("WAITING");
@@ -108,7 +108,7 @@ final class LockActivity {
 		this.events.add(new ActivityEvent("locks", List.of(entry.path("lock").asString()), type, null,
 				entry.path("owner").asString(null), Instant.parse(entry.path("at").asString()),
 				entry.path("by").asString(null), entry.path("reason").asString(null), null, null));
-		if (this.events.size() > MOST) {
+		if (this.events.size() > MAX_EVENTS) {
 			this.events.remove();
 		}
 	}

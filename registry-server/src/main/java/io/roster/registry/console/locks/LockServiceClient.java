@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 @EnableConfigurationProperties(ConsoleProperties.class)
 class LockServiceClient {
 
-	private static final Duration CONNECT = Duration.ofSeconds(2);
+	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
 	private final ConsoleProperties properties;
 
@@ -45,7 +45,7 @@ class LockServiceClient {
 		this.properties = properties;
 		this.json = json;
 		this.http = new BundleHttpClient("roster.console.lock-service-ssl-bundle", properties.lockServiceSslBundle(),
-				bundles, CONNECT);
+				bundles, CONNECT_TIMEOUT);
 	}
 
 	/**
@@ -58,7 +58,7 @@ class LockServiceClient {
 	 * @throws LockServiceException if no complete response is received
 	 */
 	HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body, @Nullable String authorization) {
-		HttpRequest.Builder request = request(path, authorization);
+		HttpRequest.Builder request = prepareRequest(path, authorization);
 		if (body != null) {
 			request.header(HttpHeaders.CONTENT_TYPE, "application/json");
 			request.method(method, HttpRequest.BodyPublishers.ofByteArray(body));
@@ -66,8 +66,8 @@ class LockServiceClient {
 		else {
 			request.method(method, HttpRequest.BodyPublishers.noBody());
 		}
-		long most = this.properties.lockServiceMaxAnswer().toBytes();
-		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(most)));
+		long maxBytes = this.properties.lockServiceMaxAnswer().toBytes();
+		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(maxBytes)));
 	}
 
 	/**
@@ -80,37 +80,39 @@ class LockServiceClient {
 	 */
 	JsonNode read(String path, @Nullable String authorization) {
 		HttpResponse<byte[]> response = call("GET", path, null, authorization);
-		require(response.statusCode());
+		requireOk(response.statusCode());
 		try {
 			return this.json.readTree(response.body());
 		}
 		catch (JacksonException ex) {
-			throw new LockServiceException(LocksView.Trouble.FAILED, "The response does not come from a lock service.");
+			throw new LockServiceException(LocksView.FailureKind.FAILED,
+					"The response does not come from a lock service.");
 		}
 	}
 
 	/**
 	 * Opens the event stream of all lock queues, without blocking.
-	 * @param parts receives the chunks of the stream
+	 * @param chunks receives the chunks of the stream
 	 * @param authorization the caller's {@code Authorization} header, if any
 	 * @return a future that closes the stream when cancelled
 	 */
-	CompletableFuture<HttpResponse<Void>> stream(Consumer<byte[]> parts, @Nullable String authorization) {
+	CompletableFuture<HttpResponse<Void>> stream(Consumer<byte[]> chunks, @Nullable String authorization) {
 		// The parameter selects the lock stream if one process runs both the registry and
 		// the lock service.
-		HttpRequest request = request("/stream?locks", authorization).header(HttpHeaders.ACCEPT, "text/event-stream")
+		HttpRequest request = prepareRequest("/stream?locks", authorization)
+			.header(HttpHeaders.ACCEPT, "text/event-stream")
 			.build();
-		return this.http.get().sendAsync(request, BodyHandlers.ofByteArrayConsumer((part) -> part.ifPresent(parts)));
+		return this.http.get().sendAsync(request, BodyHandlers.ofByteArrayConsumer((chunk) -> chunk.ifPresent(chunks)));
 	}
 
 	/**
 	 * Prepares a request with the configured timeout and the given credentials.
 	 * @throws LockServiceException if no lock service is configured
 	 */
-	private HttpRequest.Builder request(String path, @Nullable String authorization) {
+	private HttpRequest.Builder prepareRequest(String path, @Nullable String authorization) {
 		URI api = this.properties.api();
 		if (api == null) {
-			throw new LockServiceException(LocksView.Trouble.NONE, "roster.console.lock-service is empty.");
+			throw new LockServiceException(LocksView.FailureKind.NONE, "roster.console.lock-service is empty.");
 		}
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(api + path))
 			.timeout(this.properties.lockServiceTimeout());
@@ -124,48 +126,48 @@ class LockServiceClient {
 	 * Waits for a response, and cancels the request on a timeout or interrupt. Reports
 	 * failures as {@link LockServiceException}.
 	 */
-	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> answer) {
+	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response) {
 		try {
-			return answer.get(this.properties.lockServiceTimeout().toNanos(), TimeUnit.NANOSECONDS);
+			return response.get(this.properties.lockServiceTimeout().toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
-			answer.cancel(true);
+			response.cancel(true);
 			Thread.currentThread().interrupt();
-			throw unreachable("The call was interrupted.");
+			throw unreachableException("The call was interrupted.");
 		}
 		catch (TimeoutException ex) {
-			answer.cancel(true);
-			throw unreachable(
+			response.cancel(true);
+			throw unreachableException(
 					"The request timed out after %d s.".formatted(this.properties.lockServiceTimeout().toSeconds()));
 		}
 		catch (ExecutionException ex) {
 			if (NestedExceptionUtils.getRootCause(ex) instanceof BoundedBody.TooLongException tooLong) {
-				throw new LockServiceException(LocksView.Trouble.FAILED,
+				throw new LockServiceException(LocksView.FailureKind.FAILED,
 						tooLong.getMessage() + ". Raise roster.console.lock-service-max-answer, or ask for less.");
 			}
 			if (ex.getCause() instanceof IOException cause && cause.getMessage() != null) {
-				throw unreachable(cause.getMessage() + ".");
+				throw unreachableException(cause.getMessage() + ".");
 			}
-			throw unreachable("It cannot be reached.");
+			throw unreachableException("It cannot be reached.");
 		}
 	}
 
-	private LockServiceException unreachable(String fact) {
-		return new LockServiceException(LocksView.Trouble.UNREACHABLE,
-				"No answer from %s: %s".formatted(this.properties.lockService(), fact));
+	private LockServiceException unreachableException(String detail) {
+		return new LockServiceException(LocksView.FailureKind.UNREACHABLE,
+				"No answer from %s: %s".formatted(this.properties.lockService(), detail));
 	}
 
 	/**
 	 * Throws a {@link LockServiceException} unless the status is 200. The statuses 401
 	 * and 403 are reported as rejected credentials.
 	 */
-	private void require(int status) {
+	private void requireOk(int status) {
 		if (status == 401 || status == 403) {
-			throw new LockServiceException(LocksView.Trouble.REFUSED,
+			throw new LockServiceException(LocksView.FailureKind.REFUSED,
 					"%s does not accept these credentials (%d).".formatted(this.properties.lockService(), status));
 		}
 		if (status != 200) {
-			throw new LockServiceException(LocksView.Trouble.FAILED,
+			throw new LockServiceException(LocksView.FailureKind.FAILED,
 					"%s answers with status %d.".formatted(this.properties.lockService(), status));
 		}
 	}

@@ -40,37 +40,40 @@ class LockServiceController {
 	/**
 	 * The content types of the responses that are forwarded to the browser.
 	 */
-	private static final Set<MediaType> PASSED = Set.of(MediaType.APPLICATION_JSON, MediaType.APPLICATION_PROBLEM_JSON);
+	private static final Set<MediaType> FORWARDED_TYPES = Set.of(MediaType.APPLICATION_JSON,
+			MediaType.APPLICATION_PROBLEM_JSON);
 
 	private final LockServiceClient lockServiceClient;
 
 	@GetMapping("/deadlocks")
 	ResponseEntity<byte[]> deadlocks(HttpServletRequest request) {
-		return pass("GET", "/deadlocks", null, request);
+		return forward("GET", "/deadlocks", null, request);
 	}
 
 	@GetMapping("/locks")
 	ResponseEntity<byte[]> locks(@RequestParam(defaultValue = "") String search, HttpServletRequest request) {
-		return pass("GET", LocksWatch.LOCKS + "&search=" + UriUtils.encode(search, StandardCharsets.UTF_8), null,
-				request);
+		return forward("GET", LocksWatch.LOCKS_PATH + "&search=" + UriUtils.encode(search, StandardCharsets.UTF_8),
+				null, request);
 	}
 
 	@GetMapping("/audit")
 	ResponseEntity<byte[]> audit(@RequestParam(defaultValue = "-1") String after, HttpServletRequest request) {
-		return pass("GET", "/audit?limit=1000&after=" + UriUtils.encode(after, StandardCharsets.UTF_8), null, request);
+		return forward("GET", "/audit?limit=1000&after=" + UriUtils.encode(after, StandardCharsets.UTF_8), null,
+				request);
 	}
 
 	@GetMapping("/locks/{lock}")
 	ResponseEntity<byte[]> lock(@PathVariable String lock, @RequestParam(required = false) @Nullable String limit,
 			HttpServletRequest request) {
 		String query = (limit != null) ? "?limit=" + UriUtils.encode(limit, StandardCharsets.UTF_8) : "";
-		return pass("GET", "/locks/" + segment("lock", lock) + query, null, request);
+		return forward("GET", "/locks/" + encodeSegment("lock", lock) + query, null, request);
 	}
 
 	@PostMapping("/locks/{lock}/leases/{lease}/revoke")
 	ResponseEntity<byte[]> revoke(@PathVariable String lock, @PathVariable String lease, @RequestBody byte[] body,
 			HttpServletRequest request) {
-		return pass("POST", "/locks/" + segment("lock", lock) + "/leases/" + segment("lease", lease) + "/revoke", body,
+		return forward("POST",
+				"/locks/" + encodeSegment("lock", lock) + "/leases/" + encodeSegment("lease", lease) + "/revoke", body,
 				request);
 	}
 
@@ -80,8 +83,8 @@ class LockServiceController {
 	@DeleteMapping("/locks/{lock}/leases/{lease}")
 	ResponseEntity<byte[]> forceLease(@PathVariable String lock, @PathVariable String lease,
 			@RequestParam(defaultValue = "") String reason, HttpServletRequest request) {
-		return pass("DELETE", "/locks/" + segment("lock", lock) + "/leases/" + segment("lease", lease) + forced(reason),
-				null, request);
+		return forward("DELETE", "/locks/" + encodeSegment("lock", lock) + "/leases/" + encodeSegment("lease", lease)
+				+ forceQueryString(reason), null, request);
 	}
 
 	/**
@@ -90,13 +93,13 @@ class LockServiceController {
 	@DeleteMapping("/locks/{lock}/places/{node}")
 	ResponseEntity<byte[]> forcePlace(@PathVariable String lock, @PathVariable String node,
 			@RequestParam(defaultValue = "") String reason, HttpServletRequest request) {
-		return pass("DELETE", "/locks/" + segment("lock", lock) + "/places/" + segment("node", node) + forced(reason),
-				null, request);
+		return forward("DELETE", "/locks/" + encodeSegment("lock", lock) + "/places/" + encodeSegment("node", node)
+				+ forceQueryString(reason), null, request);
 	}
 
 	@ExceptionHandler
 	ResponseEntity<Object> onNoAnswer(LockServiceException ex) {
-		boolean notConfigured = ex.trouble() == LocksView.Trouble.NONE;
+		boolean notConfigured = ex.kind() == LocksView.FailureKind.NONE;
 		Problem kind = notConfigured ? Problem.NO_LOCK_SERVICE : Problem.LOCK_SERVICE_UNREACHABLE;
 		return kind.exception(String.valueOf(ex.getMessage())).toResponse();
 	}
@@ -106,37 +109,37 @@ class LockServiceController {
 	 * the response with its {@code Retry-After} and {@code Roster-Stale} headers.
 	 * @throws LockServiceException if no JSON response is received
 	 */
-	private ResponseEntity<byte[]> pass(String method, String path, byte @Nullable [] body,
+	private ResponseEntity<byte[]> forward(String method, String path, byte @Nullable [] body,
 			HttpServletRequest request) {
-		HttpResponse<byte[]> answer = this.lockServiceClient.call(method, path, body,
+		HttpResponse<byte[]> response = this.lockServiceClient.call(method, path, body,
 				request.getHeader(HttpHeaders.AUTHORIZATION));
-		MediaType type = answer.headers()
+		MediaType type = response.headers()
 			.firstValue(HttpHeaders.CONTENT_TYPE)
 			.map(MediaType::parseMediaType)
 			.orElse(null);
-		if (type == null || PASSED.stream().noneMatch(type::equalsTypeAndSubtype)) {
-			throw new LockServiceException(LocksView.Trouble.FAILED,
-					"The response does not come from a lock service (status %d).".formatted(answer.statusCode()));
+		if (type == null || FORWARDED_TYPES.stream().noneMatch(type::equalsTypeAndSubtype)) {
+			throw new LockServiceException(LocksView.FailureKind.FAILED,
+					"The response does not come from a lock service (status %d).".formatted(response.statusCode()));
 		}
-		ResponseEntity.BodyBuilder passed = ResponseEntity.status(answer.statusCode()).contentType(type);
+		ResponseEntity.BodyBuilder builder = ResponseEntity.status(response.statusCode()).contentType(type);
 		for (String name : List.of(HttpHeaders.RETRY_AFTER, "Roster-Stale")) {
-			answer.headers().firstValue(name).ifPresent((value) -> passed.header(name, value));
+			response.headers().firstValue(name).ifPresent((value) -> builder.header(name, value));
 		}
-		return passed.body(answer.body());
+		return builder.body(response.body());
 	}
 
 	/**
 	 * Encodes a value as a single path segment. Rejects {@code .} and {@code ..} to
 	 * prevent path traversal.
 	 */
-	private static String segment(String field, String value) {
+	private static String encodeSegment(String field, String value) {
 		if (value.equals(".") || value.equals("..")) {
 			throw new InvalidRequestException(field, "%s must be a name, but is '%s'.".formatted(field, value));
 		}
 		return UriUtils.encode(value, StandardCharsets.UTF_8);
 	}
 
-	private static String forced(String reason) {
+	private static String forceQueryString(String reason) {
 		return "?force=true&reason=" + UriUtils.encode(reason, StandardCharsets.UTF_8);
 	}
 

@@ -7,15 +7,15 @@ final class LockServiceException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final LocksView.Trouble trouble;
+	private final LocksView.FailureKind kind;
 
-	LockServiceException(LocksView.Trouble trouble, String message) {
+	LockServiceException(LocksView.FailureKind kind, String message) {
 		super(message);
-		this.trouble = trouble;
+		this.kind = kind;
 	}
 
-	LocksView.Trouble trouble() {
-		return this.trouble;
+	LocksView.FailureKind kind() {
+		return this.kind;
 	}
 
 }

@@ -24,7 +24,7 @@ final class LockStreamReader {
 	 * The maximum number of bytes to keep per line. This is enough for the lock name,
 	 * which comes first in the data of an event.
 	 */
-	private static final int MOST_BYTES = 64 * 1024;
+	private static final int MAX_LINE_BYTES = 64 * 1024;
 
 	/**
 	 * Opens the stream. The returned future completes when the stream ends, and
@@ -42,19 +42,19 @@ final class LockStreamReader {
 	 * Opens the stream, unless it is already open or this reader is closed.
 	 * @return whether a new stream was opened, in which case changes may have been missed
 	 */
-	synchronized boolean follow() {
+	synchronized boolean ensureOpen() {
 		if (this.closed || !this.stream.isDone()) {
 			return false;
 		}
 		ByteArrayOutputStream line = new ByteArrayOutputStream();
-		this.stream = this.open.apply((part) -> split(part, line));
+		this.stream = this.open.apply((chunk) -> processChunk(chunk, line));
 		return true;
 	}
 
 	/**
 	 * Returns and clears the names of the locks that have changed since the last call.
 	 */
-	synchronized Set<String> take() {
+	synchronized Set<String> drainChangedLocks() {
 		Set<String> taken = Set.copyOf(this.changed);
 		this.changed.clear();
 		return taken;
@@ -63,24 +63,25 @@ final class LockStreamReader {
 	/**
 	 * Blocks until a lock has changed, the maximum time has passed, or this reader is
 	 * closed.
-	 * @param most the maximum time to wait, in milliseconds
-	 * @param least the minimum time to wait even if a lock has changed, in milliseconds
+	 * @param maxMillis the maximum time to wait, in milliseconds
+	 * @param minMillis the minimum time to wait even if a lock has changed, in
+	 * milliseconds
 	 */
-	synchronized void await(long most, long least) throws InterruptedException {
-		long start = System.nanoTime();
-		long remaining = most;
+	synchronized void await(long maxMillis, long minMillis) throws InterruptedException {
+		long startNanos = System.nanoTime();
+		long remaining = maxMillis;
 		while (remaining > 0 && !this.closed) {
 			wait(remaining);
-			long timeout = this.changed.isEmpty() ? most : least;
-			remaining = left(start, timeout);
+			long timeout = this.changed.isEmpty() ? maxMillis : minMillis;
+			remaining = remainingMillis(startNanos, timeout);
 		}
 	}
 
-	private static long left(long start, long bound) {
-		return bound - (System.nanoTime() - start) / 1_000_000;
+	private static long remainingMillis(long startNanos, long timeoutMillis) {
+		return timeoutMillis - (System.nanoTime() - startNanos) / 1_000_000;
 	}
 
-	synchronized boolean closed() {
+	synchronized boolean isClosed() {
 		return this.closed;
 	}
 
@@ -97,13 +98,13 @@ final class LockStreamReader {
 	 * beginning of a line is kept, because the snapshot of all locks is a single line of
 	 * many megabytes.
 	 */
-	private void split(byte[] part, ByteArrayOutputStream line) {
-		for (byte next : part) {
+	private void processChunk(byte[] chunk, ByteArrayOutputStream line) {
+		for (byte next : chunk) {
 			if (next == '\n') {
-				read(line.toString(StandardCharsets.UTF_8));
+				processLine(line.toString(StandardCharsets.UTF_8));
 				line.reset();
 			}
-			else if (line.size() < MOST_BYTES) {
+			else if (line.size() < MAX_LINE_BYTES) {
 				line.write(next);
 			}
 		}
@@ -114,7 +115,7 @@ final class LockStreamReader {
 	 * Only the name is parsed, because the line may be truncated. Malformed JSON closes
 	 * the stream.
 	 */
-	private void read(String line) {
+	private void processLine(String line) {
 		if (!line.startsWith("data:")) {
 			return;
 		}
@@ -125,7 +126,7 @@ final class LockStreamReader {
 		try (JsonParser parser = JsonMapper.shared().createParser(data)) {
 			parser.nextToken();
 			parser.nextValue();
-			add(parser.getString());
+			markChanged(parser.getString());
 		}
 		catch (JacksonException ex) {
 			// The sender is not a lock service. The next request for the queues reports
@@ -137,7 +138,7 @@ final class LockStreamReader {
 	/**
 	 * Records a changed lock and wakes the waiting thread.
 	 */
-	private synchronized void add(String lock) {
+	private synchronized void markChanged(String lock) {
 		this.changed.add(lock);
 		notifyAll();
 	}

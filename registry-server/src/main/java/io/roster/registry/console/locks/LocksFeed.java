@@ -41,22 +41,22 @@ class LocksFeed implements ConsoleFeed {
 	public synchronized Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		String key = (authorization != null) ? authorization : "";
 		LocksWatch existing = this.watches.get(key);
-		if (existing != null && !existing.closed()) {
-			existing.add(events);
-			return () -> leave(key, existing, events);
+		if (existing != null && !existing.isClosed()) {
+			existing.addSubscriber(events);
+			return () -> unsubscribe(key, existing, events);
 		}
 		LocksWatch watch = new LocksWatch(this.lockServiceClient, authorization, Clock.systemUTC());
-		watch.add(events);
+		watch.addSubscriber(events);
 		this.watches.put(key, watch);
 		this.threads.execute(watch::run);
-		return () -> leave(key, watch, events);
+		return () -> unsubscribe(key, watch, events);
 	}
 
 	/**
 	 * Removes a subscriber, and closes and discards the watch if no subscribers remain.
 	 */
-	private synchronized void leave(String key, LocksWatch watch, Consumer<StreamEvent> events) {
-		if (watch.remove(events)) {
+	private synchronized void unsubscribe(String key, LocksWatch watch, Consumer<StreamEvent> events) {
+		if (watch.removeSubscriber(events)) {
 			watch.close();
 			this.watches.remove(key, watch);
 		}

@@ -19,15 +19,15 @@ import tools.jackson.databind.JsonNode;
  * @param counts the totals of all locks in use
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String reason, List<Queue> locks,
+record LocksView(boolean available, @Nullable FailureKind trouble, @Nullable String reason, List<Queue> locks,
 		Counts counts) {
 
 	static LocksView of(List<Queue> locks, Counts counts) {
 		return new LocksView(true, null, null, locks, counts);
 	}
 
-	static LocksView without(LockServiceException ex) {
-		return new LocksView(false, ex.trouble(), ex.getMessage(), List.of(), Counts.NONE);
+	static LocksView unavailable(LockServiceException ex) {
+		return new LocksView(false, ex.kind(), ex.getMessage(), List.of(), Counts.NONE);
 	}
 
 	/**
@@ -48,7 +48,7 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 	/**
 	 * The reason why the locks are unavailable.
 	 */
-	enum Trouble {
+	enum FailureKind {
 
 		/**
 		 * No lock service is configured.
@@ -115,11 +115,11 @@ record LocksView(boolean available, @Nullable Trouble trouble, @Nullable String 
 		 * Returns whether two timestamps are both {@code null} or differ by less than the
 		 * tolerance.
 		 */
-		private static boolean isSame(@Nullable Long one, @Nullable Long other) {
-			if (one == null || other == null) {
-				return one == null && other == null;
+		private static boolean isSame(@Nullable Long time, @Nullable Long other) {
+			if (time == null || other == null) {
+				return time == null && other == null;
 			}
-			return Math.abs(one - other) < TOLERANCE;
+			return Math.abs(time - other) < TOLERANCE;
 		}
 
 	}

@@ -26,7 +26,7 @@ final class LocksWatch {
 	 * The path for listing locks. The list is limited to what a person can browse, since
 	 * a single lock may contain 25 KB of names.
 	 */
-	static final String LOCKS = "/locks?limit=500";
+	static final String LOCKS_PATH = "/locks?limit=500";
 
 	private static final long MIN_INTERVAL_MILLIS = 250;
 
@@ -34,7 +34,7 @@ final class LocksWatch {
 	 * The interval in milliseconds for polling deadlocks and for retrying after a
 	 * failure.
 	 */
-	private static final long ROUND = 1_000;
+	private static final long POLL_INTERVAL_MILLIS = 1_000;
 
 	private final LockServiceClient lockServiceClient;
 
@@ -45,13 +45,13 @@ final class LocksWatch {
 	 * sent to the subscribers. The monitor is never held during a call to the lock
 	 * service.
 	 */
-	private final List<Consumer<StreamEvent>> readers = new ArrayList<>();
+	private final List<Consumer<StreamEvent>> subscribers = new ArrayList<>();
 
 	private final Clock clock;
 
 	private final LockStreamReader changes;
 
-	private final Map<String, LocksView.Queue> told = new HashMap<>();
+	private final Map<String, LocksView.Queue> publishedQueues = new HashMap<>();
 
 	private final LockActivity activity = new LockActivity();
 
@@ -76,26 +76,26 @@ final class LocksWatch {
 	 * Adds a subscriber, after sending it the locks, activity and deadlocks that were
 	 * already published.
 	 */
-	synchronized void add(Consumer<StreamEvent> events) {
+	synchronized void addSubscriber(Consumer<StreamEvent> events) {
 		if (this.state != null) {
-			LocksView view = this.state.available() ? all() : this.state;
+			LocksView view = this.state.available() ? createSnapshot() : this.state;
 			events.accept(event("locks", view));
 		}
-		if (!this.activity.all().empty()) {
-			events.accept(this.activity.all().event());
+		if (!this.activity.snapshot().empty()) {
+			events.accept(this.activity.snapshot().toEvent());
 		}
 		if (this.deadlocks != null) {
 			events.accept(event("deadlocks", this.deadlocks));
 		}
-		this.readers.add(events);
+		this.subscribers.add(events);
 	}
 
 	/**
 	 * Removes a subscriber, and returns whether no subscribers remain.
 	 */
-	synchronized boolean remove(Consumer<StreamEvent> events) {
-		this.readers.remove(events);
-		return this.readers.isEmpty();
+	synchronized boolean removeSubscriber(Consumer<StreamEvent> events) {
+		this.subscribers.remove(events);
+		return this.subscribers.isEmpty();
 	}
 
 	/**
@@ -104,9 +104,9 @@ final class LocksWatch {
 	 */
 	void run() {
 		try {
-			while (!this.changes.closed()) {
-				look();
-				this.changes.await(ROUND, MIN_INTERVAL_MILLIS);
+			while (!this.changes.isClosed()) {
+				poll();
+				this.changes.await(POLL_INTERVAL_MILLIS, MIN_INTERVAL_MILLIS);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -121,8 +121,8 @@ final class LocksWatch {
 		this.changes.close();
 	}
 
-	boolean closed() {
-		return this.changes.closed();
+	boolean isClosed() {
+		return this.changes.isClosed();
 	}
 
 	/**
@@ -130,21 +130,21 @@ final class LocksWatch {
 	 * trail if they may have changed, fetches the deadlocks, and publishes the
 	 * differences. A failure is published as unavailability.
 	 */
-	private void look() {
+	private void poll() {
 		try {
-			boolean reconnected = this.changes.follow();
-			boolean all = reconnected || this.state == null || !this.state.available();
-			Set<String> changed = this.changes.take();
-			boolean news = all || !changed.isEmpty();
-			if (news) {
-				tell(this.lockServiceClient.read(LOCKS, this.authorization), all, changed);
+			boolean reconnected = this.changes.ensureOpen();
+			boolean fullSnapshot = reconnected || this.state == null || !this.state.available();
+			Set<String> changed = this.changes.drainChangedLocks();
+			boolean refreshNeeded = fullSnapshot || !changed.isEmpty();
+			if (refreshNeeded) {
+				publishLocks(this.lockServiceClient.read(LOCKS_PATH, this.authorization), fullSnapshot, changed);
 			}
-			this.activity.read(news, (path) -> this.lockServiceClient.read(path, this.authorization))
-				.ifPresent((lines) -> say("activity", lines));
+			this.activity.read(refreshNeeded, (path) -> this.lockServiceClient.read(path, this.authorization))
+				.ifPresent((lines) -> broadcast("activity", lines));
 			readDeadlocks();
 		}
 		catch (LockServiceException ex) {
-			tell(LocksView.without(ex));
+			publishUnavailable(LocksView.unavailable(ex));
 		}
 	}
 
@@ -154,11 +154,11 @@ final class LocksWatch {
 	 */
 	private void readDeadlocks() {
 		try {
-			tellDeadlocks(this.lockServiceClient.read("/deadlocks", this.authorization));
+			publishDeadlocks(this.lockServiceClient.read("/deadlocks", this.authorization));
 		}
 		catch (LockServiceException ex) {
 			// The locks stay visible even if there are too many deadlocks to read.
-			if (ex.trouble() != LocksView.Trouble.FAILED) {
+			if (ex.kind() != LocksView.FailureKind.FAILED) {
 				throw ex;
 			}
 		}
@@ -168,68 +168,69 @@ final class LocksWatch {
 	 * Publishes that the locks are unavailable, unless the same failure was already
 	 * published. Clears the cached locks and deadlocks.
 	 */
-	private synchronized void tell(LocksView without) {
-		if (!without.equals(this.state)) {
-			this.state = without;
-			say("locks", without);
+	private synchronized void publishUnavailable(LocksView failure) {
+		if (!failure.equals(this.state)) {
+			this.state = failure;
+			broadcast("locks", failure);
 		}
-		this.told.clear();
+		this.publishedQueues.clear();
 		this.deadlocks = null;
 	}
 
 	/**
 	 * Stores a fetched list of locks and publishes it.
 	 * @param list the response of the lock service
-	 * @param all whether to send one complete {@code locks} event, rather than events for
-	 * the changed locks and totals
+	 * @param fullSnapshot whether to send one complete {@code locks} event, rather than
+	 * events for the changed locks and totals
 	 * @param changed the locks that the stream reported as changed, which are published
 	 * even if their summaries are the same
 	 */
-	private synchronized void tell(JsonNode list, boolean all, Set<String> changed) {
-		Map<String, LocksView.Queue> now = new HashMap<>();
+	private synchronized void publishLocks(JsonNode list, boolean fullSnapshot, Set<String> changed) {
+		Map<String, LocksView.Queue> current = new HashMap<>();
 		for (JsonNode lock : list.path("locks")) {
-			LocksView.Queue queue = queue(lock);
+			LocksView.Queue queue = parseQueue(lock);
 			if (queue.holders() + queue.waiters() > 0) {
-				LocksView.Queue previous = this.told.getOrDefault(queue.name(), queue);
+				LocksView.Queue previous = this.publishedQueues.getOrDefault(queue.name(), queue);
 				LocksView.Queue retained = previous.isSame(queue) ? previous : queue;
-				now.put(queue.name(), retained);
+				current.put(queue.name(), retained);
 			}
 		}
 		// Only publish locks that are or were in the list. Thousands of others may
 		// change.
-		Set<String> news = new HashSet<>(this.told.keySet());
-		news.addAll(now.keySet());
-		news.removeIf((name) -> !changed.contains(name) && Objects.equals(now.get(name), this.told.get(name)));
-		this.told.clear();
-		this.told.putAll(now);
+		Set<String> namesToPublish = new HashSet<>(this.publishedQueues.keySet());
+		namesToPublish.addAll(current.keySet());
+		namesToPublish.removeIf(
+				(name) -> !changed.contains(name) && Objects.equals(current.get(name), this.publishedQueues.get(name)));
+		this.publishedQueues.clear();
+		this.publishedQueues.putAll(current);
 		LocksView.Counts before = this.counts;
-		this.counts = counts(list.path("all"), now.values());
-		if (all) {
+		this.counts = counts(list.path("all"), current.values());
+		if (fullSnapshot) {
 			this.state = LocksView.of(List.of(), this.counts);
-			say("locks", all());
+			broadcast("locks", createSnapshot());
 			return;
 		}
-		for (String name : news) {
+		for (String name : namesToPublish) {
 			LocksView.Queue emptyQueue = new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null, null);
-			say("lock", now.getOrDefault(name, emptyQueue));
+			broadcast("lock", current.getOrDefault(name, emptyQueue));
 		}
 		if (!this.counts.equals(before)) {
-			say("lock-counts", this.counts);
+			broadcast("lock-counts", this.counts);
 		}
 	}
 
-	private LocksView all() {
-		return LocksView.of(List.copyOf(this.told.values()), this.counts);
+	private LocksView createSnapshot() {
+		return LocksView.of(List.copyOf(this.publishedQueues.values()), this.counts);
 	}
 
 	/**
 	 * Returns the totals that the lock service reported, or else computes them from the
 	 * queues. The lock service only reports totals if its list is incomplete.
 	 */
-	private static LocksView.Counts counts(JsonNode all, Collection<LocksView.Queue> queues) {
-		if (all.isObject()) {
-			return new LocksView.Counts(all.path("locks").asInt(), all.path("held").asInt(),
-					all.path("waiting").asInt(), all.path("tasks").asInt(0));
+	private static LocksView.Counts counts(JsonNode totals, Collection<LocksView.Queue> queues) {
+		if (totals.isObject()) {
+			return new LocksView.Counts(totals.path("locks").asInt(), totals.path("held").asInt(),
+					totals.path("waiting").asInt(), totals.path("tasks").asInt(0));
 		}
 		List<LocksView.Queue> locks = queues.stream().filter((queue) -> queue.task() == null).toList();
 		return new LocksView.Counts(locks.size(), locks.stream().mapToInt(LocksView.Queue::holders).sum(),
@@ -239,31 +240,31 @@ final class LocksWatch {
 	/**
 	 * Stores and publishes the deadlocks if they differ from the last published ones.
 	 */
-	private synchronized void tellDeadlocks(JsonNode list) {
+	private synchronized void publishDeadlocks(JsonNode list) {
 		// Ignore the revision in the response, which changes whenever any queue changes.
 		if (this.deadlocks == null || !list.path("deadlocks").equals(this.deadlocks.path("deadlocks"))) {
 			this.deadlocks = list;
-			say("deadlocks", list);
+			broadcast("deadlocks", list);
 		}
 	}
 
-	private LocksView.Queue queue(JsonNode lock) {
+	private LocksView.Queue parseQueue(JsonNode lock) {
 		String holder = lock.has("holder") ? lock.path("holder").asString() : null;
 		return new LocksView.Queue(lock.path("name").asString(), lock.path("kind").asString(),
-				lock.path("holders").asInt(), lock.path("waiters").asInt(), holder, since(lock.path("heldMs")),
-				since(lock.path("waitingMs")), lock.get("task"));
+				lock.path("holders").asInt(), lock.path("waiters").asInt(), holder, toTimestamp(lock.path("heldMs")),
+				toTimestamp(lock.path("waitingMs")), lock.get("task"));
 	}
 
 	/**
 	 * Converts an age in milliseconds to a timestamp, or returns {@code null} if the age
 	 * is missing.
 	 */
-	private @Nullable Long since(JsonNode age) {
+	private @Nullable Long toTimestamp(JsonNode age) {
 		return age.isNumber() ? this.clock.millis() - age.asLong() : null;
 	}
 
-	private synchronized void say(String name, Object data) {
-		this.readers.forEach((reader) -> reader.accept(event(name, data)));
+	private synchronized void broadcast(String name, Object data) {
+		this.subscribers.forEach((subscriber) -> subscriber.accept(event(name, data)));
 	}
 
 	private static StreamEvent event(String name, Object data) {

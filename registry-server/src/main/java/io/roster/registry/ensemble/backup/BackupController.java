@@ -11,7 +11,7 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -48,12 +48,12 @@ class BackupController {
 
 	private final ChangeLog changes;
 
-	private final String locks;
+	private final String lockRoot;
 
 	BackupController(Coordination coordination, ZnodeRoots roots, AclProperties acl, ChangeLog changes) {
 		this.backups = new Backups(coordination, roots, acl.teams(), Clock.systemUTC());
 		this.changes = changes;
-		this.locks = roots.locks();
+		this.lockRoot = roots.locks();
 	}
 
 	@Operation(summary = "Back up all znodes",
@@ -98,9 +98,9 @@ class BackupController {
 					defaultValue = "false") boolean all,
 			HttpServletRequest request) throws IOException, KeeperException, InterruptedException {
 		Author author = Author.of(request, reason);
-		String chosen = "/";
+		String selectedPath = "/";
 		if (path != null) {
-			chosen = InvalidRequestException.checked("path", () -> validated(path));
+			selectedPath = InvalidRequestException.checked("path", () -> normalizePath(path));
 		}
 		Path backup = Files.createTempFile("roster-restore-", ".snapshot");
 		try {
@@ -110,12 +110,12 @@ class BackupController {
 				request.getInputStream().transferTo(out);
 			}
 			boolean hasLog = false;
-			if (MemberArchive.isOne(backup)) {
+			if (MemberArchive.isArchive(backup)) {
 				hasLog = MemberArchive.replay(backup);
 			}
-			String subtree = chosen.equals("/") ? null : chosen;
+			String subtree = selectedPath.equals("/") ? null : selectedPath;
 			Backups.Request restoreRequest = new Backups.Request(subtree, partial || hasLog, all);
-			Op changeRecord = dryRun ? null : record(chosen, author);
+			Op changeRecord = dryRun ? null : createChangeRecord(selectedPath, author);
 			return this.backups.restore(backup, restoreRequest, changeRecord);
 		}
 		finally {
@@ -131,22 +131,22 @@ class BackupController {
 			@Parameter(description = "The reason, for the console and the change log.") @RequestParam(
 					required = false) @Nullable String reason,
 			HttpServletRequest request) throws KeeperException, InterruptedException {
-		this.backups.raiseTokens(record(this.locks, Author.of(request, reason)));
+		this.backups.raiseTokens(createChangeRecord(this.lockRoot, Author.of(request, reason)));
 	}
 
 	/**
 	 * Returns the operation that records a change of the given znode in the change log.
 	 */
-	private Op record(String path, Author author) {
-		return this.changes.toOperation(Change.ofZnode(Change.Action.CHANGED, path, author));
+	private Op createChangeRecord(String path, Author author) {
+		return this.changes.toOperation(ChangeLogEntry.ofZnode(ChangeLogEntry.Action.CHANGED, path, author));
 	}
 
 	/**
 	 * Returns the given path without trailing slashes.
 	 * @throws IllegalArgumentException if the result is not a valid znode path
 	 */
-	private static String validated(String typed) {
-		String path = typed.replaceFirst("(?<=.)/+$", "");
+	private static String normalizePath(String input) {
+		String path = input.replaceFirst("(?<=.)/+$", "");
 		PathUtils.validatePath(path);
 		return path;
 	}

@@ -26,7 +26,7 @@ final class BackupSurvey {
 	final CheckedInstances instances;
 
 	/** The znodes directly below the root, without their data. */
-	final List<StoredZnode> tops = new ArrayList<>();
+	final List<StoredZnode> topLevelZnodes = new ArrayList<>();
 
 	/** The records of the teams, by name. */
 	final Map<String, byte[]> teams = new HashMap<>();
@@ -42,9 +42,9 @@ final class BackupSurvey {
 	 * The path of the team whose part of the backup is read, or empty for the whole
 	 * backup.
 	 */
-	private final String top;
+	private final String chroot;
 
-	int count;
+	int znodeCount;
 
 	/**
 	 * The latest modification time of any znode, in milliseconds since the epoch.
@@ -56,26 +56,26 @@ final class BackupSurvey {
 	/**
 	 * Whether the file was written by a ZooKeeper server rather than by Roster.
 	 */
-	boolean isOfServer;
+	boolean isServerSnapshot;
 
-	private BackupSurvey(Path backup, String top, ZnodeRoots roots, @Nullable String chosen) {
+	private BackupSurvey(Path backup, String chroot, ZnodeRoots roots, @Nullable String selectedPath) {
 		this.backup = backup;
-		this.top = top;
-		this.scope = new RestoreScope(roots, chosen);
+		this.chroot = chroot;
+		this.scope = new RestoreScope(roots, selectedPath);
 		this.instances = new CheckedInstances(roots.instances());
 	}
 
 	/**
 	 * Reads the given backup to its end, which also verifies that the file is intact.
-	 * @param top the path of a team, to read its subtree with paths relative to the
+	 * @param chroot the path of a team, to read its subtree with paths relative to the
 	 * team's chroot, or empty to read the whole backup
-	 * @param chosen the root of the subtree to restore, or {@code null} to restore
+	 * @param selectedPath the root of the subtree to restore, or {@code null} to restore
 	 * everything
 	 */
-	static BackupSurvey of(Path backup, String top, ZnodeRoots roots, @Nullable String chosen)
+	static BackupSurvey of(Path backup, String chroot, ZnodeRoots roots, @Nullable String selectedPath)
 			throws KeeperException, InterruptedException {
-		BackupSurvey survey = new BackupSurvey(backup, top, roots, chosen);
-		survey.isOfServer = survey.read(survey::learn);
+		BackupSurvey survey = new BackupSurvey(backup, chroot, roots, selectedPath);
+		survey.isServerSnapshot = survey.read(survey::inspect);
 		return survey;
 	}
 
@@ -86,8 +86,8 @@ final class BackupSurvey {
 	 */
 	boolean read(SnapshotReader.Visitor visitor) throws KeeperException, InterruptedException {
 		return SnapshotReader.read(this.backup, (znode) -> {
-			if ((znode.path() + "/").startsWith(this.top + "/")) {
-				String path = znode.path().substring(this.top.length());
+			if ((znode.path() + "/").startsWith(this.chroot + "/")) {
+				String path = znode.path().substring(this.chroot.length());
 				if (path.isEmpty()) {
 					path = "/";
 				}
@@ -101,15 +101,15 @@ final class BackupSurvey {
 	 * instance with a health check, a team record, part of a fencing token floor or a
 	 * top-level znode.
 	 */
-	private void learn(StoredZnode znode) {
+	private void inspect(StoredZnode znode) {
 		String path = znode.path();
 		StatPersisted stat = znode.stat();
-		this.scope.learn(znode);
-		this.count++;
+		this.scope.inspect(znode);
+		this.znodeCount++;
 		this.lastChange = Math.max(this.lastChange, stat.getMtime());
 		this.lastZxid = Math.max(this.lastZxid, Math.max(stat.getMzxid(), stat.getPzxid()));
-		if (znode.stays() && znode.data() != null) {
-			this.instances.take(path, znode.data(), stat.getCzxid());
+		if (znode.isPersistent() && znode.data() != null) {
+			this.instances.collect(path, znode.data(), stat.getCzxid());
 		}
 		if (path.startsWith(ZnodeRoots.TEAMS + "/") && znode.data() != null) {
 			this.teams.put(path.substring(ZnodeRoots.TEAMS.length() + 1), znode.data());
@@ -121,7 +121,7 @@ final class BackupSurvey {
 					FencingFloor::atLeast);
 		}
 		if (path.lastIndexOf('/') == 0 && stat.getCzxid() != 0) {
-			this.tops.add(new StoredZnode(path, null, List.of(), stat));
+			this.topLevelZnodes.add(new StoredZnode(path, null, List.of(), stat));
 		}
 	}
 

@@ -36,15 +36,15 @@ final class Backups {
 	 * The maximum size of a ZooKeeper reply, in bytes. Large enough for the names of
 	 * 200,000 children, and small enough for the usual heap.
 	 */
-	static final int LARGEST_ANSWER = 16 << 20;
+	static final int MAX_REPLY_BYTES = 16 << 20;
 
-	private static final int SOME_PATHS = 100;
+	private static final int DEFAULT_LISTED_PATHS = 100;
 
 	private final Coordination coordination;
 
 	private final ZnodeRoots roots;
 
-	private final List<Team> configured;
+	private final List<Team> configuredTeams;
 
 	private final Clock clock;
 
@@ -52,11 +52,11 @@ final class Backups {
 	 * Opens a separate session that accepts large replies. Fails immediately if this
 	 * server is not connected to ZooKeeper.
 	 */
-	private SeparateSession open() throws KeeperException, InterruptedException {
+	private SeparateSession openSession() throws KeeperException, InterruptedException {
 		if (this.coordination.sessionId().isEmpty()) {
 			throw new KeeperException.ConnectionLossException();
 		}
-		return SeparateSession.open(this.coordination, this.coordination.access().clients(), LARGEST_ANSWER);
+		return SeparateSession.open(this.coordination, this.coordination.access().clients(), MAX_REPLY_BYTES);
 	}
 
 	/**
@@ -65,8 +65,8 @@ final class Backups {
 	 * @return the number of skipped znodes, not counting their descendants
 	 */
 	int backUp(SnapshotWriter target, boolean isPartial) throws KeeperException, IOException, InterruptedException {
-		try (SeparateSession session = open()) {
-			PathList missing = new EnsembleReader(session, this.roots, target).readAll(this.configured);
+		try (SeparateSession session = openSession()) {
+			PathList missing = new EnsembleReader(session, this.roots, target).readAll(this.configuredTeams);
 			if (missing.count() > 0 && !isPartial) {
 				throw Problem.BACKUP_PARTIAL.exception(
 						"Roster's ZooKeeper user cannot read these znodes, and all below them: " + missing + ".");
@@ -81,56 +81,56 @@ final class Backups {
 	 * A full restore raises the fencing tokens first, so that they are safe even if the
 	 * restore is interrupted. The tokens of the teams are raised once the teams' znodes
 	 * have been restored.
-	 * @param record the operation that creates the change log record, or {@code null} for
-	 * a dry run
+	 * @param changeRecord the operation that creates the change log record, or
+	 * {@code null} for a dry run
 	 */
-	RestoreView restore(Path backup, Request request, @Nullable Op record)
+	RestoreView restore(Path backup, Request request, @Nullable Op changeRecord)
 			throws KeeperException, InterruptedException {
 		BackupSurvey survey = BackupSurvey.of(backup, "", this.roots, request.path());
-		if (survey.isOfServer && !request.isPartial()) {
+		if (survey.isServerSnapshot && !request.isPartial()) {
 			throw Problem.BACKUP_PARTIAL.exception("This snapshot of a ZooKeeper server lacks the changes in the "
 					+ "server's transaction log. Restore a tar archive with all its files snapshot.* and log.*.");
 		}
-		try (SeparateSession session = open()) {
-			Answers.done(session.znodes().sync());
-			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configured, survey.teams);
-			teams.keySet().forEach((team) -> survey.scope.learnTeam(team, survey.isOfServer));
-			survey.scope.requireChosen();
-			int maxListedPaths = request.isAllListed() ? Integer.MAX_VALUE : SOME_PATHS;
-			RestoreWrites writes = new RestoreWrites(session.znodes(), record == null, maxListedPaths);
+		try (SeparateSession session = openSession()) {
+			BlockingReplies.requireSuccess(session.znodes().sync());
+			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configuredTeams, survey.teams);
+			teams.keySet().forEach((team) -> survey.scope.addTeam(team, survey.isServerSnapshot));
+			survey.scope.validateSelection();
+			int maxListedPaths = request.isAllListed() ? Integer.MAX_VALUE : DEFAULT_LISTED_PATHS;
+			RestoreWrites writes = new RestoreWrites(session.znodes(), changeRecord == null, maxListedPaths);
 			Restore restore = new Restore(session, this.roots, survey, writes);
-			boolean isWhole = request.path() == null;
-			boolean isOther = isWhole && restore.isOfAnotherEnsemble();
+			boolean isFullRestore = request.path() == null;
+			boolean isOtherEnsemble = isFullRestore && restore.isFromAnotherEnsemble();
 			Stat recorded = new Stat();
-			if (record != null) {
-				recorded = record(session.znodes(), record);
+			if (changeRecord != null) {
+				recorded = writeChangeRecord(session.znodes(), changeRecord);
 			}
 			TokenRaise raise = new TokenRaise(this.clock.instant(),
 					Instant.ofEpochMilli(Math.max(recorded.getCtime(), survey.lastChange)), recorded.getCzxid(),
 					this.roots.locks(), survey.floors, survey.lastZxid);
 			try {
 				boolean isRaised = false;
-				if (isWhole) {
+				if (isFullRestore) {
 					isRaised = raise.run(session.znodes(), writes, "", this.roots.locks());
 				}
-				TeamRestore ofTeams = new TeamRestore(this.coordination, teams, writes, raise);
+				TeamRestore teamRestore = new TeamRestore(this.coordination, teams, writes, raise);
 				for (String team : teams.keySet()) {
-					if (isWhole || survey.scope.isChosenTeam(team)) {
-						ofTeams.takeBack(session, team);
+					if (isFullRestore || survey.scope.isSelectedTeam(team)) {
+						teamRestore.regainAccess(session, team);
 					}
 				}
 				restore.run();
 				String path = request.path();
 				if (path == null) {
-					isRaised &= ofTeams.raiseAll();
+					isRaised &= teamRestore.raiseAll();
 				}
 				else {
-					isRaised = ofTeams.restore(survey, path);
+					isRaised = teamRestore.restore(survey, path);
 				}
-				return restore.view(isOther, isRaised);
+				return restore.toView(isOtherEnsemble, isRaised);
 			}
 			catch (KeeperException ex) {
-				if (record == null) {
+				if (changeRecord == null) {
 					throw ex;
 				}
 				throw restoreInterrupted(writes, ex);
@@ -149,16 +149,16 @@ final class Backups {
 	/**
 	 * Raises the fencing tokens of this installation and of all teams without a backup.
 	 * Fails with the list of causes if any of the tokens cannot be raised.
-	 * @param record the operation that creates the change log record
+	 * @param changeRecord the operation that creates the change log record
 	 */
-	void raiseTokens(Op record) throws KeeperException, InterruptedException {
-		try (SeparateSession session = open()) {
-			RestoreWrites writes = new RestoreWrites(session.znodes(), false, SOME_PATHS);
-			Stat recorded = record(session.znodes(), record);
+	void raiseTokens(Op changeRecord) throws KeeperException, InterruptedException {
+		try (SeparateSession session = openSession()) {
+			RestoreWrites writes = new RestoreWrites(session.znodes(), false, DEFAULT_LISTED_PATHS);
+			Stat recorded = writeChangeRecord(session.znodes(), changeRecord);
 			TokenRaise raise = new TokenRaise(this.clock.instant(), Instant.ofEpochMilli(recorded.getCtime()),
 					recorded.getCzxid(), this.roots.locks(), Map.of(), 0);
 			raise.run(session.znodes(), writes, "", this.roots.locks());
-			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configured, Map.of());
+			Map<String, ZnodeAccess> teams = TeamAccess.of(this.coordination, this.configuredTeams, Map.of());
 			new TeamRestore(this.coordination, teams, writes, raise).raiseAll();
 			if (!writes.reasons.isEmpty()) {
 				throw Problem.TOKENS_NOT_RAISED.exception(writes.reasons.entrySet()
@@ -174,10 +174,11 @@ final class Backups {
 	 * @return the stat of the record, which provides a new transaction id and the current
 	 * time on ZooKeeper's leader
 	 */
-	private static Stat record(Znodes znodes, Op record) throws KeeperException, InterruptedException {
-		String parent = record.getPath().substring(0, record.getPath().lastIndexOf('/'));
-		Answers.decided(znodes.ensure(parent, ZnodeGrant.PRIVATE));
-		return Objects.requireNonNull(Answers.done(znodes.commit(List.of(record))).node().stat());
+	private static Stat writeChangeRecord(Znodes znodes, Op changeRecord) throws KeeperException, InterruptedException {
+		String parent = changeRecord.getPath().substring(0, changeRecord.getPath().lastIndexOf('/'));
+		BlockingReplies.requireReply(znodes.ensure(parent, ZnodeGrant.PRIVATE));
+		return Objects
+			.requireNonNull(BlockingReplies.requireSuccess(znodes.commit(List.of(changeRecord))).node().stat());
 	}
 
 	/**

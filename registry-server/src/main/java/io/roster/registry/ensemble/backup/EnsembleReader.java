@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Node;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
@@ -46,13 +46,13 @@ final class EnsembleReader {
 	/**
 	 * The estimated size of one name in a list of children, in bytes.
 	 */
-	private static final int NAME = 200;
+	private static final int ESTIMATED_NAME_BYTES = 200;
 
 	/**
 	 * The number of children from which the size of their list may be the cause of a lost
 	 * connection.
 	 */
-	private static final int WIDE = 10_000;
+	private static final int MANY_CHILDREN = 10_000;
 
 	private final SeparateSession session;
 
@@ -74,18 +74,18 @@ final class EnsembleReader {
 	 */
 	PathList readAll(List<Team> configured) throws KeeperException, IOException, InterruptedException {
 		configured.forEach((team) -> this.teams.add(team.strippedPath()));
-		Answers.done(this.session.znodes().sync());
-		Answers.decided(this.session.znodes().list(ZnodeRoots.TEAMS))
+		BlockingReplies.requireSuccess(this.session.znodes().sync());
+		BlockingReplies.requireReply(this.session.znodes().list(ZnodeRoots.TEAMS))
 			.nodes()
 			.forEach((team) -> this.teams.add("/" + team.name()));
 		while (!this.unread.isEmpty()) {
-			List<Asked> stats = new ArrayList<>();
-			while (stats.size() < Answers.MOST_AT_ONCE && !this.unread.isEmpty()) {
+			List<PendingStat> stats = new ArrayList<>();
+			while (stats.size() < BlockingReplies.MAX_REQUESTS_IN_FLIGHT && !this.unread.isEmpty()) {
 				// Traverse depth-first, to keep the queue of unread paths short.
 				String path = this.unread.removeLast();
-				stats.add(new Asked(path, this.session.stat(path)));
+				stats.add(new PendingStat(path, this.session.stat(path)));
 			}
-			read(stats);
+			copyZnodes(stats);
 		}
 		return this.missing;
 	}
@@ -94,28 +94,28 @@ final class EnsembleReader {
 	 * Waits for the given stats and copies their znodes into the snapshot, in batches of
 	 * limited size. Oversized znodes are reported as missing.
 	 */
-	private void read(List<Asked> stats) throws KeeperException, IOException, InterruptedException {
-		List<Reading> readings = new ArrayList<>();
+	private void copyZnodes(List<PendingStat> stats) throws KeeperException, IOException, InterruptedException {
+		List<PendingRead> readings = new ArrayList<>();
 		long bytes = 0;
-		for (Asked asked : stats) {
-			Reply reply = Answers.decided(asked.stat());
-			if (!isThere(asked.path(), reply)) {
+		for (PendingStat pending : stats) {
+			Reply reply = BlockingReplies.requireReply(pending.stat());
+			if (!checkReadable(pending.path(), reply)) {
 				continue;
 			}
 			Stat stat = Objects.requireNonNull(reply.node().stat());
 			if (stat.getDataLength() > BinaryInputArchive.maxBuffer) {
-				this.missing.add(asked.path() + " (more data than jute.maxbuffer of this server)");
+				this.missing.add(pending.path() + " (more data than jute.maxbuffer of this server)");
 				continue;
 			}
-			long size = stat.getDataLength() + (long) NAME * stat.getNumChildren();
-			if (bytes + size > Answers.MOST_BYTES) {
-				takeAll(readings);
+			long size = stat.getDataLength() + (long) ESTIMATED_NAME_BYTES * stat.getNumChildren();
+			if (bytes + size > BlockingReplies.MAX_BYTES_IN_FLIGHT) {
+				completeReads(readings);
 				bytes = 0;
 			}
 			bytes += size;
-			readings.add(read(asked.path(), stat));
+			readings.add(startRead(pending.path(), stat));
 		}
-		takeAll(readings);
+		completeReads(readings);
 	}
 
 	/**
@@ -125,7 +125,7 @@ final class EnsembleReader {
 	 * The data is requested after the children, because its stat must count all listed
 	 * children. Otherwise ZooKeeper would reuse their sequence numbers after a restore.
 	 */
-	private Reading read(String path, Stat before) {
+	private PendingRead startRead(String path, Stat before) {
 		int children = before.getNumChildren();
 		List<ACL> acl = new ArrayList<>();
 		Znodes znodes = this.session.znodes();
@@ -135,15 +135,15 @@ final class EnsembleReader {
 			childrenReply = znodes.list(path);
 		}
 		CompletableFuture<Reply> dataReply = znodes.read(path);
-		return new Reading(path, before, acl, aclReply, childrenReply, dataReply);
+		return new PendingRead(path, before, acl, aclReply, childrenReply, dataReply);
 	}
 
 	/**
 	 * Completes each of the given reads and clears the list.
 	 */
-	private void takeAll(List<Reading> readings) throws KeeperException, IOException, InterruptedException {
-		for (Reading reading : readings) {
-			take(reading);
+	private void completeReads(List<PendingRead> readings) throws KeeperException, IOException, InterruptedException {
+		for (PendingRead reading : readings) {
+			completeRead(reading);
 		}
 		readings.clear();
 	}
@@ -153,23 +153,25 @@ final class EnsembleReader {
 	 * its children. Skips a znode that is ephemeral, deleted or unreadable, and fails the
 	 * backup if a reply is incomplete.
 	 */
-	private void take(Reading reading) throws KeeperException, IOException, InterruptedException {
+	private void completeRead(PendingRead reading) throws KeeperException, IOException, InterruptedException {
 		String path = reading.path();
-		if (reading.before().getNumChildren() >= WIDE && Answers.await(reading.list()).outcome() == Outcome.LOST) {
+		if (reading.before().getNumChildren() >= MANY_CHILDREN
+				&& BlockingReplies.await(reading.list()).outcome() == RequestOutcome.LOST) {
 			throw Problem.BACKUP_IMPOSSIBLE
 				.exception(("The connection was lost at the list of '%s'. It has %d children, "
 						+ "and their names must fit into %d MB.")
-					.formatted(path, reading.before().getNumChildren(), Backups.LARGEST_ANSWER >> 20));
+					.formatted(path, reading.before().getNumChildren(), Backups.MAX_REPLY_BYTES >> 20));
 		}
-		Reply list = Answers.decided(reading.list());
-		Reply data = Answers.decided(reading.data());
-		if (!isThere(path, Answers.decided(reading.permission())) || !isThere(path, list) || !isThere(path, data)) {
+		Reply list = BlockingReplies.requireReply(reading.list());
+		Reply data = BlockingReplies.requireReply(reading.data());
+		if (!checkReadable(path, BlockingReplies.requireReply(reading.aclReply())) || !checkReadable(path, list)
+				|| !checkReadable(path, data)) {
 			return;
 		}
 		// A restore never writes these two znodes, so their ACLs do not matter.
 		boolean needsAcl = !path.equals("/") && !path.equals("/zookeeper");
 		if (needsAcl && reading.acl().stream().anyMatch(EnsembleReader::isMasked)) {
-			hide(path);
+			handleUnreadable(path);
 			return;
 		}
 		Node node = data.node();
@@ -180,7 +182,7 @@ final class EnsembleReader {
 				.exception("Only a part of '" + path + "' was read. Give this server more heap.");
 		}
 		StoredZnode znode = StoredZnode.of(path, node.data(), reading.acl(), stat);
-		if (znode.stays()) {
+		if (znode.isPersistent()) {
 			this.target.write(znode);
 			list.nodes().forEach((child) -> this.unread.add(child.path()));
 		}
@@ -207,9 +209,9 @@ final class EnsembleReader {
 	 * Returns whether the request succeeded. If ZooKeeper refused it, also handles the
 	 * znode as unreadable.
 	 */
-	private boolean isThere(String path, Reply reply) {
-		if (reply.outcome() == Outcome.REFUSED) {
-			hide(path);
+	private boolean checkReadable(String path, Reply reply) {
+		if (reply.outcome() == RequestOutcome.REFUSED) {
+			handleUnreadable(path);
 		}
 		return reply.isDone();
 	}
@@ -222,7 +224,7 @@ final class EnsembleReader {
 	 * are the znodes of running applications, such as instances and leases, because they
 	 * are never restored.
 	 */
-	private void hide(String path) {
+	private void handleUnreadable(String path) {
 		if (path.equals("/") || path.equals(ZnodeRoots.ROSTER)) {
 			throw Problem.BACKUP_IMPOSSIBLE.exception(this.session.znodes().access().refusalOf(path) + ".");
 		}
@@ -234,14 +236,14 @@ final class EnsembleReader {
 		}
 	}
 
-	private record Asked(String path, CompletableFuture<Reply> stat) {
+	private record PendingStat(String path, CompletableFuture<Reply> stat) {
 	}
 
 	/**
 	 * The pending requests for one znode. The ACL list is filled before the reply to the
 	 * ACL request completes.
 	 */
-	private record Reading(String path, Stat before, List<ACL> acl, CompletableFuture<Reply> permission,
+	private record PendingRead(String path, Stat before, List<ACL> acl, CompletableFuture<Reply> aclReply,
 			CompletableFuture<Reply> list, CompletableFuture<Reply> data) {
 	}
 

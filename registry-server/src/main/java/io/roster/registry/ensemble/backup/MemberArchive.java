@@ -32,12 +32,12 @@ final class MemberArchive {
 
 	private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.[0-9a-f]+(\\.gz|\\.snappy)?");
 
-	private static final int BLOCK = 64 * 1024;
+	private static final int BLOCK_BYTES = 64 * 1024;
 
 	/**
 	 * The heap size of a znode in bytes, excluding its path and data.
 	 */
-	private static final int ZNODE = 400;
+	private static final int ZNODE_OVERHEAD_BYTES = 400;
 
 	private MemberArchive() {
 	}
@@ -46,7 +46,7 @@ final class MemberArchive {
 	 * Returns whether the given file is a tar archive, optionally compressed with gzip.
 	 * Returns {@code false} if the file cannot be read.
 	 */
-	static boolean isOne(Path file) {
+	static boolean isArchive(Path file) {
 		try (InputStream in = SnapshotReader.open(file)) {
 			byte[] head = in.readNBytes(512);
 			return TarArchiveInputStream.matches(head, head.length);
@@ -70,14 +70,14 @@ final class MemberArchive {
 				.stream()
 				.filter((file) -> file.getKey().startsWith("snapshot"))
 				.max(Map.Entry.comparingByValue())
-				.orElseThrow(() -> refused("has no file snapshot.* of ZooKeeper"));
-			long room = freeHeap() / 3;
-			requireRoom(room, snapshot.getValue() * 3);
+				.orElseThrow(() -> invalidArchive("has no file snapshot.* of ZooKeeper"));
+			long availableBytes = freeHeap() / 3;
+			requireHeap(availableBytes, snapshot.getValue() * 3);
 			DataTree tree = new DataTree();
 			FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
 			try (Closeable unused = files::close) {
-				files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> requireRoom(room,
-						tree.cachedApproximateDataSize() + (long) ZNODE * tree.getNodeCount()));
+				files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> requireHeap(availableBytes,
+						tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount()));
 			}
 			Path replayed = folder.resolve("replayed");
 			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
@@ -89,7 +89,7 @@ final class MemberArchive {
 			return sizes.keySet().stream().anyMatch((name) -> name.startsWith("log"));
 		}
 		catch (IOException ex) {
-			throw refused("cannot be read (" + ex.getMessage() + ")");
+			throw invalidArchive("cannot be read (" + ex.getMessage() + ")");
 		}
 		finally {
 			FileSystemUtils.deleteRecursively(folder);
@@ -109,9 +109,9 @@ final class MemberArchive {
 				if (!entry.isFile() || !NAME.matcher(name).matches()) {
 					continue;
 				}
-				long size = copy(tar, folder.resolve(name));
+				long size = copySparse(tar, folder.resolve(name));
 				if (sizes.put(name, size) != null) {
-					throw refused("has two files " + name + ". It must be of one member");
+					throw invalidArchive("has two files " + name + ". It must be of one member");
 				}
 			}
 		}
@@ -123,11 +123,11 @@ final class MemberArchive {
 	 * each log with zeros up to 64 MB, and this padding takes no disk space in a sparse
 	 * file.
 	 */
-	private static long copy(InputStream in, Path target) throws IOException {
-		byte[] zeros = new byte[BLOCK];
+	private static long copySparse(InputStream in, Path target) throws IOException {
+		byte[] zeros = new byte[BLOCK_BYTES];
 		long size = 0;
 		try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
-			for (byte[] block = in.readNBytes(BLOCK); block.length > 0; block = in.readNBytes(BLOCK)) {
+			for (byte[] block = in.readNBytes(BLOCK_BYTES); block.length > 0; block = in.readNBytes(BLOCK_BYTES)) {
 				if (!Arrays.equals(block, zeros)) {
 					out.seek(size);
 					out.write(block);
@@ -152,15 +152,15 @@ final class MemberArchive {
 	/**
 	 * Rejects the archive if it needs more bytes of heap than are available.
 	 */
-	private static void requireRoom(long room, long bytes) {
-		if (bytes > room) {
-			throw refused(
+	private static void requireHeap(long availableBytes, long bytes) {
+		if (bytes > availableBytes) {
+			throw invalidArchive(
 					"has more znodes than fit into a third of this server's free heap. Give the server more heap");
 		}
 	}
 
-	private static InvalidRequestException refused(String how) {
-		return new InvalidRequestException("body", "The archive " + how + ".");
+	private static InvalidRequestException invalidArchive(String reason) {
+		return new InvalidRequestException("body", "The archive " + reason + ".");
 	}
 
 }

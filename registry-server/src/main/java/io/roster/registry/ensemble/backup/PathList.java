@@ -12,9 +12,9 @@ import lombok.RequiredArgsConstructor;
 @RequiredArgsConstructor
 final class PathList {
 
-	private final int most;
+	private final int limit;
 
-	private final List<String> first = new ArrayList<>();
+	private final List<String> retained = new ArrayList<>();
 
 	private int count;
 
@@ -24,10 +24,10 @@ final class PathList {
 	 */
 	boolean add(String path) {
 		this.count++;
-		if (this.count > this.most) {
+		if (this.count > this.limit) {
 			return false;
 		}
-		this.first.add(path);
+		this.retained.add(path);
 		return true;
 	}
 
@@ -35,15 +35,15 @@ final class PathList {
 		return this.count;
 	}
 
-	RestoreView.Some view() {
-		return new RestoreView.Some(this.count, this.first);
+	RestoreView.Some toView() {
+		return new RestoreView.Some(this.count, this.retained);
 	}
 
 	@Override
 	public String toString() {
-		String paths = String.join(", ", this.first);
-		if (this.count > this.most) {
-			return paths + ", and " + (this.count - this.most) + " more";
+		String paths = String.join(", ", this.retained);
+		if (this.count > this.limit) {
+			return paths + ", and " + (this.count - this.limit) + " more";
 		}
 		return paths;
 	}

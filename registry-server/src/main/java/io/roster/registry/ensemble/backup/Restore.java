@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
@@ -37,13 +37,13 @@ final class Restore {
 	/**
 	 * The maximum number of create and delete pairs in one transaction.
 	 */
-	private static final int TOGETHER = 500;
+	private static final int PAIRS_PER_TRANSACTION = 500;
 
 	/**
 	 * The maximum amount by which a sequence counter is advanced. Advancing it further
 	 * would take minutes.
 	 */
-	private static final int MOST_NUMBERS = 2_000_000;
+	private static final int MAX_SEQUENCE_GAP = 2_000_000;
 
 	private final SeparateSession session;
 
@@ -59,15 +59,16 @@ final class Restore {
 	 * and time. The time is compared because new ensembles create the same znodes in the
 	 * same transactions.
 	 */
-	boolean isOfAnotherEnsemble() throws KeeperException, InterruptedException {
-		for (StoredZnode top : this.survey.tops) {
-			Reply reply = Answers.decided(this.session.stat(top.path()));
-			Stat now = reply.isDone() ? reply.node().stat() : null;
-			if (now != null && now.getCzxid() == top.stat().getCzxid() && now.getCtime() == top.stat().getCtime()) {
+	boolean isFromAnotherEnsemble() throws KeeperException, InterruptedException {
+		for (StoredZnode top : this.survey.topLevelZnodes) {
+			Reply reply = BlockingReplies.requireReply(this.session.stat(top.path()));
+			Stat current = reply.isDone() ? reply.node().stat() : null;
+			if (current != null && current.getCzxid() == top.stat().getCzxid()
+					&& current.getCtime() == top.stat().getCtime()) {
 				return false;
 			}
 		}
-		return !this.survey.tops.isEmpty();
+		return !this.survey.topLevelZnodes.isEmpty();
 	}
 
 	/**
@@ -83,11 +84,11 @@ final class Restore {
 		});
 		restore.awaitAll();
 		this.survey.read((znode) -> {
-			if (znode.hasHadChildren() && this.survey.scope.hasNumbers(znode)) {
-				continueNumbers(znode);
+			if (znode.hasHadChildren() && this.survey.scope.needsSequenceRestored(znode)) {
+				advanceSequence(znode);
 			}
 			if (znode.hasHadChildren() && this.survey.scope.includes(znode)) {
-				restore.close(znode);
+				restore.applyFinalAcl(znode);
 			}
 		});
 		restoreInstances();
@@ -101,36 +102,37 @@ final class Restore {
 	 * ZooKeeper numbers a sequential znode by counting the children ever created below
 	 * its parent. After a data loss, it would therefore reuse the numbers in the backup.
 	 */
-	private void continueNumbers(StoredZnode parent) throws KeeperException, InterruptedException {
+	private void advanceSequence(StoredZnode parent) throws KeeperException, InterruptedException {
 		String path = parent.path();
-		Reply now = Answers.decided(this.session.stat(path));
-		boolean wouldBeCreated = this.writes.isDryRun && now.outcome() == Outcome.NO_NODE;
-		if (!now.isDone() && !wouldBeCreated) {
+		Reply current = BlockingReplies.requireReply(this.session.stat(path));
+		boolean wouldBeCreated = this.writes.isDryRun && current.outcome() == RequestOutcome.NO_NODE;
+		if (!current.isDone() && !wouldBeCreated) {
 			return;
 		}
 		int missing = parent.stat().getCversion();
-		if (now.isDone()) {
-			missing -= StoredZnode.created(Objects.requireNonNull(now.node().stat()));
+		if (current.isDone()) {
+			missing -= StoredZnode.countCreatedChildren(Objects.requireNonNull(current.node().stat()));
 		}
-		String children = path.equals("/") ? "/" : path + "/";
-		if (missing > MOST_NUMBERS) {
-			this.writes.refuse(children + "<sequence>", "more than 2,000,000 numbers are missing, and are given again");
+		String childPrefix = path.equals("/") ? "/" : path + "/";
+		if (missing > MAX_SEQUENCE_GAP) {
+			this.writes.recordRefusal(childPrefix + "<sequence>",
+					"more than 2,000,000 numbers are missing, and are given again");
 			return;
 		}
-		String child = children + "roster-restore";
-		Op creation = this.session.znodes().creation(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
-		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY));
+		String child = childPrefix + "roster-restore";
+		Op creation = this.session.znodes().createOp(child, new byte[0], ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+		List<Op> pair = List.of(creation, Op.delete(child, Znodes.ANY_VERSION));
 		// A dry run tries only one pair, and none if the parent does not exist yet.
 		if (this.writes.isDryRun) {
-			int maxPairs = now.isDone() ? 1 : 0;
+			int maxPairs = current.isDone() ? 1 : 0;
 			missing = Math.min(missing, maxPairs);
 		}
-		for (int left = missing; left > 0; left -= TOGETHER) {
+		for (int left = missing; left > 0; left -= PAIRS_PER_TRANSACTION) {
 			List<Op> pairs = new ArrayList<>();
-			Collections.nCopies(Math.min(left, TOGETHER), pair).forEach(pairs::addAll);
-			Reply reply = Answers.decided(this.writes.commit(pairs));
+			Collections.nCopies(Math.min(left, PAIRS_PER_TRANSACTION), pair).forEach(pairs::addAll);
+			Reply reply = BlockingReplies.requireReply(this.writes.commit(pairs));
 			if (!reply.isDone()) {
-				this.writes.refuse(children + "<sequence>", RestoreWrites.reason(reply));
+				this.writes.recordRefusal(childPrefix + "<sequence>", RestoreWrites.describeFailure(reply));
 				return;
 			}
 		}
@@ -142,40 +144,43 @@ final class Restore {
 	 * at the same address and port.
 	 */
 	private void restoreInstances() throws KeeperException, InterruptedException {
-		List<CheckedInstances.Saved> saved = this.survey.instances.all()
+		List<CheckedInstances.SavedRegistration> saved = this.survey.instances.registrations()
 			.stream()
-			.filter((each) -> this.survey.scope.isChosen(each.instance().path()))
+			.filter((each) -> this.survey.scope.isSelected(each.instance().path()))
 			.toList();
 		if (saved.isEmpty()) {
 			return;
 		}
-		Set<String> taken = endpoints(saved.stream().map((each) -> each.instance().name()).collect(Collectors.toSet()));
-		for (CheckedInstances.Saved each : saved) {
-			if (taken.contains(endpoint(each.instance()))
-					|| Answers.decided(this.session.stat(each.recordPath())).isDone()) {
+		Set<String> registeredEndpoints = readEndpointKeys(
+				saved.stream().map((each) -> each.instance().name()).collect(Collectors.toSet()));
+		for (CheckedInstances.SavedRegistration each : saved) {
+			if (registeredEndpoints.contains(endpointKey(each.instance()))
+					|| BlockingReplies.requireReply(this.session.stat(each.recordPath())).isDone()) {
 				continue;
 			}
 			String path = each.instance().path();
 			if (!this.writes.isDryRun) {
-				Answers.decided(this.session.znodes().ensure(CheckedInstances.RECORDS, ZnodeGrant.PRIVATE));
+				BlockingReplies
+					.requireReply(this.session.znodes().ensure(CheckedInstances.RECORDS, ZnodeGrant.PRIVATE));
 			}
-			boolean isNameTaken = Answers.decided(this.session.stat(path)).isDone();
-			List<Op> creation = each.creation(this.session.znodes(), isNameTaken);
-			this.writes.take(this.writes.created, path, Answers.decided(this.writes.commitBelowRestored(creation)));
+			boolean isNameTaken = BlockingReplies.requireReply(this.session.stat(path)).isDone();
+			List<Op> creation = each.createOps(this.session.znodes(), isNameTaken);
+			this.writes.recordResult(this.writes.created, path,
+					BlockingReplies.requireReply(this.writes.commitBelowRestored(creation)));
 		}
 	}
 
 	/**
 	 * Reads the currently registered instances of the given services and returns their
-	 * {@link #endpoint keys}.
+	 * {@link #endpointKey keys}.
 	 */
-	private Set<String> endpoints(Set<String> services) throws KeeperException, InterruptedException {
+	private Set<String> readEndpointKeys(Set<String> services) throws KeeperException, InterruptedException {
 		InstanceParser parser = new InstanceParser(this.roots.instances(), null);
 		Set<String> endpoints = new HashSet<>();
-		for (Node node : Answers.decided(this.session.znodes().list(this.roots.instances())).nodes()) {
+		for (Node node : BlockingReplies.requireReply(this.session.znodes().list(this.roots.instances())).nodes()) {
 			if (services.contains(NodeName.parse(node.name()).service())) {
-				for (Node read : Answers.decided(this.session.znodes().read(node.path())).nodes()) {
-					parser.parse(read).ifPresent((instance) -> endpoints.add(endpoint(instance)));
+				for (Node read : BlockingReplies.requireReply(this.session.znodes().read(node.path())).nodes()) {
+					parser.parse(read).ifPresent((instance) -> endpoints.add(endpointKey(instance)));
 				}
 			}
 		}
@@ -185,14 +190,14 @@ final class Restore {
 	/**
 	 * Returns a key that consists of the instance's service name, address and port.
 	 */
-	private static String endpoint(Instance instance) {
+	private static String endpointKey(Instance instance) {
 		return instance.name() + " " + instance.address() + " " + instance.port();
 	}
 
-	RestoreView view(boolean isOtherEnsemble, boolean areTokensRaised) {
-		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.count,
-				this.writes.created.view(), this.writes.changed.view(), this.writes.refused.view(), this.writes.reasons,
-				this.survey.scope.installations(), areTokensRaised, isOtherEnsemble);
+	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
+		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
+				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),
+				this.writes.reasons, this.survey.scope.installations(), areTokensRaised, isOtherEnsemble);
 	}
 
 }

@@ -37,7 +37,7 @@ final class RestoreScope {
 	 * Matches the znodes that only Roster creates, which identify the root of an
 	 * installation.
 	 */
-	private static final Pattern MARK = Pattern
+	private static final Pattern INSTALLATION_MARKER = Pattern
 		.compile("(.+)/roster/(changes|events|replicas|registrations|elections|audit)");
 
 	/**
@@ -46,7 +46,7 @@ final class RestoreScope {
 	 */
 	private static final Pattern LEASE = Pattern.compile("_c_[0-9a-f-]{36}-(lock-|__READ__|__WRIT__)-?\\d{10}$");
 
-	private static final Pattern NUMBERED_TOP = Pattern.compile("/[^/]*\\d{10}");
+	private static final Pattern SEQUENTIAL_TOP_LEVEL = Pattern.compile("/[^/]*\\d{10}");
 
 	/**
 	 * The root paths of this installation's data.
@@ -56,12 +56,12 @@ final class RestoreScope {
 	/**
 	 * The root of the subtree to restore, or {@code null} to restore everything.
 	 */
-	private final @Nullable String chosen;
+	private final @Nullable String selectedPath;
 
 	/**
 	 * The znode at the selected path, or {@code null} if the backup does not contain it.
 	 */
-	private @Nullable StoredZnode found;
+	private @Nullable StoredZnode selectedZnode;
 
 	/** The paths of other installations of Roster in the same ensemble. */
 	private final Set<String> installations = new HashSet<>();
@@ -69,27 +69,27 @@ final class RestoreScope {
 	/** The znodes of the teams. */
 	private final Set<String> teams = new HashSet<>();
 
-	private @Nullable String chosenTeam;
+	private @Nullable String selectedTeam;
 
-	private boolean hasNumberedTop;
+	private boolean hasSequentialTopLevel;
 
 	/**
 	 * Records whether the given znode is the selected one, a team record, the marker of
 	 * another installation or a sequential top-level znode. Must be called for every
 	 * znode of the backup before the scope is queried.
 	 */
-	void learn(StoredZnode znode) {
-		if (znode.path().equals(this.chosen)) {
-			this.found = znode;
+	void inspect(StoredZnode znode) {
+		if (znode.path().equals(this.selectedPath)) {
+			this.selectedZnode = znode;
 		}
 		if (isBelow(znode.path(), ZnodeRoots.TEAMS)) {
 			this.teams.add(znode.path().substring(ZnodeRoots.TEAMS.length()));
 		}
-		Matcher mark = MARK.matcher(znode.path());
+		Matcher mark = INSTALLATION_MARKER.matcher(znode.path());
 		if (mark.matches() && !isConfiguration(znode.path()) && !isIn(znode.path(), ZnodeRoots.ROSTER)) {
 			this.installations.add(mark.group(1));
 		}
-		this.hasNumberedTop |= NUMBERED_TOP.matcher(znode.path()).matches();
+		this.hasSequentialTopLevel |= SEQUENTIAL_TOP_LEVEL.matcher(znode.path()).matches();
 	}
 
 	/**
@@ -99,12 +99,12 @@ final class RestoreScope {
 	 * @param hasPrivateData whether the backup also contains data that only the team may
 	 * read
 	 */
-	void learnTeam(String path, boolean hasPrivateData) {
+	void addTeam(String path, boolean hasPrivateData) {
 		this.teams.add(path);
-		if (this.chosen != null && isIn(this.chosen, path)) {
-			this.chosenTeam = path;
+		if (this.selectedPath != null && isIn(this.selectedPath, path)) {
+			this.selectedTeam = path;
 		}
-		if (hasPrivateData || isChosenTeam(path)) {
+		if (hasPrivateData || isSelectedTeam(path)) {
 			this.installations.add(path);
 		}
 	}
@@ -113,8 +113,8 @@ final class RestoreScope {
 	 * Returns whether the given path is that of the team whose subtree contains the
 	 * selected znode.
 	 */
-	boolean isChosenTeam(String path) {
-		return path.equals(this.chosenTeam);
+	boolean isSelectedTeam(String path) {
+		return path.equals(this.selectedTeam);
 	}
 
 	/**
@@ -122,21 +122,24 @@ final class RestoreScope {
 	 * backup. The restore leaves them unchanged.
 	 */
 	List<String> installations() {
-		return this.installations.stream().filter((path) -> isChosen(path) && !isChosenTeam(path)).sorted().toList();
+		return this.installations.stream()
+			.filter((path) -> isSelected(path) && !isSelectedTeam(path))
+			.sorted()
+			.toList();
 	}
 
 	/**
 	 * Checks that the selected path, if any, exists in the backup and can be restored.
 	 * @throws InvalidRequestException if the path is missing or out of scope
 	 */
-	void requireChosen() {
-		if (this.chosen == null) {
+	void validateSelection() {
+		if (this.selectedPath == null) {
 			return;
 		}
-		boolean restorable = this.found != null && (this.chosenTeam != null || includes(this.found));
+		boolean restorable = this.selectedZnode != null && (this.selectedTeam != null || includes(this.selectedZnode));
 		if (!restorable) {
 			throw new InvalidRequestException("path",
-					"The backup has no znode '%s' that can be restored.".formatted(this.chosen));
+					"The backup has no znode '%s' that can be restored.".formatted(this.selectedPath));
 		}
 	}
 
@@ -149,14 +152,14 @@ final class RestoreScope {
 		if (isExcluded(znode)) {
 			return false;
 		}
-		if (this.chosen == null || isOnSameBranch(path, this.chosen)) {
+		if (this.selectedPath == null || isOnSameBranch(path, this.selectedPath)) {
 			return true;
 		}
-		if (this.chosenTeam == null) {
+		if (this.selectedTeam == null) {
 			return false;
 		}
-		return isOnSameBranch(path, ZnodeRoots.TEAMS + this.chosenTeam)
-				|| isOnSameBranch(path, QUOTAS + this.chosenTeam);
+		return isOnSameBranch(path, ZnodeRoots.TEAMS + this.selectedTeam)
+				|| isOnSameBranch(path, QUOTAS + this.selectedTeam);
 	}
 
 	/**
@@ -166,8 +169,8 @@ final class RestoreScope {
 	 */
 	private boolean isExcluded(StoredZnode znode) {
 		String path = znode.path();
-		boolean isRosterRecord = isIn(path, ZnodeRoots.ROSTER) && !isOfTeamRecords(path) && !isConfiguration(path);
-		if (path.equals("/") || !znode.stays() || isRosterRecord) {
+		boolean isRosterRecord = isIn(path, ZnodeRoots.ROSTER) && !isInTeamRecords(path) && !isConfiguration(path);
+		if (path.equals("/") || !znode.isPersistent() || isRosterRecord) {
 			return true;
 		}
 		boolean isInOtherInstallation = !isTeam(path)
@@ -191,21 +194,21 @@ final class RestoreScope {
 	 * Returns whether the given path is in the selected subtree. Every path is if there
 	 * is no selection.
 	 */
-	boolean isChosen(String path) {
-		return this.chosen == null || isIn(path, this.chosen);
+	boolean isSelected(String path) {
+		return this.selectedPath == null || isIn(path, this.selectedPath);
 	}
 
 	/**
 	 * Returns whether the sequence counter of the given znode has to be restored, because
 	 * a client may have created sequential children and may still rely on their numbers.
 	 */
-	boolean hasNumbers(StoredZnode parent) {
+	boolean needsSequenceRestored(StoredZnode parent) {
 		String path = parent.path();
-		if (!isChosen(path)) {
+		if (!isSelected(path)) {
 			return false;
 		}
 		if (path.equals("/")) {
-			return this.hasNumberedTop;
+			return this.hasSequentialTopLevel;
 		}
 		if (!includes(parent)) {
 			return false;
@@ -213,7 +216,7 @@ final class RestoreScope {
 		if (path.equals(this.roots.instances())) {
 			return true;
 		}
-		boolean counterIsIrrelevant = isShared(path) || isConfiguration(path) || isTeam(path) || isOfTeamRecords(path)
+		boolean counterIsIrrelevant = isShared(path) || isConfiguration(path) || isTeam(path) || isInTeamRecords(path)
 				|| isBelow(path, QUOTAS);
 		return !counterIsIrrelevant;
 	}
@@ -224,7 +227,7 @@ final class RestoreScope {
 	 */
 	private boolean isDeclaredLock(StoredZnode znode) {
 		String name = znode.path().substring(this.roots.locks().length() + 1);
-		return !FencingFloor.isStoredIn(name) && name.indexOf('/') < 0 && LockConfig.parse(znode.data()).declared();
+		return !FencingFloor.isFloorZnode(name) && name.indexOf('/') < 0 && LockConfig.parse(znode.data()).declared();
 	}
 
 	/**
@@ -237,14 +240,14 @@ final class RestoreScope {
 		String path = znode.path();
 		boolean isQuotaStatistics = isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats");
 		boolean isEmptyTeamZnode = isTeam(path) && znode.size() == 0;
-		return isQuotaStatistics || isOfTeamRecords(path) || isEmptyTeamZnode || !isChosen(path);
+		return isQuotaStatistics || isInTeamRecords(path) || isEmptyTeamZnode || !isSelected(path);
 	}
 
 	/**
 	 * Returns whether the given path is in {@code /roster/teams}, which only Roster may
 	 * read.
 	 */
-	boolean isOfTeamRecords(String path) {
+	boolean isInTeamRecords(String path) {
 		return isIn(path, ZnodeRoots.TEAMS);
 	}
 

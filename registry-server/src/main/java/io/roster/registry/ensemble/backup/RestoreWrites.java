@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.shared.ZnodeRoots;
@@ -45,16 +45,16 @@ final class RestoreWrites {
 	/**
 	 * The path of the team whose session is used, or empty for this installation.
 	 */
-	private final String top;
+	private final String chroot;
 
-	private final Map<ZnodeGrant, List<ACL>> inherited = new ConcurrentHashMap<>();
+	private final Map<ZnodeGrant, List<ACL>> inheritedAcls = new ConcurrentHashMap<>();
 
 	private final Znodes znodes;
 
 	final boolean isDryRun;
 
-	RestoreWrites(Znodes znodes, boolean isDryRun, int mostPaths) {
-		this(new PathList(mostPaths), new PathList(mostPaths), new PathList(mostPaths), new TreeMap<>(), "", znodes,
+	RestoreWrites(Znodes znodes, boolean isDryRun, int maxPaths) {
+		this(new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths), new TreeMap<>(), "", znodes,
 				isDryRun);
 	}
 
@@ -63,11 +63,13 @@ final class RestoreWrites {
 	 * the same lists. New znodes inherit the ACLs of the team's roots, because the team
 	 * may have users that are unknown to this server.
 	 */
-	RestoreWrites below(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
+	RestoreWrites forTeam(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
 		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, team, session,
 				this.isDryRun);
-		Answers.decided(session.readAcl(roots.locks(), (acl) -> writes.inherit(ZnodeGrant.SHARED, acl)));
-		Answers.decided(session.readAcl(roots.config(), (acl) -> writes.inherit(ZnodeGrant.READABLE, acl)));
+		BlockingReplies
+			.requireReply(session.readAcl(roots.locks(), (acl) -> writes.inheritAcl(ZnodeGrant.SHARED, acl)));
+		BlockingReplies
+			.requireReply(session.readAcl(roots.config(), (acl) -> writes.inheritAcl(ZnodeGrant.READABLE, acl)));
 		return writes;
 	}
 
@@ -77,14 +79,14 @@ final class RestoreWrites {
 	 * adopted only for shared znodes, because a root that the team's server has not
 	 * protected yet may be open to everyone.
 	 */
-	private void inherit(ZnodeGrant grant, List<ACL> acl) {
+	private void inheritAcl(ZnodeGrant grant, List<ACL> acl) {
 		boolean grantsAllToOwnUser = this.znodes.access()
 			.own()
 			.stream()
 			.anyMatch((user) -> acl.contains(new ACL(Perms.ALL, user.id())));
 		boolean isOpenSharedRoot = grant == ZnodeGrant.SHARED && acl.equals(Ids.OPEN_ACL_UNSAFE);
 		if (grantsAllToOwnUser || isOpenSharedRoot) {
-			this.inherited.put(grant, new ArrayList<>(acl));
+			this.inheritedAcls.put(grant, new ArrayList<>(acl));
 		}
 	}
 
@@ -93,7 +95,7 @@ final class RestoreWrites {
 	 * one, otherwise the session's default.
 	 */
 	List<ACL> acl(ZnodeGrant grant) {
-		return this.inherited.getOrDefault(grant, this.znodes.access().acl(grant));
+		return this.inheritedAcls.getOrDefault(grant, this.znodes.access().acl(grant));
 	}
 
 	/**
@@ -108,8 +110,9 @@ final class RestoreWrites {
 		all.add(FAILING);
 		return this.znodes.commit(all).thenApply((reply) -> {
 			KeeperException failure = reply.failure();
-			boolean isLast = failure != null && reply.outcome() != Outcome.LOST && "/".equals(failure.getPath());
-			return isLast ? Reply.done(List.of()) : reply;
+			boolean onlyFinalCheckFailed = failure != null && reply.outcome() != RequestOutcome.LOST
+					&& "/".equals(failure.getPath());
+			return onlyFinalCheckFailed ? Reply.done(List.of()) : reply;
 		});
 	}
 
@@ -119,7 +122,7 @@ final class RestoreWrites {
 	 */
 	CompletableFuture<Reply> commitBelowRestored(List<Op> changes) {
 		return commit(changes).thenApply((reply) -> {
-			if (this.isDryRun && reply.outcome() == Outcome.NO_NODE) {
+			if (this.isDryRun && reply.outcome() == RequestOutcome.NO_NODE) {
 				return Reply.done(List.of());
 			}
 			return reply;
@@ -130,12 +133,12 @@ final class RestoreWrites {
 	 * Adds the path to the given list if the write succeeded, and records it as refused
 	 * otherwise.
 	 */
-	void take(PathList done, String path, Reply reply) {
+	void recordResult(PathList done, String path, Reply reply) {
 		if (reply.isDone()) {
-			done.add(this.top + path);
+			done.add(this.chroot + path);
 		}
 		else {
-			refuse(path, reason(reply));
+			recordRefusal(path, describeFailure(reply));
 		}
 	}
 
@@ -143,16 +146,16 @@ final class RestoreWrites {
 	 * Records that the given path could not be restored. The reason is kept only if the
 	 * list of refused paths is not full.
 	 */
-	void refuse(String path, String reason) {
-		if (this.refused.add(this.top + path)) {
-			this.reasons.put(this.top + path, reason);
+	void recordRefusal(String path, String reason) {
+		if (this.refused.add(this.chroot + path)) {
+			this.reasons.put(this.chroot + path, reason);
 		}
 	}
 
 	/**
 	 * Returns a human-readable explanation of why a write failed.
 	 */
-	static String reason(Reply reply) {
+	static String describeFailure(Reply reply) {
 		KeeperException failure = reply.failure();
 		if (failure == null) {
 			return "ZooKeeper answers nothing";

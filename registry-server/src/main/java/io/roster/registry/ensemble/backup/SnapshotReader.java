@@ -53,7 +53,7 @@ final class SnapshotReader {
 			CheckedInputStream checked = new CheckedInputStream(content, new Adler32());
 			InputArchive archive = BinaryInputArchive.getArchive(checked);
 			if (archive.readInt("magic") != SnapshotWriter.MAGIC) {
-				throw damaged("it does not begin as a snapshot of ZooKeeper");
+				throw damagedBackup("it does not begin as a snapshot of ZooKeeper");
 			}
 			archive.readInt("version");
 			archive.readLong("dbid");
@@ -68,15 +68,15 @@ final class SnapshotReader {
 			}
 			long checksum = checked.getChecksum().getValue();
 			if (archive.readLong("val") != checksum || !"/".equals(archive.readString("path"))) {
-				throw damaged("its checksum is wrong");
+				throw damagedBackup("its checksum is wrong");
 			}
 			return sessions > 0 || content.read() >= 0;
 		}
 		catch (EOFException ex) {
-			throw damaged("it ends in the middle");
+			throw damagedBackup("it ends in the middle");
 		}
 		catch (IOException ex) {
-			throw damaged("it cannot be read (" + ex.getMessage() + ")");
+			throw damagedBackup("it cannot be read (" + ex.getMessage() + ")");
 		}
 	}
 
@@ -99,7 +99,7 @@ final class SnapshotReader {
 	 */
 	private static Map<Long, List<ACL>> readAcls(InputArchive archive) throws IOException {
 		Map<Long, List<ACL>> acls = new HashMap<>();
-		acls.put(SnapshotWriter.OPEN, Ids.OPEN_ACL_UNSAFE);
+		acls.put(SnapshotWriter.OPEN_ACL_NUMBER, Ids.OPEN_ACL_UNSAFE);
 		for (int left = archive.readInt("map"); left > 0; left--) {
 			long number = archive.readLong("long");
 			List<ACL> entries = new ArrayList<>();
@@ -128,13 +128,13 @@ final class SnapshotReader {
 			PathUtils.validatePath(path);
 		}
 		catch (IllegalArgumentException ex) {
-			throw damaged("it has a znode with the path '" + path + "'");
+			throw damagedBackup("it has a znode with the path '" + path + "'");
 		}
 		return new StoredZnode(path, data, acl, stat);
 	}
 
-	private static InvalidRequestException damaged(String how) {
-		return new InvalidRequestException("body", "The backup is damaged: " + how + ".");
+	private static InvalidRequestException damagedBackup(String reason) {
+		return new InvalidRequestException("body", "The backup is damaged: " + reason + ".");
 	}
 
 	/**

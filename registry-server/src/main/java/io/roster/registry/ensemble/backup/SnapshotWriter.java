@@ -34,7 +34,7 @@ final class SnapshotWriter implements AutoCloseable {
 	 * The number of the ACL that is open to everyone. This ACL is not stored in the table
 	 * of ACLs.
 	 */
-	static final long OPEN = -1;
+	static final long OPEN_ACL_NUMBER = -1;
 
 	private final Path file;
 
@@ -62,7 +62,7 @@ final class SnapshotWriter implements AutoCloseable {
 		String storedPath = znode.path().equals("/") ? "" : znode.path();
 		this.znodes.writeString(storedPath, "path");
 		this.znodes.writeBuffer(znode.data(), "data");
-		this.znodes.writeLong(number(znode.acl()), "acl");
+		this.znodes.writeLong(getAclNumber(znode.acl()), "acl");
 		znode.stat().serialize(this.znodes, "statpersisted");
 		this.count++;
 	}
@@ -70,9 +70,9 @@ final class SnapshotWriter implements AutoCloseable {
 	/**
 	 * Returns the number of the given ACL, assigning the next free number to a new ACL.
 	 */
-	private long number(List<ACL> acl) {
+	private long getAclNumber(List<ACL> acl) {
 		if (acl.equals(Ids.OPEN_ACL_UNSAFE)) {
-			return OPEN;
+			return OPEN_ACL_NUMBER;
 		}
 		return this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
 	}
@@ -89,24 +89,24 @@ final class SnapshotWriter implements AutoCloseable {
 		this.stream.flush();
 		OutputStream buffered = new BufferedOutputStream(target);
 		CheckedOutputStream checked = new CheckedOutputStream(buffered, new Adler32());
-		OutputArchive all = BinaryOutputArchive.getArchive(checked);
-		all.writeInt(MAGIC, "magic");
-		all.writeInt(VERSION, "version");
-		all.writeLong(-1, "dbid");
-		all.writeInt(0, "sessions");
-		all.writeInt(this.acls.size(), "map");
+		OutputArchive archive = BinaryOutputArchive.getArchive(checked);
+		archive.writeInt(MAGIC, "magic");
+		archive.writeInt(VERSION, "version");
+		archive.writeLong(-1, "dbid");
+		archive.writeInt(0, "sessions");
+		archive.writeInt(this.acls.size(), "map");
 		for (Map.Entry<List<ACL>, Long> acl : this.acls.entrySet()) {
-			all.writeLong(acl.getValue(), "long");
-			all.startVector(acl.getKey(), "acls");
+			archive.writeLong(acl.getValue(), "long");
+			archive.startVector(acl.getKey(), "acls");
 			for (ACL entry : acl.getKey()) {
-				entry.serialize(all, "acl");
+				entry.serialize(archive, "acl");
 			}
-			all.endVector(acl.getKey(), "acls");
+			archive.endVector(acl.getKey(), "acls");
 		}
 		Files.copy(this.file, checked);
-		all.writeString("/", "path");
-		all.writeLong(checked.getChecksum().getValue(), "val");
-		all.writeString("/", "path");
+		archive.writeString("/", "path");
+		archive.writeLong(checked.getChecksum().getValue(), "val");
+		archive.writeString("/", "path");
 		buffered.flush();
 	}
 

@@ -32,10 +32,11 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	/**
 	 * Creates the stored form of a znode that was read from a running ensemble.
 	 */
-	static StoredZnode of(String path, byte @Nullable [] data, List<ACL> acl, Stat now) {
+	static StoredZnode of(String path, byte @Nullable [] data, List<ACL> acl, Stat current) {
 		return new StoredZnode(path, data, acl,
-				new StatPersisted(now.getCzxid(), now.getMzxid(), now.getCtime(), now.getMtime(), now.getVersion(),
-						created(now), now.getAversion(), now.getEphemeralOwner(), now.getPzxid()));
+				new StatPersisted(current.getCzxid(), current.getMzxid(), current.getCtime(), current.getMtime(),
+						current.getVersion(), countCreatedChildren(current), current.getAversion(),
+						current.getEphemeralOwner(), current.getPzxid()));
 	}
 
 	/**
@@ -43,7 +44,7 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	 * this count to number sequential znodes, but reports the sum of creations and
 	 * deletions to clients instead.
 	 */
-	static int created(Stat stat) {
+	static int countCreatedChildren(Stat stat) {
 		return (int) ((stat.getCversion() + (long) stat.getNumChildren()) / 2);
 	}
 
@@ -62,7 +63,7 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	 * Returns whether this znode outlives the session that created it. This includes
 	 * containers and znodes with a TTL.
 	 */
-	boolean stays() {
+	boolean isPersistent() {
 		long owner = this.stat.getEphemeralOwner();
 		return owner == 0 || owner == CONTAINER || owner >>> 40 == WITH_TTL;
 	}

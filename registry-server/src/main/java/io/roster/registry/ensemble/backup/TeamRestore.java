@@ -9,7 +9,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.registry.access.teams.TeamRoots;
@@ -31,7 +31,7 @@ final class TeamRestore {
 
 	private final Map<String, ZnodeAccess> teams;
 
-	private final RestoreWrites all;
+	private final RestoreWrites installationWrites;
 
 	private final TokenRaise raise;
 
@@ -42,27 +42,28 @@ final class TeamRestore {
 	 * its own users only. In that case, the given session additionally logs in as the
 	 * team and corrects the ACLs of that znode and its parents. A dry run only logs in.
 	 */
-	void takeBack(SeparateSession session, String team) throws KeeperException, InterruptedException {
-		ZnodeAccess users = Objects.requireNonNull(this.teams.get(team));
-		List<String> closed = new ArrayList<>();
+	void regainAccess(SeparateSession session, String team) throws KeeperException, InterruptedException {
+		ZnodeAccess teamAccess = Objects.requireNonNull(this.teams.get(team));
+		List<String> unreadablePaths = new ArrayList<>();
 		for (String path = team; isRefused(session, path); path = path.substring(0, path.lastIndexOf('/'))) {
-			closed.add(path);
+			unreadablePaths.add(path);
 		}
-		ZnodeAccess own = this.coordination.access();
-		List<ACL> top = new ArrayList<>();
-		own.own().forEach((user) -> top.add(new ACL(Perms.ALL, user.id())));
-		users.own().forEach((user) -> top.add(new ACL(Perms.ALL, user.id())));
-		for (String path : closed) {
-			users.own().forEach(session::logIn);
-			users.clients().forEach(session::logIn);
+		ZnodeAccess serverAccess = this.coordination.access();
+		List<ACL> teamAcl = new ArrayList<>();
+		serverAccess.own().forEach((user) -> teamAcl.add(new ACL(Perms.ALL, user.id())));
+		teamAccess.own().forEach((user) -> teamAcl.add(new ACL(Perms.ALL, user.id())));
+		for (String path : unreadablePaths) {
+			teamAccess.own().forEach(session::logIn);
+			teamAccess.clients().forEach(session::logIn);
 			try {
-				if (!this.all.isDryRun && !isRefused(session, path)) {
-					List<ACL> acl = path.equals(team) ? top : own.acl(ZnodeGrant.READABLE);
+				if (!this.installationWrites.isDryRun && !isRefused(session, path)) {
+					List<ACL> acl = path.equals(team) ? teamAcl : serverAccess.acl(ZnodeGrant.READABLE);
 					session.setAcl(path, acl);
 				}
 			}
 			catch (KeeperException.NoAuthException ex) {
-				this.all.refuse(path, "neither Roster's ZooKeeper user nor the team's may change its ACL");
+				this.installationWrites.recordRefusal(path,
+						"neither Roster's ZooKeeper user nor the team's may change its ACL");
 			}
 		}
 	}
@@ -73,7 +74,8 @@ final class TeamRestore {
 	 */
 	private static boolean isRefused(SeparateSession session, String path)
 			throws KeeperException, InterruptedException {
-		return !path.isEmpty() && Answers.decided(session.znodes().read(path)).outcome() == Outcome.REFUSED;
+		return !path.isEmpty()
+				&& BlockingReplies.requireReply(session.znodes().read(path)).outcome() == RequestOutcome.REFUSED;
 	}
 
 	/**
@@ -83,7 +85,7 @@ final class TeamRestore {
 	boolean raiseAll() throws KeeperException, InterruptedException {
 		boolean areRaised = true;
 		for (String team : this.teams.keySet()) {
-			areRaised &= as(team,
+			areRaised &= runAsTeam(team,
 					(session, roots, writes) -> this.raise.run(session.znodes(), writes, team, roots.locks()));
 		}
 		return areRaised;
@@ -94,22 +96,22 @@ final class TeamRestore {
 	 * @return whether fencing tokens were raised, which happens only when a whole team is
 	 * restored
 	 */
-	boolean restore(BackupSurvey whole, String path) throws KeeperException, InterruptedException {
-		String team = this.teams.keySet().stream().filter(whole.scope::isChosenTeam).findFirst().orElse("");
+	boolean restore(BackupSurvey fullSurvey, String path) throws KeeperException, InterruptedException {
+		String team = this.teams.keySet().stream().filter(fullSurvey.scope::isSelectedTeam).findFirst().orElse("");
 		if (team.isEmpty()) {
 			return false;
 		}
-		return as(team, (session, roots, writes) -> {
+		return runAsTeam(team, (session, roots, writes) -> {
 			boolean isWhole = path.equals(team);
 			String subtree = isWhole ? null : path.substring(team.length());
-			BackupSurvey survey = BackupSurvey.of(whole.backup, team, roots, subtree);
-			survey.scope.requireChosen();
+			BackupSurvey survey = BackupSurvey.of(fullSurvey.backup, team, roots, subtree);
+			survey.scope.validateSelection();
 			boolean isRaised = false;
 			if (isWhole) {
 				isRaised = this.raise.run(session.znodes(), writes, team, roots.locks());
 			}
 			if (!writes.isDryRun) {
-				Answers.decided(session.znodes().ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE));
+				BlockingReplies.requireReply(session.znodes().ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE));
 			}
 			new Restore(session, roots, survey, writes).run();
 			return isRaised;
@@ -121,17 +123,17 @@ final class TeamRestore {
 	 * credentials or the team's roots are unusable, records the team as refused instead.
 	 * @return the result of the task, or {@code false} if the team was refused
 	 */
-	private boolean as(String team, Task task) throws KeeperException, InterruptedException {
+	private boolean runAsTeam(String team, Task task) throws KeeperException, InterruptedException {
 		ZnodeAccess access = Objects.requireNonNull(this.teams.get(team));
 		if (!access.closed()) {
-			return refuse(team, "this server's ZooKeeper password does not decrypt the team's passwords");
+			return recordRefusal(team, "this server's ZooKeeper password does not decrypt the team's passwords");
 		}
 		try (SeparateSession session = SeparateSession.openBelow(this.coordination, team, access,
-				Backups.LARGEST_ANSWER)) {
-			Answers.done(session.znodes().sync());
-			Reply top = Answers.decided(session.znodes().read("/"));
-			if (top.outcome() == Outcome.REFUSED) {
-				this.all.refuse(team,
+				Backups.MAX_REPLY_BYTES)) {
+			BlockingReplies.requireSuccess(session.znodes().sync());
+			Reply top = BlockingReplies.requireReply(session.znodes().read("/"));
+			if (top.outcome() == RequestOutcome.REFUSED) {
+				this.installationWrites.recordRefusal(team,
 						"the team has another password than this server knows. In zkCli.sh, log in as this "
 								+ "server and as the team's users, run 'setAcl " + team
 								+ " auth::cdrwa', and repeat the command");
@@ -140,9 +142,9 @@ final class TeamRestore {
 			Node teamZnode = top.isDone() ? top.node() : null;
 			ZnodeRoots roots = TeamRoots.of(teamZnode);
 			if (roots == null) {
-				return refuse(team, "the roots in the team's znode are not valid paths");
+				return recordRefusal(team, "the roots in the team's znode are not valid paths");
 			}
-			return task.run(session, roots, this.all.below(team, session.znodes(), roots));
+			return task.run(session, roots, this.installationWrites.forTeam(team, session.znodes(), roots));
 		}
 	}
 
@@ -150,8 +152,8 @@ final class TeamRestore {
 	 * Records the team as refused, with the advice to run the command on its own server.
 	 * @return always {@code false}
 	 */
-	private boolean refuse(String team, String cause) {
-		this.all.refuse(team,
+	private boolean recordRefusal(String team, String cause) {
+		this.installationWrites.recordRefusal(team,
 				cause + ". The team must run 'roster restore' or 'roster raise-tokens' at its own server");
 		return false;
 	}

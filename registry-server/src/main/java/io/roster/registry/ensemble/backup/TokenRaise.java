@@ -7,7 +7,7 @@ import java.util.Map;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.queue.FencingFloor;
@@ -20,14 +20,14 @@ import org.apache.zookeeper.Op;
  * its teams.
  *
  * @param now the current time on this server
- * @param written the latest timestamp of a znode, in the ensemble or in the backup
+ * @param lastWriteTime the latest timestamp of a znode, in the ensemble or in the backup
  * @param zxid the id of a new transaction of the ensemble
- * @param ownLocks the root path of this installation's locks
- * @param saved the floors in the backup, keyed by the root path of their locks
+ * @param ownLockRoot the root path of this installation's locks
+ * @param savedFloors the floors in the backup, keyed by the root path of their locks
  * @param savedZxid the id of the latest transaction in the backup
  */
-record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<String, FencingFloor> saved,
-		long savedZxid) {
+record TokenRaise(Instant now, Instant lastWriteTime, long zxid, String ownLockRoot,
+		Map<String, FencingFloor> savedFloors, long savedZxid) {
 
 	/**
 	 * The tolerated clock skew. Even correctly set clocks differ, and each raise adds at
@@ -38,38 +38,41 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 	/**
 	 * Raises the floor below the given lock root. Records a refusal if a write fails, if
 	 * higher tokens would overflow, or if this server's clock is behind the data.
-	 * @param top the path of the team whose session is used, or empty for this
+	 * @param chroot the path of the team whose session is used, or empty for this
 	 * installation
 	 * @return whether the floor was raised without a refusal
 	 */
-	boolean run(Znodes znodes, RestoreWrites writes, String top, String locks)
+	boolean run(Znodes znodes, RestoreWrites writes, String chroot, String lockRoot)
 			throws KeeperException, InterruptedException {
 		FencingFloor stored = FencingFloor.NONE;
-		for (String parent : List.of(locks, locks + "/" + FencingFloor.EPOCHS)) {
-			for (Node node : Answers.decided(znodes.list(parent)).nodes()) {
-				stored = stored.with(node.path().substring(locks.length() + 1));
+		for (String parent : List.of(lockRoot, lockRoot + "/" + FencingFloor.EPOCHS)) {
+			for (Node node : BlockingReplies.requireReply(znodes.list(parent)).nodes()) {
+				stored = stored.with(node.path().substring(lockRoot.length() + 1));
 			}
 		}
 		// Only a member's archive contains a team's floor. Earlier raises gave the team
 		// the same base as this installation.
-		FencingFloor before = savedAt(top + locks).atLeast(new FencingFloor(0, savedAt(this.ownLocks).base()));
+		FencingFloor before = getSavedFloor(chroot + lockRoot)
+			.atLeast(new FencingFloor(0, getSavedFloor(this.ownLockRoot).base()));
 		FencingFloor raised = stored.raised(this.now, this.zxid, before, this.savedZxid);
-		for (String path : raised.paths(locks)) {
+		for (String path : raised.paths(lockRoot)) {
 			Reply reply = create(writes, path, FencingFloor.data());
 			if (!reply.isDone()) {
-				writes.refuse(path, RestoreWrites.reason(reply));
+				writes.recordRefusal(path, RestoreWrites.describeFailure(reply));
 				return false;
 			}
 		}
 		if (raised.equals(stored.atLeast(before))) {
-			writes.refuse(locks,
+			writes.recordRefusal(lockRoot,
 					"higher fencing tokens would not fit into 63 bits. Check the clock of this server, and fencing-epoch");
 			return false;
 		}
-		Instant past = Collections.max(List.of(this.written, stored.atLeast(before).date()));
-		if (this.now.plusSeconds(SKEW_SECONDS).isBefore(past)) {
-			writes.refuse(locks, "the fencing tokens may be too low: this server's clock shows " + this.now
-					+ ", but the data is from " + past + ". Correct the clocks, and run 'roster raise-tokens'");
+		Instant latestKnownTime = Collections.max(List.of(this.lastWriteTime, stored.atLeast(before).date()));
+		if (this.now.plusSeconds(SKEW_SECONDS).isBefore(latestKnownTime)) {
+			writes.recordRefusal(lockRoot,
+					"the fencing tokens may be too low: this server's clock shows " + this.now
+							+ ", but the data is from " + latestKnownTime
+							+ ". Correct the clocks, and run 'roster raise-tokens'");
 			return false;
 		}
 		return true;
@@ -79,8 +82,8 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 	 * Returns the backup's floor for the given lock root, or {@link FencingFloor#NONE} if
 	 * there is none.
 	 */
-	private FencingFloor savedAt(String locks) {
-		return this.saved.getOrDefault(locks, FencingFloor.NONE);
+	private FencingFloor getSavedFloor(String lockRoot) {
+		return this.savedFloors.getOrDefault(lockRoot, FencingFloor.NONE);
 	}
 
 	/**
@@ -90,15 +93,15 @@ record TokenRaise(Instant now, Instant written, long zxid, String ownLocks, Map<
 	private static Reply create(RestoreWrites writes, String path, byte[] data)
 			throws KeeperException, InterruptedException {
 		List<Op> creation = List.of(Op.create(path, data, writes.acl(ZnodeGrant.SHARED), CreateMode.PERSISTENT));
-		Reply reply = Answers.decided(writes.commitBelowRestored(creation));
-		if (reply.outcome() == Outcome.NO_NODE && path.lastIndexOf('/') > 0) {
+		Reply reply = BlockingReplies.requireReply(writes.commitBelowRestored(creation));
+		if (reply.outcome() == RequestOutcome.NO_NODE && path.lastIndexOf('/') > 0) {
 			Reply parent = create(writes, path.substring(0, path.lastIndexOf('/')), new byte[0]);
 			if (!parent.isDone()) {
 				return parent;
 			}
-			reply = Answers.decided(writes.commit(creation));
+			reply = BlockingReplies.requireReply(writes.commit(creation));
 		}
-		return (reply.outcome() == Outcome.EXISTS) ? Reply.done(List.of()) : reply;
+		return (reply.outcome() == RequestOutcome.EXISTS) ? Reply.done(List.of()) : reply;
 	}
 
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @RequiredArgsConstructor
 final class ZnodeRestore {
 
-	private static final int FOR_CHILDREN = Perms.CREATE | Perms.DELETE;
+	private static final int CHILD_PERMISSIONS = Perms.CREATE | Perms.DELETE;
 
 	private final SeparateSession session;
 
@@ -43,12 +43,12 @@ final class ZnodeRestore {
 
 	private final RestoreWrites writes;
 
-	private final List<CompletableFuture<Ended>> pending = new ArrayList<>();
+	private final List<CompletableFuture<ZnodeResult>> pending = new ArrayList<>();
 
 	/**
 	 * The cached result of creating a child, by parent path. Used only in a dry run.
 	 */
-	private final Map<String, CompletableFuture<Reply>> below = new ConcurrentHashMap<>();
+	private final Map<String, CompletableFuture<Reply>> dryRunRepliesByParent = new ConcurrentHashMap<>();
 
 	private long pendingBytes;
 
@@ -57,9 +57,10 @@ final class ZnodeRestore {
 	 * flight.
 	 */
 	void restore(StoredZnode znode) throws KeeperException, InterruptedException {
-		this.pending.add(this.session.stat(znode.path()).thenCompose((now) -> compare(znode, now)));
+		this.pending.add(this.session.stat(znode.path()).thenCompose((current) -> createOrUpdate(znode, current)));
 		this.pendingBytes += znode.size();
-		if (this.pending.size() >= Answers.MOST_AT_ONCE || this.pendingBytes >= Answers.MOST_BYTES) {
+		if (this.pending.size() >= BlockingReplies.MAX_REQUESTS_IN_FLIGHT
+				|| this.pendingBytes >= BlockingReplies.MAX_BYTES_IN_FLIGHT) {
 			awaitAll();
 		}
 	}
@@ -68,11 +69,11 @@ final class ZnodeRestore {
 	 * Waits for all pending znodes and records each write as created, changed or refused.
 	 */
 	void awaitAll() throws KeeperException, InterruptedException {
-		for (CompletableFuture<Ended> each : this.pending) {
-			Ended ended = Answers.await(each);
-			Reply reply = Answers.decided(ended.reply());
-			if (ended.list() != null) {
-				this.writes.take(ended.list(), ended.path(), reply);
+		for (CompletableFuture<ZnodeResult> each : this.pending) {
+			ZnodeResult result = BlockingReplies.await(each);
+			Reply reply = BlockingReplies.requireReply(result.reply());
+			if (result.list() != null) {
+				this.writes.recordResult(result.list(), result.path(), reply);
 			}
 		}
 		this.pending.clear();
@@ -83,37 +84,37 @@ final class ZnodeRestore {
 	 * Creates the znode if it is missing, or updates it if its data differs from the
 	 * backup and the scope allows overwriting it. The current data may be large, so it is
 	 * read only if it has the same length.
-	 * @param now the reply to the request for the znode's current stat
+	 * @param current the reply to the request for the znode's current stat
 	 */
-	private CompletableFuture<Ended> compare(StoredZnode znode, Reply now) {
+	private CompletableFuture<ZnodeResult> createOrUpdate(StoredZnode znode, Reply current) {
 		String path = znode.path();
-		if (now.outcome() == Outcome.NO_NODE) {
-			return create(znode).thenApply((reply) -> new Ended(path, this.writes.created, reply));
+		if (current.outcome() == RequestOutcome.NO_NODE) {
+			return create(znode).thenApply((reply) -> new ZnodeResult(path, this.writes.created, reply));
 		}
-		if (!now.isDone()) {
-			return CompletableFuture.completedFuture(new Ended(path, this.writes.changed, now));
+		if (!current.isDone()) {
+			return CompletableFuture.completedFuture(new ZnodeResult(path, this.writes.changed, current));
 		}
 		if (this.scope.keepsData(znode)) {
-			return unchanged(path, now);
+			return unchanged(path, current);
 		}
-		Stat stat = Objects.requireNonNull(now.node().stat());
+		Stat stat = Objects.requireNonNull(current.node().stat());
 		if (stat.getDataLength() != znode.size()) {
-			return change(znode, stat);
+			return update(znode, stat);
 		}
 		if (znode.size() == 0) {
-			return unchanged(path, now);
+			return unchanged(path, current);
 		}
 		return this.session.znodes().read(path).thenCompose((read) -> {
 			if (read.isDone() && Arrays.equals(read.node().data(), znode.data())) {
 				return unchanged(path, read);
 			}
-			return change(znode, stat);
+			return update(znode, stat);
 		});
 	}
 
 	/** Returns the completed result for a znode that does not need a write. */
-	private static CompletableFuture<Ended> unchanged(String path, Reply reply) {
-		return CompletableFuture.completedFuture(new Ended(path, null, reply));
+	private static CompletableFuture<ZnodeResult> unchanged(String path, Reply reply) {
+		return CompletableFuture.completedFuture(new ZnodeResult(path, null, reply));
 	}
 
 	/**
@@ -123,10 +124,11 @@ final class ZnodeRestore {
 	private CompletableFuture<Reply> create(StoredZnode znode) {
 		String path = znode.path();
 		if (!this.writes.isDryRun) {
-			return this.writes.commit(creation(znode));
+			return this.writes.commit(buildCreateOperations(znode));
 		}
-		CompletableFuture<Reply> reply = this.below.computeIfAbsent(path.substring(0, path.lastIndexOf('/')),
-				(parent) -> this.writes.commitBelowRestored(creation(znode)));
+		CompletableFuture<Reply> reply = this.dryRunRepliesByParent.computeIfAbsent(
+				path.substring(0, path.lastIndexOf('/')),
+				(parent) -> this.writes.commitBelowRestored(buildCreateOperations(znode)));
 		if (znode.hasHadChildren()) {
 			CompletableFuture<Reply> childReply = reply.thenApply((parentReply) -> {
 				if (parentReply.isDone()) {
@@ -134,7 +136,7 @@ final class ZnodeRestore {
 				}
 				return Reply.failed(new KeeperException.NoNodeException(path));
 			});
-			this.below.put(path, childReply);
+			this.dryRunRepliesByParent.put(path, childReply);
 		}
 		return reply;
 	}
@@ -144,8 +146,8 @@ final class ZnodeRestore {
 	 * written twice, because lock-service stores a declaration as the second version of
 	 * its znode.
 	 */
-	private List<Op> creation(StoredZnode znode) {
-		Op create = Op.create(znode.path(), znode.data(), withRoomForChildren(znode), CreateMode.PERSISTENT);
+	private List<Op> buildCreateOperations(StoredZnode znode) {
+		Op create = Op.create(znode.path(), znode.data(), getInitialAcl(znode), CreateMode.PERSISTENT);
 		if (isLock(znode)) {
 			return List.of(create, Op.setData(znode.path(), znode.data(), 0));
 		}
@@ -159,16 +161,17 @@ final class ZnodeRestore {
 	 * can change only while it has no children. Otherwise the waiters of a mutex could
 	 * become holders of a semaphore.
 	 */
-	private CompletableFuture<Ended> change(StoredZnode znode, Stat now) {
+	private CompletableFuture<ZnodeResult> update(StoredZnode znode, Stat current) {
 		List<Op> changes = new ArrayList<>();
 		if (isLock(znode)) {
-			changes.add(Op.delete(znode.path(), now.getVersion()));
-			changes.addAll(creation(znode));
+			changes.add(Op.delete(znode.path(), current.getVersion()));
+			changes.addAll(buildCreateOperations(znode));
 		}
 		else {
-			changes.add(Op.setData(znode.path(), znode.data(), Znodes.ANY));
+			changes.add(Op.setData(znode.path(), znode.data(), Znodes.ANY_VERSION));
 		}
-		return this.writes.commit(changes).thenApply((reply) -> new Ended(znode.path(), this.writes.changed, reply));
+		return this.writes.commit(changes)
+			.thenApply((reply) -> new ZnodeResult(znode.path(), this.writes.changed, reply));
 	}
 
 	/**
@@ -188,8 +191,8 @@ final class ZnodeRestore {
 	 * with the current users, because the saved ACL would lock Roster out if passwords
 	 * have changed since the backup. Other znodes keep their saved ACL.
 	 */
-	private List<ACL> acl(StoredZnode znode) {
-		if (this.scope.isOfTeamRecords(znode.path())) {
+	private List<ACL> getFinalAcl(StoredZnode znode) {
+		if (this.scope.isInTeamRecords(znode.path())) {
 			return this.writes.acl(ZnodeGrant.PRIVATE);
 		}
 		if (this.scope.isTeam(znode.path())) {
@@ -206,24 +209,24 @@ final class ZnodeRestore {
 
 	/**
 	 * Returns the ACL with which the given znode is created. A read-only parent gets an
-	 * additional entry that lets Roster create its children, until {@link #close} removes
-	 * that entry.
+	 * additional entry that lets Roster create its children, until {@link #applyFinalAcl}
+	 * removes that entry.
 	 */
-	private List<ACL> withRoomForChildren(StoredZnode znode) {
-		List<ACL> acl = acl(znode);
+	private List<ACL> getInitialAcl(StoredZnode znode) {
+		List<ACL> acl = getFinalAcl(znode);
 		ZnodeAccess access = this.session.znodes().access();
 		Id own = access.closed() ? access.own().get(0).id() : Ids.ANYONE_ID_UNSAFE;
 		if (!znode.hasHadChildren() || acl.stream().anyMatch((entry) -> allowsWritingChildren(entry, own))) {
 			return acl;
 		}
 		List<ACL> wider = new ArrayList<>(acl);
-		wider.add(new ACL(FOR_CHILDREN | Perms.ADMIN, own));
+		wider.add(new ACL(CHILD_PERMISSIONS | Perms.ADMIN, own));
 		return wider;
 	}
 
 	/** Returns whether the ACL entry lets the given user create and delete children. */
 	private static boolean allowsWritingChildren(ACL entry, Id user) {
-		if ((entry.getPerms() & FOR_CHILDREN) != FOR_CHILDREN) {
+		if ((entry.getPerms() & CHILD_PERMISSIONS) != CHILD_PERMISSIONS) {
 			return false;
 		}
 		return entry.getId().equals(user) || entry.getId().equals(Ids.ANYONE_ID_UNSAFE);
@@ -234,15 +237,15 @@ final class ZnodeRestore {
 	 * children. This also covers parents that an interrupted restore has created. Does
 	 * nothing in a dry run.
 	 */
-	void close(StoredZnode parent) throws KeeperException, InterruptedException {
-		List<ACL> wider = withRoomForChildren(parent);
-		if (this.writes.isDryRun || wider.equals(acl(parent))) {
+	void applyFinalAcl(StoredZnode parent) throws KeeperException, InterruptedException {
+		List<ACL> wider = getInitialAcl(parent);
+		if (this.writes.isDryRun || wider.equals(getFinalAcl(parent))) {
 			return;
 		}
-		HashSet<ACL> now = new HashSet<>();
-		Answers.decided(this.session.znodes().readAcl(parent.path(), now::addAll));
-		if (now.equals(new HashSet<>(wider))) {
-			this.session.setAcl(parent.path(), acl(parent));
+		HashSet<ACL> current = new HashSet<>();
+		BlockingReplies.requireReply(this.session.znodes().readAcl(parent.path(), current::addAll));
+		if (current.equals(new HashSet<>(wider))) {
+			this.session.setAcl(parent.path(), getFinalAcl(parent));
 		}
 	}
 
@@ -254,7 +257,7 @@ final class ZnodeRestore {
 	 * no write was needed
 	 * @param reply the last reply for the znode
 	 */
-	private record Ended(String path, @Nullable PathList list, Reply reply) {
+	private record ZnodeResult(String path, @Nullable PathList list, Reply reply) {
 	}
 
 }

@@ -61,7 +61,7 @@ class EmbeddedConfiguration {
 
 	@Bean(initMethod = "start")
 	MemberSupervisor memberSupervisor(EmbeddedMember member, ZnodeRoots roots) {
-		InstallationMarks marks = new InstallationMarks(ZnodeRoots.ROSTER, new ZnodesOfAStart(roots)::contains);
+		InstallationMarks marks = new InstallationMarks(ZnodeRoots.ROSTER, new InitialZnodes(roots)::contains);
 		return new MemberSupervisor(member, marks, System::nanoTime);
 	}
 

@@ -66,9 +66,10 @@ record MemberList(EmbeddedProperties properties) {
 		}
 		List<ServerEntry> own = servers.stream().filter((server) -> isThisHost(server.host())).toList();
 		if (own.size() != 1) {
-			throw refused("%d of the names %s are names of this host, and 1 is expected. Correct the list, or set "
-				.formatted(own.size(), String.join(", ", this.properties.members()))
-					+ "roster.embedded.member-id to the position of this host in the list, from 1.");
+			throw invalidMembers(
+					"%d of the names %s are names of this host, and 1 is expected. Correct the list, or set "
+						.formatted(own.size(), String.join(", ", this.properties.members()))
+							+ "roster.embedded.member-id to the position of this host in the list, from 1.");
 		}
 		return own.get(0).id();
 	}
@@ -76,7 +77,7 @@ record MemberList(EmbeddedProperties properties) {
 	/**
 	 * Creates the exception for an invalid value of {@code roster.embedded.members}.
 	 */
-	InvalidConfigurationPropertyValueException refused(String reason) {
+	InvalidConfigurationPropertyValueException invalidMembers(String reason) {
 		return new InvalidConfigurationPropertyValueException("roster.embedded.members", this.properties.members(),
 				reason);
 	}

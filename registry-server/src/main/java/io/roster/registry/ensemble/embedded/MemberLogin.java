@@ -31,7 +31,7 @@ final class MemberLogin extends Configuration {
 	 * @param users the users that the member accepts. The member logs in as the first one
 	 * @return the configuration with authentication enabled
 	 */
-	static MemberConfig require(MemberConfig config, List<DigestCredentials> users) {
+	static MemberConfig enableAuthentication(MemberConfig config, List<DigestCredentials> users) {
 		Configuration.setConfiguration(new MemberLogin(users));
 		return config.with("quorum.auth.enableSasl", "true")
 			.with("quorum.auth.learnerRequireSasl", "true")
@@ -43,8 +43,8 @@ final class MemberLogin extends Configuration {
 	@Override
 	public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
 		return switch (name) {
-			case "QuorumServer" -> entry(acceptedLogins());
-			case "QuorumLearner" -> entry(ownLogin());
+			case "QuorumServer" -> createDigestEntry(acceptedLogins());
+			case "QuorumLearner" -> createDigestEntry(ownLogin());
 			default -> null;
 		};
 	}
@@ -68,8 +68,8 @@ final class MemberLogin extends Configuration {
 	 */
 	private Map<String, String> ownLogin() {
 		DigestCredentials own = this.users.get(0);
-		long namesakes = this.users.stream().filter((user) -> user.username().equals(own.username())).count();
-		String username = (namesakes > 1) ? alias(own) : own.username();
+		long passwordCount = this.users.stream().filter((user) -> user.username().equals(own.username())).count();
+		String username = (passwordCount > 1) ? alias(own) : own.username();
 		return Map.of("username", username, "password", own.password());
 	}
 
@@ -82,7 +82,7 @@ final class MemberLogin extends Configuration {
 		return user.username() + "-" + Integer.toHexString(user.id().getId().hashCode());
 	}
 
-	private static AppConfigurationEntry[] entry(Map<String, String> options) {
+	private static AppConfigurationEntry[] createDigestEntry(Map<String, String> options) {
 		return new AppConfigurationEntry[] { new AppConfigurationEntry(DigestLoginModule.class.getName(),
 				LoginModuleControlFlag.REQUIRED, options) };
 	}

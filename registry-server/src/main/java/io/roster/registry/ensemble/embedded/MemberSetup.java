@@ -30,7 +30,7 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 		}
 		MemberList members = new MemberList(this.properties);
 		if (!this.access.closed()) {
-			throw members.refused("It opens ZooKeeper to the network, and no ZooKeeper user is configured. Set "
+			throw members.invalidMembers("It opens ZooKeeper to the network, and no ZooKeeper user is configured. Set "
 					+ "roster.zookeeper.username and roster.zookeeper.password to the same values on all members.");
 		}
 		List<ServerEntry> servers = members.servers();
@@ -38,12 +38,13 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 			// On the host itself, its name may resolve to a loopback address.
 			.with("quorumListenOnAllIPs", "true");
 		if (this.access.own().stream().noneMatch(DigestCredentials::isCertificate)) {
-			return MemberLogin.require(config, this.access.own());
+			return MemberLogin.enableAuthentication(config, this.access.own());
 		}
 		// With another issuer, the certificate of an application would be enough to join.
 		if (!this.ownIssuer || this.properties.tls() != Mode.REQUIRED) {
-			throw members.refused("Its members log in to each other with a password. Set roster.zookeeper.password. "
-					+ "Only roster.embedded.tls-secret with roster.embedded.tls=required needs none.");
+			throw members
+				.invalidMembers("Its members log in to each other with a password. Set roster.zookeeper.password. "
+						+ "Only roster.embedded.tls-secret with roster.embedded.tls=required needs none.");
 		}
 		return config;
 	}

@@ -49,7 +49,7 @@ record PermittedNames(List<String> domains) {
 	 * otherwise reject its certificate.
 	 * @throws FailureAnalyzedException if the name violates the constraints
 	 */
-	void require(String host, GeneralName name) {
+	void requirePermitted(String host, GeneralName name) {
 		if (!isRestricted()) {
 			return;
 		}
@@ -75,7 +75,7 @@ record PermittedNames(List<String> domains) {
 			.map((domain) -> domain.strip().toLowerCase(Locale.ROOT))
 			.sorted()
 			.distinct()
-			.map((domain) -> new GeneralSubtree(subtree(domain)))
+			.map((domain) -> new GeneralSubtree(parseDomain(domain)))
 			.toArray(GeneralSubtree[]::new);
 	}
 
@@ -83,7 +83,7 @@ record PermittedNames(List<String> domains) {
 	 * Parses a domain, an IP network or a single IP address for use in a name constraint.
 	 * @throws FailureAnalyzedException if the text is none of these
 	 */
-	private static GeneralName subtree(String domain) {
+	private static GeneralName parseDomain(String domain) {
 		if (IPAddress.isValid(domain)) {
 			String prefixLength = IPAddress.isValidIPv4(domain) ? "/32" : "/128";
 			return new GeneralName(GeneralName.iPAddress, domain + prefixLength);

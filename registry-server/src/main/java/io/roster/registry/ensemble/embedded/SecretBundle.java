@@ -53,7 +53,7 @@ final class SecretBundle implements SslBundleRegistrar {
 	SecretBundle(List<String> secrets, Collection<String> hosts, PermittedNames permitted)
 			throws IOException, GeneralSecurityException {
 		if (secrets.isEmpty()) {
-			throw SharedSecret.refused("is empty");
+			throw SharedSecret.invalidSecret("is empty");
 		}
 		List<SecretIssuer> all = new ArrayList<>();
 		for (String secret : secrets) {
@@ -64,7 +64,7 @@ final class SecretBundle implements SslBundleRegistrar {
 		this.issuers.sort(Comparator.comparing((issuer) -> issuer.getSubjectX500Principal().getName()));
 		KeyPair key = newKey();
 		X509Certificate own = all.get(0).issue(key.getPublic(), hosts);
-		this.bundle = bundle(new PemSslStoreBundle(PemSslStore.of(List.of(own), key.getPrivate()),
+		this.bundle = createBundle(new PemSslStoreBundle(PemSslStore.of(List.of(own), key.getPrivate()),
 				PemSslStore.of(this.issuers, null)));
 		log.info("The SSL bundle '{}' has a certificate for {}, from {}", NAME, String.join(", ", hosts),
 				own.getIssuerX500Principal());
@@ -80,10 +80,10 @@ final class SecretBundle implements SslBundleRegistrar {
 	 * Creates an SSL bundle from the given stores, with a trust manager that warns about
 	 * servers that use a different secret.
 	 */
-	private static SslBundle bundle(SslStoreBundle stores) {
+	private static SslBundle createBundle(SslStoreBundle stores) {
 		SslManagerBundle plain = SslManagerBundle.from(stores, SslBundleKey.NONE);
 		SslManagerBundle managers = SslManagerBundle.of(plain.getKeyManagerFactory(),
-				SslManagerBundle.from(new OtherSecretWarning(plain)).getTrustManagerFactory());
+				SslManagerBundle.from(new SecretMismatchTrustManager(plain)).getTrustManagerFactory());
 		return SslBundle.of(stores, SslBundleKey.NONE, SslOptions.NONE, SslBundle.DEFAULT_PROTOCOL, managers);
 	}
 

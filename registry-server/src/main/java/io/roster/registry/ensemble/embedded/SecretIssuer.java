@@ -63,7 +63,7 @@ final class SecretIssuer {
 	 * The prefix of every issuer's name. It is followed by part of the hash of the
 	 * issuer's key.
 	 */
-	static final String NAME = "CN=Roster issuer ";
+	static final String NAME_PREFIX = "CN=Roster issuer ";
 
 	private static final X500Name MEMBER = new X500Name("CN=roster");
 
@@ -71,12 +71,12 @@ final class SecretIssuer {
 	 * The start of the validity period. Apple's systems limit the validity of
 	 * certificates that begin after June 2019.
 	 */
-	private static final Instant BEGIN = Instant.parse("2000-01-01T00:00:00Z");
+	private static final Instant NOT_BEFORE = Instant.parse("2000-01-01T00:00:00Z");
 
 	/**
 	 * The date that means "no well-defined expiration date" (RFC 5280, 4.1.2.5).
 	 */
-	private static final Instant END = Instant.parse("9999-12-31T23:59:59Z");
+	private static final Instant NOT_AFTER = Instant.parse("9999-12-31T23:59:59Z");
 
 	private static final String HOST_NAME = "(\\*\\.)?[\\w-]+(\\.[\\w-]+)*";
 
@@ -105,13 +105,14 @@ final class SecretIssuer {
 	SecretIssuer(SharedSecret secret, PermittedNames permitted) throws IOException, GeneralSecurityException {
 		this.permitted = permitted;
 		ECNamedDomainParameters curve = ECNamedDomainParameters.lookup(SECObjectIdentifiers.secp256r1);
-		this.key = new ECPrivateKeyParameters(secret.privateKey(curve.getN()), curve);
+		this.key = new ECPrivateKeyParameters(secret.derivePrivateKey(curve.getN()), curve);
 		SubjectPublicKeyInfo publicKey = SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(
 				new ECPublicKeyParameters(new FixedPointCombMultiplier().multiply(curve.getG(), this.key.getD()),
 						curve));
 		this.keyId = new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicKey);
-		this.name = new X500Name(NAME + HexFormat.of().formatHex(this.keyId.getKeyIdentifier(), 0, BYTES_IN_NAME));
-		X509v3CertificateBuilder own = begin(ownSerial(permitted), this.name, publicKey)
+		this.name = new X500Name(
+				NAME_PREFIX + HexFormat.of().formatHex(this.keyId.getKeyIdentifier(), 0, BYTES_IN_NAME));
+		X509v3CertificateBuilder own = newCertificateBuilder(ownSerial(permitted), this.name, publicKey)
 			.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
 			.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
 			.addExtension(Extension.extendedKeyUsage, false, TLS)
@@ -147,10 +148,11 @@ final class SecretIssuer {
 	 * @throws FailureAnalyzedException if a name is malformed or not permitted
 	 */
 	X509Certificate issue(PublicKey member, Collection<String> hosts) throws IOException, GeneralSecurityException {
-		GeneralNames names = new GeneralNames(hosts.stream().map(SecretIssuer::host).toArray(GeneralName[]::new));
-		hosts.forEach((host) -> this.permitted.require(host, host(host)));
+		GeneralNames names = new GeneralNames(
+				hosts.stream().map(SecretIssuer::toGeneralName).toArray(GeneralName[]::new));
+		hosts.forEach((host) -> this.permitted.requirePermitted(host, toGeneralName(host)));
 		BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS);
-		return sign(begin(serial, MEMBER, SubjectPublicKeyInfo.getInstance(member.getEncoded()))
+		return sign(newCertificateBuilder(serial, MEMBER, SubjectPublicKeyInfo.getInstance(member.getEncoded()))
 			.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
 			.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
 			.addExtension(Extension.extendedKeyUsage, false, TLS)
@@ -163,7 +165,7 @@ final class SecretIssuer {
 	 * Converts a host name or an IP address into a subject alternative name, and rejects
 	 * anything else.
 	 */
-	private static GeneralName host(String host) {
+	private static GeneralName toGeneralName(String host) {
 		if (IPAddress.isValid(host)) {
 			return new GeneralName(GeneralName.iPAddress, host);
 		}
@@ -174,16 +176,17 @@ final class SecretIssuer {
 		return new GeneralName(GeneralName.dNSName, host);
 	}
 
-	private X509v3CertificateBuilder begin(BigInteger serial, X500Name subject, SubjectPublicKeyInfo publicKey) {
+	private X509v3CertificateBuilder newCertificateBuilder(BigInteger serial, X500Name subject,
+			SubjectPublicKeyInfo publicKey) {
 		// Use the root locale, because some locales have different digits or calendars.
-		return new X509v3CertificateBuilder(this.name, serial, Date.from(BEGIN), Date.from(END), Locale.ROOT, subject,
-				publicKey);
+		return new X509v3CertificateBuilder(this.name, serial, Date.from(NOT_BEFORE), Date.from(NOT_AFTER), Locale.ROOT,
+				subject, publicKey);
 	}
 
 	private X509Certificate sign(X509v3CertificateBuilder content) throws GeneralSecurityException {
 		try {
 			return new JcaX509CertificateConverter()
-				.getCertificate(content.build(new RepeatableSignatures().build(this.key)));
+				.getCertificate(content.build(new DeterministicSignerBuilder().build(this.key)));
 		}
 		catch (OperatorCreationException ex) {
 			throw new GeneralSecurityException(ex);
@@ -194,9 +197,9 @@ final class SecretIssuer {
 	 * A builder for deterministic ECDSA signers (RFC 6979), which always produce the same
 	 * signature for the same content.
 	 */
-	private static final class RepeatableSignatures extends BcContentSignerBuilder {
+	private static final class DeterministicSignerBuilder extends BcContentSignerBuilder {
 
-		RepeatableSignatures() {
+		DeterministicSignerBuilder() {
 			super(new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256),
 					new AlgorithmIdentifier(NISTObjectIdentifiers.id_sha256));
 		}

@@ -27,7 +27,7 @@ final class SharedSecret {
 	 * differences in a random secret have about 29 distinct values. The probability of
 	 * fewer than 16 is below 1 in 10^12.
 	 */
-	private static final int FEWEST_STEPS = 16;
+	private static final int MIN_DISTINCT_DIFFERENCES = 16;
 
 	/**
 	 * The context of the key derivation. Changing it yields a different issuer, which
@@ -50,21 +50,22 @@ final class SharedSecret {
 	 */
 	SharedSecret(String text) {
 		if (text.length() != DIGITS) {
-			throw refused("has %d characters, and %d hexadecimal digits are expected".formatted(text.length(), DIGITS));
+			throw invalidSecret(
+					"has %d characters, and %d hexadecimal digits are expected".formatted(text.length(), DIGITS));
 		}
 		if (!text.chars().allMatch(HexFormat::isHexDigit)) {
-			throw refused("has other characters than the hexadecimal digits 0-9 and a-f");
+			throw invalidSecret("has other characters than the hexadecimal digits 0-9 and a-f");
 		}
 		this.bytes = HexFormat.of().parseHex(text);
-		if (differentSteps(this.bytes) < FEWEST_STEPS) {
-			throw refused("repeats or counts, so it can be guessed");
+		if (countDistinctDifferences(this.bytes) < MIN_DISTINCT_DIFFERENCES) {
+			throw invalidSecret("repeats or counts, so it can be guessed");
 		}
 	}
 
 	/**
 	 * Returns the number of distinct differences between adjacent bytes.
 	 */
-	private static long differentSteps(byte[] bytes) {
+	private static long countDistinctDifferences(byte[] bytes) {
 		return IntStream.range(1, bytes.length).map((i) -> (bytes[i] - bytes[i - 1]) & 0xff).distinct().count();
 	}
 
@@ -72,7 +73,7 @@ final class SharedSecret {
 	 * Creates the exception for an invalid secret, with advice on how to generate a valid
 	 * one.
 	 */
-	static FailureAnalyzedException refused(String reason) {
+	static FailureAnalyzedException invalidSecret(String reason) {
 		return new FailureAnalyzedException(SecretProperties.SECRET + " " + reason + ".", ACTION);
 	}
 
@@ -81,7 +82,7 @@ final class SharedSecret {
 	 * of FIPS 186-5, A.2.1.
 	 * @param order the order of the curve
 	 */
-	BigInteger privateKey(BigInteger order) {
+	BigInteger derivePrivateKey(BigInteger order) {
 		HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
 		hkdf.init(new HKDFParameters(this.bytes, null, PURPOSE));
 		byte[] derived = new byte[DERIVED_BYTES];

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param server the state of this server
  * @param names a function that returns the display address of a member
  */
-record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, MemberReport> reports, Server server,
+record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, MemberReport> reports, ServerState server,
 		Function<MemberStatus, String> names) {
 
 	/**
@@ -38,13 +38,13 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		for (MemberStatus member : this.status.members()) {
 			String name = this.names.apply(member);
 			if (isUnlisted(member)) {
-				findings.add(Trouble.ADDRESS_UNLISTED.with(Map.of("member", name)));
+				findings.add(FindingType.ADDRESS_UNLISTED.toFinding(Map.of("member", name)));
 				continue;
 			}
-			MemberStatus reported = reported(member);
+			MemberStatus reported = statusFromReport(member);
 			if (reported != null) {
 				views.add(MemberView.of(reported, name, MemberState.SERVING));
-				findings.add(Trouble.MEMBER_INDIRECT.with(Map.of("member", name)));
+				findings.add(FindingType.MEMBER_INDIRECT.toFinding(Map.of("member", name)));
 			}
 			else {
 				views.add(MemberView.of(member, name, state(member)));
@@ -52,7 +52,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			}
 			findings.addAll(diskFindings(member, name));
 		}
-		findings.sort(Comparator.comparing(Trouble.Severity::of));
+		findings.sort(Comparator.comparing(FindingType.Severity::of));
 		return new EnsembleView(quorum, views, findings);
 	}
 
@@ -79,18 +79,18 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 */
 	private List<EnsembleFinding> serverFindings(@Nullable Boolean quorum) {
 		if (Boolean.FALSE.equals(quorum)) {
-			return List.of(Trouble.NO_QUORUM
-				.with(Map.of("needed", String.valueOf(majority()), "all", String.valueOf(this.status.voters()))));
+			return List.of(FindingType.NO_QUORUM
+				.toFinding(Map.of("needed", String.valueOf(majority()), "all", String.valueOf(this.status.voters()))));
 		}
 		String refusal = this.server.refusal();
 		if (refusal != null) {
-			return List.of(Trouble.SERVER_REFUSED.with(Map.of("reason", refusal.replaceFirst("\\.$", ""))));
+			return List.of(FindingType.SERVER_REFUSED.toFinding(Map.of("reason", refusal.replaceFirst("\\.$", ""))));
 		}
 		if (quorum == null) {
-			return List.of(Trouble.QUORUM_UNKNOWN.with(Map.of()));
+			return List.of(FindingType.QUORUM_UNKNOWN.toFinding(Map.of()));
 		}
 		if (!this.server.isConnected()) {
-			return List.of(Trouble.NOT_CONNECTED.with(Map.of()));
+			return List.of(FindingType.NOT_CONNECTED.toFinding(Map.of()));
 		}
 		return List.of();
 	}
@@ -103,12 +103,12 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		Map<String, String> values = Map.of("member", name);
 		return switch (state(member)) {
 			case SERVING -> List.of();
-			case ALONE -> List.of(Trouble.MEMBER_ALONE.with(values));
-			case DOWN -> List.of(Trouble.MEMBER_DOWN.with(values));
-			case LOOKING -> List.of(whyLooking(quorum).with(values));
-			case WAITING ->
-				List.of(Trouble.MEMBER_WAITING.with(Map.of("member", name, "reason", String.valueOf(member.reason()))));
-			case UNKNOWN -> List.of(whyUnknown(name, String.valueOf(member.problem())));
+			case ALONE -> List.of(FindingType.MEMBER_ALONE.toFinding(values));
+			case DOWN -> List.of(FindingType.MEMBER_DOWN.toFinding(values));
+			case LOOKING -> List.of(explainLooking(quorum).toFinding(values));
+			case WAITING -> List.of(FindingType.MEMBER_WAITING
+				.toFinding(Map.of("member", name, "reason", String.valueOf(member.reason()))));
+			case UNKNOWN -> List.of(explainUnknown(name, String.valueOf(member.problem())));
 		};
 	}
 
@@ -117,24 +117,24 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 * members are running for a quorum, the member is unable to log in or to join.
 	 * Otherwise it is waiting for a majority.
 	 */
-	private Trouble whyLooking(@Nullable Boolean quorum) {
+	private FindingType explainLooking(@Nullable Boolean quorum) {
 		long running = countVoters(EnumSet.of(MemberState.SERVING, MemberState.LOOKING));
 		boolean majorityRuns = Boolean.TRUE.equals(quorum) || (this.listsAllVoters && running >= majority());
 		if (!majorityRuns) {
-			return Trouble.MEMBER_WITHOUT_MAJORITY;
+			return FindingType.MEMBER_WITHOUT_MAJORITY;
 		}
-		return this.server.membersLogIn() ? Trouble.MEMBER_CANNOT_LOG_IN : Trouble.MEMBER_CANNOT_JOIN;
+		return this.server.membersLogIn() ? FindingType.MEMBER_CANNOT_LOG_IN : FindingType.MEMBER_CANNOT_JOIN;
 	}
 
 	/**
 	 * Returns the finding that explains why the state of a member is unknown.
 	 */
-	private static EnsembleFinding whyUnknown(String name, String problem) {
+	private static EnsembleFinding explainUnknown(String name, String problem) {
 		return switch (problem) {
-			case MemberStatus.CLOSING -> Trouble.MEMBER_CLOSING.with(Map.of("member", name));
-			case MemberStatus.UNTRUSTED -> Trouble.MEMBER_UNTRUSTED.with(Map.of("member", name));
-			case MemberStatus.HIDING -> Trouble.MEMBER_HIDING.with(Map.of("member", name));
-			default -> Trouble.MEMBER_UNREACHABLE.with(Map.of("member", name, "reason", problem));
+			case MemberStatus.CLOSING -> FindingType.MEMBER_CLOSING.toFinding(Map.of("member", name));
+			case MemberStatus.UNTRUSTED -> FindingType.MEMBER_UNTRUSTED.toFinding(Map.of("member", name));
+			case MemberStatus.COMMANDS_DISABLED -> FindingType.MEMBER_HIDING.toFinding(Map.of("member", name));
+			default -> FindingType.MEMBER_UNREACHABLE.toFinding(Map.of("member", name, "reason", problem));
 		};
 	}
 
@@ -143,12 +143,12 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 * list otherwise.
 	 */
 	private List<EnsembleFinding> diskFindings(MemberStatus member, String name) {
-		MemberReport report = report(member);
+		MemberReport report = findReport(member);
 		LowDisk disk = (report != null) ? report.lowDisk() : null;
 		if (disk == null) {
 			return List.of();
 		}
-		return List.of(Trouble.DISK_LOW.with(
+		return List.of(FindingType.DISK_LOW.toFinding(
 				Map.of("member", name, "path", String.valueOf(disk.path()), "freeMb", String.valueOf(disk.freeMb()))));
 	}
 
@@ -157,8 +157,8 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 * {@code null} if the member is reachable or has no usable report. A report from an
 	 * earlier epoch is ignored, because it may come from a leader that has just failed.
 	 */
-	private @Nullable MemberStatus reported(MemberStatus member) {
-		MemberReport report = report(member);
+	private @Nullable MemberStatus statusFromReport(MemberStatus member) {
+		MemberReport report = findReport(member);
 		if (report == null || !isUnreachable(member)) {
 			return null;
 		}
@@ -178,7 +178,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 */
 	private boolean isUnreachable(MemberStatus member) {
 		return state(member) == MemberState.UNKNOWN
-				&& !Set.of(MemberStatus.CLOSING, MemberStatus.UNTRUSTED, MemberStatus.HIDING)
+				&& !Set.of(MemberStatus.CLOSING, MemberStatus.UNTRUSTED, MemberStatus.COMMANDS_DISABLED)
 					.contains(String.valueOf(member.problem()));
 	}
 
@@ -193,7 +193,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return isUnidentifiedVoter && !member.isServing() && identified >= this.status.voters();
 	}
 
-	private @Nullable MemberReport report(MemberStatus member) {
+	private @Nullable MemberReport findReport(MemberStatus member) {
 		return (member.id() != null) ? this.reports.get(member.id()) : null;
 	}
 
@@ -229,7 +229,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 * password, or {@code null}
 	 * @param membersLogIn whether the members log in to each other with Roster's password
 	 */
-	record Server(boolean isConnected, boolean sessionWorks, @Nullable String refusal, boolean membersLogIn) {
+	record ServerState(boolean isConnected, boolean sessionWorks, @Nullable String refusal, boolean membersLogIn) {
 	}
 
 }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Journal;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.extern.slf4j.Slf4j;
 import tools.jackson.core.JacksonException;
@@ -31,18 +31,18 @@ final class ElectionRecords implements AutoCloseable {
 
 	private final JsonMapper json;
 
-	private final int most;
+	private final int maxElections;
 
 	private final Journal journal;
 
 	/**
 	 * The elections that this replica has observed but not stored yet, by epoch.
 	 */
-	private final Map<Long, ElectionView> unwritten = new ConcurrentSkipListMap<>();
+	private final Map<Long, ElectionView> pending = new ConcurrentSkipListMap<>();
 
-	ElectionRecords(Coordination coordination, JsonMapper json, int most, Consumer<ElectionView> listener) {
+	ElectionRecords(Coordination coordination, JsonMapper json, int maxElections, Consumer<ElectionView> listener) {
 		this.json = json;
-		this.most = most;
+		this.maxElections = maxElections;
 		this.journal = new Journal(coordination, ROOT);
 		// The elections that are already stored are not new events. Pass on only the
 		// latest, to signal that the history has been loaded.
@@ -56,38 +56,38 @@ final class ElectionRecords implements AutoCloseable {
 	 */
 	List<ElectionView> all() {
 		Map<Long, ElectionView> all = new TreeMap<>(Comparator.<Long>reverseOrder());
-		all.putAll(this.unwritten);
+		all.putAll(this.pending);
 		for (Node node : this.journal.latest()) {
 			parse(node).ifPresent((election) -> all.put(election.epoch(), election));
 		}
-		return all.values().stream().limit(this.most).toList();
+		return all.values().stream().limit(this.maxElections).toList();
 	}
 
 	/**
-	 * Queues the given election to be stored by the next call to {@link #write()}.
+	 * Queues the given election to be stored by the next call to {@link #flush()}.
 	 */
 	void add(ElectionView election) {
-		this.unwritten.put(election.epoch(), election);
+		this.pending.put(election.epoch(), election);
 	}
 
 	/**
 	 * Stores the pending elections asynchronously, and trims the history to its limit.
 	 * Must be called periodically, which also retries failed writes.
 	 */
-	void write() {
-		this.unwritten.forEach((epoch, election) -> {
+	void flush() {
+		this.pending.forEach((epoch, election) -> {
 			CompletableFuture<Void> unused = this.journal
 				.write("%010d".formatted(epoch), this.json.writeValueAsBytes(election))
 				.thenAccept((reply) -> {
-					if (reply.isDone() || reply.outcome() == Outcome.EXISTS) {
-						this.unwritten.remove(epoch);
+					if (reply.isDone() || reply.outcome() == RequestOutcome.EXISTS) {
+						this.pending.remove(epoch);
 					}
-					else if (reply.outcome() == Outcome.REFUSED) {
+					else if (reply.outcome() == RequestOutcome.REFUSED) {
 						log.debug("the election of epoch {} could not be recorded", epoch, reply.failure());
 					}
 				});
 		});
-		this.journal.trim(this.most);
+		this.journal.trim(this.maxElections);
 	}
 
 	/**

@@ -50,7 +50,7 @@ public record ElectionView(@Schema(description = "The epoch that began with the 
 			@Schema(description = "null if the member never responded", example = "4294967311") @Nullable String zxid,
 			@Schema(description = "When the member reported these values") @Nullable Instant surveyedAt) {
 
-		static Stand of(SeenElection.Stand stand) {
+		static Stand of(SeenElection.CandidateState stand) {
 			Long zxid = stand.zxid();
 			String zxidText = (zxid != null) ? Long.toUnsignedString(zxid) : null;
 			return new Stand(stand.id(), stand.epoch(), zxidText, stand.surveyedAt());

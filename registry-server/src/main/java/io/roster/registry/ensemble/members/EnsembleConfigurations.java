@@ -52,14 +52,14 @@ class EnsembleConfigurations {
 	 */
 	ConfigurationView read() {
 		EnsembleStatus status = this.monitor.status();
-		EnsembleSettings settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls());
+		EnsembleSettings settings = EnsembleSettings.of(status, MemberSurvey.TIMEOUT, this.monitor.tls());
 		Integer purgeHours = purgeHours();
-		List<ConfigurationView.Parameter> parameters = Arrays.stream(Parameter.values())
+		List<ConfigurationView.Parameter> parameters = Arrays.stream(ZooKeeperParameter.values())
 			.map((parameter) -> parameter.view(settings.members(), purgeHours))
 			.toList();
-		Map<String, String> own = configNode();
+		Map<String, String> configEntries = readConfigZnode();
 		var warnings = SettingsReview.of(status, settings, this.properties.getSessionTimeout(), purgeHours);
-		return new ConfigurationView(parameters, servers(settings, own), own.get("version"),
+		return new ConfigurationView(parameters, collectServers(settings, configEntries), configEntries.get("version"),
 				warnings.stream().map(ConfigurationView.Warning::of).toList());
 	}
 
@@ -77,7 +77,7 @@ class EnsembleConfigurations {
 	 * an ACL or an outage prevents this, in which case the members may still report the
 	 * list of servers themselves.
 	 */
-	private Map<String, String> configNode() {
+	private Map<String, String> readConfigZnode() {
 		if (this.coordination.sessionId().isEmpty()) {
 			return Map.of();
 		}
@@ -87,7 +87,7 @@ class EnsembleConfigurations {
 			.read(CONFIG_NODE)
 			.thenApply((reply) -> reply.nodes().stream().findFirst().map(Node::data).orElse(new byte[0]))
 			.thenApply((data) -> new String(data, StandardCharsets.UTF_8))
-			.completeOnTimeout("", MemberSurvey.BOUND.toMillis(), TimeUnit.MILLISECONDS)
+			.completeOnTimeout("", MemberSurvey.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
 		return text.lines()
 			.map((line) -> line.split("=", 2))
@@ -99,45 +99,46 @@ class EnsembleConfigurations {
 	 * Returns each distinct {@code server.N} line from the config znode and from the
 	 * members, together with the sources that reported it.
 	 */
-	private static List<ConfigurationView.Server> servers(EnsembleSettings settings, Map<String, String> own) {
-		MultiValueMap<String, String> toldBy = MultiValueMap.fromMultiValue(new TreeMap<>());
-		own.forEach((name, value) -> {
+	private static List<ConfigurationView.Server> collectServers(EnsembleSettings settings,
+			Map<String, String> configEntries) {
+		MultiValueMap<String, String> sources = MultiValueMap.fromMultiValue(new TreeMap<>());
+		configEntries.forEach((name, value) -> {
 			if (name.matches("server\\.\\d{1,3}")) {
-				toldBy.add(name + "=" + value, CONFIG);
+				sources.add(name + "=" + value, CONFIG);
 			}
 		});
 		for (MemberSettings member : settings.members()) {
 			String address = member.address().toString();
-			member.servers().forEach((id, value) -> toldBy.add("server." + id + "=" + value, address));
+			member.servers().forEach((id, value) -> sources.add("server." + id + "=" + value, address));
 		}
-		return toldBy.entrySet().stream().map((line) -> server(line.getKey(), line.getValue())).toList();
+		return sources.entrySet().stream().map((line) -> parseServer(line.getKey(), line.getValue())).toList();
 	}
 
 	/**
 	 * Parses a {@code server.N} line into its view. If the format is not supported, the
 	 * view has no host, ports or role.
 	 */
-	private static ConfigurationView.Server server(String line, List<String> toldBy) {
+	private static ConfigurationView.Server parseServer(String line, List<String> sources) {
 		int equals = line.indexOf('=');
 		int id = Integer.parseInt(line.substring("server.".length(), equals));
-		List<String> tellers = toldBy.stream().sorted().toList();
+		List<String> sortedSources = sources.stream().sorted().toList();
 		try {
 			ServerEntry entry = ServerEntry.parse(id, line.substring(equals + 1));
 			String client = (entry.client() != null) ? entry.client().toString() : null;
 			String role = entry.observer() ? "observer" : "participant";
 			return new ConfigurationView.Server(id, line, entry.host(), entry.quorumPort(), entry.electionPort(), role,
-					client, meaning(entry, client), tellers);
+					client, describe(entry, client), sortedSources);
 		}
 		catch (IllegalArgumentException ex) {
 			return new ConfigurationView.Server(id, line, null, null, null, null, null,
-					"The format of this line is not supported.", tellers);
+					"The format of this line is not supported.", sortedSources);
 		}
 	}
 
 	/**
 	 * Returns a sentence that explains the role and the ports of the given server entry.
 	 */
-	private static String meaning(ServerEntry entry, @Nullable String client) {
+	private static String describe(ServerEntry entry, @Nullable String client) {
 		String role = entry.observer() ? "follows without a vote" : "votes";
 		String clients = "and its own zoo.cfg says where clients connect";
 		if (client != null) {

@@ -48,7 +48,7 @@ public class EnsembleMonitor {
 	 * The time for which a survey is cached. Limits the load on the members, regardless
 	 * of the number of callers.
 	 */
-	private static final Duration FRESH = Duration.ofMillis(500);
+	private static final Duration CACHE_TIME = Duration.ofMillis(500);
 
 	private final Coordination coordination;
 
@@ -80,12 +80,12 @@ public class EnsembleMonitor {
 
 	private final Lock lock = new ReentrantLock();
 
-	private volatile @Nullable Survey last;
+	private volatile @Nullable Survey lastSurvey;
 
 	/**
 	 * The significant parts of the view that the listeners last received.
 	 */
-	private @Nullable List<Object> told;
+	private @Nullable List<Object> lastNotifiedState;
 
 	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties,
 			ObjectProvider<EmbeddedMember> embedded) {
@@ -93,7 +93,7 @@ public class EnsembleMonitor {
 		this.embedded = embedded.getIfAvailable();
 		this.members = new MemberSurvey(coordination, properties.observerAddresses(), this.embedded);
 		this.records = new ElectionRecords(coordination, json, properties.elections(),
-				(election) -> tell(this.electionListeners, election));
+				(election) -> notifyListeners(this.electionListeners, election));
 		this.mirror = coordination.mirror(MemberChanges.ROOT, MirrorOptions.withData());
 		this.memberChanges = new MemberChanges(this.mirror, json);
 		this.reports = new MemberReports(this.mirror, json);
@@ -105,7 +105,7 @@ public class EnsembleMonitor {
 	 * @return the view, or empty before the first survey
 	 */
 	public Optional<EnsembleView> ensemble() {
-		return Optional.ofNullable(this.last).map(Survey::view);
+		return Optional.ofNullable(this.lastSurvey).map(Survey::view);
 	}
 
 	/**
@@ -155,14 +155,14 @@ public class EnsembleMonitor {
 	 * Returns the current status of the members. Blocks for a few seconds at most.
 	 */
 	EnsembleStatus status() {
-		return current().status();
+		return currentSurvey().status();
 	}
 
 	/**
 	 * Returns the current diagnosis. Blocks for a few seconds at most.
 	 */
 	EnsembleView view() {
-		return current().view();
+		return currentSurvey().view();
 	}
 
 	/**
@@ -177,16 +177,16 @@ public class EnsembleMonitor {
 	 * Returns the cached survey if it is still fresh. Otherwise queries the members,
 	 * caches the result and publishes any changes.
 	 */
-	private Survey current() {
+	private Survey currentSurvey() {
 		this.lock.lock();
 		try {
-			Survey survey = this.last;
+			Survey survey = this.lastSurvey;
 			if (survey == null || !isFresh(survey)) {
-				EnsembleStatus status = this.members.ask();
-				Diagnosis.Server server = server();
+				EnsembleStatus status = this.members.query();
+				Diagnosis.ServerState server = serverState();
 				survey = new Survey(status, diagnose(status, server), server.isConnected(), System.nanoTime());
-				this.last = survey;
-				compare(status, survey.view());
+				this.lastSurvey = survey;
+				publishChanges(status, survey.view());
 			}
 			return survey;
 		}
@@ -200,7 +200,7 @@ public class EnsembleMonitor {
 	 * connection state is still the same.
 	 */
 	private boolean isFresh(Survey survey) {
-		return System.nanoTime() - survey.endedAt() <= FRESH.toNanos()
+		return System.nanoTime() - survey.endedAt() <= CACHE_TIME.toNanos()
 				&& survey.wasConnected() == this.coordination.sessionId().isPresent();
 	}
 
@@ -208,7 +208,7 @@ public class EnsembleMonitor {
 	 * Diagnoses the ensemble from the given status and the reports of the embedded
 	 * members.
 	 */
-	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.Server server) {
+	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.ServerState server) {
 		Map<Integer, MemberReport> known = new HashMap<>();
 		for (MemberStatus member : status.members()) {
 			Integer id = member.id();
@@ -219,19 +219,20 @@ public class EnsembleMonitor {
 		if (this.embedded != null) {
 			known.put(this.embedded.config().id(), ownReport(this.embedded.config(), status));
 		}
-		return new Diagnosis(status, this.members.listsAllVoters(status), known, server, this.members::name).view();
+		return new Diagnosis(status, this.members.listsAllVoters(status), known, server, this.members::displayAddress)
+			.view();
 	}
 
 	/**
 	 * Returns the state of this server's own connection to ZooKeeper.
 	 */
-	private Diagnosis.Server server() {
+	private Diagnosis.ServerState serverState() {
 		boolean isConnected = this.coordination.sessionId().isPresent();
 		// An embedded member gives its own reason for refusing connections.
 		String refusal = (isConnected || this.embedded == null) ? this.mirror.refusal() : null;
 		boolean membersLogIn = this.embedded != null
 				&& this.coordination.access().own().stream().noneMatch(DigestCredentials::isCertificate);
-		return new Diagnosis.Server(isConnected, !this.mirror.stale(), refusal, membersLogIn);
+		return new Diagnosis.ServerState(isConnected, !this.mirror.stale(), refusal, membersLogIn);
 	}
 
 	/**
@@ -248,23 +249,23 @@ public class EnsembleMonitor {
 	 * Records any new election or change of availability, and notifies the listeners if
 	 * the view has changed significantly.
 	 */
-	private void compare(EnsembleStatus status, EnsembleView view) {
+	private void publishChanges(EnsembleStatus status, EnsembleView view) {
 		Optional<ElectionView> election = this.elections.observe(status, Instant.now()).map(ElectionView::of);
 		election.ifPresent(this.records::add);
 		// Ignore an apparent loss of quorum while this server is connected: members that
 		// have reached maxClientCnxns refuse the survey but still serve the session.
 		if (status.quorum() || this.coordination.sessionId().isEmpty()) {
-			this.memberChanges.note(status);
+			this.memberChanges.recordSurvey(status);
 		}
 		List<Integer> memberHashes = view.members()
 			.stream()
 			.map((member) -> Objects.hash(member.id(), member.address(), member.role(), member.epoch(),
 					member.version(), member.answers(), member.state()))
 			.toList();
-		List<Object> essence = Arrays.asList(view.quorum(), view.findings(), memberHashes);
-		if (!essence.equals(this.told)) {
-			this.told = essence;
-			tell(this.viewListeners, view);
+		List<Object> significantState = Arrays.asList(view.quorum(), view.findings(), memberHashes);
+		if (!significantState.equals(this.lastNotifiedState)) {
+			this.lastNotifiedState = significantState;
+			notifyListeners(this.viewListeners, view);
 		}
 	}
 
@@ -272,7 +273,7 @@ public class EnsembleMonitor {
 	 * Passes the event to each listener. A failure is logged and does not affect the
 	 * other listeners.
 	 */
-	private static <T> void tell(List<Consumer<T>> listeners, T event) {
+	private static <T> void notifyListeners(List<Consumer<T>> listeners, T event) {
 		for (Consumer<T> listener : listeners) {
 			try {
 				listener.accept(event);
@@ -292,8 +293,8 @@ public class EnsembleMonitor {
 		if (this.embedded != null && this.embedded.config().servers().size() > 1) {
 			this.reports.write(this.embedded.config().id(), ownReport(this.embedded.config(), status));
 		}
-		this.records.write();
-		this.memberChanges.write();
+		this.records.flush();
+		this.memberChanges.flush();
 	}
 
 	@PreDestroy

@@ -56,7 +56,7 @@ class LimitsController {
 		LimitsView limits = new LimitsView(new TreeSet<>(), new TreeSet<>());
 		this.mirrors.forEach((mirror) -> checkLists(mirror, limits));
 		EnsembleStatus status = this.monitor.status();
-		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.BOUND, this.monitor.tls())
+		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.TIMEOUT, this.monitor.tls())
 			.members()
 			.iterator();
 		for (MemberStatus member : status.members()) {
@@ -71,8 +71,8 @@ class LimitsController {
 	 * if the mirror has no session.
 	 */
 	private static void checkLists(Mirror mirror, LimitsView limits) {
-		Integer most = Znodes.largestAnswer(mirror);
-		if (most == null) {
+		Integer limit = Znodes.maxResponseBytes(mirror);
+		if (limit == null) {
 			limits.unknown().add("the names in " + mirror.root() + " (not read)");
 			return;
 		}
@@ -83,7 +83,7 @@ class LimitsController {
 		}
 		for (String path : parents) {
 			long bytes = tree.children(path).stream().mapToLong(LimitsController::listedBytes).sum();
-			long percent = bytes * 100 / most;
+			long percent = bytes * 100 / limit;
 			if (percent >= NEAR_PERCENT) {
 				limits.near().add("The names in %s fill %s%% of jute.maxbuffer.".formatted(path, percent));
 			}
@@ -106,25 +106,25 @@ class LimitsController {
 	 */
 	private void checkConnections(MemberStatus member, @Nullable String setting, LimitsView limits) {
 		String unknown = "connections from one address (a member does not answer '%s')";
-		Integer all = member.connections();
-		if (all == null || setting == null || !setting.matches("\\d{1,10}")) {
+		Integer totalConnections = member.connections();
+		if (totalConnections == null || setting == null || !setting.matches("\\d{1,10}")) {
 			limits.unknown().add(unknown.formatted("conf"));
 			return;
 		}
-		long most = Long.parseLong(setting);
-		boolean totalIsNearLimit = most > 0 && all * 100L / most >= NEAR_PERCENT;
+		long limit = Long.parseLong(setting);
+		boolean totalIsNearLimit = limit > 0 && totalConnections * 100L / limit >= NEAR_PERCENT;
 		if (!totalIsNearLimit) {
 			return;
 		}
-		BusiestAddress busiest = BusiestAddress.of(member.address(), MemberSurvey.BOUND, this.monitor.tls())
+		BusiestAddress busiest = BusiestAddress.of(member.address(), MemberSurvey.TIMEOUT, this.monitor.tls())
 			.orElse(null);
 		if (busiest == null) {
 			limits.unknown().add(unknown.formatted("stat"));
 		}
-		else if (busiest.connections() * 100 / most >= NEAR_PERCENT) {
+		else if (busiest.connections() * 100 / limit >= NEAR_PERCENT) {
 			limits.near()
 				.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s.".formatted(busiest.address(),
-						busiest.connections(), most, member.address()));
+						busiest.connections(), limit, member.address()));
 		}
 	}
 

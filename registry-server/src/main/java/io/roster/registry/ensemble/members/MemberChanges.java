@@ -39,7 +39,7 @@ final class MemberChanges {
 
 	private static final String CHANGES = ROOT + "/changes";
 
-	private static final int MOST = 200;
+	private static final int MAX_CHANGES = 200;
 
 	private final JsonMapper json;
 
@@ -48,12 +48,12 @@ final class MemberChanges {
 	/**
 	 * Whether each member responded in the last survey, by id.
 	 */
-	private Map<Integer, Boolean> seen = Map.of();
+	private Map<Integer, Boolean> lastAvailability = Map.of();
 
 	/**
 	 * Whether each member responded in the last survey that found a quorum, by id.
 	 */
-	private Map<Integer, Boolean> sure = Map.of();
+	private Map<Integer, Boolean> confirmedAvailability = Map.of();
 
 	/**
 	 * The epoch in the last survey that found a quorum.
@@ -64,9 +64,9 @@ final class MemberChanges {
 	 * The changes observed since the quorum appeared to be lost. They are discarded if it
 	 * turns out that only this process was cut off from the network.
 	 */
-	private final List<MemberChange> doubted = new ArrayList<>();
+	private final List<MemberChange> unconfirmed = new ArrayList<>();
 
-	private final List<MemberChange> unwritten = new ArrayList<>();
+	private final List<MemberChange> pending = new ArrayList<>();
 
 	MemberChanges(Mirror mirror, JsonMapper json) {
 		this.json = json;
@@ -78,24 +78,24 @@ final class MemberChanges {
 	 * queued for writing only once there is a quorum. Those observed without a quorum are
 	 * discarded if an ensemble of several voters turns out to be still in the same epoch.
 	 */
-	synchronized void note(EnsembleStatus status) {
-		long now = status.members()
+	synchronized void recordSurvey(EnsembleStatus status) {
+		long currentEpoch = status.members()
 			.stream()
 			.mapToLong((member) -> Objects.requireNonNullElse(member.epoch(), 0L))
 			.max()
 			.orElse(0);
-		if (status.quorum() && now == this.epoch && status.voters() > 1) {
+		if (status.quorum() && currentEpoch == this.epoch && status.voters() > 1) {
 			// An epoch ends when its leader loses the quorum, so the quorum was never
 			// lost.
-			this.doubted.clear();
-			this.seen = this.sure;
+			this.unconfirmed.clear();
+			this.lastAvailability = this.confirmedAvailability;
 		}
-		compare(status, Instant.now());
+		detectChanges(status, Instant.now());
 		if (status.quorum()) {
-			this.unwritten.addAll(this.doubted);
-			this.doubted.clear();
-			this.sure = this.seen;
-			this.epoch = now;
+			this.pending.addAll(this.unconfirmed);
+			this.unconfirmed.clear();
+			this.confirmedAvailability = this.lastAvailability;
+			this.epoch = currentEpoch;
 		}
 	}
 
@@ -103,8 +103,8 @@ final class MemberChanges {
 	 * Adds an unconfirmed change for each member, and for the quorum, whose availability
 	 * differs from the last survey. Then remembers the new state.
 	 */
-	private void compare(EnsembleStatus status, Instant now) {
-		Map<Integer, Boolean> answers = new TreeMap<>(this.seen);
+	private void detectChanges(EnsembleStatus status, Instant now) {
+		Map<Integer, Boolean> answers = new TreeMap<>(this.lastAvailability);
 		answers.put(MemberChange.MAJORITY, status.quorum());
 		for (MemberStatus member : status.members()) {
 			Integer id = member.id();
@@ -114,14 +114,14 @@ final class MemberChanges {
 		}
 		answers.forEach((member, answering) -> {
 			// A member that has never responded to this replica may still be starting.
-			boolean wasAnswering = this.seen.getOrDefault(member, false);
+			boolean wasAnswering = this.lastAvailability.getOrDefault(member, false);
 			boolean stopped = wasAnswering && !answering;
 			boolean resumed = !wasAnswering && answering;
 			if (stopped || resumed) {
-				this.doubted.add(new MemberChange(member, answering, now));
+				this.unconfirmed.add(new MemberChange(member, answering, now));
 			}
 		});
-		this.seen = answers;
+		this.lastAvailability = answers;
 	}
 
 	/**
@@ -129,22 +129,22 @@ final class MemberChanges {
 	 * first.
 	 */
 	synchronized List<MemberChange> all() {
-		return merge(parse(written()), Stream.concat(this.unwritten.stream(), this.doubted.stream()).toList());
+		return merge(parse(storedZnode()), Stream.concat(this.pending.stream(), this.unconfirmed.stream()).toList());
 	}
 
 	/**
 	 * Merges the pending changes into the shared znode asynchronously. Does nothing until
 	 * the mirror has been loaded.
 	 */
-	synchronized void write() {
-		Node node = written();
-		List<MemberChange> noted = List.copyOf(this.unwritten);
-		if (noted.isEmpty() || !this.mirror.snapshot().loaded()) {
+	synchronized void flush() {
+		Node node = storedZnode();
+		List<MemberChange> observed = List.copyOf(this.pending);
+		if (observed.isEmpty() || !this.mirror.snapshot().loaded()) {
 			return;
 		}
-		List<MemberChange> changes = merge(parse(node), noted);
+		List<MemberChange> changes = merge(parse(node), observed);
 		if (changes.equals(parse(node))) {
-			this.unwritten.removeAll(noted);
+			this.pending.removeAll(observed);
 			return;
 		}
 		byte[] data = this.json.writeValueAsBytes(changes);
@@ -155,10 +155,10 @@ final class MemberChanges {
 			write = Op.setData(CHANGES, data, stat.getVersion());
 		}
 		else {
-			write = znodes.creation(CHANGES, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+			write = znodes.createOp(CHANGES, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 		}
 		CompletableFuture<Void> unused = znodes.commit(List.of(write), Map.of(ROOT, ZnodeGrant.PRIVATE))
-			.thenAccept((reply) -> written(noted, reply));
+			.thenAccept((reply) -> onWriteCompleted(observed, reply));
 	}
 
 	/**
@@ -166,9 +166,9 @@ final class MemberChanges {
 	 * failed, for example because another replica wrote first, they are retried after the
 	 * next survey.
 	 */
-	private synchronized void written(List<MemberChange> noted, Reply reply) {
+	private synchronized void onWriteCompleted(List<MemberChange> observed, Reply reply) {
 		if (reply.isDone()) {
-			this.unwritten.removeAll(noted);
+			this.pending.removeAll(observed);
 		}
 		else {
 			log.debug("{} was not written", CHANGES, reply.failure());
@@ -179,18 +179,18 @@ final class MemberChanges {
 	 * Returns the stored history followed by those observed changes that are new
 	 * transitions, limited to the latest 200 entries.
 	 */
-	private static List<MemberChange> merge(List<MemberChange> known, List<MemberChange> noted) {
-		List<MemberChange> changes = new ArrayList<>(known);
+	private static List<MemberChange> merge(List<MemberChange> stored, List<MemberChange> observed) {
+		List<MemberChange> changes = new ArrayList<>(stored);
 		Map<Integer, MemberChange> last = new HashMap<>();
 		changes.forEach((change) -> last.put(change.member(), change));
-		for (MemberChange change : noted) {
+		for (MemberChange change : observed) {
 			MemberChange before = last.get(change.member());
 			if (isNewTransition(before, change)) {
 				changes.add(change);
 				last.put(change.member(), change);
 			}
 		}
-		return List.copyOf(changes.subList(Math.max(0, changes.size() - MOST), changes.size()));
+		return List.copyOf(changes.subList(Math.max(0, changes.size() - MAX_CHANGES), changes.size()));
 	}
 
 	/**
@@ -210,7 +210,7 @@ final class MemberChanges {
 	 * Returns the mirrored znode that stores the history, or {@code null} if there is
 	 * none.
 	 */
-	private @Nullable Node written() {
+	private @Nullable Node storedZnode() {
 		return this.mirror.snapshot().node(CHANGES).orElse(null);
 	}
 

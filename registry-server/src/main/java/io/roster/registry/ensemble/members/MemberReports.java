@@ -73,9 +73,9 @@ final class MemberReports {
 			if (isOwn && Arrays.equals(node.data(), data)) {
 				return;
 			}
-			changes.add(Op.delete(path, Znodes.ANY));
+			changes.add(Op.delete(path, Znodes.ANY_VERSION));
 		}
-		changes.add(znodes.creation(path, data, ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL));
+		changes.add(znodes.createOp(path, data, ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL));
 		var unused = znodes.commit(changes, Map.of(this.mirror.root(), ZnodeGrant.PRIVATE)).thenAccept((reply) -> {
 			if (!reply.isDone()) {
 				log.debug("{} was not written", path, reply.failure());

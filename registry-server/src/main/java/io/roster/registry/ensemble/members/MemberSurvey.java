@@ -31,7 +31,7 @@ final class MemberSurvey {
 	/**
 	 * The maximum time to wait for the members' responses.
 	 */
-	static final Duration BOUND = Duration.ofSeconds(2);
+	static final Duration TIMEOUT = Duration.ofSeconds(2);
 
 	private final Coordination coordination;
 
@@ -43,7 +43,7 @@ final class MemberSurvey {
 	 * The display address for each queried address. The embedded member is queried over
 	 * loopback but shown under its configured name.
 	 */
-	private final Map<MemberAddress, MemberAddress> names = new HashMap<>();
+	private final Map<MemberAddress, MemberAddress> displayAddresses = new HashMap<>();
 
 	private final Map<MemberAddress, Integer> ids = new HashMap<>();
 
@@ -68,7 +68,7 @@ final class MemberSurvey {
 	private void addConfigured(ServerEntry server, EmbeddedMember embedded) {
 		MemberAddress name = server.reachableClient(embedded.config().client().port());
 		MemberAddress address = (server.id() == embedded.config().id()) ? embedded.reachableClient() : name;
-		this.names.put(address, name);
+		this.displayAddresses.put(address, name);
 		this.ids.put(address, server.id());
 		if (server.observer()) {
 			this.observers.add(address);
@@ -83,9 +83,10 @@ final class MemberSurvey {
 	 * voters than the last survey with a quorum, queries the voters of that survey
 	 * instead. Blocks for a few seconds at most.
 	 */
-	EnsembleStatus ask() {
-		List<MemberAddress> addresses = this.configuredVoters.isEmpty() ? connectString() : this.configuredVoters;
-		EnsembleStatus status = ask(addresses);
+	EnsembleStatus query() {
+		List<MemberAddress> addresses = this.configuredVoters.isEmpty() ? connectStringAddresses()
+				: this.configuredVoters;
+		EnsembleStatus status = query(addresses);
 		List<MemberAddress> voters = status.members()
 			.stream()
 			.filter(MemberStatus::voter)
@@ -97,7 +98,7 @@ final class MemberSurvey {
 			this.isStandalone = status.members().get(0).role() == Role.STANDALONE;
 		}
 		if (voters.size() < this.lastVoters.size()) {
-			return ask(this.lastVoters);
+			return query(this.lastVoters);
 		}
 		return status;
 	}
@@ -105,8 +106,8 @@ final class MemberSurvey {
 	/**
 	 * Queries the given voters and all observers, and remembers the id of each address.
 	 */
-	private EnsembleStatus ask(List<MemberAddress> voters) {
-		EnsembleStatus status = EnsembleStatus.of(voters, this.observers, this.ids, BOUND, tls());
+	private EnsembleStatus query(List<MemberAddress> voters) {
+		EnsembleStatus status = EnsembleStatus.of(voters, this.observers, this.ids, TIMEOUT, tls());
 		for (MemberStatus member : status.members()) {
 			if (member.id() != null) {
 				this.ids.put(member.address(), member.id());
@@ -115,7 +116,7 @@ final class MemberSurvey {
 		return status;
 	}
 
-	private List<MemberAddress> connectString() {
+	private List<MemberAddress> connectStringAddresses() {
 		return MemberAddress.parseAll(this.coordination.client().getZookeeperClient().getCurrentConnectionString());
 	}
 
@@ -131,8 +132,8 @@ final class MemberSurvey {
 	/**
 	 * Returns the address under which the given member is displayed.
 	 */
-	String name(MemberStatus member) {
-		return this.names.getOrDefault(member.address(), member.address()).toString();
+	String displayAddress(MemberStatus member) {
+		return this.displayAddresses.getOrDefault(member.address(), member.address()).toString();
 	}
 
 	/** Returns the TLS context of this server's client, or {@code null} without TLS. */

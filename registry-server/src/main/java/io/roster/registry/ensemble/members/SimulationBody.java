@@ -17,20 +17,20 @@ record SimulationBody(
 		@Schema(description = "The number of voting members of the ensemble.", example = "5") @Nullable Integer members,
 		@Schema(description = "The members that take part in the election.") @Nullable List<@Nullable Stand> candidates) {
 
-	private static final int MOST = 255;
+	private static final int MAX_MEMBERS = 255;
 
 	/**
 	 * Validates this request and returns the result of the simulated election.
 	 * @throws InvalidRequestException if a field is missing or invalid
 	 */
 	ElectionRules.Result decide() {
-		int voters = InvalidRequestException.checked("members", this.members, MOST);
+		int voters = InvalidRequestException.checked("members", this.members, MAX_MEMBERS);
 		if (this.candidates == null) {
 			throw new InvalidRequestException("candidates", "candidates is missing.");
 		}
 		List<Candidate> checked = new ArrayList<>();
 		for (int i = 0; i < this.candidates.size(); i++) {
-			checked.add(candidate("candidates[" + i + "]", this.candidates.get(i)));
+			checked.add(toCandidate("candidates[" + i + "]", this.candidates.get(i)));
 		}
 		return InvalidRequestException.checked("candidates", () -> ElectionRules.decide(voters, checked));
 	}
@@ -39,21 +39,21 @@ record SimulationBody(
 	 * Validates and converts one candidate of the request. Errors refer to the given
 	 * field.
 	 */
-	private static Candidate candidate(String field, @Nullable Stand stand) {
-		if (stand == null || stand.id() == null || stand.epoch() == null || stand.zxid() == null) {
+	private static Candidate toCandidate(String field, @Nullable Stand input) {
+		if (input == null || input.id() == null || input.epoch() == null || input.zxid() == null) {
 			throw new InvalidRequestException(field, field + " needs an id, an epoch and a zxid.");
 		}
-		if (stand.id() < 0 || stand.epoch() < 0) {
+		if (input.id() < 0 || input.epoch() < 0) {
 			throw new InvalidRequestException(field, field + " must not have a negative id or epoch.");
 		}
-		return new Candidate(stand.id(), stand.epoch(), zxid(field + ".zxid", stand.zxid()));
+		return new Candidate(input.id(), input.epoch(), parseZxid(field + ".zxid", input.zxid()));
 	}
 
 	/**
 	 * Parses an unsigned zxid, either decimal or hexadecimal with the prefix {@code 0x},
 	 * as ZooKeeper's own tools print it.
 	 */
-	private static long zxid(String field, String text) {
+	private static long parseZxid(String field, String text) {
 		try {
 			if (text.startsWith("0x")) {
 				return Long.parseUnsignedLong(text.substring(2), 16);

@@ -30,10 +30,10 @@ class ProtectedPaths {
 	 * The roots that only operators may read. They contain the audit trail, and lease ids
 	 * with which a lock could be taken from its holder.
 	 */
-	private final List<String> hidden;
+	private final List<String> hiddenRoots;
 
 	ProtectedPaths(ZnodeRoots roots) {
-		this.hidden = List.of(ZnodeRoots.ROSTER, roots.locks());
+		this.hiddenRoots = List.of(ZnodeRoots.ROSTER, roots.locks());
 		this.roots = List.of(ZnodeRoots.ROSTER, roots.instances(), roots.services(), roots.locks(), roots.config());
 	}
 
@@ -44,7 +44,7 @@ class ProtectedPaths {
 	 * @return the unchanged path
 	 * @throws InvalidRequestException if the path is missing or invalid
 	 */
-	static String valid(@Nullable String path, boolean sequential) {
+	static String requireValid(@Nullable String path, boolean sequential) {
 		if (path == null) {
 			throw new InvalidRequestException("path", "path is missing.");
 		}
@@ -69,8 +69,8 @@ class ProtectedPaths {
 	Predicate<String> requireVisible(String path, HttpServletRequest request) {
 		boolean operator = request.isUserInRole(Role.OPERATOR.text());
 		Predicate<String> visible = (each) -> operator
-				|| this.hidden.stream().noneMatch((root) -> ZnodeRoots.isIn(each, root));
-		if (!visible.test(valid(path, false))) {
+				|| this.hiddenRoots.stream().noneMatch((root) -> ZnodeRoots.isIn(each, root));
+		if (!visible.test(requireValid(path, false))) {
 			throw Problem.FORBIDDEN.exception("'%s' is shown to the role operator alone.".formatted(path));
 		}
 		return visible;

@@ -46,7 +46,7 @@ class ZnodeController {
 
 	private static final String ANY = "*";
 
-	private static final int MOST_FOUND = 1000;
+	private static final int MAX_RESULTS = 1000;
 
 	private final ZnodeRequests requests;
 
@@ -72,7 +72,7 @@ class ZnodeController {
 			throw new InvalidRequestException("encoding", "encoding is utf-8 or base64, and not '" + encoding + "'.");
 		}
 		this.protectedPaths.requireVisible(path, request);
-		return this.reads.answer(() -> this.requests.read(path, encoding.equals(ZnodeData.BASE64)));
+		return this.reads.respond(() -> this.requests.read(path, encoding.equals(ZnodeData.BASE64)));
 	}
 
 	@Operation(summary = "Search znodes by their path",
@@ -90,8 +90,8 @@ class ZnodeController {
 			@Parameter(description = "The maximum number of results, from 1 to 1000.") @RequestParam(
 					defaultValue = "100") int limit,
 			HttpServletRequest request) {
-		int most = InvalidRequestException.checked("limit", limit, MOST_FOUND);
-		return this.search.find(path, text, most, this.protectedPaths.requireVisible(path, request));
+		int maxResults = InvalidRequestException.checked("limit", limit, MAX_RESULTS);
+		return this.search.find(path, text, maxResults, this.protectedPaths.requireVisible(path, request));
 	}
 
 	@Operation(summary = "Create a znode", description = "The parent must exist. Returns the path of the new znode.")
@@ -101,12 +101,13 @@ class ZnodeController {
 	CompletableFuture<ResponseEntity<Map<String, String>>> create(@RequestBody CreateBody body,
 			@RequestParam(defaultValue = "false") boolean force, HttpServletRequest request) {
 		CreateMode mode = body.createMode();
-		String path = ProtectedPaths.valid(body.path(), mode.isSequential());
+		String path = ProtectedPaths.requireValid(body.path(), mode.isSequential());
 		byte[] data = ZnodeData.parse(body.data(), body.encoding());
 		this.protectedPaths.requireMutable(path, force);
 		UriComponentsBuilder location = UriComponentsBuilder.fromPath("/api/v1/znodes").queryParam("path", "{path}");
 		return this.requests.create(path, data, mode, Author.of(request, body.reason()))
-			.thenApply((made) -> ResponseEntity.created(location.encode().build(made)).body(Map.of("path", made)));
+			.thenApply((createdPath) -> ResponseEntity.created(location.encode().build(createdPath))
+				.body(Map.of("path", createdPath)));
 	}
 
 	@Operation(summary = "Write the data of a znode",
@@ -116,12 +117,12 @@ class ZnodeController {
 	CompletableFuture<ResponseEntity<Map<String, Object>>> write(@RequestParam String path, @RequestBody DataBody body,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestParam(defaultValue = "false") boolean force, HttpServletRequest request) {
-		String valid = ProtectedPaths.valid(path, false);
+		String validPath = ProtectedPaths.requireValid(path, false);
 		byte[] data = ZnodeData.parse(body.data(), body.encoding());
-		int version = version(ifMatch);
-		this.protectedPaths.requireMutable(valid, force);
-		return this.requests.write(valid, data, version, Author.of(request, body.reason()))
-			.thenApply((stat) -> ResponseEntity.ok().eTag(stat.etag()).body(Map.of("path", valid, "stat", stat)));
+		int version = parseVersion(ifMatch);
+		this.protectedPaths.requireMutable(validPath, force);
+		return this.requests.write(validPath, data, version, Author.of(request, body.reason()))
+			.thenApply((stat) -> ResponseEntity.ok().eTag(stat.etag()).body(Map.of("path", validPath, "stat", stat)));
 	}
 
 	@Operation(summary = "Delete a znode",
@@ -135,16 +136,16 @@ class ZnodeController {
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestParam(defaultValue = "false") boolean force,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
-		String valid = ProtectedPaths.valid(path, false);
-		int version = version(ifMatch);
-		this.protectedPaths.requireDeletable(valid, force);
+		String validPath = ProtectedPaths.requireValid(path, false);
+		int version = parseVersion(ifMatch);
+		this.protectedPaths.requireDeletable(validPath, force);
 		Author author = Author.of(request, reason);
 		CompletableFuture<?> deletion;
 		if (recursive) {
-			deletion = this.requests.deleteAll(valid, version, author);
+			deletion = this.requests.deleteAll(validPath, version, author);
 		}
 		else {
-			deletion = this.requests.delete(valid, version, author);
+			deletion = this.requests.delete(validPath, version, author);
 		}
 		return deletion.thenApply((done) -> ResponseEntity.noContent().build());
 	}
@@ -157,7 +158,7 @@ class ZnodeController {
 	@Nullable SseEmitter stream(@RequestParam String path, @RequestParam(defaultValue = "false") boolean recursive,
 			HttpServletRequest request) {
 		Predicate<String> visible = this.protectedPaths.requireVisible(path, request);
-		Predicate<String> wanted = (changed) -> recursive || isNear(path, changed);
+		Predicate<String> wanted = (changed) -> recursive || isSelfOrChild(path, changed);
 		return this.streams.open(new ZnodeStream(this.mirrors, path, wanted.and(visible)));
 	}
 
@@ -165,21 +166,22 @@ class ZnodeController {
 	 * Returns whether a path within the given subtree is the subtree's root or one of its
 	 * direct children.
 	 */
-	private static boolean isNear(String top, String path) {
-		int childSeparatorIndex = top.equals("/") ? 0 : top.length();
-		return path.equals(top) || path.lastIndexOf('/') <= childSeparatorIndex;
+	private static boolean isSelfOrChild(String root, String path) {
+		int childSeparatorIndex = root.equals("/") ? 0 : root.length();
+		return path.equals(root) || path.lastIndexOf('/') <= childSeparatorIndex;
 	}
 
 	/**
 	 * Parses the expected znode version from an {@code If-Match} header (RFC 9110,
 	 * section 13.1.1). The quotes are optional.
-	 * @return the version, or {@link Znodes#ANY} if the header is missing or {@code *}
+	 * @return the version, or {@link Znodes#ANY_VERSION} if the header is missing or
+	 * {@code *}
 	 * @throws InvalidRequestException if the header is not a version
 	 */
-	private static int version(@Nullable String ifMatch) {
+	private static int parseVersion(@Nullable String ifMatch) {
 		String tag = (ifMatch != null) ? ifMatch.strip() : ANY;
 		if (tag.equals(ANY)) {
-			return Znodes.ANY;
+			return Znodes.ANY_VERSION;
 		}
 		String number = tag.matches("\".*\"") ? tag.substring(1, tag.length() - 1) : tag;
 		if (!number.matches("\\d{1,9}")) {

@@ -54,8 +54,8 @@ record ZnodeData(@Nullable String data, String encoding) {
 		String text = (data != null) ? data : "";
 		String encodingName = (encoding != null) ? encoding.toLowerCase(Locale.ROOT) : UTF_8;
 		return switch (encodingName) {
-			case UTF_8 -> utf8(text);
-			case BASE64 -> base64(text);
+			case UTF_8 -> encodeUtf8(text);
+			case BASE64 -> decodeBase64(text);
 			default -> throw new InvalidRequestException("encoding",
 					"encoding is utf-8 or base64, and not '" + encoding + "'.");
 		};
@@ -64,14 +64,14 @@ record ZnodeData(@Nullable String data, String encoding) {
 	/**
 	 * Encodes the given text as UTF-8, rejecting unpaired surrogates.
 	 */
-	private static byte[] utf8(String text) {
+	private static byte[] encodeUtf8(String text) {
 		if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
 			throw new InvalidRequestException("data", "data contains an unpaired surrogate; send bytes as base64.");
 		}
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
 
-	private static byte[] base64(String text) {
+	private static byte[] decodeBase64(String text) {
 		try {
 			return Base64.getDecoder().decode(text);
 		}

@@ -29,28 +29,28 @@ class ZnodeMirrors {
 
 	private final Coordination coordination;
 
-	private final Map<String, Shared> mirrors = new HashMap<>();
+	private final Map<String, SharedMirror> mirrors = new HashMap<>();
 
 	private @Nullable Coordination session;
 
 	/**
 	 * Returns the shared mirror of the given path, creating it if necessary. The mirror
-	 * holds names but no data. Release it with {@link #close(Mirror)}.
+	 * holds names but no data. Release it with {@link #release(Mirror)}.
 	 */
-	synchronized Mirror open(String path) {
-		Shared shared = this.mirrors.computeIfAbsent(path,
-				(key) -> new Shared(session().mirror(path, MirrorOptions.namesOnly()), 0));
-		this.mirrors.put(path, new Shared(shared.mirror(), shared.readers() + 1));
+	synchronized Mirror acquire(String path) {
+		SharedMirror shared = this.mirrors.computeIfAbsent(path,
+				(key) -> new SharedMirror(session().mirror(path, MirrorOptions.namesOnly()), 0));
+		this.mirrors.put(path, new SharedMirror(shared.mirror(), shared.readers() + 1));
 		return shared.mirror();
 	}
 
 	/**
 	 * Releases the given mirror, and closes it if it has no other readers.
 	 */
-	synchronized void close(Mirror mirror) {
+	synchronized void release(Mirror mirror) {
 		this.mirrors.computeIfPresent(mirror.root(), (path, shared) -> {
 			if (shared.readers() > 1) {
-				return new Shared(shared.mirror(), shared.readers() - 1);
+				return new SharedMirror(shared.mirror(), shared.readers() - 1);
 			}
 			shared.mirror().close();
 			return null;
@@ -78,7 +78,7 @@ class ZnodeMirrors {
 		}
 	}
 
-	private record Shared(Mirror mirror, int readers) {
+	private record SharedMirror(Mirror mirror, int readers) {
 	}
 
 }

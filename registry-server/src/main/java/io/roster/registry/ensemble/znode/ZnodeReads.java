@@ -21,21 +21,21 @@ class ZnodeReads {
 	 * The memory needed to serve a znode of maximum size: its packet, its data and its
 	 * text.
 	 */
-	private static final int BYTES = 4 * 1024 * 1024;
+	private static final int BYTES_PER_READ = 4 * 1024 * 1024;
 
 	private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-	private long free;
+	private long availablePermits;
 
 	/**
 	 * Creates an instance that lets reads use up to half of the heap.
 	 */
 	ZnodeReads() {
-		this(Math.max(1, Runtime.getRuntime().maxMemory() / 2 / BYTES));
+		this(Math.max(1, Runtime.getRuntime().maxMemory() / 2 / BYTES_PER_READ));
 	}
 
-	ZnodeReads(long atOnce) {
-		this.free = atOnce;
+	ZnodeReads(long maxConcurrentReads) {
+		this.availablePermits = maxConcurrentReads;
 	}
 
 	/**
@@ -44,27 +44,27 @@ class ZnodeReads {
 	 * @param read a supplier that starts the read
 	 * @return the deferred response for Spring MVC to write
 	 */
-	DeferredResult<ResponseEntity<ZnodeView>> answer(Supplier<CompletableFuture<ZnodeView>> read) {
-		DeferredResult<ResponseEntity<ZnodeView>> answer = new DeferredResult<>();
-		Runnable turn = () -> {
+	DeferredResult<ResponseEntity<ZnodeView>> respond(Supplier<CompletableFuture<ZnodeView>> read) {
+		DeferredResult<ResponseEntity<ZnodeView>> response = new DeferredResult<>();
+		Runnable task = () -> {
 			CompletableFuture<?> unused = read.get().handle((znode, failure) -> {
 				if (failure != null) {
-					return answer.setErrorResult(failure);
+					return response.setErrorResult(failure);
 				}
-				return answer.setResult(ResponseEntity.ok().eTag(znode.stat().etag()).body(znode));
+				return response.setResult(ResponseEntity.ok().eTag(znode.stat().etag()).body(znode));
 			});
 		};
-		answer.onCompletion(() -> end(turn));
-		begin(turn);
-		return answer;
+		response.onCompletion(() -> finish(task));
+		submit(task);
+		return response;
 	}
 
 	/**
 	 * Queues the given task, and starts the oldest queued task if a permit is available.
 	 */
-	void begin(Runnable turn) {
+	void submit(Runnable task) {
 		synchronized (this.waiting) {
-			this.waiting.add(turn);
+			this.waiting.add(task);
 		}
 		runNext();
 	}
@@ -73,10 +73,10 @@ class ZnodeReads {
 	 * Releases the permit of the given task, or removes the task from the queue if its
 	 * client disconnected before it started. Then starts the next task if possible.
 	 */
-	void end(Runnable turn) {
+	void finish(Runnable task) {
 		synchronized (this.waiting) {
-			if (!this.waiting.remove(turn)) {
-				this.free++;
+			if (!this.waiting.remove(task)) {
+				this.availablePermits++;
 			}
 		}
 		runNext();
@@ -89,10 +89,10 @@ class ZnodeReads {
 	private void runNext() {
 		Runnable next;
 		synchronized (this.waiting) {
-			if (this.free == 0 || this.waiting.isEmpty()) {
+			if (this.availablePermits == 0 || this.waiting.isEmpty()) {
 				return;
 			}
-			this.free--;
+			this.availablePermits--;
 			next = this.waiting.remove();
 		}
 		next.run();

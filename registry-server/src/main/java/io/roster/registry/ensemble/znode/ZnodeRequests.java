@@ -12,14 +12,14 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.thread.Tasks;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.SubtreeWalk;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.Change;
-import io.roster.registry.shared.changes.Change.Action;
+import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.changes.ChangeLogEntry.Action;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
@@ -43,18 +43,18 @@ class ZnodeRequests {
 	 * The maximum number of attempts to delete a subtree that is being modified
 	 * concurrently.
 	 */
-	private static final int TRIES = 5;
+	private static final int MAX_DELETE_ATTEMPTS = 5;
 
 	/**
 	 * The maximum payload of a request in bytes: ZooKeeper's default for
 	 * {@code jute.maxbuffer} minus the overhead of the request.
 	 */
-	private static final int MAX_REQUEST = 0xfffff - 1024;
+	private static final int MAX_REQUEST_BYTES = 0xfffff - 1024;
 
 	/**
 	 * The size of one operation in a transaction in bytes, excluding its path.
 	 */
-	private static final int OPERATION = 32;
+	private static final int OPERATION_BYTES = 32;
 
 	private final Coordination coordination;
 
@@ -78,9 +78,9 @@ class ZnodeRequests {
 			return new ZnodeView(path, data.data(), data.encoding(),
 					StatView.of(Objects.requireNonNull(reply.node().stat())), List.of());
 		});
-		return Tasks.bounded(znodes.list(path).thenCombine(read, (listed, view) -> {
-			caughtUp.join().required();
-			return view.withChildren(listed.required().nodes().stream().map(Node::name).toList());
+		return Tasks.withTimeout(znodes.list(path).thenCombine(read, (listed, view) -> {
+			caughtUp.join().requireSuccess();
+			return view.withChildren(listed.requireSuccess().nodes().stream().map(Node::name).toList());
 		}));
 	}
 
@@ -89,28 +89,28 @@ class ZnodeRequests {
 	 * path, including any sequence number.
 	 */
 	CompletableFuture<String> create(String path, byte[] data, CreateMode mode, Author author) {
-		requireRoom(path, data, author);
+		checkRequestSize(path, data, author);
 		return commit(Op.create(path, data, this.coordination.access().acl(ZnodeGrant.SHARED), mode),
-				Change.ofZnode(Action.CREATED, path, author))
+				ChangeLogEntry.ofZnode(Action.CREATED, path, author))
 			.thenApply(Node::path);
 	}
 
 	CompletableFuture<StatView> write(String path, byte[] data, int version, Author author) {
-		requireRoom(path, data, author);
-		return commit(Op.setData(path, data, version), Change.ofZnode(Action.CHANGED, path, author))
+		checkRequestSize(path, data, author);
+		return commit(Op.setData(path, data, version), ChangeLogEntry.ofZnode(Action.CHANGED, path, author))
 			.thenApply((node) -> StatView.of(Objects.requireNonNull(node.stat())));
 	}
 
 	CompletableFuture<Node> delete(String path, int version, Author author) {
-		return commit(Op.delete(path, version), Change.ofZnode(Action.DELETED, path, author));
+		return commit(Op.delete(path, version), ChangeLogEntry.ofZnode(Action.DELETED, path, author));
 	}
 
 	/**
 	 * Commits the given operation and its change log record in one transaction.
 	 */
-	private CompletableFuture<Node> commit(Op deed, Change change) {
-		return Tasks.bounded(Znodes.of(this.coordination)
-			.commit(List.of(deed, this.changes.toOperation(change)))
+	private CompletableFuture<Node> commit(Op operation, ChangeLogEntry change) {
+		return Tasks.withTimeout(Znodes.of(this.coordination)
+			.commit(List.of(operation, this.changes.toOperation(change)))
 			.thenApply(Reply::node));
 	}
 
@@ -118,7 +118,7 @@ class ZnodeRequests {
 	 * Deletes a znode and all its descendants atomically, in one transaction.
 	 */
 	CompletableFuture<Node> deleteAll(String path, int version, Author author) {
-		return Tasks.bounded(deleteAll(Znodes.of(this.coordination), path, version, author, TRIES));
+		return Tasks.withTimeout(deleteAll(Znodes.of(this.coordination), path, version, author, MAX_DELETE_ATTEMPTS));
 	}
 
 	/**
@@ -126,14 +126,15 @@ class ZnodeRequests {
 	 * changed in the meantime and attempts remain. Fails if the subtree is too large for
 	 * one transaction.
 	 */
-	private CompletableFuture<Node> deleteAll(Znodes znodes, String path, int version, Author author, int tries) {
+	private CompletableFuture<Node> deleteAll(Znodes znodes, String path, int version, Author author,
+			int attemptsLeft) {
 		List<String> tree = new ArrayList<>(List.of(path));
-		AtomicInteger size = new AtomicInteger(path.length() + OPERATION);
-		return SubtreeWalk.below(znodes, path, this.threads::execute, (below) -> {
-			size.addAndGet(below.length() + OPERATION);
-			return tree.add(below);
-		}, () -> size.get() > MAX_REQUEST).thenCompose((complete) -> {
-			if (size.get() > MAX_REQUEST) {
+		AtomicInteger size = new AtomicInteger(path.length() + OPERATION_BYTES);
+		return SubtreeWalk.walkBelow(znodes, path, this.threads::execute, (descendant) -> {
+			size.addAndGet(descendant.length() + OPERATION_BYTES);
+			return tree.add(descendant);
+		}, () -> size.get() > MAX_REQUEST_BYTES).thenCompose((complete) -> {
+			if (size.get() > MAX_REQUEST_BYTES) {
 				throw Problem.TOO_LARGE_FOR_ZOOKEEPER
 					.exception("The znodes below '%s' do not fit into one transaction; delete parts of them first."
 						.formatted(path));
@@ -141,16 +142,16 @@ class ZnodeRequests {
 			Collections.reverse(tree);
 			List<Op> operations = new ArrayList<>();
 			for (String znode : tree) {
-				int expectedVersion = znode.equals(path) ? version : Znodes.ANY;
+				int expectedVersion = znode.equals(path) ? version : Znodes.ANY_VERSION;
 				operations.add(Op.delete(znode, expectedVersion));
 			}
-			operations.add(this.changes.toOperation(Change.ofZnode(Action.DELETED, path, author)));
+			operations.add(this.changes.toOperation(ChangeLogEntry.ofZnode(Action.DELETED, path, author)));
 			return znodes.commit(operations);
 		}).thenCompose((reply) -> {
 			// Another client has created or deleted a descendant since the listing.
-			boolean changed = reply.outcome() == Outcome.NOT_EMPTY || reply.outcome() == Outcome.NO_NODE;
-			if (changed && tries > 1) {
-				return deleteAll(znodes, path, version, author, tries - 1);
+			boolean changed = reply.outcome() == RequestOutcome.NOT_EMPTY || reply.outcome() == RequestOutcome.NO_NODE;
+			if (changed && attemptsLeft > 1) {
+				return deleteAll(znodes, path, version, author, attemptsLeft - 1);
 			}
 			return CompletableFuture.completedFuture(reply.node());
 		});
@@ -160,10 +161,10 @@ class ZnodeRequests {
 	 * Rejects data that does not fit into one ZooKeeper request together with its change
 	 * log record.
 	 */
-	private static void requireRoom(String path, byte[] data, Author author) {
+	private static void checkRequestSize(String path, byte[] data, Author author) {
 		// The change log record repeats the path and adds the author.
 		String texts = path + path + author.by() + author.reason();
-		int room = MAX_REQUEST - texts.getBytes(StandardCharsets.UTF_8).length;
+		int room = MAX_REQUEST_BYTES - texts.getBytes(StandardCharsets.UTF_8).length;
 		if (data.length > room) {
 			throw Problem.TOO_LARGE_FOR_ZOOKEEPER
 				.exception("The data has %d bytes, and a znode has room for %d.".formatted(data.length, room));

@@ -27,20 +27,20 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class ZnodeSearch {
 
-	private static final Duration BOUND = Duration.ofSeconds(2);
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
 	/**
 	 * The limit on the total length of the paths in a result, since paths may be long.
 	 */
-	private static final int MAX_ANSWER_CHARS = 200_000;
+	private static final int MAX_RESULT_CHARS = 200_000;
 
 	/**
 	 * The maximum number of concurrent searches. Further searches wait, because the
 	 * ensemble also has to serve registrations and heartbeats.
 	 */
-	private static final int SEARCHES_AT_ONCE = 2;
+	private static final int MAX_CONCURRENT_SEARCHES = 2;
 
-	private final Semaphore searches = new Semaphore(SEARCHES_AT_ONCE, true);
+	private final Semaphore searches = new Semaphore(MAX_CONCURRENT_SEARCHES, true);
 
 	private final Coordination coordination;
 
@@ -49,19 +49,19 @@ class ZnodeSearch {
 	/**
 	 * Searches the descendants of the given znode. The result is empty and marked as
 	 * incomplete if other searches keep this one from starting within two seconds.
-	 * @param top the znode to search below, which must exist
+	 * @param root the znode to search below, which must exist
 	 * @param text the text to find in the paths, ignoring case
 	 * @param limit the maximum number of paths to return
 	 * @param visible a predicate that matches the paths that the caller may see
 	 */
-	CompletableFuture<FoundZnodes> find(String top, String text, int limit, Predicate<String> visible) {
-		CompletableFuture<Boolean> turn = CompletableFuture.supplyAsync(this::awaitTurn, this.threads::execute);
-		return Tasks.bounded(turn.thenCompose((isOn) -> {
-			if (!isOn) {
+	CompletableFuture<FoundZnodes> find(String root, String text, int limit, Predicate<String> visible) {
+		CompletableFuture<Boolean> permit = CompletableFuture.supplyAsync(this::acquirePermit, this.threads::execute);
+		return Tasks.withTimeout(permit.thenCompose((acquired) -> {
+			if (!acquired) {
 				return CompletableFuture.completedFuture(new FoundZnodes(List.of(), 0, false));
 			}
 			return new Search(text.toLowerCase(Locale.ROOT), limit, visible)
-				.below(Znodes.of(this.coordination), top, this.threads::execute)
+				.run(Znodes.of(this.coordination), root, this.threads::execute)
 				.whenComplete((found, failure) -> this.searches.release());
 		}));
 	}
@@ -70,9 +70,9 @@ class ZnodeSearch {
 	 * Waits up to two seconds for a permit to search.
 	 * @return whether the permit was acquired
 	 */
-	private boolean awaitTurn() {
+	private boolean acquirePermit() {
 		try {
-			return this.searches.tryAcquire(BOUND.toNanos(), TimeUnit.NANOSECONDS);
+			return this.searches.tryAcquire(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -92,7 +92,7 @@ class ZnodeSearch {
 
 		private final Predicate<String> visible;
 
-		private final long end = System.nanoTime() + BOUND.toNanos();
+		private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
 
 		private final List<String> found = new ArrayList<>();
 
@@ -104,8 +104,8 @@ class ZnodeSearch {
 		 * Traverses the subtree below the given znode and completes with the matching
 		 * paths.
 		 */
-		CompletableFuture<FoundZnodes> below(Znodes znodes, String top, Executor executor) {
-			return SubtreeWalk.below(znodes, top, executor, this::take, this::isEnough)
+		CompletableFuture<FoundZnodes> run(Znodes znodes, String root, Executor executor) {
+			return SubtreeWalk.walkBelow(znodes, root, executor, this::visit, this::isLimitReached)
 				.thenApply((complete) -> new FoundZnodes(this.found.stream().limit(this.limit).toList(), this.searched,
 						complete && this.found.size() <= this.limit));
 		}
@@ -114,8 +114,9 @@ class ZnodeSearch {
 		 * Returns whether the search has reached its limit of results, characters or
 		 * time.
 		 */
-		private boolean isEnough() {
-			return this.found.size() >= this.limit || this.chars > MAX_ANSWER_CHARS || System.nanoTime() - this.end > 0;
+		private boolean isLimitReached() {
+			return this.found.size() >= this.limit || this.chars > MAX_RESULT_CHARS
+					|| System.nanoTime() - this.deadline > 0;
 		}
 
 		/**
@@ -123,7 +124,7 @@ class ZnodeSearch {
 		 * @return whether the znode is visible, in which case its children are also
 		 * searched
 		 */
-		private boolean take(String path) {
+		private boolean visit(String path) {
 			if (!this.visible.test(path)) {
 				return false;
 			}

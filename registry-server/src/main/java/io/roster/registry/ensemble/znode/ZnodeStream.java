@@ -31,20 +31,20 @@ final class ZnodeStream implements StreamSource {
 	/**
 	 * A filter for the paths whose changes the client receives.
 	 */
-	private final Predicate<String> told;
+	private final Predicate<String> pathFilter;
 
 	private volatile @Nullable Mirror mirror;
 
-	private boolean first = true;
+	private boolean awaitingInitialLoad = true;
 
 	@Override
 	public Runnable subscribe(Consumer<StreamEvent> events) {
-		Mirror opened = this.mirrors.open(this.path);
+		Mirror opened = this.mirrors.acquire(this.path);
 		this.mirror = opened;
-		Subscription subscription = opened.subscribe((event) -> take(event, events));
+		Subscription subscription = opened.subscribe((event) -> onMirrorEvent(event, events));
 		return () -> {
 			subscription.close();
-			this.mirrors.close(opened);
+			this.mirrors.release(opened);
 		};
 	}
 
@@ -52,23 +52,23 @@ final class ZnodeStream implements StreamSource {
 	 * Emits a stream event for each change that passes the filter. For the initial load
 	 * of the mirror, emits only a heartbeat.
 	 */
-	private void take(MirrorEvent event, Consumer<StreamEvent> events) {
-		if (event instanceof MirrorEvent.Synced && this.first) {
-			this.first = false;
+	private void onMirrorEvent(MirrorEvent event, Consumer<StreamEvent> events) {
+		if (event instanceof MirrorEvent.Synced && this.awaitingInitialLoad) {
+			this.awaitingInitialLoad = false;
 			// Znodes that existed before the subscription are not reported as changes.
 			events.accept(heartbeat());
 			return;
 		}
 		for (NodeChange change : event.changes()) {
 			String path = change.node().path();
-			if (this.told.test(path)) {
-				events.accept(new StreamEvent(name(change), Long.toString(event.snapshot().revision()),
+			if (this.pathFilter.test(path)) {
+				events.accept(new StreamEvent(eventName(change), Long.toString(event.snapshot().revision()),
 						() -> Map.of("path", path)));
 			}
 		}
 	}
 
-	private static String name(NodeChange change) {
+	private static String eventName(NodeChange change) {
 		if (change instanceof NodeChange.Created) {
 			return "created";
 		}

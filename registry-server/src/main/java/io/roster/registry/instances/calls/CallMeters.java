@@ -24,9 +24,9 @@ final class CallMeters {
 
 	private final MultiGauge failingGauge;
 
-	private volatile Map<String, Long> sick = Map.of();
+	private volatile Map<String, Long> sickInstanceCounts = Map.of();
 
-	private volatile Map<String, Double> failing = Map.of();
+	private volatile Map<String, Double> failureRatios = Map.of();
 
 	private Set<String> registered = Set.of();
 
@@ -44,16 +44,17 @@ final class CallMeters {
 	 * of registered or failing services has changed.
 	 */
 	void update(CallsView view, Set<String> registered) {
-		Set<String> failingBefore = this.failing.keySet();
-		this.sick = view.ejections()
+		Set<String> failingBefore = this.failureRatios.keySet();
+		this.sickInstanceCounts = view.ejections()
 			.stream()
 			.filter(EjectionView::sick)
 			.collect(Collectors.groupingBy(EjectionView::service, Collectors.counting()));
-		this.failing = view.failures()
+		this.failureRatios = view.failures()
 			.stream()
-			.limit(CallsView.MOST_FAILURES)
+			.limit(CallsView.MAX_FAILURES)
 			.collect(Collectors.toMap(FailureView::service, (failure) -> failure.failedPercent() / 100.0));
-		boolean hasSameServices = registered.equals(this.registered) && failingBefore.equals(this.failing.keySet());
+		boolean hasSameServices = registered.equals(this.registered)
+				&& failingBefore.equals(this.failureRatios.keySet());
 		this.registered = registered;
 		if (!hasSameServices) {
 			registerGauges();
@@ -69,10 +70,10 @@ final class CallMeters {
 			.filter((service) -> Lanes.laneOf(service) == null)
 			.toList();
 		Set<String> services = new HashSet<>(outsideLanes);
-		register(this.sickGauge, services, (service) -> this.sick.getOrDefault(service, 0L));
+		register(this.sickGauge, services, (service) -> this.sickInstanceCounts.getOrDefault(service, 0L));
 		// A service that has lost all its instances is no longer registered.
-		services.addAll(this.failing.keySet());
-		register(this.failingGauge, services, (service) -> this.failing.getOrDefault(service, 0.0));
+		services.addAll(this.failureRatios.keySet());
+		register(this.failingGauge, services, (service) -> this.failureRatios.getOrDefault(service, 0.0));
 	}
 
 	/**

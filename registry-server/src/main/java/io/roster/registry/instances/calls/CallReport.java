@@ -32,10 +32,10 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 			return null;
 		}
 		Caller caller = new Caller(report.application(), report.instance());
-		Instant written = Instant.ofEpochMilli(data.stat().getMtime());
+		Instant writtenAt = Instant.ofEpochMilli(data.stat().getMtime());
 		Map<String, Call> calls = new HashMap<>();
 		for (Service service : report.calls()) {
-			calls.put(service.name(), call(caller, service, written));
+			calls.put(service.name(), toCall(caller, service, writtenAt));
 		}
 		return new CallReport(caller, data.stat().getCzxid(), List.copyOf(calls.values()),
 				report.truncated() || calls.size() < report.calls().size());
@@ -45,40 +45,40 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 	 * Converts the report's entry for one service, turning ages into timestamps based on
 	 * the time when the report was written. An entry with ejections is never idle.
 	 */
-	private static Call call(Caller caller, Service service, Instant written) {
-		Map<Target, Ejected> ejected = new HashMap<>();
+	private static Call toCall(Caller caller, Service service, Instant writtenAt) {
+		Map<Target, ReportedEjection> ejected = new HashMap<>();
 		for (FaultyInstance each : service.ejected()) {
-			ejected.put(new Target(service.name(), each.address()),
-					new Ejected(caller, each.isUnreachable(), each.reason(), written.minusMillis(each.forMs())));
+			ejected.put(new Target(service.name(), each.address()), new ReportedEjection(caller, each.isUnreachable(),
+					each.reason(), writtenAt.minusMillis(each.forMs())));
 		}
 		return new Call(service.name(), service.instances(), service.idle() && ejected.isEmpty(),
-				!service.failing().isEmpty(), Map.copyOf(ejected), failed(service, written));
+				!service.failing().isEmpty(), Map.copyOf(ejected), toFailedRequests(service, writtenAt));
 	}
 
 	/**
 	 * Returns the reported share of failed requests, or {@link FailedRequests#UNKNOWN} if
 	 * the caller is idle or reports no share.
 	 */
-	private static FailedRequests failed(Service service, Instant written) {
+	private static FailedRequests toFailedRequests(Service service, Instant writtenAt) {
 		Failures failed = service.failed();
 		if (service.idle() || failed == null) {
 			return FailedRequests.UNKNOWN;
 		}
-		return FailedRequests.of(failed.percent(), failed.reason(), written.minusMillis(failed.forMs()));
+		return FailedRequests.of(failed.percent(), failed.reason(), writtenAt.minusMillis(failed.forMs()));
 	}
 
 	/**
 	 * Returns the calls that are not idle. Only these indicate the health of a service.
 	 */
-	List<Call> active() {
+	List<Call> activeCalls() {
 		return this.calls.stream().filter((call) -> !call.idle()).toList();
 	}
 
 	/**
 	 * Returns the ejections of all called services, keyed by the ejected instance.
 	 */
-	Map<Target, Ejected> ejected() {
-		Map<Target, Ejected> all = new HashMap<>();
+	Map<Target, ReportedEjection> allEjections() {
+		Map<Target, ReportedEjection> all = new HashMap<>();
 		this.calls.forEach((call) -> all.putAll(call.ejected()));
 		return all;
 	}
@@ -98,7 +98,7 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 	/**
 	 * The ejection of an instance from the load balancing of one caller.
 	 */
-	record Ejected(Caller caller, boolean unreachable, String reason, Instant since) {
+	record ReportedEjection(Caller caller, boolean unreachable, String reason, Instant since) {
 	}
 
 	/**
@@ -112,7 +112,7 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 	 * @param ejected the ejections, keyed by the ejected instance
 	 * @param failed the share of failed requests
 	 */
-	record Call(String service, int instances, boolean idle, boolean failing, Map<Target, Ejected> ejected,
+	record Call(String service, int instances, boolean idle, boolean failing, Map<Target, ReportedEjection> ejected,
 			FailedRequests failed) {
 
 		/**
@@ -132,8 +132,8 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 		 * Returns whether the caller has ejected every instance of the service as
 		 * unreachable. Also returns {@code true} if the service has no instances.
 		 */
-		boolean reachesNobody() {
-			return this.ejected.values().stream().filter(Ejected::unreachable).count() >= this.instances;
+		boolean allInstancesUnreachable() {
+			return this.ejected.values().stream().filter(ReportedEjection::unreachable).count() >= this.instances;
 		}
 
 	}

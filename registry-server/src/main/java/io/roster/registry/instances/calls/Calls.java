@@ -36,7 +36,7 @@ public class Calls {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private final Applications applications;
+	private final ApplicationSummaries applications;
 
 	private final ReportChanges reports;
 
@@ -56,13 +56,13 @@ public class Calls {
 	private boolean stale;
 
 	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
-		this.reports = nodes.follow();
+		this.reports = nodes.subscribe();
 		this.mirror = nodes.mirror();
 		this.directory = directory;
 		this.meters = new CallMeters(meters);
 		this.threshold = properties.failureThreshold();
-		this.applications = new Applications((name) -> directory.instances(name).instances());
-		directory.subscribe((event) -> this.applications.changed(event.service()));
+		this.applications = new ApplicationSummaries((name) -> directory.instances(name).instances());
+		directory.subscribe((event) -> this.applications.markChanged(event.service()));
 		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
 	}
 
@@ -71,16 +71,16 @@ public class Calls {
 	 * {@code null}. Long lists are truncated. Throws an exception if the data has not yet
 	 * been loaded from ZooKeeper.
 	 */
-	public CallsView of(@Nullable String service) {
+	public CallsView getView(@Nullable String service) {
 		if (this.view == null) {
 			refresh();
 			Problem.requireLoaded(this.view != null, this.mirror::refusal);
 		}
 		CallsView all = Objects.requireNonNull(this.view).obtain();
 		if (service == null) {
-			return all.bounded();
+			return all.truncateLists();
 		}
-		return all.about(service).bounded();
+		return all.filterByService(service).truncateLists();
 	}
 
 	/**
@@ -103,7 +103,7 @@ public class Calls {
 	private synchronized void refresh() {
 		boolean isLoaded = this.mirror.firstSnapshot().isDone() && this.directory.loaded();
 		boolean stale = this.mirror.stale() || this.directory.stale();
-		this.reports.take((data) -> this.applications.put(data.path(), CallReport.of(data)));
+		this.reports.drain((data) -> this.applications.put(data.path(), CallReport.of(data)));
 		SingletonSupplier<CallsView> before = this.view;
 		if (!isLoaded) {
 			return;
@@ -114,23 +114,24 @@ public class Calls {
 		}
 		if (before == null) {
 			// The initial events of the directory may not have been delivered yet.
-			this.directory.services().services().forEach((service) -> this.applications.changed(service.name()));
+			this.directory.services().services().forEach((service) -> this.applications.markChanged(service.name()));
 		}
-		Map<String, Application> all = this.applications.byName();
+		Map<String, ApplicationSummary> all = this.applications.refreshAndGetAll();
 		Predicate<CallReport.Target> isUp = (target) -> {
-			Application called = all.get(target.service());
-			return called != null && called.up.contains(target.address());
+			ApplicationSummary called = all.get(target.service());
+			return called != null && called.routableAddresses.contains(target.address());
 		};
-		CallsView trouble = new Verdicts(this.applications.witnesses(), this.threshold).view(isUp, stale);
-		this.meters.update(trouble, this.applications.registered());
-		SingletonSupplier<CallsView> now = SingletonSupplier
-			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold).view(isUp, stale));
-		this.view = now;
+		CallsView trouble = new Verdicts(this.applications.findAffectedByTrouble(), this.threshold).createView(isUp,
+				stale);
+		this.meters.update(trouble, this.applications.getRegisteredNames());
+		SingletonSupplier<CallsView> current = SingletonSupplier
+			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold).createView(isUp, stale));
+		this.view = current;
 		this.stale = stale;
 		if (this.listeners.isEmpty()) {
 			return;
 		}
-		boolean viewChanged = before == null || !now.obtain().equals(before.obtain());
+		boolean viewChanged = before == null || !current.obtain().equals(before.obtain());
 		if (viewChanged) {
 			this.listeners.forEach(Runnable::run);
 		}

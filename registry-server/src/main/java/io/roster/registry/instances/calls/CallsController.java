@@ -25,7 +25,7 @@ class CallsController {
 	@GetMapping("/api/v1/calls")
 	CallsView calls(@Parameter(description = "Only the calls from and to this service.",
 			example = "bikesvc") @RequestParam(required = false) @Nullable String service) {
-		return this.calls.of(service);
+		return this.calls.getView(service);
 	}
 
 }

@@ -20,22 +20,22 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 		@Schema(description = "Whether a list or a report was cut.", example = "false") boolean truncated,
 		@Schema(description = "Whether ZooKeeper is unreachable.", example = "false") boolean stale) {
 
-	static final int MOST_CALLS = 5_000;
+	static final int MAX_CALLS = 5_000;
 
-	static final int MOST_FAILURES = 500;
+	static final int MAX_FAILURES = 500;
 
-	private static final int MOST_INSTANCES = 500;
+	private static final int MAX_INSTANCES = 500;
 
 	/**
 	 * Returns a copy that contains only the calls from and to the given service, its
 	 * failures and ejections, and the cut-off callers that take part in these calls.
 	 */
-	CallsView about(String service) {
-		List<CallView> near = this.calls.stream()
+	CallsView filterByService(String service) {
+		List<CallView> related = this.calls.stream()
 			.filter((call) -> call.service().equals(service) || call.caller().equals(service))
 			.toList();
-		Set<String> callers = near.stream().map(CallView::caller).collect(Collectors.toSet());
-		return new CallsView(near, this.failures.stream().filter((each) -> each.service().equals(service)).toList(),
+		Set<String> callers = related.stream().map(CallView::caller).collect(Collectors.toSet());
+		return new CallsView(related, this.failures.stream().filter((each) -> each.service().equals(service)).toList(),
 				this.ejections.stream().filter((each) -> each.service().equals(service)).toList(),
 				this.cutOff.stream().filter((each) -> callers.contains(each.application())).toList(), this.unknown,
 				this.truncated, this.stale);
@@ -45,13 +45,14 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 	 * Returns a copy with each list limited to its maximum size. The copy is marked as
 	 * truncated if entries were dropped.
 	 */
-	CallsView bounded() {
-		boolean isCut = this.calls.size() > MOST_CALLS || this.failures.size() > MOST_FAILURES
-				|| Math.max(this.ejections.size(), this.cutOff.size()) > MOST_INSTANCES;
-		return new CallsView(this.calls.stream().limit(MOST_CALLS).toList(),
-				this.failures.stream().limit(MOST_FAILURES).toList(),
-				this.ejections.stream().limit(MOST_INSTANCES).toList(),
-				this.cutOff.stream().limit(MOST_INSTANCES).toList(), this.unknown, this.truncated || isCut, this.stale);
+	CallsView truncateLists() {
+		boolean exceedsLimits = this.calls.size() > MAX_CALLS || this.failures.size() > MAX_FAILURES
+				|| Math.max(this.ejections.size(), this.cutOff.size()) > MAX_INSTANCES;
+		return new CallsView(this.calls.stream().limit(MAX_CALLS).toList(),
+				this.failures.stream().limit(MAX_FAILURES).toList(),
+				this.ejections.stream().limit(MAX_INSTANCES).toList(),
+				this.cutOff.stream().limit(MAX_INSTANCES).toList(), this.unknown, this.truncated || exceedsLimits,
+				this.stale);
 	}
 
 	/**

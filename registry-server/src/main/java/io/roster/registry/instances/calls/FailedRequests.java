@@ -11,12 +11,12 @@ import java.time.Instant;
  * @param sumOfPercents the sum of the reported percentages
  * @param worst the report with the highest percentage
  */
-record FailedRequests(int instances, int sumOfPercents, Figure worst) {
+record FailedRequests(int instances, int sumOfPercents, ReportedFailure worst) {
 
 	/**
 	 * The value for a caller that cannot assess the service. Does not affect the average.
 	 */
-	static final FailedRequests UNKNOWN = new FailedRequests(0, 0, new Figure(0, "", Instant.EPOCH));
+	static final FailedRequests UNKNOWN = new FailedRequests(0, 0, new ReportedFailure(0, "", Instant.EPOCH));
 
 	/**
 	 * The value for a caller without failed requests.
@@ -31,14 +31,14 @@ record FailedRequests(int instances, int sumOfPercents, Figure worst) {
 		if (bounded <= 0) {
 			return NONE;
 		}
-		return new FailedRequests(1, bounded, new Figure(bounded, reason, since));
+		return new FailedRequests(1, bounded, new ReportedFailure(bounded, reason, since));
 	}
 
 	/**
 	 * Combines two groups of instances, keeping the report with the higher percentage.
 	 */
 	FailedRequests plus(FailedRequests other) {
-		Figure worse = (this.worst.percent() >= other.worst.percent()) ? this.worst : other.worst;
+		ReportedFailure worse = (this.worst.percent() >= other.worst.percent()) ? this.worst : other.worst;
 		return new FailedRequests(this.instances + other.instances, this.sumOfPercents + other.sumOfPercents, worse);
 	}
 
@@ -52,7 +52,7 @@ record FailedRequests(int instances, int sumOfPercents, Figure worst) {
 	/**
 	 * The failures that a single instance reports.
 	 */
-	record Figure(int percent, String reason, Instant since) {
+	record ReportedFailure(int percent, String reason, Instant since) {
 	}
 
 }

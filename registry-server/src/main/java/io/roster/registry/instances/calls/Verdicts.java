@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.calls.CallReport.Call;
-import io.roster.registry.instances.calls.CallReport.Ejected;
+import io.roster.registry.instances.calls.CallReport.ReportedEjection;
 import io.roster.registry.instances.calls.CallReport.Target;
 import io.roster.registry.instances.calls.CallsView.CallView;
 import io.roster.registry.instances.calls.CallsView.CutOffView;
@@ -35,13 +35,13 @@ import io.roster.registry.instances.calls.CallsView.State;
  */
 final class Verdicts {
 
-	private static final int MOST_APPLICATIONS = 20;
+	private static final int MAX_APPLICATIONS = 20;
 
-	private final Collection<Application> applications;
+	private final Collection<ApplicationSummary> applications;
 
 	private final List<CallReport> cutOff;
 
-	private final Map<Target, Set<Ejected>> ejections = new HashMap<>();
+	private final Map<Target, Set<ReportedEjection>> ejections = new HashMap<>();
 
 	/**
 	 * The number of instances that actively call each service. Idle callers do not count.
@@ -58,20 +58,21 @@ final class Verdicts {
 	 */
 	private final int threshold;
 
-	Verdicts(Collection<Application> all, int threshold) {
+	Verdicts(Collection<ApplicationSummary> all, int threshold) {
 		this.threshold = threshold;
 		this.applications = all;
-		for (Application application : all) {
-			application.callers.forEach((service, instances) -> count(application.name, service, instances));
+		for (ApplicationSummary application : all) {
+			application.activeCallerCounts
+				.forEach((service, instances) -> addCallers(application.name, service, instances));
 		}
-		List<CallReport> reports = all.stream().flatMap((each) -> each.withEjections.stream()).toList();
+		List<CallReport> reports = all.stream().flatMap((each) -> each.reportsWithEjections.stream()).toList();
 		for (CallReport report : reports) {
-			report.ejected().forEach(this::addVote);
+			report.allEjections().forEach(this::addVote);
 		}
 		this.cutOff = reports.stream().filter(this::isCutOff).toList();
 		for (CallReport report : this.cutOff) {
-			report.active().forEach((call) -> count(report.caller().application(), call.service(), -1));
-			report.ejected().forEach((target, ejected) -> votes(target).remove(ejected));
+			report.activeCalls().forEach((call) -> addCallers(report.caller().application(), call.service(), -1));
+			report.allEjections().forEach((target, ejected) -> getVotes(target).remove(ejected));
 		}
 		this.ejections.values().removeIf(Set::isEmpty);
 	}
@@ -80,27 +81,27 @@ final class Verdicts {
 	 * Adds a number of instances, which may be negative, to the callers of a service. The
 	 * instances also count as voters, unless the application is in a lane.
 	 */
-	private void count(String application, String service, int instances) {
+	private void addCallers(String application, String service, int instances) {
 		this.callers.merge(service, instances, Integer::sum);
 		int votingInstances = isInLane(application) ? 0 : instances;
 		this.voters.merge(service, votingInstances, Integer::sum);
 	}
 
-	private void addVote(Target target, Ejected ejected) {
+	private void addVote(Target target, ReportedEjection ejected) {
 		this.ejections.computeIfAbsent(target, (key) -> new HashSet<>()).add(ejected);
 	}
 
 	/**
 	 * Returns the mutable set of ejections of an instance, which must have been ejected.
 	 */
-	private Set<Ejected> votes(Target target) {
+	private Set<ReportedEjection> getVotes(Target target) {
 		return Objects.requireNonNull(this.ejections.get(target));
 	}
 
 	/**
 	 * Returns the number of active callers of the target's service.
 	 */
-	private int callers(Target target) {
+	private int countCallers(Target target) {
 		return this.callers.getOrDefault(target.service(), 0);
 	}
 
@@ -110,15 +111,15 @@ final class Verdicts {
 	 * single service is no evidence, because its other callers may just have become idle.
 	 */
 	private boolean isCutOff(CallReport report) {
-		if (report.truncated() || !report.active().stream().allMatch(Call::reachesNobody)) {
+		if (report.truncated() || !report.activeCalls().stream().allMatch(Call::allInstancesUnreachable)) {
 			return false;
 		}
-		Set<Target> targets = report.ejected().keySet();
+		Set<Target> targets = report.allEjections().keySet();
 		if (targets.stream().map(Target::service).distinct().count() < 2) {
 			return false;
 		}
-		boolean isAlone = targets.stream().allMatch((target) -> votes(target).size() == 1);
-		return isAlone || targets.stream().anyMatch((target) -> 2 * votes(target).size() <= callers(target));
+		boolean isAlone = targets.stream().allMatch((target) -> getVotes(target).size() == 1);
+		return isAlone || targets.stream().anyMatch((target) -> 2 * getVotes(target).size() <= countCallers(target));
 	}
 
 	/**
@@ -126,12 +127,12 @@ final class Verdicts {
 	 * worst state first. Calls whose failures reach the threshold are at least
 	 * {@code FAILING}.
 	 */
-	private List<CallView> calls() {
+	private List<CallView> listCalls() {
 		Comparator<CallView> troubleFirst = Comparator.comparing(CallView::state)
 			.thenComparing(CallView::caller)
 			.thenComparing(CallView::service);
 		List<CallView> calls = new ArrayList<>();
-		for (Application application : this.applications) {
+		for (ApplicationSummary application : this.applications) {
 			application.calls.forEach((service, sum) -> {
 				State state = sum.state();
 				if (isFailing(sum.failed())) {
@@ -149,9 +150,9 @@ final class Verdicts {
 	 * each application separately, so that callers of working routes do not hide the
 	 * failures of other callers.
 	 */
-	private List<FailureView> failures() {
+	private List<FailureView> findFailingServices() {
 		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();
-		for (Application application : this.applications) {
+		for (ApplicationSummary application : this.applications) {
 			application.calls.forEach((service, sum) -> {
 				if (isFailing(sum.failed()) && !isInLane(service) && !isInLane(application.name)) {
 					byService.computeIfAbsent(service, (key) -> new HashMap<>()).put(application.name, sum.failed());
@@ -160,7 +161,7 @@ final class Verdicts {
 		}
 		return byService.entrySet()
 			.stream()
-			.map((entry) -> failure(entry.getKey(), entry.getValue()))
+			.map((entry) -> toFailureView(entry.getKey(), entry.getValue()))
 			.sorted(Comparator.comparingInt(FailureView::failedPercent).reversed().thenComparing(FailureView::service))
 			.toList();
 	}
@@ -173,18 +174,18 @@ final class Verdicts {
 	 * Combines the failed requests of several applications into one entry for the
 	 * service.
 	 */
-	private static FailureView failure(String service, Map<String, FailedRequests> byApplication) {
+	private static FailureView toFailureView(String service, Map<String, FailedRequests> byApplication) {
 		FailedRequests all = byApplication.values().stream().reduce(FailedRequests.UNKNOWN, FailedRequests::plus);
-		List<String> names = byApplication.keySet().stream().sorted().limit(MOST_APPLICATIONS).toList();
+		List<String> names = byApplication.keySet().stream().sorted().limit(MAX_APPLICATIONS).toList();
 		return new FailureView(service, all.percent(), names, all.worst().reason(), all.worst().since());
 	}
 
 	/**
 	 * Creates the entry for a cut-off caller, with the time of its latest ejection.
 	 */
-	private static CutOffView cutOff(CallReport report) {
+	private static CutOffView toCutOffView(CallReport report) {
 		return new CutOffView(report.caller().application(), report.caller().instance(),
-				Collections.max(report.ejected().values().stream().map(Ejected::since).toList()));
+				Collections.max(report.allEjections().values().stream().map(ReportedEjection::since).toList()));
 	}
 
 	/**
@@ -192,21 +193,21 @@ final class Verdicts {
 	 * @param isUp tests whether an instance is registered and receives requests
 	 * @param stale whether to mark the view as possibly outdated
 	 */
-	CallsView view(Predicate<Target> isUp, boolean stale) {
+	CallsView createView(Predicate<Target> isUp, boolean stale) {
 		List<EjectionView> ejected = this.ejections.keySet()
 			.stream()
-			.map((target) -> ejection(target, isUp))
+			.map((target) -> toEjectionView(target, isUp))
 			.sorted(Comparator.comparing(EjectionView::sick, Comparator.reverseOrder())
 				.thenComparing(EjectionView::service)
 				.thenComparing(EjectionView::address))
 			.toList();
-		List<CutOffView> lost = this.cutOff.stream()
-			.map(Verdicts::cutOff)
+		List<CutOffView> cutOffCallers = this.cutOff.stream()
+			.map(Verdicts::toCutOffView)
 			.sorted(Comparator.comparing(CutOffView::application).thenComparing(CutOffView::instance))
 			.toList();
-		int unknown = this.applications.stream().mapToInt((each) -> each.unknown).sum();
+		int unknown = this.applications.stream().mapToInt((each) -> each.instancesWithoutReport).sum();
 		boolean truncated = this.applications.stream().anyMatch((each) -> each.truncated);
-		return new CallsView(calls(), failures(), ejected, lost, unknown, truncated, stale);
+		return new CallsView(listCalls(), findFailingServices(), ejected, cutOffCallers, unknown, truncated, stale);
 	}
 
 	/**
@@ -214,14 +215,14 @@ final class Verdicts {
 	 * ejection. The instance is sick if it is up, is not in a lane, and has been ejected
 	 * by more than half of the callers outside the lanes.
 	 */
-	private EjectionView ejection(Target target, Predicate<Target> isUp) {
-		Ejected first = Collections.min(votes(target), Comparator.comparing(Ejected::since));
-		List<String> names = votes(target).stream().map((each) -> each.caller().application()).toList();
+	private EjectionView toEjectionView(Target target, Predicate<Target> isUp) {
+		ReportedEjection first = Collections.min(getVotes(target), Comparator.comparing(ReportedEjection::since));
+		List<String> names = getVotes(target).stream().map((each) -> each.caller().application()).toList();
 		long votes = names.stream().filter((name) -> !isInLane(name)).count();
 		int voters = this.voters.getOrDefault(target.service(), 0);
 		boolean sick = 2 * votes > voters && !isInLane(target.service()) && isUp.test(target);
-		return new EjectionView(target.service(), target.address(), names.size(), callers(target),
-				names.stream().distinct().sorted().limit(MOST_APPLICATIONS).toList(), first.reason(), first.since(),
+		return new EjectionView(target.service(), target.address(), names.size(), countCallers(target),
+				names.stream().distinct().sorted().limit(MAX_APPLICATIONS).toList(), first.reason(), first.since(),
 				sick);
 	}
 

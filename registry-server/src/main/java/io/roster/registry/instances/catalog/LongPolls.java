@@ -35,7 +35,7 @@ public class LongPolls extends GracefulLifecycle {
 	/**
 	 * The time allowed for writing the response after the wait has ended.
 	 */
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
 	private final WaitingConnections connections;
 
@@ -46,7 +46,7 @@ public class LongPolls extends GracefulLifecycle {
 	/**
 	 * One callback for each waiting request, which ends the wait.
 	 */
-	private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
+	private final Set<Runnable> openPolls = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Responds to a request when a change occurs or the wait times out. Rejects the
@@ -54,28 +54,28 @@ public class LongPolls extends GracefulLifecycle {
 	 * @param <T> the type of the response
 	 * @param request the current request
 	 * @param wait the maximum time to wait
-	 * @param follow subscribes a callback to the change. The callback must also be
+	 * @param subscribe subscribes a callback to the change. The callback must also be
 	 * invoked if the change has already occurred. The subscription is closed when the
 	 * wait ends
-	 * @param read creates the response after the wait
+	 * @param responseSupplier creates the response after the wait
 	 * @return the deferred response
 	 */
-	public <T> DeferredResult<T> answer(HttpServletRequest request, Duration wait,
-			Function<Runnable, Subscription> follow, Supplier<T> read) {
-		DeferredResult<T> result = new DeferredResult<>(wait.plus(BOUND).toMillis());
+	public <T> DeferredResult<T> respondOnChange(HttpServletRequest request, Duration wait,
+			Function<Runnable, Subscription> subscribe, Supplier<T> responseSupplier) {
+		DeferredResult<T> result = new DeferredResult<>(wait.plus(RESPONSE_TIMEOUT).toMillis());
 		CompletableFuture<Void> end = new CompletableFuture<>();
 		CompletableFuture<Void> unused = this.limit.admit(Caller.of(request).flatMap(Caller::principal).orElse(null),
 				() -> end);
 		Runnable finish = () -> end.complete(null);
-		this.open.add(finish);
-		Runnable forget = this.connections.add(request, finish);
-		Subscription subscription = follow.apply(finish);
+		this.openPolls.add(finish);
+		Runnable unregisterConnection = this.connections.add(request, finish);
+		Subscription subscription = subscribe.apply(finish);
 		result.onCompletion(finish);
 		CompletableFuture<Void> unusedAnswer = end.thenRunAsync(() -> {
 			subscription.close();
-			forget.run();
-			this.open.remove(finish);
-			complete(result, read);
+			unregisterConnection.run();
+			this.openPolls.remove(finish);
+			complete(result, responseSupplier);
 		}, this.threads::execute);
 		if (isStopping()) {
 			finish.run();
@@ -87,9 +87,9 @@ public class LongPolls extends GracefulLifecycle {
 	/**
 	 * Completes the result with the supplied value, or with the supplier's exception.
 	 */
-	static <T> void complete(DeferredResult<T> result, Supplier<T> read) {
+	static <T> void complete(DeferredResult<T> result, Supplier<T> responseSupplier) {
 		try {
-			result.setResult(read.get());
+			result.setResult(responseSupplier.get());
 		}
 		catch (RuntimeException ex) {
 			result.setErrorResult(ex);
@@ -102,7 +102,7 @@ public class LongPolls extends GracefulLifecycle {
 	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
-		this.open.forEach(Runnable::run);
+		this.openPolls.forEach(Runnable::run);
 		return Stream.empty();
 	}
 

@@ -19,13 +19,13 @@ public final class ServiceCache<T> {
 
 	private final Directory directory;
 
-	private final Function<List<Instance>, T> make;
+	private final Function<List<Instance>, T> valueFactory;
 
 	private final Map<String, Cached<T>> values = new ConcurrentHashMap<>();
 
-	public ServiceCache(Directory directory, Function<List<Instance>, T> make) {
+	public ServiceCache(Directory directory, Function<List<Instance>, T> valueFactory) {
 		this.directory = directory;
-		this.make = make;
+		this.valueFactory = valueFactory;
 		directory.subscribe((event) -> this.values.remove(event.service()));
 	}
 
@@ -33,10 +33,10 @@ public final class ServiceCache<T> {
 	 * Returns the value for the given revision of a service's list, computing it if
 	 * necessary. The value of an empty or outdated list is not retained.
 	 */
-	public T of(ServiceList list) {
+	public T get(ServiceList list) {
 		Cached<T> cached = this.values.get(list.name());
 		if (cached == null || !cached.revision().equals(list.revision())) {
-			cached = new Cached<>(list.revision(), this.make.apply(list.instances()));
+			cached = new Cached<>(list.revision(), this.valueFactory.apply(list.instances()));
 			this.values.put(list.name(), cached);
 			// The eviction for a concurrent change may have run before the put.
 			boolean hasChanged = !this.directory.instances(list.name()).revision().equals(list.revision());

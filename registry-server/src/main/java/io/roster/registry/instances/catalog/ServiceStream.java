@@ -93,24 +93,24 @@ class ServiceStream implements StreamSource {
 	@Override
 	public StreamEvent heartbeat() {
 		boolean stale = this.directory.stale();
-		boolean all = this.service == null;
+		boolean streamsAllServices = this.service == null;
 		// The directory may still be loading, or delivering snapshots on another thread.
-		if (all && !this.complete && this.directory.loaded() && !stale) {
+		if (streamsAllServices && !this.complete && this.directory.loaded() && !stale) {
 			this.complete = this.directory.services()
 				.services()
 				.stream()
 				.allMatch((each) -> this.sent.contains(each.name()));
 		}
-		boolean awaitsSnapshots = all && !this.complete;
+		boolean awaitsSnapshots = streamsAllServices && !this.complete;
 		long ageMs = this.directory.age().toMillis();
-		Boolean completeFlag = all ? this.complete : null;
+		Boolean completeFlag = streamsAllServices ? this.complete : null;
 		HeartbeatView view = new HeartbeatView(stale || awaitsSnapshots, ageMs, completeFlag);
 		return new StreamEvent("heartbeat", null, () -> view);
 	}
 
 	private StreamEvent toStreamEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Snapshot snapshot) {
-			return new StreamEvent("snapshot", event.revision(), () -> this.views.of(snapshot.list()));
+			return new StreamEvent("snapshot", event.revision(), () -> this.views.toView(snapshot.list()));
 		}
 		if (event instanceof ServiceEvent.Added added) {
 			return toStreamEvent("added", event, added.instance());

@@ -27,33 +27,33 @@ class ServiceViewCache {
 
 	private final Directory directory;
 
-	private final ServiceCache<Instances> written;
+	private final ServiceCache<Instances> serializedInstances;
 
 	/**
 	 * The number of instances of each service that receive requests.
 	 */
-	private final ServiceCache<Long> up;
+	private final ServiceCache<Long> upCounts;
 
 	ServiceViewCache(JsonMapper json, Directory directory) {
 		this.json = json;
 		this.directory = directory;
-		this.written = new ServiceCache<>(directory, this::write);
-		this.up = new ServiceCache<>(directory,
+		this.serializedInstances = new ServiceCache<>(directory, this::serialize);
+		this.upCounts = new ServiceCache<>(directory,
 				(all) -> all.stream().filter((each) -> each.status() == InstanceStatus.UP && !each.suspect()).count());
 	}
 
-	CatalogView of(ServiceCatalog catalog) {
+	CatalogView toView(ServiceCatalog catalog) {
 		return new CatalogView(catalog.revision(), catalog.stale(), catalog.age().toMillis(),
-				catalog.services().stream().map(this::entry).toList());
+				catalog.services().stream().map(this::toCatalogEntry).toList());
 	}
 
-	private CatalogView.Entry entry(ServiceCatalog.Entry service) {
+	private CatalogView.Entry toCatalogEntry(ServiceCatalog.Entry service) {
 		ServiceList list = this.directory.instances(service.name());
-		return new CatalogView.Entry(service.name(), service.instances(), this.up.of(list).intValue());
+		return new CatalogView.Entry(service.name(), service.instances(), this.upCounts.get(list).intValue());
 	}
 
-	ServiceView of(ServiceList list) {
-		Instances instances = this.written.of(list);
+	ServiceView toView(ServiceList list) {
+		Instances instances = this.serializedInstances.get(list);
 		return new ServiceView(list.revision(), list.stale(), list.age().toMillis(), list.name(), instances);
 	}
 
@@ -61,7 +61,7 @@ class ServiceViewCache {
 	 * Returns the length of the view's JSON in bytes, without serializing the instances
 	 * again.
 	 */
-	int length(ServiceView view) {
+	int contentLength(ServiceView view) {
 		ServiceView empty = new ServiceView(view.revision(), view.stale(), view.ageMs(), view.name(), Instances.NONE);
 		return this.json.writeValueAsBytes(empty).length - Instances.NONE.length + view.instances().length;
 	}
@@ -70,7 +70,7 @@ class ServiceViewCache {
 	 * Serializes the instances as a single line of JSON, because server-sent events use
 	 * the same text.
 	 */
-	private Instances write(List<Instance> instances) {
+	private Instances serialize(List<Instance> instances) {
 		return new Instances(new SerializedString(this.json.writer()
 			.without(SerializationFeature.INDENT_OUTPUT)
 			.writeValueAsString(instances.stream().map(InstanceView::of).toList())));

@@ -40,7 +40,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 @RequiredArgsConstructor
 class ServicesController {
 
-	static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+	static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
 	private final Directory directory;
 
@@ -55,7 +55,7 @@ class ServicesController {
 	ResponseEntity<CatalogView> services() {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
-		return ok(catalog.revision(), catalog.stale()).body(this.views.of(catalog));
+		return okWithEtag(catalog.revision(), catalog.stale()).body(this.views.toView(catalog));
 	}
 
 	/**
@@ -64,7 +64,7 @@ class ServicesController {
 	 * data adds the suffix {@code -stale}, so that a client notices when an outage begins
 	 * and ends.
 	 */
-	private static ResponseEntity.BodyBuilder ok(String revision, boolean stale) {
+	private static ResponseEntity.BodyBuilder okWithEtag(String revision, boolean stale) {
 		String suffix = stale ? "-stale" : "";
 		String etag = "W/\"" + revision + suffix + "\"";
 		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(etag);
@@ -81,9 +81,9 @@ class ServicesController {
 			@RequestParam(required = false) @Nullable String wait, HttpServletRequest request) {
 		checkName(name);
 		if (wait == null) {
-			return list(name);
+			return listInstances(name);
 		}
-		Duration longest = parseWait(wait);
+		Duration timeout = parseWait(wait);
 		if (revision == null) {
 			throw new InvalidRequestException("revision",
 					"revision is missing: with wait, send the revision of the list that you have.");
@@ -92,30 +92,30 @@ class ServicesController {
 			throw new InvalidRequestException("revision",
 					"revision must be the decimal revision of a list that was read before, but is '" + revision + "'.");
 		}
-		if (longest.toMillis() == 0 || !this.directory.instances(name).loaded()) {
-			return list(name);
+		if (timeout.toMillis() == 0 || !this.directory.instances(name).loaded()) {
+			return listInstances(name);
 		}
 		// The first event carries the current list, which may already differ.
-		return this.longPolls.answer(request, longest, (changed) -> this.directory.subscribe(name, (event) -> {
+		return this.longPolls.respondOnChange(request, timeout, (changed) -> this.directory.subscribe(name, (event) -> {
 			if (!event.revision().equals(revision)) {
 				changed.run();
 			}
-		}), () -> list(name));
+		}), () -> listInstances(name));
 	}
 
 	/**
 	 * Returns a response with the current instances of a service. Fails with status 503
 	 * if the list has not been loaded yet.
 	 */
-	private ResponseEntity<ServiceView> list(String name) {
+	private ResponseEntity<ServiceView> listInstances(String name) {
 		ServiceList list = this.directory.instances(name);
 		Problem.requireLoaded(list.loaded(), this.directory::refusal);
-		ServiceView view = this.views.of(list);
+		ServiceView view = this.views.toView(list);
 		// With a Content-Length, a short response takes one socket write instead of two.
-		return ok(list.revision(), list.stale())
+		return okWithEtag(list.revision(), list.stale())
 			// Ignore the charset that the client accepts: the length assumes UTF-8.
 			.contentType(MediaType.APPLICATION_JSON)
-			.contentLength(this.views.length(view))
+			.contentLength(this.views.contentLength(view))
 			.body(view);
 	}
 
@@ -155,7 +155,7 @@ class ServicesController {
 	 */
 	private static Duration parseWait(String text) {
 		Duration wait = DurationText.parse("wait", text);
-		if (wait.isNegative() || wait.compareTo(LONGEST_WAIT) > 0) {
+		if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
 			throw new InvalidRequestException("wait", "'" + text + "' is not from 0s to 5m.");
 		}
 		return wait;

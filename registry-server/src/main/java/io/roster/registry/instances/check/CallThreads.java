@@ -29,7 +29,7 @@ final class CallThreads implements AutoCloseable {
 
 	private static final int THREADS = 150;
 
-	private static final int SHARE = 2;
+	private static final int MAX_RUNNING_PER_FREE_THREAD = 2;
 
 	private final ExecutorService threads;
 
@@ -48,7 +48,7 @@ final class CallThreads implements AutoCloseable {
 	/**
 	 * The number of free threads. Guarded by {@code this}.
 	 */
-	private int free = THREADS;
+	private int freeThreads = THREADS;
 
 	CallThreads(ThreadFactory factory, ScheduledExecutorService timer) {
 		// The pool itself is unbounded, because a thread counts as free here shortly
@@ -90,12 +90,13 @@ final class CallThreads implements AutoCloseable {
 	 * Starts queued calls of one principal until its share of the threads is used up.
 	 */
 	private void startCalls(String principal, Queue<Runnable> calls) {
-		while (!calls.isEmpty() && this.running.getOrDefault(principal, 0) < SHARE * this.free) {
+		while (!calls.isEmpty()
+				&& this.running.getOrDefault(principal, 0) < MAX_RUNNING_PER_FREE_THREAD * this.freeThreads) {
 			Runnable call = calls.element();
 			this.threads.execute(() -> run(principal, call));
 			calls.remove();
 			this.running.merge(principal, 1, Integer::sum);
-			this.free--;
+			this.freeThreads--;
 		}
 	}
 
@@ -107,15 +108,15 @@ final class CallThreads implements AutoCloseable {
 			call.run();
 		}
 		finally {
-			ended(principal);
+			releaseThread(principal);
 		}
 	}
 
 	/**
 	 * Counts one of the principal's threads as free again, and starts queued calls.
 	 */
-	private synchronized void ended(String principal) {
-		this.free++;
+	private synchronized void releaseThread(String principal) {
+		this.freeThreads++;
 		int remaining = this.running.getOrDefault(principal, 0) - 1;
 		if (remaining > 0) {
 			this.running.put(principal, remaining);

@@ -49,20 +49,20 @@ final class CheckRounds implements SmartLifecycle {
 	/**
 	 * The duration above which a call counts as slow.
 	 */
-	private static final Duration QUICK = Duration.ofSeconds(1);
+	private static final Duration SLOW_CALL_THRESHOLD = Duration.ofSeconds(1);
 
 	/**
 	 * The period after registration in which a failing instance is called more often.
 	 */
-	private static final Duration START = Duration.ofMinutes(1);
+	private static final Duration STARTUP_PERIOD = Duration.ofMinutes(1);
 
-	private static final Duration LONGEST_REST = Duration.ofMinutes(5);
+	private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
 	/**
 	 * The backoff of a slow instance is the duration of its failure divided by this
 	 * value.
 	 */
-	private static final int REST_PART = 4;
+	private static final int BACKOFF_DIVISOR = 4;
 
 	private final ClientStates states;
 
@@ -70,11 +70,12 @@ final class CheckRounds implements SmartLifecycle {
 
 	private final CheckingReplicas replicas;
 
-	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, threads("roster-checks-"));
+	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
+			createDaemonThreadFactory("roster-checks-"));
 
-	private final CallThreads quick = new CallThreads(threads("roster-check-"), this.timer);
+	private final CallThreads quickPool = new CallThreads(createDaemonThreadFactory("roster-check-"), this.timer);
 
-	private final CallThreads slow = new CallThreads(threads("roster-slow-check-"), this.timer);
+	private final CallThreads slowPool = new CallThreads(createDaemonThreadFactory("roster-slow-check-"), this.timer);
 
 	private final ProbeCalls calls;
 
@@ -82,9 +83,9 @@ final class CheckRounds implements SmartLifecycle {
 	 * The scheduled checks, keyed by registration id and check id. Confined to the timer
 	 * thread.
 	 */
-	private final Map<String, Map<String, Round>> rounds = new HashMap<>();
+	private final Map<String, Map<String, ScheduledCheck>> scheduledChecks = new HashMap<>();
 
-	private final MassFailure<Round> massFailure = new MassFailure<>(System::nanoTime);
+	private final MassFailure<ScheduledCheck> massFailure = new MassFailure<>(System::nanoTime);
 
 	private volatile @Nullable Subscription subscription;
 
@@ -96,7 +97,7 @@ final class CheckRounds implements SmartLifecycle {
 		this.calls = new ProbeCalls(addresses, this.timer);
 	}
 
-	private static ThreadFactory threads(String prefix) {
+	private static ThreadFactory createDaemonThreadFactory(String prefix) {
 		CustomizableThreadFactory threads = new CustomizableThreadFactory(prefix);
 		threads.setDaemon(true);
 		return threads;
@@ -109,17 +110,17 @@ final class CheckRounds implements SmartLifecycle {
 	 */
 	@Override
 	public void start() {
-		this.subscription = this.states.subscribe((id, state) -> inTurn(() -> changed(id, state)));
+		this.subscription = this.states.subscribe((id, state) -> runOnTimerThread(() -> updateChecks(id, state)));
 	}
 
 	/**
 	 * Aligns the scheduled checks with the current state of a registration. Keeps the
 	 * checks whose probe is unchanged, schedules new checks, and cancels all others.
 	 */
-	private void changed(String id, Supplier<@Nullable ClientState> read) {
-		ClientState state = read.get();
-		Map<String, Round> before = this.rounds.getOrDefault(id, Map.of());
-		Map<String, Round> after = new HashMap<>();
+	private void updateChecks(String id, Supplier<@Nullable ClientState> stateSupplier) {
+		ClientState state = stateSupplier.get();
+		Map<String, ScheduledCheck> before = this.scheduledChecks.getOrDefault(id, Map.of());
+		Map<String, ScheduledCheck> after = new HashMap<>();
 		if (state != null) {
 			String principal = Objects.requireNonNullElse(state.principal(), "");
 			for (HealthCheck check : state.checks()) {
@@ -127,25 +128,25 @@ final class CheckRounds implements SmartLifecycle {
 				if (probe == null) {
 					continue;
 				}
-				Round round = before.get(check.id());
-				if (round != null && round.probe.equals(probe)) {
-					after.put(check.id(), round.knowing(check));
+				ScheduledCheck scheduled = before.get(check.id());
+				if (scheduled != null && scheduled.probe.equals(probe)) {
+					after.put(check.id(), scheduled.update(check));
 				}
 				else {
-					after.put(check.id(), new Round(id, principal, check, probe));
+					after.put(check.id(), new ScheduledCheck(id, principal, check, probe));
 				}
 			}
 		}
-		for (Round round : before.values()) {
-			if (!after.containsValue(round)) {
-				round.end();
+		for (ScheduledCheck scheduled : before.values()) {
+			if (!after.containsValue(scheduled)) {
+				scheduled.cancel();
 			}
 		}
 		if (after.isEmpty()) {
-			this.rounds.remove(id);
+			this.scheduledChecks.remove(id);
 		}
 		else {
-			this.rounds.put(id, after);
+			this.scheduledChecks.put(id, after);
 		}
 	}
 
@@ -153,7 +154,7 @@ final class CheckRounds implements SmartLifecycle {
 	 * Runs a task on the timer thread, and logs any failure. After {@link #close()}, the
 	 * task is discarded.
 	 */
-	private void inTurn(Runnable task) {
+	private void runOnTimerThread(Runnable task) {
 		try {
 			this.timer.execute(() -> {
 				try {
@@ -176,9 +177,9 @@ final class CheckRounds implements SmartLifecycle {
 	 * @param failing how long the instance has been failing
 	 * @return the pause between two calls: a quarter of that time, up to five minutes
 	 */
-	static Duration rest(Duration failing) {
-		Duration rest = failing.dividedBy(REST_PART);
-		return (rest.compareTo(LONGEST_REST) < 0) ? rest : LONGEST_REST;
+	static Duration computeBackoff(Duration failing) {
+		Duration backoff = failing.dividedBy(BACKOFF_DIVISOR);
+		return (backoff.compareTo(MAX_BACKOFF) < 0) ? backoff : MAX_BACKOFF;
 	}
 
 	@Override
@@ -196,9 +197,9 @@ final class CheckRounds implements SmartLifecycle {
 		if (ended != null) {
 			ended.close();
 		}
-		inTurn(() -> {
-			this.rounds.values().forEach((checks) -> checks.values().forEach(Round::end));
-			this.rounds.clear();
+		runOnTimerThread(() -> {
+			this.scheduledChecks.values().forEach((checks) -> checks.values().forEach(ScheduledCheck::cancel));
+			this.scheduledChecks.clear();
 		});
 	}
 
@@ -207,15 +208,15 @@ final class CheckRounds implements SmartLifecycle {
 	 */
 	void close() {
 		this.timer.shutdownNow();
-		this.quick.close();
-		this.slow.close();
+		this.quickPool.close();
+		this.slowPool.close();
 	}
 
 	/**
 	 * A health check that schedules itself repeatedly, starting when it is created.
 	 * Confined to the timer thread, except for the network calls.
 	 */
-	private final class Round {
+	private final class ScheduledCheck {
 
 		private final String registrationId;
 
@@ -223,40 +224,40 @@ final class CheckRounds implements SmartLifecycle {
 
 		private final Probe probe;
 
-		private final long begun = System.nanoTime();
+		private final long createdAtNanos = System.nanoTime();
 
 		/**
 		 * The check as it is stored in the registration.
 		 */
 		private HealthCheck check;
 
-		private HealthCheck.@Nullable State last;
+		private HealthCheck.@Nullable State lastState;
 
 		/**
 		 * The number of consecutive calls with the latest result.
 		 */
-		private int row;
+		private int consecutiveResults;
 
 		/**
 		 * The {@link System#nanoTime()} of the first of these consecutive results.
 		 */
-		private long since;
+		private long stateSinceNanos;
 
 		/**
 		 * Whether the latest call was slow, so that the next call uses the slow pool.
 		 */
-		private boolean late;
+		private boolean lastCallWasSlow;
 
 		/**
 		 * Whether the next call is delayed by a backoff.
 		 */
-		private boolean rests;
+		private boolean backingOff;
 
-		private volatile boolean ended;
+		private volatile boolean cancelled;
 
-		private ScheduledFuture<?> next;
+		private ScheduledFuture<?> nextRun;
 
-		Round(String registrationId, String principal, HealthCheck check, Probe probe) {
+		ScheduledCheck(String registrationId, String principal, HealthCheck check, Probe probe) {
 			this.registrationId = registrationId;
 			this.principal = principal;
 			this.check = check;
@@ -267,7 +268,7 @@ final class CheckRounds implements SmartLifecycle {
 			if (check.reports() != 0) {
 				delayMillis = ThreadLocalRandom.current().nextLong(probe.intervalMs());
 			}
-			this.next = schedule(delayMillis);
+			this.nextRun = schedule(delayMillis);
 		}
 
 		/**
@@ -276,10 +277,10 @@ final class CheckRounds implements SmartLifecycle {
 		private ScheduledFuture<?> schedule(long millis) {
 			return CheckRounds.this.timer.schedule(() -> {
 				try {
-					begin();
+					run();
 				}
 				catch (RuntimeException | Error ex) {
-					failed(ex);
+					handleError(ex);
 				}
 			}, millis, TimeUnit.MILLISECONDS);
 		}
@@ -289,10 +290,10 @@ final class CheckRounds implements SmartLifecycle {
 		 * cancelled. Such an error does not indicate the health of the instance, and must
 		 * not stop the check.
 		 */
-		private void failed(Throwable ex) {
+		private void handleError(Throwable ex) {
 			log.error("The check {} could not be made", this.probe, ex);
-			if (!this.ended) {
-				this.next = schedule(this.probe.intervalMs());
+			if (!this.cancelled) {
+				this.nextRun = schedule(this.probe.intervalMs());
 			}
 		}
 
@@ -301,12 +302,12 @@ final class CheckRounds implements SmartLifecycle {
 		 * and runs the check immediately.
 		 * @return this object
 		 */
-		Round knowing(HealthCheck check) {
+		ScheduledCheck update(HealthCheck check) {
 			this.check = check;
 			// The registration was rewritten, for example by a client that restarted.
-			if (this.rests && this.next.cancel(false)) {
-				this.rests = false;
-				this.next = schedule(0);
+			if (this.backingOff && this.nextRun.cancel(false)) {
+				this.backingOff = false;
+				this.nextRun = schedule(0);
 			}
 			return this;
 		}
@@ -314,10 +315,10 @@ final class CheckRounds implements SmartLifecycle {
 		/**
 		 * Cancels this check permanently, and removes it from the mass failure detection.
 		 */
-		void end() {
-			this.ended = true;
-			CheckRounds.this.massFailure.forget(this);
-			this.next.cancel(false);
+		void cancel() {
+			this.cancelled = true;
+			CheckRounds.this.massFailure.remove(this);
+			this.nextRun.cancel(false);
 		}
 
 		/**
@@ -325,41 +326,41 @@ final class CheckRounds implements SmartLifecycle {
 		 * discards the latest result and tries again after the interval. The call is
 		 * limited to a second, unless the previous call was slow.
 		 */
-		private void begin() {
-			if (!CheckRounds.this.replicas.hold(this.registrationId)) {
-				this.last = null;
-				CheckRounds.this.massFailure.forget(this);
-				this.next = schedule(this.probe.intervalMs());
+		private void run() {
+			if (!CheckRounds.this.replicas.isResponsibleFor(this.registrationId)) {
+				this.lastState = null;
+				CheckRounds.this.massFailure.remove(this);
+				this.nextRun = schedule(this.probe.intervalMs());
 				return;
 			}
-			Duration limit = Duration.ofMillis(this.probe.timeoutMs());
-			if (!this.late && limit.compareTo(QUICK) > 0) {
-				limit = QUICK;
+			Duration timeout = Duration.ofMillis(this.probe.timeoutMs());
+			if (!this.lastCallWasSlow && timeout.compareTo(SLOW_CALL_THRESHOLD) > 0) {
+				timeout = SLOW_CALL_THRESHOLD;
 			}
-			call(this.late, limit, System.nanoTime());
+			submitCall(this.lastCallWasSlow, timeout, System.nanoTime());
 		}
 
 		/**
 		 * Calls the instance on a pool thread, and passes the result to the timer thread.
 		 * @param slow whether to use the pool for slow instances
-		 * @param limit the timeout of this call
-		 * @param due the {@link System#nanoTime()} at which this run began
+		 * @param timeout the timeout of this call
+		 * @param runStartNanos the {@link System#nanoTime()} at which this run began
 		 */
-		private void call(boolean slow, Duration limit, long due) {
-			CallThreads pool = slow ? CheckRounds.this.slow : CheckRounds.this.quick;
+		private void submitCall(boolean slow, Duration timeout, long runStartNanos) {
+			CallThreads pool = slow ? CheckRounds.this.slowPool : CheckRounds.this.quickPool;
 			pool.execute(this.principal, () -> {
-				if (this.ended) {
+				if (this.cancelled) {
 					return;
 				}
 				try {
 					// Time spent in the queue must not make the instance count as slow.
 					long begin = System.nanoTime();
-					ProbeResult result = CheckRounds.this.calls.call(this.probe, limit);
-					Duration took = Duration.ofNanos(System.nanoTime() - begin);
-					inTurn(() -> found(result, took, limit, due));
+					ProbeResult result = CheckRounds.this.calls.call(this.probe, timeout);
+					Duration callDuration = Duration.ofNanos(System.nanoTime() - begin);
+					runOnTimerThread(() -> handleResult(result, callDuration, timeout, runStartNanos));
 				}
 				catch (RuntimeException | Error ex) {
-					inTurn(() -> failed(ex));
+					runOnTimerThread(() -> handleError(ex));
 				}
 			});
 		}
@@ -370,30 +371,30 @@ final class CheckRounds implements SmartLifecycle {
 		 * result if it is new, has occurred often enough in a row, and is not part of a
 		 * mass failure.
 		 */
-		private void found(ProbeResult result, Duration took, Duration limit, long due) {
-			if (this.ended) {
+		private void handleResult(ProbeResult result, Duration callDuration, Duration timeout, long runStartNanos) {
+			if (this.cancelled) {
 				return;
 			}
-			if (result.late() && limit.toMillis() < this.probe.timeoutMs()) {
-				call(true, Duration.ofMillis(this.probe.timeoutMs()), due);
+			if (result.timedOut() && timeout.toMillis() < this.probe.timeoutMs()) {
+				submitCall(true, Duration.ofMillis(this.probe.timeoutMs()), runStartNanos);
 				return;
 			}
-			this.late = took.compareTo(QUICK) > 0;
+			this.lastCallWasSlow = callDuration.compareTo(SLOW_CALL_THRESHOLD) > 0;
 			boolean critical = result.state() == HealthCheck.State.CRITICAL;
-			if (result.state() == this.last) {
-				this.row++;
+			if (result.state() == this.lastState) {
+				this.consecutiveResults++;
 			}
 			else {
-				this.row = 1;
-				this.since = System.nanoTime();
-				count(critical);
+				this.consecutiveResults = 1;
+				this.stateSinceNanos = System.nanoTime();
+				trackMassFailure(critical);
 			}
-			this.last = result.state();
-			scheduleNextRun(critical, took, due);
+			this.lastState = result.state();
+			scheduleNextRun(critical, callDuration, runStartNanos);
 			int needed = critical ? this.probe.failures() : this.probe.successes();
-			boolean news = this.check.state() != result.state() || this.check.reports() == 0;
-			if (this.row >= needed && news && !CheckRounds.this.massFailure.includes(this)) {
-				write(result);
+			boolean isNewResult = this.check.state() != result.state() || this.check.reports() == 0;
+			if (this.consecutiveResults >= needed && isNewResult && !CheckRounds.this.massFailure.includes(this)) {
+				storeResult(result);
 			}
 		}
 
@@ -402,33 +403,33 @@ final class CheckRounds implements SmartLifecycle {
 		 * more often just after its registration. Later, it is called less often if it is
 		 * also slow.
 		 */
-		private void scheduleNextRun(boolean critical, Duration took, long due) {
+		private void scheduleNextRun(boolean critical, Duration callDuration, long runStartNanos) {
 			boolean stillFailing = critical && this.check.fails();
-			boolean startingUp = stillFailing && System.nanoTime() - this.begun < START.toNanos();
-			this.rests = stillFailing && this.late && !startingUp;
+			boolean startingUp = stillFailing && System.nanoTime() - this.createdAtNanos < STARTUP_PERIOD.toNanos();
+			this.backingOff = stillFailing && this.lastCallWasSlow && !startingUp;
 			long backoffMillis = 0;
-			if (this.rests) {
-				backoffMillis = rest(Duration.ofNanos(System.nanoTime() - this.since)).toMillis();
+			if (this.backingOff) {
+				backoffMillis = computeBackoff(Duration.ofNanos(System.nanoTime() - this.stateSinceNanos)).toMillis();
 			}
-			long intervalMillis = startingUp ? Probe.SHORTEST.toMillis() : this.probe.intervalMs();
-			long elapsedMillis = Duration.ofNanos(System.nanoTime() - due).toMillis();
-			long pauseMillis = Math.max(intervalMillis - elapsedMillis, took.toMillis());
-			this.next = schedule(Math.max(backoffMillis, pauseMillis));
+			long intervalMillis = startingUp ? Probe.MIN_INTERVAL.toMillis() : this.probe.intervalMs();
+			long elapsedMillis = Duration.ofNanos(System.nanoTime() - runStartNanos).toMillis();
+			long pauseMillis = Math.max(intervalMillis - elapsedMillis, callDuration.toMillis());
+			this.nextRun = schedule(Math.max(backoffMillis, pauseMillis));
 		}
 
 		/**
 		 * Reports a changed result to the mass failure detection. A failure that is
 		 * already stored counts neither as passing nor as a new failure.
 		 */
-		private void count(boolean critical) {
+		private void trackMassFailure(boolean critical) {
 			if (!critical) {
-				CheckRounds.this.massFailure.passes(this);
+				CheckRounds.this.massFailure.markPassing(this);
 			}
 			else if (this.check.fails()) {
-				CheckRounds.this.massFailure.forget(this);
+				CheckRounds.this.massFailure.remove(this);
 			}
 			else {
-				CheckRounds.this.massFailure.beginsToFail(this);
+				CheckRounds.this.massFailure.markNewlyFailing(this);
 			}
 		}
 
@@ -436,11 +437,11 @@ final class CheckRounds implements SmartLifecycle {
 		 * Stores the result in the registration asynchronously. A failed write is only
 		 * logged, because the next run detects the difference again.
 		 */
-		private void write(ProbeResult result) {
+		private void storeResult(ProbeResult result) {
 			String id = this.check.id();
 			Predicate<HealthCheck> isThis = (each) -> each.id().equals(id) && this.probe.equals(each.probe());
 			CompletableFuture<Void> unused = CheckRounds.this.registrations
-				.report(this.registrationId, isThis, result.state(), result.output())
+				.reportCheckResult(this.registrationId, isThis, result.state(), result.output())
 				.whenComplete((done, failure) -> {
 					if (failure == null) {
 						log.info("Check {}: {}", result.state(), result.output());

@@ -43,7 +43,7 @@ public final class CheckingReplicas implements AutoCloseable {
 	 */
 	static final String ROOT = "/roster/replicas";
 
-	private static final int HALF = 16;
+	private static final int HALF_INT_BITS = 16;
 
 	private static final int RETRY_SECONDS = 5;
 
@@ -53,34 +53,34 @@ public final class CheckingReplicas implements AutoCloseable {
 	 * The znode names of this process, including those of earlier sessions that have not
 	 * expired yet.
 	 */
-	private final Set<String> own = ConcurrentHashMap.newKeySet();
+	private final Set<String> ownNames = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The most recent znode name of this process.
 	 */
-	private volatile String name = "";
+	private volatile String currentName = "";
 
 	/**
 	 * The session in which this replica last joined, or 0 if it must join again.
 	 */
 	private final AtomicLong session = new AtomicLong();
 
-	private final AtomicBoolean waitsForRoom = new AtomicBoolean();
+	private final AtomicBoolean waitingForQuota = new AtomicBoolean();
 
 	CheckingReplicas(Coordination coordination) {
 		this.replicas = coordination.mirror(ROOT, MirrorOptions.namesOnly());
-		this.replicas.subscribe(this::take);
+		this.replicas.subscribe(this::onMirrorEvent);
 	}
 
 	/**
 	 * Handles an event of the replicas' mirror. Joins again if the session is new, or if
 	 * the znode of this replica was deleted.
 	 */
-	private void take(MirrorEvent event) {
+	private void onMirrorEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted) {
 			String deletedName = deleted.node().name();
-			boolean wasOwn = this.own.remove(deletedName);
-			if (wasOwn && deletedName.equals(this.name)) {
+			boolean wasOwn = this.ownNames.remove(deletedName);
+			if (wasOwn && deletedName.equals(this.currentName)) {
 				// The znode was deleted manually.
 				this.session.set(0);
 			}
@@ -103,32 +103,32 @@ public final class CheckingReplicas implements AutoCloseable {
 	 * Creates the ephemeral znode of this replica asynchronously, with a new random name.
 	 */
 	private void join(Znodes znodes) {
-		String chosen = UUID.randomUUID().toString();
-		this.name = chosen;
-		this.own.add(chosen);
+		String znodeName = UUID.randomUUID().toString();
+		this.currentName = znodeName;
+		this.ownNames.add(znodeName);
 		CompletableFuture<Void> unused = znodes
-			.commit(List.of(znodes.creation(this.replicas.child(chosen), new byte[0], ZnodeGrant.PRIVATE,
+			.commit(List.of(znodes.createOp(this.replicas.child(znodeName), new byte[0], ZnodeGrant.PRIVATE,
 					CreateMode.EPHEMERAL)), Map.of(ROOT, ZnodeGrant.PRIVATE))
-			.thenAccept((reply) -> afterJoin(chosen, reply));
+			.thenAccept((reply) -> afterJoin(znodeName, reply));
 	}
 
 	/**
 	 * Handles the result of creating the znode. A failure is retried at the next mirror
 	 * event, and also after a delay if the ZooKeeper quota is full.
 	 */
-	private void afterJoin(String chosen, Reply reply) {
+	private void afterJoin(String znodeName, Reply reply) {
 		if (reply.isDone()) {
-			if (this.waitsForRoom.getAndSet(false)) {
+			if (this.waitingForQuota.getAndSet(false)) {
 				log.info("This replica checks and imports instances again");
 			}
 			return;
 		}
 		// Retry at the next connection.
 		this.session.set(0);
-		log.debug("{} was not created", chosen, reply.failure());
+		log.debug("{} was not created", znodeName, reply.failure());
 		if (reply.isOverQuota()) {
-			this.own.remove(chosen);
-			if (!this.waitsForRoom.getAndSet(true)) {
+			this.ownNames.remove(znodeName);
+			if (!this.waitingForQuota.getAndSet(true)) {
 				log.warn("This replica neither checks nor imports instances: the ZooKeeper quota is full. "
 						+ "Trying again until there is room. An operator of the ensemble can raise the quota");
 			}
@@ -145,7 +145,7 @@ public final class CheckingReplicas implements AutoCloseable {
 	 * that only one replica should perform
 	 * @return {@code true} if the registration or task is assigned to this replica
 	 */
-	public boolean hold(String registrationId) {
+	public boolean isResponsibleFor(String registrationId) {
 		if (Znodes.inStepWith(this.replicas).session() == 0) {
 			return false;
 		}
@@ -153,17 +153,17 @@ public final class CheckingReplicas implements AutoCloseable {
 			.children(ROOT)
 			.stream()
 			.map(Node::name)
-			.max(Comparator.comparingInt((replica) -> mixed(replica.hashCode() ^ registrationId.hashCode())));
-		return assignedReplica.isPresent() && this.own.contains(assignedReplica.get());
+			.max(Comparator.comparingInt((replica) -> mixBits(replica.hashCode() ^ registrationId.hashCode())));
+		return assignedReplica.isPresent() && this.ownNames.contains(assignedReplica.get());
 	}
 
 	/**
 	 * Hashes a number so that every bit of the result depends on every bit of the input.
 	 */
-	private static int mixed(int number) {
-		int mixed = (number ^ (number >>> HALF)) * 0x7feb352d;
-		mixed = (mixed ^ (mixed >>> (HALF - 1))) * 0x846ca68b;
-		return mixed ^ (mixed >>> HALF);
+	private static int mixBits(int number) {
+		int mixed = (number ^ (number >>> HALF_INT_BITS)) * 0x7feb352d;
+		mixed = (mixed ^ (mixed >>> (HALF_INT_BITS - 1))) * 0x846ca68b;
+		return mixed ^ (mixed >>> HALF_INT_BITS);
 	}
 
 	@Override

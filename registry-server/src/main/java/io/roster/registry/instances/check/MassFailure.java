@@ -28,13 +28,13 @@ final class MassFailure<C> {
 	/**
 	 * The number of simultaneous failures that is always tolerated.
 	 */
-	private static final int MOST_FAILURES = 2;
+	private static final int TOLERATED_FAILURES = 2;
 
 	/**
 	 * Failures are also tolerated up to the number of healthy checks divided by this
 	 * value.
 	 */
-	private static final int MOST_PART = 4;
+	private static final int TOLERATED_SHARE_DIVISOR = 4;
 
 	private final LongSupplier ticker;
 
@@ -45,17 +45,17 @@ final class MassFailure<C> {
 	 */
 	private final Map<C, Long> failing = new LinkedHashMap<>();
 
-	void passes(C check) {
-		forget(check);
+	void markPassing(C check) {
+		remove(check);
 		this.passing.add(check);
 	}
 
-	void beginsToFail(C check) {
-		forget(check);
+	void markNewlyFailing(C check) {
+		remove(check);
 		this.failing.put(check, this.ticker.getAsLong());
 	}
 
-	void forget(C check) {
+	void remove(C check) {
 		this.passing.remove(check);
 		this.failing.remove(check);
 	}
@@ -65,11 +65,12 @@ final class MassFailure<C> {
 	 * checks than are tolerated. Discards older failures first.
 	 */
 	boolean includes(C check) {
-		Iterator<Long> begins = this.failing.values().iterator();
-		while (begins.hasNext() && this.ticker.getAsLong() - begins.next() >= GRACE.toNanos()) {
-			begins.remove();
+		Iterator<Long> failureTimes = this.failing.values().iterator();
+		while (failureTimes.hasNext() && this.ticker.getAsLong() - failureTimes.next() >= GRACE.toNanos()) {
+			failureTimes.remove();
 		}
-		int tolerated = Math.max(MOST_FAILURES, (this.passing.size() + this.failing.size()) / MOST_PART);
+		int tolerated = Math.max(TOLERATED_FAILURES,
+				(this.passing.size() + this.failing.size()) / TOLERATED_SHARE_DIVISOR);
 		return this.failing.containsKey(check) && this.failing.size() > tolerated;
 	}
 

@@ -11,12 +11,12 @@ import java.util.function.IntPredicate;
  * registers an instance chooses its address, so a check must not reach endpoints that
  * only this machine can reach, such as cloud services at a link-local address.
  *
- * @param loopback whether this machine itself may be called, which is safe only if all
- * clients also run on this machine
- * @param own tests whether registry-server itself listens on a port. Other programs on
- * this machine may be checked at an externally reachable address
+ * @param allowLoopback whether this machine itself may be called, which is safe only if
+ * all clients also run on this machine
+ * @param ownPorts tests whether registry-server itself listens on a port. Other programs
+ * on this machine may be checked at an externally reachable address
  */
-record ProbeAddresses(boolean loopback, IntPredicate own) {
+record ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts) {
 
 	/**
 	 * The addresses outside the link-local range at which clouds provide a machine's
@@ -35,7 +35,7 @@ record ProbeAddresses(boolean loopback, IntPredicate own) {
 	 * @return {@code true} if the call is allowed
 	 * @throws IOException if the addresses of this machine cannot be read
 	 */
-	boolean allow(InetAddress resolved, int port) throws IOException {
+	boolean isAllowed(InetAddress resolved, int port) throws IOException {
 		InetAddress address = InetAddress.getByAddress(resolved.getAddress());
 		if (address.isAnyLocalAddress() || address.isLinkLocalAddress() || address.isMulticastAddress()) {
 			return false;
@@ -43,13 +43,13 @@ record ProbeAddresses(boolean loopback, IntPredicate own) {
 		if (METADATA.contains(address.getHostAddress())) {
 			return false;
 		}
-		if (this.loopback) {
+		if (this.allowLoopback) {
 			return true;
 		}
 		if (address.isLoopbackAddress()) {
 			return false;
 		}
-		boolean isThisServer = this.own.test(port) && NetworkInterface.getByInetAddress(address) != null;
+		boolean isThisServer = this.ownPorts.test(port) && NetworkInterface.getByInetAddress(address) != null;
 		return !isThisServer;
 	}
 

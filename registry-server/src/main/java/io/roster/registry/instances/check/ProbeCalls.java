@@ -45,55 +45,55 @@ final class ProbeCalls {
 	/** The media types that Consul's checks accept. */
 	private static final String ACCEPT = "text/plain, text/*, */*";
 
-	private static final int LONGEST_LINE = 1_000;
+	private static final int MAX_LINE_LENGTH = 1_000;
 
 	/**
 	 * The maximum number of bytes to read after the status line, so that the instance can
 	 * finish its response.
 	 */
-	private static final int LONGEST_ANSWER = 4_096;
+	private static final int MAX_DRAIN_BYTES = 4_096;
 
-	private static final int LONGEST_REST_MILLIS = 500;
+	private static final int DRAIN_TIMEOUT_MILLIS = 500;
 
 	private final ProbeAddresses addresses;
 
 	private final ScheduledExecutorService timer;
 
-	private final SSLSocketFactory tls = trusting();
+	private final SSLSocketFactory tls = createTrustAllSocketFactory();
 
 	/**
 	 * Calls an instance, and blocks until the result is available.
 	 * @param probe the description of the call
-	 * @param limit the timeout, which excludes the resolution of the host name
+	 * @param timeout the timeout, which excludes the resolution of the host name
 	 * @return the result, which is critical if the address is not allowed or the call
 	 * fails
 	 */
-	ProbeResult call(Probe probe, Duration limit) {
-		AtomicBoolean late = new AtomicBoolean();
+	ProbeResult call(Probe probe, Duration timeout) {
+		AtomicBoolean timedOut = new AtomicBoolean();
 		try (Socket socket = new Socket()) {
 			InetAddress address = InetAddress.getByName(probe.address());
-			if (!this.addresses.allow(address, probe.port())) {
+			if (!this.addresses.isAllowed(address, probe.port())) {
 				return new ProbeResult(State.CRITICAL, probe + ": registry-server does not call this address", false);
 			}
-			Future<?> end = this.timer.schedule(() -> {
-				late.set(true);
+			Future<?> timeoutTask = this.timer.schedule(() -> {
+				timedOut.set(true);
 				socket.close();
 				return null;
-			}, limit.toMillis(), TimeUnit.MILLISECONDS);
+			}, timeout.toMillis(), TimeUnit.MILLISECONDS);
 			try {
 				socket.connect(new InetSocketAddress(address, probe.port()));
-				return talk(probe, socket);
+				return runProbe(probe, socket);
 			}
 			finally {
-				end.cancel(false);
+				timeoutTask.cancel(false);
 			}
 		}
 		catch (UnknownHostException ex) {
 			return new ProbeResult(State.CRITICAL, probe + ": the host name is not known to registry-server", false);
 		}
 		catch (IOException ex) {
-			if (late.get()) {
-				return new ProbeResult(State.CRITICAL, probe + ": no answer after " + limit.toMillis() + " ms", true);
+			if (timedOut.get()) {
+				return new ProbeResult(State.CRITICAL, probe + ": no answer after " + timeout.toMillis() + " ms", true);
 			}
 			return new ProbeResult(State.CRITICAL, probe + ": " + ex.getMessage(), false);
 		}
@@ -104,12 +104,13 @@ final class ProbeCalls {
 	 * probe without a path passes at that point. Any other probe sends an HTTP request,
 	 * and the response status determines the result.
 	 */
-	private ProbeResult talk(Probe probe, Socket plain) throws IOException {
+	private ProbeResult runProbe(Probe probe, Socket plain) throws IOException {
 		Socket socket = plain;
 		if (probe.secure()) {
 			// Servers may reject a request whose Host differs from the name in the
 			// handshake.
-			String name = header(probe, "Host").map((host) -> host.replaceFirst(":\\d*$", "")).orElse(probe.address());
+			String name = findHeader(probe, "Host").map((host) -> host.replaceFirst(":\\d*$", ""))
+				.orElse(probe.address());
 			SSLSocket secure = (SSLSocket) this.tls.createSocket(plain, name, probe.port(), true);
 			secure.startHandshake();
 			socket = secure;
@@ -117,14 +118,14 @@ final class ProbeCalls {
 		if (probe.path() == null) {
 			return new ProbeResult(State.PASSING, probe + ": connected", false);
 		}
-		socket.getOutputStream().write(request(probe).getBytes(StandardCharsets.ISO_8859_1));
+		socket.getOutputStream().write(buildRequest(probe).getBytes(StandardCharsets.ISO_8859_1));
 		socket.getOutputStream().flush();
-		InputStream answer = socket.getInputStream();
-		Matcher status = STATUS.matcher(line(answer));
+		InputStream response = socket.getInputStream();
+		Matcher status = STATUS.matcher(readLine(response));
 		if (!status.matches()) {
 			return new ProbeResult(State.CRITICAL, probe + ": the answer is not HTTP", false);
 		}
-		rest(plain, answer);
+		drainResponse(plain, response);
 		int code = Integer.parseInt(status.group(1));
 		return new ProbeResult(toState(code), probe + ": " + code, false);
 	}
@@ -144,12 +145,12 @@ final class ProbeCalls {
 	 * Builds the text of the HTTP/1.1 request. The probe's headers override the defaults
 	 * for {@code Host}, {@code User-Agent} and {@code Accept}.
 	 */
-	private static String request(Probe probe) {
+	private static String buildRequest(Probe probe) {
 		StringBuilder request = new StringBuilder(probe.method() + " " + probe.path() + " HTTP/1.1\r\n");
-		request.append("Host: ").append(header(probe, "Host").orElseGet(probe::authority)).append("\r\n");
+		request.append("Host: ").append(findHeader(probe, "Host").orElseGet(probe::authority)).append("\r\n");
 		request.append("Connection: close\r\n");
-		request.append("User-Agent: ").append(header(probe, "User-Agent").orElse("Roster")).append("\r\n");
-		request.append("Accept: ").append(header(probe, "Accept").orElse(ACCEPT)).append("\r\n");
+		request.append("User-Agent: ").append(findHeader(probe, "User-Agent").orElse("Roster")).append("\r\n");
+		request.append("Accept: ").append(findHeader(probe, "Accept").orElse(ACCEPT)).append("\r\n");
 		probe.headers().forEach((name, value) -> {
 			if (Stream.of("Host", "User-Agent", "Accept").noneMatch(name::equalsIgnoreCase)) {
 				request.append(name).append(": ").append(value).append("\r\n");
@@ -161,7 +162,7 @@ final class ProbeCalls {
 	/**
 	 * Returns the probe's non-blank value for a header, ignoring the case of the name.
 	 */
-	private static Optional<String> header(Probe probe, String name) {
+	private static Optional<String> findHeader(Probe probe, String name) {
 		return probe.headers()
 			.entrySet()
 			.stream()
@@ -171,15 +172,15 @@ final class ProbeCalls {
 	}
 
 	/**
-	 * Reads one line of at most {@link #LONGEST_LINE} characters, and strips trailing
+	 * Reads one line of at most {@link #MAX_LINE_LENGTH} characters, and strips trailing
 	 * whitespace.
 	 */
-	private static String line(InputStream answer) throws IOException {
+	private static String readLine(InputStream response) throws IOException {
 		StringBuilder line = new StringBuilder();
-		int next = answer.read();
-		while (next >= 0 && next != '\n' && line.length() < LONGEST_LINE) {
+		int next = response.read();
+		while (next >= 0 && next != '\n' && line.length() < MAX_LINE_LENGTH) {
 			line.append((char) next);
-			next = answer.read();
+			next = response.read();
 		}
 		return line.toString().stripTrailing();
 	}
@@ -189,10 +190,10 @@ final class ProbeCalls {
 	 * because not every server closes the connection, and ignores errors, because the
 	 * status is already known.
 	 */
-	private static void rest(Socket socket, InputStream answer) {
+	private static void drainResponse(Socket socket, InputStream response) {
 		try {
-			socket.setSoTimeout(LONGEST_REST_MILLIS);
-			answer.readNBytes(LONGEST_ANSWER);
+			socket.setSoTimeout(DRAIN_TIMEOUT_MILLIS);
+			response.readNBytes(MAX_DRAIN_BYTES);
 		}
 		catch (IOException ex) {
 			// The rest of the response does not affect the result.
@@ -203,7 +204,7 @@ final class ProbeCalls {
 	 * Creates a socket factory that accepts every certificate, because instances use
 	 * their own certificate authorities. Nothing confidential depends on the response.
 	 */
-	private static SSLSocketFactory trusting() {
+	private static SSLSocketFactory createTrustAllSocketFactory() {
 		try {
 			SSLContext context = SSLContext.getInstance("TLS");
 			context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);

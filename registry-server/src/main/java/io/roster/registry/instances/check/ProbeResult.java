@@ -8,7 +8,7 @@ import io.roster.registry.instances.registration.HealthCheck.State;
  * @param state the resulting state of the check
  * @param output a human-readable reason, which contains nothing from the instance's
  * response except the status code
- * @param late whether the call timed out
+ * @param timedOut whether the call timed out
  */
-record ProbeResult(State state, String output, boolean late) {
+record ProbeResult(State state, String output, boolean timedOut) {
 }

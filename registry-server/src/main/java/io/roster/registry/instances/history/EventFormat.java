@@ -11,7 +11,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 import io.roster.coordination.Node;
-import io.roster.registry.instances.history.InstanceEvents.Standing;
+import io.roster.registry.instances.history.InstanceEvents.KnownInstance;
 import lombok.extern.slf4j.Slf4j;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,7 +34,7 @@ final class EventFormat {
 	 * directly, gets the zxid that created the znode. That zxid is later than all
 	 * previously published events, and is the same on all replicas.
 	 */
-	static List<EventRecord> events(Node node) {
+	static List<EventRecord> readEvents(Node node) {
 		return Arrays.stream(read(node, EventRecord[].class, new EventRecord[0]))
 			.map((event) -> withDefaultZxid(event, node.czxid()))
 			.toList();
@@ -50,14 +50,14 @@ final class EventFormat {
 	/**
 	 * Reads the instances that were registered when the given state znode was written.
 	 */
-	static List<Standing> standing(Node node) {
-		return List.of(read(node, Standing[].class, new Standing[0]));
+	static List<KnownInstance> readInstances(Node node) {
+		return List.of(read(node, KnownInstance[].class, new KnownInstance[0]));
 	}
 
 	static byte[] write(Collection<?> values) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (GZIPOutputStream packed = new GZIPOutputStream(bytes)) {
-			packed.write(JSON.writeValueAsBytes(values));
+		try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+			gzip.write(JSON.writeValueAsBytes(values));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Failed to compress the history in memory", ex);
@@ -69,18 +69,18 @@ final class EventFormat {
 	 * Decompresses and parses the data of a znode. Returns the fallback if the data is
 	 * missing or malformed, and logs a warning if it is malformed.
 	 */
-	private static <T> T read(Node node, Class<T> type, T none) {
+	private static <T> T read(Node node, Class<T> type, T fallback) {
 		byte[] data = node.data();
 		if (data == null) {
-			return none;
+			return fallback;
 		}
-		try (GZIPInputStream packed = new GZIPInputStream(new ByteArrayInputStream(data))) {
-			T value = JSON.readValue(packed, type);
-			return (value != null) ? value : none;
+		try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(data))) {
+			T value = JSON.readValue(gzip, type);
+			return (value != null) ? value : fallback;
 		}
 		catch (IOException | JacksonException ex) {
 			log.warn("Ignoring {}, which is not a valid history record", node.path(), ex);
-			return none;
+			return fallback;
 		}
 	}
 

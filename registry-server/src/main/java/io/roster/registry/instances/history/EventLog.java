@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @RequiredArgsConstructor
 final class EventLog {
 
-	private final int most;
+	private final int capacity;
 
 	private final TreeSet<EventRecord> ordered = new TreeSet<>(EventRecord.ORDER);
 
@@ -30,20 +30,20 @@ final class EventLog {
 	 * The keys of the events that were read from ZooKeeper, and are therefore identical
 	 * on all replicas.
 	 */
-	private final Set<EventRecord.Key> written = new HashSet<>();
+	private final Set<EventRecord.Key> storedKeys = new HashSet<>();
 
 	/**
 	 * The highest zxid of any event that has been discarded.
 	 */
-	private long forgotten;
+	private long lastDiscardedZxid;
 
 	/**
 	 * Adds an event that was read from ZooKeeper, replacing the version that this replica
 	 * observed itself. If an event was stored twice, the first copy wins.
 	 * @return whether the event is new and was retained
 	 */
-	synchronized boolean replace(EventRecord eventRecord) {
-		return this.written.add(eventRecord.key()) && add(eventRecord);
+	synchronized boolean addStored(EventRecord eventRecord) {
+		return this.storedKeys.add(eventRecord.key()) && add(eventRecord);
 	}
 
 	/**
@@ -57,8 +57,8 @@ final class EventLog {
 			this.ordered.remove(before);
 		}
 		this.ordered.add(eventRecord);
-		while (this.ordered.size() > this.most) {
-			forgetFirst();
+		while (this.ordered.size() > this.capacity) {
+			evictOldest();
 		}
 		return before == null && contains(eventRecord.key());
 	}
@@ -66,19 +66,19 @@ final class EventLog {
 	/**
 	 * Removes the oldest event, and records its zxid as discarded.
 	 */
-	private void forgetFirst() {
+	private void evictOldest() {
 		EventRecord first = Objects.requireNonNull(this.ordered.pollFirst());
 		this.byKey.remove(first.key());
-		this.written.remove(first.key());
-		forgotten(first.zxid());
+		this.storedKeys.remove(first.key());
+		markDiscarded(first.zxid());
 	}
 
 	/**
 	 * Records that an event with the given zxid was discarded, so that queries from an
 	 * earlier revision report a gap.
 	 */
-	synchronized void forgotten(long zxid) {
-		this.forgotten = Math.max(this.forgotten, zxid);
+	synchronized void markDiscarded(long zxid) {
+		this.lastDiscardedZxid = Math.max(this.lastDiscardedZxid, zxid);
 	}
 
 	synchronized boolean contains(EventRecord.Key key) {
@@ -88,17 +88,17 @@ final class EventLog {
 	/**
 	 * Removes events from the start of the log while they are older than the given time.
 	 */
-	synchronized void forgetBefore(Instant oldest) {
+	synchronized void evictBefore(Instant oldest) {
 		while (!this.ordered.isEmpty() && this.ordered.first().at().isBefore(oldest)) {
-			forgetFirst();
+			evictOldest();
 		}
 	}
 
 	synchronized void clear() {
 		this.ordered.clear();
 		this.byKey.clear();
-		this.written.clear();
-		this.forgotten = 0;
+		this.storedKeys.clear();
+		this.lastDiscardedZxid = 0;
 	}
 
 	/**
@@ -109,9 +109,9 @@ final class EventLog {
 	 * @param service the service to filter by, or {@code null} for all services
 	 * @return the oldest matching events
 	 */
-	synchronized EventsView after(long after, int limit, @Nullable String service) {
+	synchronized EventsView findAfter(long after, int limit, @Nullable String service) {
 		List<HistoryEvent> events = new ArrayList<>();
-		boolean hasGap = after > 0 && this.forgotten > after;
+		boolean hasGap = after > 0 && this.lastDiscardedZxid > after;
 		long last = after;
 		for (EventRecord eventRecord : this.ordered) {
 			boolean matchesService = service == null || service.equals(eventRecord.service());
@@ -121,7 +121,7 @@ final class EventLog {
 			if (events.size() >= limit && eventRecord.zxid() != last) {
 				return new EventsView(events, true, hasGap);
 			}
-			events.add(eventRecord.event());
+			events.add(eventRecord.toHistoryEvent());
 			last = eventRecord.zxid();
 		}
 		return new EventsView(events, false, hasGap);
@@ -130,8 +130,8 @@ final class EventLog {
 	/**
 	 * Returns the most recent events, newest first.
 	 */
-	synchronized List<HistoryEvent> recent(int limit) {
-		return this.ordered.descendingSet().stream().limit(limit).map(EventRecord::event).toList();
+	synchronized List<HistoryEvent> findRecent(int limit) {
+		return this.ordered.descendingSet().stream().limit(limit).map(EventRecord::toHistoryEvent).toList();
 	}
 
 }

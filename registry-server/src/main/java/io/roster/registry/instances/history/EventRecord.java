@@ -38,17 +38,17 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 		return new Key(this.path, this.czxid, this.change, updateZxid);
 	}
 
-	EventRecord withZxid(long known) {
-		return new EventRecord(known, this.at, this.path, this.czxid, this.service, this.change, this.cause,
+	EventRecord withZxid(long newZxid) {
+		return new EventRecord(newZxid, this.at, this.path, this.czxid, this.service, this.change, this.cause,
 				this.status, this.address, this.port);
 	}
 
-	EventRecord withCause(Cause known) {
-		return new EventRecord(this.zxid, this.at, this.path, this.czxid, this.service, this.change, known, this.status,
-				this.address, this.port);
+	EventRecord withCause(Cause newCause) {
+		return new EventRecord(this.zxid, this.at, this.path, this.czxid, this.service, this.change, newCause,
+				this.status, this.address, this.port);
 	}
 
-	HistoryEvent event() {
+	HistoryEvent toHistoryEvent() {
 		return new HistoryEvent(Long.toString(this.zxid), this.at, this.service,
 				this.path.substring(this.path.lastIndexOf('/') + 1), this.path, this.change, this.cause, this.status,
 				this.address, this.port);

@@ -24,10 +24,10 @@ import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Journal;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
-import io.roster.registry.instances.history.InstanceEvents.Standing;
+import io.roster.registry.instances.history.InstanceEvents.KnownInstance;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -69,27 +69,27 @@ final class EventStore {
 	/**
 	 * The maximum size of the state znode in bytes, safely below ZooKeeper's 1 MB limit.
 	 */
-	private static final int LARGEST = 900_000;
+	private static final int MAX_STATE_BYTES = 900_000;
 
 	/**
 	 * The maximum number of batches to delete at once, and the minimum number to merge.
 	 */
-	private static final int TRIMMED_TOGETHER = 50;
+	private static final int BATCHES_PER_CLEANUP = 50;
 
 	/**
 	 * The number of batches above which small batches are merged. Infrequent changes
 	 * produce many small batches, and all their names must fit into one ZooKeeper
 	 * response.
 	 */
-	private static final int MANY_BATCHES = 1_000;
+	private static final int MERGE_THRESHOLD = 1_000;
 
-	private static final long SOON_MILLIS = 200;
+	private static final long WRITE_DELAY_MILLIS = 200;
 
 	/**
 	 * The maximum random delay, which makes it unlikely that two replicas write the same
 	 * event.
 	 */
-	private static final long SPREAD_MILLIS = 800;
+	private static final long JITTER_MILLIS = 800;
 
 	/**
 	 * The delay for an event that this replica did not observe directly, so that a
@@ -100,7 +100,7 @@ final class EventStore {
 
 	private final Journal journal;
 
-	private final Mirror written;
+	private final Mirror mirror;
 
 	private final HistoryProperties properties;
 
@@ -121,26 +121,27 @@ final class EventStore {
 	 * The estimated number of instances that fit into the state znode. Lowered when the
 	 * state turns out too large, so that it is not compressed again in vain.
 	 */
-	private long mostStanding = Long.MAX_VALUE;
+	private long maxStateInstances = Long.MAX_VALUE;
 
 	EventStore(Coordination coordination, HistoryProperties properties, Executor thread) {
 		this.thread = thread;
 		this.properties = properties;
 		this.journal = new Journal(coordination, ROOT);
-		this.written = this.journal.mirror();
+		this.mirror = this.journal.mirror();
 	}
 
 	/**
 	 * Updates the known batches from an event of the {@link #mirror()}.
 	 * @param reader receives the events of each new batch
 	 */
-	void take(MirrorEvent event, Consumer<EventRecord> reader) {
+	void onMirrorEvent(MirrorEvent event, Consumer<EventRecord> reader) {
 		if (event instanceof MirrorEvent.Synced synced) {
-			synced.snapshot().children(ROOT).forEach((node) -> batch(node, reader));
+			synced.snapshot().children(ROOT).forEach((node) -> loadBatch(node, reader));
 			this.batches.keySet().removeIf((path) -> synced.snapshot().node(path).isEmpty());
 		}
-		else if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Created made) {
-			batch(made.node(), reader);
+		else if (event instanceof MirrorEvent.Changed changed
+				&& changed.change() instanceof NodeChange.Created created) {
+			loadBatch(created.node(), reader);
 		}
 		else if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted gone) {
 			this.batches.remove(gone.node().path());
@@ -151,11 +152,11 @@ final class EventStore {
 	 * Records a new batch, removes its events from the pending writes, and passes them to
 	 * the reader. Ignores known batches and other znodes.
 	 */
-	private void batch(Node node, Consumer<EventRecord> reader) {
+	private void loadBatch(Node node, Consumer<EventRecord> reader) {
 		if (!node.name().startsWith(BATCH) || this.batches.containsKey(node.path())) {
 			return;
 		}
-		List<EventRecord> events = EventFormat.events(node);
+		List<EventRecord> events = EventFormat.readEvents(node);
 		Instant newest = events.stream().map(EventRecord::at).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
 		this.batches.put(node.path(), new Batch(events.size(), newest));
 		for (EventRecord eventRecord : events) {
@@ -170,37 +171,37 @@ final class EventStore {
 	 * deleted event. In that case, everything before the oldest stored event is
 	 * considered deleted.
 	 */
-	static long deleted(Snapshot snapshot) {
-		long trimmed = writtenIn(snapshot, STATE);
-		if (writtenIn(snapshot, DELETED) >= trimmed) {
-			return events(snapshot.node(DELETED).stream()).mapToLong(EventRecord::zxid).max().orElse(0);
+	static long findLastDeletedZxid(Snapshot snapshot) {
+		long trimmed = getModifiedZxid(snapshot, STATE);
+		if (getModifiedZxid(snapshot, DELETED) >= trimmed) {
+			return readEvents(snapshot.node(DELETED).stream()).mapToLong(EventRecord::zxid).max().orElse(0);
 		}
-		return events(batches(snapshot)).mapToLong(EventRecord::zxid).min().orElse(trimmed) - 1;
+		return readEvents(findBatchNodes(snapshot)).mapToLong(EventRecord::zxid).min().orElse(trimmed) - 1;
 	}
 
 	/**
 	 * Returns the zxid that last modified a znode, or 0 if the znode does not exist.
 	 */
-	private static long writtenIn(Snapshot snapshot, String path) {
+	private static long getModifiedZxid(Snapshot snapshot, String path) {
 		return snapshot.node(path).map(Node::stat).map(Stat::getMzxid).orElse(0L);
 	}
 
-	private static Stream<Node> batches(Snapshot snapshot) {
+	private static Stream<Node> findBatchNodes(Snapshot snapshot) {
 		return snapshot.children(ROOT).stream().filter((node) -> node.name().startsWith(BATCH));
 	}
 
-	private static Stream<EventRecord> events(Stream<Node> nodes) {
-		return nodes.flatMap((node) -> EventFormat.events(node).stream());
+	private static Stream<EventRecord> readEvents(Stream<Node> nodes) {
+		return nodes.flatMap((node) -> EventFormat.readEvents(node).stream());
 	}
 
 	/**
 	 * Restores the instances that were registered at the time of the last stored event,
 	 * by loading the state znode and replaying all stored events.
 	 */
-	static void remember(Snapshot snapshot, InstanceEvents memory) {
-		snapshot.node(STATE).ifPresent((node) -> EventFormat.standing(node).forEach(memory::remember));
-		for (EventRecord eventRecord : events(batches(snapshot)).sorted(EventRecord.ORDER).toList()) {
-			memory.replay(eventRecord);
+	static void restoreInstances(Snapshot snapshot, InstanceEvents tracker) {
+		snapshot.node(STATE).ifPresent((node) -> EventFormat.readInstances(node).forEach(tracker::restore));
+		for (EventRecord eventRecord : readEvents(findBatchNodes(snapshot)).sorted(EventRecord.ORDER).toList()) {
+			tracker.replay(eventRecord);
 		}
 	}
 
@@ -210,8 +211,8 @@ final class EventStore {
 	 */
 	void add(EventRecord eventRecord) {
 		boolean unseen = eventRecord.zxid() == Node.UNKNOWN;
-		long baseDelay = unseen ? UNSEEN_MILLIS : SOON_MILLIS;
-		long delay = baseDelay + ThreadLocalRandom.current().nextLong(SPREAD_MILLIS);
+		long baseDelay = unseen ? UNSEEN_MILLIS : WRITE_DELAY_MILLIS;
+		long delay = baseDelay + ThreadLocalRandom.current().nextLong(JITTER_MILLIS);
 		this.pending.putIfAbsent(eventRecord.key(),
 				new Pending(eventRecord, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay)));
 	}
@@ -221,8 +222,8 @@ final class EventStore {
 	 * expired batches, or merging small batches. Does nothing while disconnected or while
 	 * a transaction is in progress.
 	 */
-	void tick(Supplier<Collection<Standing>> standing) {
-		Znodes znodes = Znodes.inStepWith(this.written);
+	void tick(Supplier<Collection<KnownInstance>> instances) {
+		Znodes znodes = Znodes.inStepWith(this.mirror);
 		if (znodes.session() == 0 || this.busy) {
 			return;
 		}
@@ -231,12 +232,12 @@ final class EventStore {
 			writePendingEvents(znodes, now);
 			return;
 		}
-		List<String> old = tooOld();
-		if (!old.isEmpty()) {
-			trim(znodes, old, standing.get());
+		List<String> expiredPaths = findExpiredBatches();
+		if (!expiredPaths.isEmpty()) {
+			deleteBatches(znodes, expiredPaths, instances.get());
 		}
-		else if (this.batches.size() > MANY_BATCHES) {
-			join(znodes);
+		else if (this.batches.size() > MERGE_THRESHOLD) {
+			mergeSmallBatches(znodes);
 		}
 	}
 
@@ -261,45 +262,45 @@ final class EventStore {
 	 * Postpones all pending events after a failed transaction. Logs only the first
 	 * failure since the last successful write of events.
 	 */
-	private void later(String what, Reply reply) {
+	private void postponeAfterFailure(String action, Reply reply) {
 		long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(UNSEEN_MILLIS);
 		this.pending.replaceAll((key, each) -> new Pending(each.eventRecord(), at));
 		if (!this.failing) {
 			this.failing = true;
-			log.warn("Cannot {}; retrying", what, reply.failure());
+			log.warn("Cannot {}; retrying", action, reply.failure());
 		}
 	}
 
 	/**
 	 * Returns the paths of the oldest batches that exceed the retention period or the
-	 * maximum number of events, up to {@link #TRIMMED_TOGETHER} batches.
+	 * maximum number of events, up to {@link #BATCHES_PER_CLEANUP} batches.
 	 */
-	private List<String> tooOld() {
+	private List<String> findExpiredBatches() {
 		int total = this.batches.values().stream().mapToInt(Batch::events).sum();
 		Instant oldest = Instant.now().minus(this.properties.retention());
-		int most = this.properties.maxEvents();
-		if (total <= most && this.batches.values().stream().noneMatch((each) -> each.newest().isBefore(oldest))) {
+		int maxEvents = this.properties.maxEvents();
+		if (total <= maxEvents && this.batches.values().stream().noneMatch((each) -> each.newest().isBefore(oldest))) {
 			return List.of();
 		}
-		List<String> old = new ArrayList<>();
-		for (Map.Entry<String, Batch> batch : oldestFirst()) {
+		List<String> expiredPaths = new ArrayList<>();
+		for (Map.Entry<String, Batch> batch : sortBatchesByAge()) {
 			// Keep the batch that crosses the limit: some of its events are still needed.
-			boolean over = total - batch.getValue().events() >= most;
-			boolean expendable = over || batch.getValue().newest().isBefore(oldest);
-			if (!expendable || old.size() == TRIMMED_TOGETHER) {
+			boolean exceedsLimit = total - batch.getValue().events() >= maxEvents;
+			boolean expendable = exceedsLimit || batch.getValue().newest().isBefore(oldest);
+			if (!expendable || expiredPaths.size() == BATCHES_PER_CLEANUP) {
 				break;
 			}
 			total -= batch.getValue().events();
-			old.add(batch.getKey());
+			expiredPaths.add(batch.getKey());
 		}
-		return old;
+		return expiredPaths;
 	}
 
 	/**
 	 * Returns the batches ordered by the time of their newest event. Names cannot be used
 	 * for ordering, because a merged batch has a recent name but old events.
 	 */
-	private List<Map.Entry<String, Batch>> oldestFirst() {
+	private List<Map.Entry<String, Batch>> sortBatchesByAge() {
 		return this.batches.entrySet()
 			.stream()
 			.sorted(Map.Entry.comparingByValue(Comparator.comparing(Batch::newest)))
@@ -308,26 +309,26 @@ final class EventStore {
 
 	/**
 	 * Replaces small batches, oldest first, with a single batch in one transaction. Does
-	 * nothing unless at least {@link #TRIMMED_TOGETHER} batches fit.
+	 * nothing unless at least {@link #BATCHES_PER_CLEANUP} batches fit.
 	 */
-	private void join(Znodes znodes) {
-		List<Node> joined = new ArrayList<>();
+	private void mergeSmallBatches(Znodes znodes) {
+		List<Node> merged = new ArrayList<>();
 		int size = 0;
-		for (Map.Entry<String, Batch> batch : oldestFirst()) {
-			Node node = this.written.snapshot().node(batch.getKey()).orElse(null);
+		for (Map.Entry<String, Batch> batch : sortBatchesByAge()) {
+			Node node = this.mirror.snapshot().node(batch.getKey()).orElse(null);
 			if (node != null && size + batch.getValue().events() <= BATCH_SIZE) {
 				size += batch.getValue().events();
-				joined.add(node);
+				merged.add(node);
 			}
 		}
-		if (joined.size() < TRIMMED_TOGETHER) {
+		if (merged.size() < BATCHES_PER_CLEANUP) {
 			return;
 		}
-		byte[] events = EventFormat.write(events(joined.stream()).toList());
+		byte[] events = EventFormat.write(readEvents(merged.stream()).toList());
 		List<Op> ops = new ArrayList<>();
 		ops.add(this.journal.append(BATCH, events));
-		joined.forEach((node) -> ops.add(Op.delete(node.path(), -1)));
-		List<String> paths = joined.stream().map(Node::path).toList();
+		merged.forEach((node) -> ops.add(Op.delete(node.path(), -1)));
+		List<String> paths = merged.stream().map(Node::path).toList();
 		commit(znodes, ops, "merge the batches of the history", () -> paths.forEach(this.batches::remove));
 	}
 
@@ -335,26 +336,27 @@ final class EventStore {
 	 * Deletes the given batches. The same transaction stores the most recent deleted
 	 * event and, if they fit into a znode, the registered instances.
 	 */
-	private void trim(Znodes znodes, List<String> old, Collection<Standing> standing) {
+	private void deleteBatches(Znodes znodes, List<String> expiredPaths, Collection<KnownInstance> instances) {
 		List<Op> ops = new ArrayList<>();
-		if (standing.size() <= this.mostStanding) {
-			byte[] state = EventFormat.write(standing);
-			if (state.length <= LARGEST) {
+		if (instances.size() <= this.maxStateInstances) {
+			byte[] state = EventFormat.write(instances);
+			if (state.length <= MAX_STATE_BYTES) {
 				ops.add(createOrUpdateOp(STATE, state));
 			}
 			else {
-				this.mostStanding = (long) standing.size() * LARGEST / state.length;
+				this.maxStateInstances = (long) instances.size() * MAX_STATE_BYTES / state.length;
 			}
 		}
-		Snapshot snapshot = this.written.snapshot();
-		Stream<Node> nodes = Stream.concat(Stream.of(DELETED), old.stream())
+		Snapshot snapshot = this.mirror.snapshot();
+		Stream<Node> nodes = Stream.concat(Stream.of(DELETED), expiredPaths.stream())
 			.flatMap((path) -> snapshot.node(path).stream());
-		EventRecord lastDeleted = events(nodes).max(EventRecord.ORDER).orElse(null);
+		EventRecord lastDeleted = readEvents(nodes).max(EventRecord.ORDER).orElse(null);
 		if (lastDeleted != null) {
 			ops.add(createOrUpdateOp(DELETED, EventFormat.write(List.of(lastDeleted))));
 		}
-		old.forEach((path) -> ops.add(Op.delete(path, -1)));
-		commit(znodes, ops, "delete the oldest events of the history", () -> old.forEach(this.batches::remove));
+		expiredPaths.forEach((path) -> ops.add(Op.delete(path, -1)));
+		commit(znodes, ops, "delete the oldest events of the history",
+				() -> expiredPaths.forEach(this.batches::remove));
 	}
 
 	/**
@@ -362,30 +364,30 @@ final class EventStore {
 	 * missing.
 	 */
 	private Op createOrUpdateOp(String path, byte[] data) {
-		if (this.written.snapshot().node(path).isPresent()) {
+		if (this.mirror.snapshot().node(path).isPresent()) {
 			return Op.setData(path, data, -1);
 		}
-		return Znodes.inStepWith(this.written).creation(path, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+		return Znodes.inStepWith(this.mirror).createOp(path, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 	}
 
 	/**
 	 * Commits a transaction asynchronously, and marks the store as busy until it ends. A
 	 * failure postpones the pending events, unless it is a conflict with another replica.
-	 * @param what a description of the transaction for the log
-	 * @param done runs on the history thread if the transaction succeeds
+	 * @param action a description of the transaction for the log
+	 * @param onSuccess runs on the history thread if the transaction succeeds
 	 */
-	private void commit(Znodes znodes, List<Op> ops, String what, Runnable done) {
+	private void commit(Znodes znodes, List<Op> ops, String action, Runnable onSuccess) {
 		this.busy = true;
 		// If the root is missing and cannot be created, the reply contains the reason.
 		CompletableFuture<Void> unused = znodes.commit(ops, Map.of(ROOT, ZnodeGrant.PRIVATE))
 			.thenAccept((reply) -> this.thread.execute(() -> {
 				this.busy = false;
 				if (reply.isDone()) {
-					done.run();
+					onSuccess.run();
 				}
-				else if (reply.outcome() != Outcome.NO_NODE && reply.outcome() != Outcome.EXISTS) {
+				else if (reply.outcome() != RequestOutcome.NO_NODE && reply.outcome() != RequestOutcome.EXISTS) {
 					// These two outcomes mean that another replica does the same work.
-					later(what, reply);
+					postponeAfterFailure(action, reply);
 				}
 			}));
 	}
@@ -394,7 +396,7 @@ final class EventStore {
 	 * Returns the mirror of the history's znodes.
 	 */
 	Mirror mirror() {
-		return this.written;
+		return this.mirror;
 	}
 
 	/**

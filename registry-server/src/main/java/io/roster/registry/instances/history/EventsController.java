@@ -20,9 +20,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class EventsController {
 
-	private static final int MOST = 1000;
+	private static final int MAX_LIMIT = 1000;
 
-	private static final int USUAL = 100;
+	private static final int DEFAULT_LIMIT = 100;
 
 	private final InstanceHistory history;
 
@@ -38,17 +38,17 @@ class EventsController {
 					+ "event on.", example = "0") @RequestParam(required = false) @Nullable String after,
 			@Parameter(description = "The maximum number of events, from 1 to 1000. 100 by default.",
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
-		long revision = revision(after);
-		int most = limit(limit);
-		Problem.requireLoaded(this.history.loaded(), () -> null);
-		return this.history.after(revision, most, service);
+		long revision = parseRevision(after);
+		int pageSize = parseLimit(limit);
+		Problem.requireLoaded(this.history.isLoaded(), () -> null);
+		return this.history.findAfter(revision, pageSize, service);
 	}
 
 	/**
 	 * Parses the {@code after} parameter, which defaults to 0. Rejects anything but a
 	 * non-negative number.
 	 */
-	private static long revision(@Nullable String after) {
+	private static long parseRevision(@Nullable String after) {
 		try {
 			long revision = (after != null) ? Long.parseLong(after) : 0;
 			if (revision >= 0) {
@@ -66,13 +66,13 @@ class EventsController {
 	 * Parses the {@code limit} parameter, which defaults to 100. Rejects anything but a
 	 * number from 1 to 1000.
 	 */
-	private static int limit(@Nullable String limit) {
+	private static int parseLimit(@Nullable String limit) {
 		if (limit == null) {
-			return USUAL;
+			return DEFAULT_LIMIT;
 		}
-		if (!limit.matches("\\d{1,4}") || Integer.parseInt(limit) < 1 || Integer.parseInt(limit) > MOST) {
+		if (!limit.matches("\\d{1,4}") || Integer.parseInt(limit) < 1 || Integer.parseInt(limit) > MAX_LIMIT) {
 			throw new InvalidRequestException("limit",
-					"limit is a number from 1 to " + MOST + ", and not '" + limit + "'.");
+					"limit is a number from 1 to " + MAX_LIMIT + ", and not '" + limit + "'.");
 		}
 		return Integer.parseInt(limit);
 	}

@@ -15,14 +15,14 @@ import org.springframework.util.Assert;
 @ConfigurationProperties("roster.history")
 public record HistoryProperties(@DefaultValue("10000") int maxEvents, @DefaultValue("24h") Duration retention) {
 
-	private static final int MOST = 1_000_000;
+	private static final int MAX_EVENTS_LIMIT = 1_000_000;
 
 	/**
 	 * Validates that the number of events is in range and that the retention is positive.
 	 */
 	public HistoryProperties {
-		Assert.isTrue(maxEvents >= 1 && maxEvents <= MOST,
-				"roster.history.max-events must be from 1 to " + MOST + ", but is " + maxEvents);
+		Assert.isTrue(maxEvents >= 1 && maxEvents <= MAX_EVENTS_LIMIT,
+				"roster.history.max-events must be from 1 to " + MAX_EVENTS_LIMIT + ", but is " + maxEvents);
 		Assert.isTrue(retention.compareTo(Duration.ZERO) > 0,
 				"roster.history.retention must be positive, but is " + retention);
 	}

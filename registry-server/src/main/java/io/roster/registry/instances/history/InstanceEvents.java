@@ -39,36 +39,36 @@ final class InstanceEvents {
 	 * Tests whether the record of an HTTP registration still exists, given the
 	 * registration id and the czxid.
 	 */
-	private final BiPredicate<String, Long> recorded;
+	private final BiPredicate<String, Long> hasRecord;
 
 	/**
 	 * The registered instances, keyed by znode path.
 	 */
-	private final Map<String, Standing> standing = new HashMap<>();
+	private final Map<String, KnownInstance> knownInstances = new HashMap<>();
 
 	/**
 	 * The number of registered instances that each session owns.
 	 */
-	private final Map<Long, Integer> sessions = new HashMap<>();
+	private final Map<Long, Integer> instancesPerSession = new HashMap<>();
 
 	/**
 	 * Returns the instances that are registered according to the events processed so far.
 	 */
-	Collection<Standing> standing() {
-		return this.standing.values();
+	Collection<KnownInstance> getKnownInstances() {
+		return this.knownInstances.values();
 	}
 
-	void forget() {
-		this.standing.clear();
-		this.sessions.clear();
+	void clear() {
+		this.knownInstances.clear();
+		this.instancesPerSession.clear();
 	}
 
 	/**
 	 * Adds an instance from the stored state, unless its path is already known. The state
 	 * may date from a time when this replica was not watching.
 	 */
-	void remember(Standing instance) {
-		if (!this.standing.containsKey(instance.path())) {
+	void restore(KnownInstance instance) {
+		if (!this.knownInstances.containsKey(instance.path())) {
 			put(instance);
 		}
 	}
@@ -79,16 +79,16 @@ final class InstanceEvents {
 	 * as recent.
 	 */
 	void replay(EventRecord eventRecord) {
-		Standing known = this.standing.get(eventRecord.path());
+		KnownInstance known = this.knownInstances.get(eventRecord.path());
 		if (eventRecord.change() == Change.LEFT) {
 			if (known != null && known.czxid() == eventRecord.czxid()) {
-				drop(known);
+				remove(known);
 			}
 		}
 		else if (known == null || known.mzxid() < eventRecord.zxid()) {
 			long millis = eventRecord.at().toEpochMilli();
 			String status = Objects.requireNonNullElse(eventRecord.status(), InstanceStatus.UP.name());
-			put(new Standing(eventRecord.path(), eventRecord.czxid(), eventRecord.zxid(), millis, millis,
+			put(new KnownInstance(eventRecord.path(), eventRecord.czxid(), eventRecord.zxid(), millis, millis,
 					eventRecord.service(), status, 0, "", eventRecord.address(), eventRecord.port()));
 		}
 	}
@@ -100,33 +100,33 @@ final class InstanceEvents {
 	 * @param now the current wall-clock time
 	 * @return the resulting joins, updates and departures
 	 */
-	List<Observation> take(String root, MirrorEvent event, Instant now) {
-		List<Observation> seen = new ArrayList<>();
+	List<Observation> apply(String root, MirrorEvent event, Instant now) {
+		List<Observation> observations = new ArrayList<>();
 		if (event instanceof MirrorEvent.Synced synced) {
-			lost(root, synced.snapshot(), now, seen);
+			removeMissing(root, synced.snapshot(), now, observations);
 		}
 		for (NodeChange change : event.changes()) {
 			if (!(change instanceof NodeChange.Deleted deleted)) {
-				stands(change.node(), now, seen);
+				onCreatedOrUpdated(change.node(), now, observations);
 			}
 			else if (event instanceof MirrorEvent.Changed) {
-				gone(deleted, now, seen);
+				onDeleted(deleted, now, observations);
 			}
 		}
-		return seen;
+		return observations;
 	}
 
 	/**
 	 * Removes the known instances below the root that are missing from the snapshot, and
 	 * adds an {@code UNSEEN} departure to the list for each.
 	 */
-	private void lost(String root, Snapshot snapshot, Instant now, List<Observation> seen) {
-		List<Standing> gone = this.standing.values()
+	private void removeMissing(String root, Snapshot snapshot, Instant now, List<Observation> observations) {
+		List<KnownInstance> gone = this.knownInstances.values()
 			.stream()
 			.filter((known) -> ZnodeRoots.isBelow(known.path(), root))
 			.filter((known) -> snapshot.node(known.path()).filter((node) -> node.czxid() == known.czxid()).isEmpty())
 			.toList();
-		gone.forEach((known) -> seen.add(leftUnseen(known, now)));
+		gone.forEach((known) -> observations.add(removeUnseen(known, now)));
 	}
 
 	/**
@@ -134,35 +134,36 @@ final class InstanceEvents {
 	 * list. If the znode replaces an earlier znode at the same path, first adds an
 	 * {@code UNSEEN} departure.
 	 */
-	private void stands(Node node, Instant now, List<Observation> seen) {
-		Standing after = read(node);
+	private void onCreatedOrUpdated(Node node, Instant now, List<Observation> observations) {
+		KnownInstance after = parseInstance(node);
 		if (after == null) {
 			return;
 		}
-		Standing before = this.standing.get(node.path());
+		KnownInstance before = this.knownInstances.get(node.path());
 		if (before != null && before.czxid() != after.czxid()) {
-			seen.add(leftUnseen(before, now));
+			observations.add(removeUnseen(before, now));
 			before = null;
 		}
 		put(after);
 		if (before == null) {
-			seen.add(after.observed(after.czxid(), after.ctime(), Change.JOINED, Cause.REGISTERED));
+			observations.add(after.toObservation(after.czxid(), after.ctime(), Change.JOINED, Cause.REGISTERED));
 		}
 		else if (before.mzxid() < after.mzxid()) {
-			seen.add(after.observed(after.mzxid(), after.mtime(), Change.UPDATED, Cause.CHANGED));
+			observations.add(after.toObservation(after.mzxid(), after.mtime(), Change.UPDATED, Cause.CHANGED));
 		}
 	}
 
 	/**
 	 * Removes the instance of a deleted znode, if it is known, and adds its departure to
-	 * the list. The cause {@code EXPIRED} is provisional until {@link #cause} is called.
+	 * the list. The cause {@code EXPIRED} is provisional until {@link #determineCause} is
+	 * called.
 	 */
-	private void gone(NodeChange.Deleted deleted, Instant now, List<Observation> seen) {
-		Standing known = this.standing.get(deleted.node().path());
+	private void onDeleted(NodeChange.Deleted deleted, Instant now, List<Observation> observations) {
+		KnownInstance known = this.knownInstances.get(deleted.node().path());
 		if (known == null || known.czxid() != deleted.node().czxid()) {
 			return;
 		}
-		drop(known);
+		remove(known);
 		Cause cause = Cause.EXPIRED;
 		if (deleted.zxid() == Node.UNKNOWN) {
 			cause = Cause.UNSEEN;
@@ -170,9 +171,9 @@ final class InstanceEvents {
 		else if (deleted.finalWrite() || InstanceStatus.DRAINING.name().equals(known.status())) {
 			cause = Cause.CLOSED;
 		}
-		EventRecord left = known.entry(deleted.zxid(), now, Change.LEFT, cause);
-		Standing unexplained = (cause == Cause.EXPIRED) ? known : null;
-		seen.add(new Observation(left, unexplained));
+		EventRecord left = known.toEventRecord(deleted.zxid(), now, Change.LEFT, cause);
+		KnownInstance unexplained = (cause == Cause.EXPIRED) ? known : null;
+		observations.add(new Observation(left, unexplained));
 	}
 
 	/**
@@ -180,15 +181,15 @@ final class InstanceEvents {
 	 * {@code REMOVED} or has {@code EXPIRED}, by the rules of {@link Cause}. Called a
 	 * second after the departure.
 	 */
-	Cause cause(Standing gone) {
+	Cause determineCause(KnownInstance gone) {
 		if (gone.session() != 0) {
-			boolean sessionAlive = this.sessions.containsKey(gone.session());
+			boolean sessionAlive = this.instancesPerSession.containsKey(gone.session());
 			return sessionAlive ? Cause.REMOVED : Cause.EXPIRED;
 		}
 		if (!RegistrationKey.isOverHttp(gone.registrationId())) {
 			return Cause.REMOVED;
 		}
-		boolean recordExists = this.recorded.test(gone.registrationId(), gone.czxid());
+		boolean recordExists = this.hasRecord.test(gone.registrationId(), gone.czxid());
 		return recordExists ? Cause.REMOVED : Cause.EXPIRED;
 	}
 
@@ -196,7 +197,7 @@ final class InstanceEvents {
 	 * Parses the instance in a znode. Returns {@code null} if the znode is not an
 	 * instance, or is a copy from the reserve of another data centre.
 	 */
-	private @Nullable Standing read(Node node) {
+	private @Nullable KnownInstance parseInstance(Node node) {
 		Stat stat = node.stat();
 		if (stat == null) {
 			return null;
@@ -212,7 +213,7 @@ final class InstanceEvents {
 		if (persistent && data != null) {
 			id = InstanceFormat.registrationId(data).orElse("");
 		}
-		return new Standing(instance.path(), node.czxid(), stat.getMzxid(), stat.getCtime(), stat.getMtime(),
+		return new KnownInstance(instance.path(), node.czxid(), stat.getMzxid(), stat.getCtime(), stat.getMtime(),
 				instance.name(), instance.status().name(), stat.getEphemeralOwner(), id, instance.address(),
 				instance.port());
 	}
@@ -220,35 +221,35 @@ final class InstanceEvents {
 	/**
 	 * Adds or replaces a known instance, and updates the session counts.
 	 */
-	private void put(Standing instance) {
-		Standing before = this.standing.put(instance.path(), instance);
+	private void put(KnownInstance instance) {
+		KnownInstance before = this.knownInstances.put(instance.path(), instance);
 		if (before != null) {
-			count(before.session(), -1);
+			adjustSessionCount(before.session(), -1);
 		}
-		count(instance.session(), 1);
+		adjustSessionCount(instance.session(), 1);
 	}
 
 	/**
 	 * Removes a known instance, and returns its {@code UNSEEN} departure without a zxid.
 	 */
-	private Observation leftUnseen(Standing known, Instant now) {
-		drop(known);
-		return new Observation(known.entry(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), null);
+	private Observation removeUnseen(KnownInstance known, Instant now) {
+		remove(known);
+		return new Observation(known.toEventRecord(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), null);
 	}
 
 	/**
 	 * Removes a known instance, and decrements the count of its session.
 	 */
-	private void drop(Standing instance) {
-		this.standing.remove(instance.path());
-		count(instance.session(), -1);
+	private void remove(KnownInstance instance) {
+		this.knownInstances.remove(instance.path());
+		adjustSessionCount(instance.session(), -1);
 	}
 
 	/**
 	 * Adjusts the number of instances of a session, and removes the entry at zero.
 	 */
-	private void count(long session, int by) {
-		this.sessions.merge(session, by, (old, change) -> {
+	private void adjustSessionCount(long session, int delta) {
+		this.instancesPerSession.merge(session, delta, (old, change) -> {
 			Integer sum = old + change;
 			return (sum > 0) ? sum : null;
 		});
@@ -270,10 +271,10 @@ final class InstanceEvents {
 	 * @param address the address of the instance, if known
 	 * @param port the port of the instance, if known
 	 */
-	record Standing(String path, long czxid, long mzxid, long ctime, long mtime, String service, String status,
+	record KnownInstance(String path, long czxid, long mzxid, long ctime, long mtime, String service, String status,
 			long session, String registrationId, @Nullable String address, @Nullable Integer port) {
 
-		Standing {
+		KnownInstance {
 			Objects.requireNonNull(path);
 			Objects.requireNonNull(service);
 			Objects.requireNonNull(status);
@@ -283,11 +284,11 @@ final class InstanceEvents {
 		/**
 		 * Creates an observation of this instance whose cause is final.
 		 */
-		Observation observed(long zxid, long millis, Change change, Cause cause) {
-			return new Observation(entry(zxid, Instant.ofEpochMilli(millis), change, cause), null);
+		Observation toObservation(long zxid, long millis, Change change, Cause cause) {
+			return new Observation(toEventRecord(zxid, Instant.ofEpochMilli(millis), change, cause), null);
 		}
 
-		EventRecord entry(long zxid, Instant at, Change change, Cause cause) {
+		EventRecord toEventRecord(long zxid, Instant at, Change change, Cause cause) {
 			return new EventRecord(zxid, at, this.path, this.czxid, this.service, change, cause, this.status,
 					this.address, this.port);
 		}
@@ -301,7 +302,7 @@ final class InstanceEvents {
 	 * @param unexplained the instance that left without a deregistration marker, for
 	 * which the cause is determined later; {@code null} if the cause is final
 	 */
-	record Observation(EventRecord eventRecord, @Nullable Standing unexplained) {
+	record Observation(EventRecord eventRecord, @Nullable KnownInstance unexplained) {
 	}
 
 }

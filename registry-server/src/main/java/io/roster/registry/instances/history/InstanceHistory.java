@@ -19,7 +19,7 @@ import io.roster.coordination.Node;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.registry.instances.history.InstanceEvents.Observation;
-import io.roster.registry.instances.history.InstanceEvents.Standing;
+import io.roster.registry.instances.history.InstanceEvents.KnownInstance;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 
@@ -40,19 +40,19 @@ public final class InstanceHistory implements AutoCloseable {
 	/**
 	 * The delay before an event is published, in which the mirrors deliver older events.
 	 */
-	private static final long SETTLED = TimeUnit.MILLISECONDS.toNanos(200);
+	private static final long ORDERING_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/**
 	 * The delay for a departure without a deregistration marker, in which the session of
 	 * the instance can prove to be alive.
 	 */
-	private static final long EXPLAINED = TimeUnit.SECONDS.toNanos(1);
+	private static final long CAUSE_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Duration TICK = Duration.ofMillis(100);
 
 	private final EventLog events;
 
-	private final InstanceEvents watch;
+	private final InstanceEvents tracker;
 
 	private final EventStore store;
 
@@ -60,19 +60,19 @@ public final class InstanceHistory implements AutoCloseable {
 
 	private final List<Consumer<HistoryEvent>> listeners = new CopyOnWriteArrayList<>();
 
-	private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(
-			Comparator.comparing((Waiting each) -> each.seen().eventRecord(), EventRecord.ORDER));
+	private final PriorityQueue<DelayedEvent> waiting = new PriorityQueue<>(
+			Comparator.comparing((DelayedEvent each) -> each.observation().eventRecord(), EventRecord.ORDER));
 
 	private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
 	/**
 	 * The instance mirrors that have not delivered their first snapshot yet.
 	 */
-	private final Set<Mirror> unread = ConcurrentHashMap.newKeySet();
+	private final Set<Mirror> unsyncedMirrors = ConcurrentHashMap.newKeySet();
 
 	private final TaskThread thread = new TaskThread("roster-history");
 
-	private final List<Mirror> sources;
+	private final List<Mirror> instanceMirrors;
 
 	/** Whether the stored history has been read since the last start. */
 	private boolean isRestored;
@@ -88,25 +88,25 @@ public final class InstanceHistory implements AutoCloseable {
 	 * Creates the history, which loads the stored events in the background and then
 	 * subscribes to the instance mirrors.
 	 */
-	InstanceHistory(HistoryProperties properties, Coordination coordination, InstanceEvents watch,
+	InstanceHistory(HistoryProperties properties, Coordination coordination, InstanceEvents tracker,
 			List<Mirror> mirrors) {
 		this.events = new EventLog(properties.maxEvents());
 		this.retention = properties.retention();
-		this.watch = watch;
+		this.tracker = tracker;
 		this.store = new EventStore(coordination, properties, this.thread);
-		this.sources = List.copyOf(mirrors);
-		this.thread.execute(this::begin);
+		this.instanceMirrors = List.copyOf(mirrors);
+		this.thread.execute(this::start);
 		this.thread.repeat(this::tick, TICK);
 	}
 
 	/**
 	 * Starts loading the stored history, and invalidates all earlier subscriptions.
 	 */
-	private void begin() {
-		this.unread.addAll(this.sources);
+	private void start() {
+		this.unsyncedMirrors.addAll(this.instanceMirrors);
 		this.starts++;
 		this.isRestored = false;
-		follow(this.store.mirror(), this::takeStored);
+		subscribeTo(this.store.mirror(), this::onStoreEvent);
 	}
 
 	/**
@@ -115,21 +115,21 @@ public final class InstanceHistory implements AutoCloseable {
 	 * the loss one after another, and may show old instances until then, so each mirror
 	 * triggers a restart.
 	 */
-	private void beginAnew() {
+	private void restart() {
 		log.warn("The ensemble was rebuilt, so the history of instances starts again");
 		this.subscriptions.forEach(Subscription::close);
 		this.subscriptions.clear();
 		this.events.clear();
 		this.waiting.clear();
-		this.watch.forget();
+		this.tracker.clear();
 		this.store.reset();
-		begin();
+		start();
 	}
 
 	/**
 	 * Returns whether the stored history and all instance mirrors have been read once.
 	 */
-	boolean loaded() {
+	boolean isLoaded() {
 		return this.loaded;
 	}
 
@@ -137,9 +137,9 @@ public final class InstanceHistory implements AutoCloseable {
 	 * Returns a page of the events after a revision, optionally for one service only. The
 	 * page also reports a gap if the revision is ahead of the ensemble.
 	 */
-	EventsView after(long revision, int limit, @Nullable String service) {
-		EventsView page = this.events.after(revision, limit, service);
-		if (isAhead(revision)) {
+	EventsView findAfter(long revision, int limit, @Nullable String service) {
+		EventsView page = this.events.findAfter(revision, limit, service);
+		if (isAheadOfEnsemble(revision)) {
 			return new EventsView(page.events(), page.more(), true);
 		}
 		return page;
@@ -149,7 +149,7 @@ public final class InstanceHistory implements AutoCloseable {
 	 * Returns whether all mirrors are current and yet behind the given revision. In that
 	 * case, the ensemble has lost its data since it issued the revision.
 	 */
-	private boolean isAhead(long revision) {
+	private boolean isAheadOfEnsemble(long revision) {
 		return mirrors().allMatch((mirror) -> !mirror.stale() && mirror.snapshot().revision() >= 0
 				&& mirror.snapshot().revision() < revision);
 	}
@@ -158,7 +158,7 @@ public final class InstanceHistory implements AutoCloseable {
 	 * Returns the instance mirrors and the mirror of the stored history.
 	 */
 	private Stream<Mirror> mirrors() {
-		return Stream.concat(this.sources.stream(), Stream.of(this.store.mirror()));
+		return Stream.concat(this.instanceMirrors.stream(), Stream.of(this.store.mirror()));
 	}
 
 	/**
@@ -167,7 +167,7 @@ public final class InstanceHistory implements AutoCloseable {
 	 * @return the events, newest first
 	 */
 	public List<HistoryEvent> recent(int limit) {
-		return this.events.recent(limit);
+		return this.events.findRecent(limit);
 	}
 
 	/**
@@ -188,14 +188,14 @@ public final class InstanceHistory implements AutoCloseable {
 	 * Passes the events of a mirror to the listener on the history thread, until the next
 	 * restart. An event that signals a rebuilt ensemble restarts the history instead.
 	 */
-	private void follow(Mirror mirror, Consumer<MirrorEvent> listener) {
+	private void subscribeTo(Mirror mirror, Consumer<MirrorEvent> listener) {
 		int start = this.starts;
 		this.subscriptions.add(mirror.subscribe((event) -> this.thread.execute(() -> {
 			if (start != this.starts) {
 				return;
 			}
 			if (event instanceof MirrorEvent.Synced synced && synced.rebuilt()) {
-				beginAnew();
+				restart();
 			}
 			else {
 				listener.accept(event);
@@ -208,15 +208,15 @@ public final class InstanceHistory implements AutoCloseable {
 	 * first snapshot, also restores the known instances and subscribes to the instance
 	 * mirrors.
 	 */
-	private void takeStored(MirrorEvent event) {
+	private void onStoreEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
-			this.events.forgotten(EventStore.deleted(event.snapshot()));
+			this.events.markDiscarded(EventStore.findLastDeletedZxid(event.snapshot()));
 		}
-		this.store.take(event, this::stored);
+		this.store.onMirrorEvent(event, this::addStoredEvent);
 		if (event instanceof MirrorEvent.Synced && !this.isRestored) {
 			this.isRestored = true;
-			EventStore.remember(event.snapshot(), this.watch);
-			this.sources.forEach((mirror) -> follow(mirror, (change) -> take(mirror, change)));
+			EventStore.restoreInstances(event.snapshot(), this.tracker);
+			this.instanceMirrors.forEach((mirror) -> subscribeTo(mirror, (change) -> onInstanceEvent(mirror, change)));
 		}
 	}
 
@@ -225,12 +225,12 @@ public final class InstanceHistory implements AutoCloseable {
 	 * listeners if it is new. An event beyond the retention period is only recorded as
 	 * discarded.
 	 */
-	private void stored(EventRecord eventRecord) {
+	private void addStoredEvent(EventRecord eventRecord) {
 		if (isTooOld(eventRecord)) {
-			this.events.forgotten(eventRecord.zxid());
+			this.events.markDiscarded(eventRecord.zxid());
 		}
-		else if (this.events.replace(eventRecord)) {
-			tell(eventRecord);
+		else if (this.events.addStored(eventRecord)) {
+			notifyListeners(eventRecord);
 		}
 	}
 
@@ -239,17 +239,17 @@ public final class InstanceHistory implements AutoCloseable {
 	 * are neither known nor too old. Marks the history as loaded once every mirror has
 	 * delivered a snapshot.
 	 */
-	private void take(Mirror mirror, MirrorEvent event) {
+	private void onInstanceEvent(Mirror mirror, MirrorEvent event) {
 		long now = System.nanoTime();
-		for (Observation seen : this.watch.take(mirror.root(), event, Instant.now())) {
-			if (!this.events.contains(seen.eventRecord().key()) && !isTooOld(seen.eventRecord())) {
-				long delay = (seen.unexplained() != null) ? EXPLAINED : SETTLED;
-				this.waiting.add(new Waiting(seen, now + delay));
+		for (Observation observation : this.tracker.apply(mirror.root(), event, Instant.now())) {
+			if (!this.events.contains(observation.eventRecord().key()) && !isTooOld(observation.eventRecord())) {
+				long delay = (observation.unexplained() != null) ? CAUSE_DELAY_NANOS : ORDERING_DELAY_NANOS;
+				this.waiting.add(new DelayedEvent(observation, now + delay));
 			}
 		}
 		if (event instanceof MirrorEvent.Synced) {
-			boolean isFirstSnapshot = this.unread.remove(mirror);
-			if (isFirstSnapshot && this.unread.isEmpty()) {
+			boolean isFirstSnapshot = this.unsyncedMirrors.remove(mirror);
+			if (isFirstSnapshot && this.unsyncedMirrors.isEmpty()) {
 				this.loaded = true;
 			}
 		}
@@ -269,12 +269,13 @@ public final class InstanceHistory implements AutoCloseable {
 			return;
 		}
 		long now = System.nanoTime();
-		for (Waiting next = this.waiting.peek(); next != null && next.due() - now <= 0; next = this.waiting.peek()) {
+		for (DelayedEvent next = this.waiting.peek(); next != null
+				&& next.due() - now <= 0; next = this.waiting.peek()) {
 			this.waiting.remove();
-			settled(next.seen());
+			publish(next.observation());
 		}
-		this.events.forgetBefore(Instant.now().minus(this.retention));
-		this.store.tick(this.watch::standing);
+		this.events.evictBefore(Instant.now().minus(this.retention));
+		this.store.tick(this.tracker::getKnownInstances);
 	}
 
 	/**
@@ -282,17 +283,17 @@ public final class InstanceHistory implements AutoCloseable {
 	 * known, queues it for storage. An event with a zxid is also added to the log and
 	 * passed to the listeners immediately.
 	 */
-	private void settled(Observation seen) {
-		EventRecord eventRecord = seen.eventRecord();
-		Standing unexplained = seen.unexplained();
+	private void publish(Observation observation) {
+		EventRecord eventRecord = observation.eventRecord();
+		KnownInstance unexplained = observation.unexplained();
 		if (unexplained != null) {
-			eventRecord = eventRecord.withCause(this.watch.cause(unexplained));
+			eventRecord = eventRecord.withCause(this.tracker.determineCause(unexplained));
 		}
 		if (this.events.contains(eventRecord.key())) {
 			return;
 		}
 		if (eventRecord.zxid() != Node.UNKNOWN && this.events.add(eventRecord)) {
-			tell(eventRecord);
+			notifyListeners(eventRecord);
 		}
 		this.store.add(eventRecord);
 	}
@@ -300,8 +301,8 @@ public final class InstanceHistory implements AutoCloseable {
 	/**
 	 * Passes an event to all listeners, and logs their failures.
 	 */
-	private void tell(EventRecord eventRecord) {
-		HistoryEvent event = eventRecord.event();
+	private void notifyListeners(EventRecord eventRecord) {
+		HistoryEvent event = eventRecord.toHistoryEvent();
 		for (Consumer<HistoryEvent> listener : this.listeners) {
 			try {
 				listener.accept(event);
@@ -323,10 +324,10 @@ public final class InstanceHistory implements AutoCloseable {
 	 * An event that has not been published yet. An event without a zxid sorts ahead of
 	 * all others in the queue, and is published only after it has been stored.
 	 *
-	 * @param seen the observed event
+	 * @param observation the observed event
 	 * @param due the {@link System#nanoTime()} at which the event may leave the queue
 	 */
-	private record Waiting(Observation seen, long due) {
+	private record DelayedEvent(Observation observation, long due) {
 
 	}
 

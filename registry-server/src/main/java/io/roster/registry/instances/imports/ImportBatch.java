@@ -31,37 +31,37 @@ final class ImportBatch {
 
 	/**
 	 * Adds the changes of a service. Blocks while a full batch is written.
-	 * @param there the instances that the service should have
-	 * @param here the instances that are registered, by any replica
+	 * @param desired the instances that the service should have
+	 * @param registered the instances that are registered, by any replica
 	 * @return whether changes are left and a registration has succeeded, so that the next
 	 * round needs no pause
 	 */
-	boolean add(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
+	boolean add(Map<RegistrationKey, ClientRegistration> desired, Set<RegistrationKey> registered) {
 		List<RegistrationKey> changes = new ArrayList<>();
 		List<RegistrationKey> retries = new ArrayList<>();
-		there.forEach((key, registration) -> {
+		desired.forEach((key, registration) -> {
 			if (this.instances.refused().contains(key)) {
 				retries.add(key);
 			}
-			else if (!here.contains(key) || !isWritten(key, registration)) {
+			else if (!registered.contains(key) || !isWritten(key, registration)) {
 				changes.add(key);
 			}
 		});
 		// Removals come last, so that the service is not empty between two rounds.
-		changes.addAll(here.stream().filter((key) -> !there.containsKey(key)).toList());
+		changes.addAll(registered.stream().filter((key) -> !desired.containsKey(key)).toList());
 		int requiredCapacity = this.registrations.size() + this.removals.size() + changes.size() + retries.size();
 		if (requiredCapacity > this.capacity) {
-			write();
+			flush();
 		}
 		// Refused instances do not count, or they could fill the batch in every round.
-		retries.forEach((key) -> addChange(key, there.get(key)));
+		retries.forEach((key) -> addChange(key, desired.get(key)));
 		List<RegistrationKey> accepted = changes.stream().limit(this.capacity).toList();
-		accepted.forEach((key) -> addChange(key, there.get(key)));
+		accepted.forEach((key) -> addChange(key, desired.get(key)));
 		if (accepted.size() == changes.size()) {
 			return false;
 		}
-		write();
-		return accepted.stream().anyMatch((key) -> isWritten(key, there.get(key)));
+		flush();
+		return accepted.stream().anyMatch((key) -> isWritten(key, desired.get(key)));
 	}
 
 	/**
@@ -81,15 +81,15 @@ final class ImportBatch {
 	 * data. Returns {@code false} for a {@code null} registration.
 	 */
 	private boolean isWritten(RegistrationKey key, @Nullable ClientRegistration registration) {
-		return registration != null && this.instances.has(key, registration.data());
+		return registration != null && this.instances.hasImported(key, registration.data());
 	}
 
 	/**
 	 * Writes the queued changes and empties the batch. Blocks until the writes have
 	 * ended.
 	 */
-	private void write() {
-		this.instances.takePart(this.registrations, this.removals);
+	private void flush() {
+		this.instances.reconcile(this.registrations, this.removals);
 		this.registrations.clear();
 		this.removals.clear();
 	}
@@ -98,7 +98,7 @@ final class ImportBatch {
 	 * Writes the last batch, and publishes which instances were rejected in this round.
 	 */
 	void endRound() {
-		this.instances.take(this.registrations, this.removals);
+		this.instances.reconcileAndEndRound(this.registrations, this.removals);
 	}
 
 }

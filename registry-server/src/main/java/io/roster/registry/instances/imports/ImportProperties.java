@@ -81,7 +81,7 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 		/**
 		 * Returns whether the services include the wildcard {@code *}.
 		 */
-		boolean hasAll() {
+		boolean importsAll() {
 			return this.services.contains("*");
 		}
 
@@ -90,15 +90,15 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 		 * excludes lanes, so that laptops and canaries of the remote registry are not
 		 * imported.
 		 */
-		boolean has(String service) {
-			return this.services.contains(service) || (hasAll() && Lanes.laneOf(service) == null);
+		boolean importsService(String service) {
+			return this.services.contains(service) || (importsAll() && Lanes.laneOf(service) == null);
 		}
 
 		/**
 		 * Starts a request to a path below {@code /api/v1}, with the bearer token if one
 		 * is set.
 		 */
-		HttpRequest.Builder request(String path) {
+		HttpRequest.Builder newRequest(String path) {
 			HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.url + "/api/v1" + path));
 			if (this.token != null) {
 				request.header(HttpHeaders.AUTHORIZATION, "Bearer " + this.token);
@@ -106,7 +106,7 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 			return request;
 		}
 
-		BundleHttpClient client(SslBundles bundles) {
+		BundleHttpClient createClient(SslBundles bundles) {
 			return new BundleHttpClient("roster.imports.ssl-bundle of " + this.url, this.sslBundle, bundles,
 					Duration.ofSeconds(5));
 		}

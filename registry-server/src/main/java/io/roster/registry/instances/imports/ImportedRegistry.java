@@ -58,7 +58,7 @@ final class ImportedRegistry implements AutoCloseable {
 
 	private final ImportedInstances instances;
 
-	private final Home home;
+	private final LocalRegistry local;
 
 	/**
 	 * The number of instances that are written together. A round imports about one batch
@@ -75,31 +75,31 @@ final class ImportedRegistry implements AutoCloseable {
 	private final TaskThread thread = new TaskThread("roster-import");
 
 	/** The services that this replica has brought up to date before. */
-	private final Set<String> followed = new HashSet<>();
+	private final Set<String> importedBefore = new HashSet<>();
 
 	/**
 	 * The services that the wildcard excludes because they run locally. A service stays
 	 * in this set while its instances restart.
 	 */
-	private final Set<String> own = new HashSet<>();
+	private final Set<String> localServices = new HashSet<>();
 
-	private long renewed;
+	private long lastRenewalNanos;
 
-	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, Home home, int batchSize) {
+	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, LocalRegistry local, int batchSize) {
 		this.registry = registry;
-		if (registry.isReserve() || registry.hasAll()) {
+		if (registry.isReserve() || registry.importsAll()) {
 			this.remote = new StreamedRegistry(registry, http);
 		}
 		else {
 			this.remote = new PolledRegistry(registry, http);
 		}
-		this.instances = new ImportedInstances(home.registrations(), home.registrations()::withdraw);
-		this.home = home;
+		this.instances = new ImportedInstances(local.registrations(), local.registrations()::withdraw);
+		this.local = local;
 		this.batchSize = batchSize;
 		// A data centre may depend on thousands of instances from its reserve.
 		int ttlMinutes = registry.isReserve() ? 10 : 2;
 		this.ttl = Duration.ofMinutes(ttlMinutes);
-		this.renewed = System.nanoTime() - this.ttl.toNanos();
+		this.lastRenewalNanos = System.nanoTime() - this.ttl.toNanos();
 	}
 
 	/**
@@ -112,7 +112,7 @@ final class ImportedRegistry implements AutoCloseable {
 		this.thread.repeat(() -> {
 			boolean hasWork = loaded.getAsBoolean();
 			while (hasWork && !Thread.currentThread().isInterrupted()) {
-				hasWork = round();
+				hasWork = runRound();
 			}
 		}, Duration.ofMillis(intervalMillis));
 	}
@@ -123,59 +123,60 @@ final class ImportedRegistry implements AutoCloseable {
 	 * also updates the {@link ReserveStore}.
 	 * @return whether work remains, so that the next round should follow without a pause
 	 */
-	boolean round() {
-		Map<String, Set<RegistrationKey>> here = byService(this.home.imported());
+	boolean runRound() {
+		Map<String, Set<RegistrationKey>> registered = groupByService(this.local.imported());
 		Set<String> services = new TreeSet<>(this.remote.services());
 		if (this.remote instanceof StreamedRegistry) {
-			services.addAll(here.keySet());
-			services.addAll(this.home.reserves().services(this.registry.reserve()));
+			services.addAll(registered.keySet());
+			services.addAll(this.local.reserves().services(this.registry.reserve()));
 		}
-		this.followed.retainAll(services);
+		this.importedBefore.retainAll(services);
 		Map<String, Map<String, InstanceData>> lists = new HashMap<>();
 		for (String service : services) {
 			// Renew between services too, because each response may be slow.
-			renewIfDue(services, here);
+			renewIfDue(services, registered);
 			// Every replica reads the service, so that every replica can report a
 			// failure.
-			Map<String, InstanceData> there = Map.of();
-			if (!isOwn(service)) {
-				there = this.remote.instances(service);
+			Map<String, InstanceData> desired = Map.of();
+			if (!isExcludedAsLocal(service)) {
+				desired = this.remote.instances(service);
 			}
-			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
-			if (!holds(service)) {
+			Set<RegistrationKey> keys = registered.getOrDefault(service, Set.of());
+			if (!isResponsibleFor(service)) {
 				this.instances.forget(keys);
 			}
-			else if (there != null) {
-				boolean fitsInOneBatch = Math.max(there.size(), keys.size()) <= this.batchSize;
+			else if (desired != null) {
+				boolean fitsInOneBatch = Math.max(desired.size(), keys.size()) <= this.batchSize;
 				if (this.remote instanceof PolledRegistry && fitsInOneBatch) {
 					// Write now, because polling the next service may be slow.
-					this.instances.takePart(registrations(service, there), keys);
+					this.instances.reconcile(toRegistrations(service, desired), keys);
 				}
 				else {
-					lists.put(service, there);
+					lists.put(service, desired);
 				}
 			}
 		}
 		if (!this.registry.isReserve()) {
-			return register(lists.keySet(), (service) -> lists.getOrDefault(service, Map.of()), here);
+			return reconcile(lists.keySet(), (service) -> lists.getOrDefault(service, Map.of()), registered);
 		}
-		this.home.reserves().write(this.registry.reserve(), lists);
-		return register(services, (service) -> copies(service, here.getOrDefault(service, Set.of())), here);
+		this.local.reserves().write(this.registry.reserve(), lists);
+		return reconcile(services,
+				(service) -> selectReserveCopies(service, registered.getOrDefault(service, Set.of())), registered);
 	}
 
 	/**
 	 * Returns the key of an imported instance, given the fields of its registration
 	 * record.
 	 */
-	static RegistrationKey key(JsonNode fields) {
+	static RegistrationKey toKey(JsonNode fields) {
 		return new RegistrationKey(RemoteRegistry.CLIENT, fields.path(FROM).asString(""), fields.path(ID).asString(""));
 	}
 
 	/**
 	 * Groups the keys by service name, omitting the keys that belong to other imports.
 	 */
-	private Map<String, Set<RegistrationKey>> byService(Collection<RegistrationKey> keys) {
-		String prefix = from("");
+	private Map<String, Set<RegistrationKey>> groupByService(Collection<RegistrationKey> keys) {
+		String prefix = scopeOf("");
 		return keys.stream()
 			.filter((key) -> key.scope().startsWith(prefix))
 			.collect(Collectors.groupingBy((key) -> key.scope().substring(prefix.length()), Collectors.toSet()));
@@ -186,7 +187,7 @@ final class ImportedRegistry implements AutoCloseable {
 	 * registry's URL, the name of the reserve if any, and the service, and is unique to
 	 * this import.
 	 */
-	private String from(String service) {
+	private String scopeOf(String service) {
 		if (this.registry.isReserve()) {
 			return this.registry.url() + "#" + this.registry.reserve() + " " + service;
 		}
@@ -196,20 +197,20 @@ final class ImportedRegistry implements AutoCloseable {
 	/**
 	 * Returns whether this replica is responsible for importing the service.
 	 */
-	private boolean holds(String service) {
-		return this.home.holds().test("import " + from(service));
+	private boolean isResponsibleFor(String service) {
+		return this.local.isResponsibleFor().test("import " + scopeOf(service));
 	}
 
 	/**
 	 * Renews the imported instances of the services assigned to this replica, if a sixth
 	 * of the TTL has passed since the last renewal.
 	 */
-	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> here) {
-		if (System.nanoTime() - this.renewed >= this.ttl.toNanos() / 6) {
-			this.renewed = System.nanoTime();
+	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> registered) {
+		if (System.nanoTime() - this.lastRenewalNanos >= this.ttl.toNanos() / 6) {
+			this.lastRenewalNanos = System.nanoTime();
 			this.instances.renew(services.stream()
-				.filter(this::holds)
-				.flatMap((service) -> here.getOrDefault(service, Set.of()).stream())
+				.filter(this::isResponsibleFor)
+				.flatMap((service) -> registered.getOrDefault(service, Set.of()).stream())
 				.toList());
 		}
 	}
@@ -220,33 +221,33 @@ final class ImportedRegistry implements AutoCloseable {
 	 * defers further new services to the next round.
 	 * @param services the services to consider
 	 * @param lists returns the desired instances of a service, keyed by id
-	 * @param here the keys of the instances already imported, by service
+	 * @param registered the keys of the instances already imported, by service
 	 * @return whether work remains for an immediate next round
 	 */
-	private boolean register(Set<String> services, Function<String, Map<String, InstanceData>> lists,
-			Map<String, Set<RegistrationKey>> here) {
+	private boolean reconcile(Set<String> services, Function<String, Map<String, InstanceData>> lists,
+			Map<String, Set<RegistrationKey>> registered) {
 		ImportBatch batch = new ImportBatch(this.instances, this.batchSize);
 		int firstImports = 0;
 		boolean hasMore = false;
-		for (String service : heldInOrder(services, lists, here)) {
-			Set<RegistrationKey> keys = here.getOrDefault(service, Set.of());
-			Map<String, InstanceData> there = lists.apply(service);
-			if (!this.followed.contains(service)) {
-				if (firstImports >= this.batchSize && !there.isEmpty()) {
+		for (String service : sortAssignedServices(services, lists, registered)) {
+			Set<RegistrationKey> keys = registered.getOrDefault(service, Set.of());
+			Map<String, InstanceData> desired = lists.apply(service);
+			if (!this.importedBefore.contains(service)) {
+				if (firstImports >= this.batchSize && !desired.isEmpty()) {
 					continue;
 				}
-				this.followed.add(service);
-				firstImports += there.size();
+				this.importedBefore.add(service);
+				firstImports += desired.size();
 			}
-			if (isCurrent(keys, there)) {
+			if (isUpToDate(keys, desired)) {
 				continue;
 			}
-			if (this.home.registrations().isCrowded()) {
+			if (this.local.registrations().isCrowded()) {
 				// Write immediately, so that as few services as possible lose copies.
-				this.instances.takePart(registrations(service, there), keys);
+				this.instances.reconcile(toRegistrations(service, desired), keys);
 			}
 			else {
-				hasMore |= batch.add(registrations(service, there), keys);
+				hasMore |= batch.add(toRegistrations(service, desired), keys);
 			}
 		}
 		batch.endRound();
@@ -258,9 +259,9 @@ final class ImportedRegistry implements AutoCloseable {
 	 * their current data. Most rounds change nothing, and this check saves them from
 	 * building registrations.
 	 */
-	private boolean isCurrent(Set<RegistrationKey> here, Map<String, InstanceData> there) {
-		return here.size() == there.size()
-				&& here.stream().allMatch((key) -> this.instances.has(key, there.get(key.id())));
+	private boolean isUpToDate(Set<RegistrationKey> registered, Map<String, InstanceData> desired) {
+		return registered.size() == desired.size()
+				&& registered.stream().allMatch((key) -> this.instances.hasImported(key, desired.get(key.id())));
 	}
 
 	/**
@@ -268,13 +269,13 @@ final class ImportedRegistry implements AutoCloseable {
 	 * in ZooKeeper is nearly full, the services with the most copies come first instead,
 	 * because they must make room.
 	 */
-	private List<String> heldInOrder(Set<String> services, Function<String, Map<String, InstanceData>> lists,
-			Map<String, Set<RegistrationKey>> here) {
-		boolean isCrowded = this.home.registrations().isCrowded();
-		List<String> held = services.stream().filter(this::holds).toList();
+	private List<String> sortAssignedServices(Set<String> services, Function<String, Map<String, InstanceData>> lists,
+			Map<String, Set<RegistrationKey>> registered) {
+		boolean isCrowded = this.local.registrations().isCrowded();
+		List<String> assigned = services.stream().filter(this::isResponsibleFor).toList();
 		Map<String, Integer> ranks = new HashMap<>();
-		for (String service : held) {
-			int copies = here.getOrDefault(service, Set.of()).size();
+		for (String service : assigned) {
+			int copies = registered.getOrDefault(service, Set.of()).size();
 			if (isCrowded) {
 				ranks.put(service, -copies);
 			}
@@ -282,7 +283,7 @@ final class ImportedRegistry implements AutoCloseable {
 				ranks.put(service, Math.max(copies, lists.apply(service).size()));
 			}
 		}
-		return held.stream().sorted(Comparator.comparingInt((service) -> ranks.getOrDefault(service, 0))).toList();
+		return assigned.stream().sorted(Comparator.comparingInt((service) -> ranks.getOrDefault(service, 0))).toList();
 	}
 
 	/**
@@ -291,16 +292,16 @@ final class ImportedRegistry implements AutoCloseable {
 	 * nearly full, omits half of the currently registered copies, so that each round
 	 * halves them.
 	 */
-	private Map<String, InstanceData> copies(String service, Set<RegistrationKey> here) {
+	private Map<String, InstanceData> selectReserveCopies(String service, Set<RegistrationKey> registered) {
 		Map<String, InstanceData> copies = Map.of();
-		if (!isAtHome(service)) {
-			copies = this.home.reserves().read(service, this.registry.reserve());
+		if (!hasUsableLocalInstance(service)) {
+			copies = this.local.reserves().read(service, this.registry.reserve());
 		}
-		if (this.home.registrations().isCrowded()) {
+		if (this.local.registrations().isCrowded()) {
 			// The next round tries to register the omitted copies, and logs the
 			// rejection.
 			copies = new HashMap<>(copies);
-			List<RegistrationKey> surplus = here.stream().skip(here.size() / 2).toList();
+			List<RegistrationKey> surplus = registered.stream().skip(registered.size() / 2).toList();
 			for (RegistrationKey key : surplus) {
 				copies.remove(key.id());
 			}
@@ -313,17 +314,17 @@ final class ImportedRegistry implements AutoCloseable {
 	 * instances. Remembers and logs a new exclusion. Reserves and explicitly named
 	 * services are never excluded.
 	 */
-	private boolean isOwn(String service) {
+	private boolean isExcludedAsLocal(String service) {
 		if (this.registry.isReserve() || this.registry.services().contains(service)) {
 			return false;
 		}
-		boolean runsHere = listed(service)
+		boolean runsHere = listInstances(service)
 			.anyMatch((each) -> !RegistrationKey.clientOf(each.registrationId()).equals(RemoteRegistry.CLIENT));
-		if (runsHere && this.own.add(service)) {
+		if (runsHere && this.localServices.add(service)) {
 			log.info("{} runs here, so * does not import it from {}. To import it, name it in roster.imports", service,
 					this.registry.url());
 		}
-		return this.own.contains(service);
+		return this.localServices.contains(service);
 	}
 
 	/**
@@ -333,13 +334,13 @@ final class ImportedRegistry implements AutoCloseable {
 	 */
 	Stream<FailingImport> failures() {
 		Map<String, String> reasons = new TreeMap<>();
-		for (String service : this.home.reserves().services(this.registry.reserve())) {
-			int missing = this.home.reserves().missing(service, this.registry.reserve());
-			if (missing > 0 && holds(service)) {
+		for (String service : this.local.reserves().services(this.registry.reserve())) {
+			int missing = this.local.reserves().countOmittedInstances(service, this.registry.reserve());
+			if (missing > 0 && isResponsibleFor(service)) {
 				reasons.put(service, missing + " of its instances do not fit into the 500 KB of a reserve");
 			}
 		}
-		byService(this.instances.refused()).forEach((service, keys) -> reasons.put(service,
+		groupByService(this.instances.refused()).forEach((service, keys) -> reasons.put(service,
 				keys.size() + " of its instances cannot be registered here, " + SEE_LOG));
 		this.remote.failures().forEach((service, message) -> {
 			boolean isOwnMessage = message.matches("its? [\\w ]+");
@@ -353,16 +354,16 @@ final class ImportedRegistry implements AutoCloseable {
 	/**
 	 * Returns the instances of a service in the local directory, including imported ones.
 	 */
-	private Stream<Instance> listed(String service) {
-		return this.home.directory().instances(service).instances().stream();
+	private Stream<Instance> listInstances(String service) {
+		return this.local.directory().instances(service).instances().stream();
 	}
 
 	/**
 	 * Returns whether the service has a routable instance that is neither suspect nor a
 	 * copy from a reserve.
 	 */
-	private boolean isAtHome(String service) {
-		return listed(service).anyMatch((instance) -> instance.routable() && !instance.suspect()
+	private boolean hasUsableLocalInstance(String service) {
+		return listInstances(service).anyMatch((instance) -> instance.routable() && !instance.suspect()
 				&& !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY));
 	}
 
@@ -370,12 +371,13 @@ final class ImportedRegistry implements AutoCloseable {
 	 * Converts the remote instances of a service into registrations, without writing
 	 * them.
 	 */
-	private Map<RegistrationKey, ClientRegistration> registrations(String service, Map<String, InstanceData> there) {
-		String from = from(service);
+	private Map<RegistrationKey, ClientRegistration> toRegistrations(String service,
+			Map<String, InstanceData> desired) {
+		String scope = scopeOf(service);
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
-		there.forEach((id, data) -> {
-			RegistrationKey key = new RegistrationKey(RemoteRegistry.CLIENT, from, id);
-			ObjectNode fields = JsonNodeFactory.instance.objectNode().put(FROM, from).put(ID, id);
+		desired.forEach((id, data) -> {
+			RegistrationKey key = new RegistrationKey(RemoteRegistry.CLIENT, scope, id);
+			ObjectNode fields = JsonNodeFactory.instance.objectNode().put(FROM, scope).put(ID, id);
 			all.put(key, new ClientRegistration(service, data, this.ttl, fields));
 		});
 		return all;
@@ -385,16 +387,17 @@ final class ImportedRegistry implements AutoCloseable {
 	 * Returns the API view of the remote data centre and its services, or an empty result
 	 * if this import is not a reserve.
 	 */
-	Optional<ReservesView.Centre> view() {
+	Optional<ReservesView.Centre> toReserveView() {
 		if (!this.registry.isReserve() || !(this.remote instanceof StreamedRegistry stream)) {
 			return Optional.empty();
 		}
 		String centre = this.registry.reserve();
 		Instant staleSince = stream.staleSince();
-		ReserveStore store = this.home.reserves();
+		ReserveStore store = this.local.reserves();
 		List<ReservesView.Service> services = store.services(centre)
 			.stream()
-			.map((service) -> new ReservesView.Service(service, store.read(service, centre).size(), !isAtHome(service)))
+			.map((service) -> new ReservesView.Service(service, store.read(service, centre).size(),
+					!hasUsableLocalInstance(service)))
 			.toList();
 		return Optional.of(new ReservesView.Centre(centre, staleSince, services));
 	}
@@ -412,10 +415,11 @@ final class ImportedRegistry implements AutoCloseable {
 	 * @param registrations registers the imported instances
 	 * @param imported the keys of the instances that any replica has imported
 	 * @param reserves the store of the reserves
-	 * @param holds tests whether the task with a given name is assigned to this replica
+	 * @param isResponsibleFor tests whether the task with a given name is assigned to
+	 * this replica
 	 */
-	record Home(Directory directory, Registrations registrations, Collection<RegistrationKey> imported,
-			ReserveStore reserves, Predicate<String> holds) {
+	record LocalRegistry(Directory directory, Registrations registrations, Collection<RegistrationKey> imported,
+			ReserveStore reserves, Predicate<String> isResponsibleFor) {
 
 	}
 

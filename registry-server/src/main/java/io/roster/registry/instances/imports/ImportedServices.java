@@ -65,7 +65,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private ReservesView told = new ReservesView(List.of(), List.of());
+	private ReservesView lastPublished = new ReservesView(List.of(), List.of());
 
 	private final MultiGauge meter;
 
@@ -73,7 +73,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 * The gauge value of each service with a reserve: 1 while the reserve is in use,
 	 * otherwise 0.
 	 */
-	private volatile Map<String, Integer> used = Map.of();
+	private volatile Map<String, Integer> reserveUsage = Map.of();
 
 	private volatile boolean loaded;
 
@@ -85,11 +85,11 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 			.register(meters);
 		this.directory = directory;
 		this.store = new ReserveStore(coordination);
-		ImportedRegistry.Home home = new ImportedRegistry.Home(directory, registrations, this.imported.values(),
-				this.store, replicas::hold);
+		ImportedRegistry.LocalRegistry local = new ImportedRegistry.LocalRegistry(directory, registrations,
+				this.imported.values(), this.store, replicas::isResponsibleFor);
 		this.registries = properties.imports()
 			.stream()
-			.map((registry) -> new ImportedRegistry(registry, registry.client(bundles), home, BATCH_SIZE))
+			.map((registry) -> new ImportedRegistry(registry, registry.createClient(bundles), local, BATCH_SIZE))
 			.toList();
 		this.centres = properties.imports().stream().map(Registry::reserve).collect(Collectors.toSet());
 		this.loaded = this.registries.isEmpty();
@@ -109,9 +109,9 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (RegistrationKey.clientOf(registrationId).equals(RemoteRegistry.CLIENT)) {
-			ClientState now = state.get();
-			if (now != null) {
-				this.imported.put(registrationId, ImportedRegistry.key(now.fields()));
+			ClientState current = state.get();
+			if (current != null) {
+				this.imported.put(registrationId, ImportedRegistry.toKey(current.fields()));
 			}
 			else {
 				this.imported.remove(registrationId);
@@ -139,7 +139,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	void start() {
 		this.registries.forEach((registry) -> registry.start(this::isLoaded));
 		this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
-		this.thread.repeat(this::tell, Duration.ofSeconds(1));
+		this.thread.repeat(this::publishChanges, Duration.ofSeconds(1));
 	}
 
 	/**
@@ -157,7 +157,8 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 * @return the current state on this replica
 	 */
 	public ReservesView reserves() {
-		return new ReservesView(this.registries.stream().flatMap((registry) -> registry.view().stream()).toList(),
+		return new ReservesView(
+				this.registries.stream().flatMap((registry) -> registry.toReserveView().stream()).toList(),
 				this.registries.stream().flatMap(ImportedRegistry::failures).toList());
 	}
 
@@ -176,14 +177,14 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 * Updates the gauge if the data is loaded, and notifies the listeners if the reserves
 	 * have changed since the last notification.
 	 */
-	private void tell() {
+	private void publishChanges() {
 		boolean isKnown = isLoaded();
-		ReservesView now = reserves();
+		ReservesView current = reserves();
 		if (isKnown) {
-			measure(now);
+			updateGauge(current);
 		}
-		if (!now.equals(this.told)) {
-			this.told = now;
+		if (!current.equals(this.lastPublished)) {
+			this.lastPublished = current;
 			this.listeners.forEach(Runnable::run);
 		}
 	}
@@ -192,8 +193,8 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 * Updates the gauge values, and registers the rows again if the set of services has
 	 * changed.
 	 */
-	private void measure(ReservesView reserves) {
-		Set<String> before = this.used.keySet();
+	private void updateGauge(ReservesView reserves) {
+		Set<String> before = this.reserveUsage.keySet();
 		Map<String, Integer> values = new HashMap<>();
 		for (ReservesView.Centre centre : reserves.centres()) {
 			for (ReservesView.Service service : centre.services()) {
@@ -201,14 +202,14 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 				values.merge(service.name(), value, Math::max);
 			}
 		}
-		this.used = values;
-		if (!this.used.keySet().equals(before)) {
-			this.meter.register(this.used.keySet().stream().map(this::row).toList());
+		this.reserveUsage = values;
+		if (!this.reserveUsage.keySet().equals(before)) {
+			this.meter.register(this.reserveUsage.keySet().stream().map(this::createGaugeRow).toList());
 		}
 	}
 
-	private MultiGauge.Row<?> row(String service) {
-		return MultiGauge.Row.of(Tags.of("service", service), () -> this.used.getOrDefault(service, 0));
+	private MultiGauge.Row<?> createGaugeRow(String service) {
+		return MultiGauge.Row.of(Tags.of("service", service), () -> this.reserveUsage.getOrDefault(service, 0));
 	}
 
 	@Override

@@ -27,7 +27,7 @@ import org.springframework.http.HttpStatus;
 @RequiredArgsConstructor
 final class PolledRegistry implements RemoteRegistry {
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
 	private final ImportProperties.Registry registry;
 
@@ -52,7 +52,7 @@ final class PolledRegistry implements RemoteRegistry {
 	@Override
 	public @Nullable Map<String, InstanceData> instances(String service) {
 		try {
-			Map<String, InstanceData> instances = read(service);
+			Map<String, InstanceData> instances = fetchInstances(service);
 			if (this.failing.remove(service) != null) {
 				log.info("The instances of {} can be read from {} again", service, this.registry.url());
 			}
@@ -75,17 +75,17 @@ final class PolledRegistry implements RemoteRegistry {
 	 * by id.
 	 * @throws IOException if the request fails or the status is not 200
 	 */
-	private Map<String, InstanceData> read(String service) throws IOException, InterruptedException {
+	private Map<String, InstanceData> fetchInstances(String service) throws IOException, InterruptedException {
 		String path = "/services/" + URLEncoder.encode(service, StandardCharsets.UTF_8).replace("+", "%20");
-		HttpResponse<byte[]> answer = BoundedCall.send(this.http.get(),
-				this.registry.request(path).timeout(BOUND).build(), BOUND);
-		if (answer.statusCode() != HttpStatus.OK.value()) {
-			throw new IOException("it answers " + answer.statusCode());
+		HttpResponse<byte[]> response = BoundedCall.send(this.http.get(),
+				this.registry.newRequest(path).timeout(REQUEST_TIMEOUT).build(), REQUEST_TIMEOUT);
+		if (response.statusCode() != HttpStatus.OK.value()) {
+			throw new IOException("it answers " + response.statusCode());
 		}
 		Map<String, InstanceData> instances = new HashMap<>();
-		JSON.readTree(answer.body())
+		JSON.readTree(response.body())
 			.required("instances")
-			.forEach((instance) -> RemoteRegistry.add(instance, instances));
+			.forEach((instance) -> RemoteRegistry.addIfImportable(instance, instances));
 		return instances;
 	}
 

@@ -49,7 +49,7 @@ interface RemoteRegistry extends AutoCloseable {
 	 * an address. Also skips an instance that the remote registry has itself imported,
 	 * because two registries would otherwise keep it alive for each other.
 	 */
-	static void add(JsonNode instance, Map<String, InstanceData> instances) {
+	static void addIfImportable(JsonNode instance, Map<String, InstanceData> instances) {
 		if (!instance.path("address").isString()) {
 			return;
 		}

@@ -42,12 +42,12 @@ final class ReserveStore implements AutoCloseable {
 	/**
 	 * The most recently parsed content of each znode, keyed by path.
 	 */
-	private final Map<String, Stored> stored = new ConcurrentHashMap<>();
+	private final Map<String, ParsedReserve> parsed = new ConcurrentHashMap<>();
 
 	/**
 	 * The most recently serialized content of each znode, keyed by path.
 	 */
-	private final Map<String, Formatted> formatted = new ConcurrentHashMap<>();
+	private final Map<String, SerializedReserve> formatted = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean failing = new AtomicBoolean();
 
@@ -73,13 +73,13 @@ final class ReserveStore implements AutoCloseable {
 	 * Returns the sorted names of the services that have a reserve in the data centre.
 	 */
 	List<String> services(String centre) {
-		return nodes().filter((node) -> node.name().equals(centre)).map(ReserveStore::service).toList();
+		return nodes().filter((node) -> node.name().equals(centre)).map(ReserveStore::serviceOf).toList();
 	}
 
 	/**
 	 * Extracts the service name from the path of a reserve znode.
 	 */
-	private static String service(Node centre) {
+	private static String serviceOf(Node centre) {
 		return centre.path().substring(ReserveFormat.ROOT.length() + 1, centre.path().lastIndexOf('/'));
 	}
 
@@ -94,16 +94,16 @@ final class ReserveStore implements AutoCloseable {
 	Map<String, InstanceData> read(String service, String centre) {
 		String path = path(service, centre);
 		Node node = this.mirror.snapshot().node(path).orElse(null);
-		Stored now = this.stored.compute(path, (key, before) -> {
+		ParsedReserve current = this.parsed.compute(path, (key, before) -> {
 			if (node == null) {
 				return null;
 			}
 			if (before != null && before.node().equals(node)) {
 				return before;
 			}
-			return new Stored(node, ReserveFormat.read(node));
+			return new ParsedReserve(node, ReserveFormat.read(node));
 		});
-		return (now != null) ? now.instances() : Map.of();
+		return (current != null) ? current.instances() : Map.of();
 	}
 
 	/**
@@ -128,21 +128,21 @@ final class ReserveStore implements AutoCloseable {
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private CompletableFuture<?> write(String service, String centre, Map<String, InstanceData> instances) {
 		String path = path(service, centre);
-		Formatted now = this.formatted.compute(path, (key, before) -> {
+		SerializedReserve current = this.formatted.compute(path, (key, before) -> {
 			if (instances.isEmpty()) {
 				return null;
 			}
 			if (before != null && before.instances() == instances) {
 				return before;
 			}
-			return new Formatted(instances, ReserveFormat.write(instances));
+			return new SerializedReserve(instances, ReserveFormat.write(instances));
 		});
-		byte[] data = (now != null) ? now.written().data() : new byte[0];
+		byte[] data = (current != null) ? current.written().data() : new byte[0];
 		Node node = this.mirror.snapshot().node(path).orElse(null);
 		if (isUpToDate(node, data)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return Tasks.bounded(change(path, node != null, data).thenApply(Reply::required)
+		return Tasks.withTimeout(writeZnode(path, node != null, data).thenApply(Reply::requireSuccess)
 			.thenCompose((reply) -> this.mirror.caughtUp())
 			.thenRun(() -> this.failing.set(false)));
 	}
@@ -162,8 +162,8 @@ final class ReserveStore implements AutoCloseable {
 	 * Returns the number of instances that did not fit into the znode when this replica
 	 * last wrote the reserve.
 	 */
-	int missing(String service, String centre) {
-		Formatted last = this.formatted.get(path(service, centre));
+	int countOmittedInstances(String service, String centre) {
+		SerializedReserve last = this.formatted.get(path(service, centre));
 		return (last != null) ? last.written().missing() : 0;
 	}
 
@@ -171,14 +171,14 @@ final class ReserveStore implements AutoCloseable {
 	 * Creates a missing reserve znode with its parents, or updates an existing znode.
 	 * Empty data deletes an existing znode, and also its parent if that becomes empty.
 	 */
-	private CompletableFuture<Reply> change(String path, boolean exists, byte[] data) {
+	private CompletableFuture<Reply> writeZnode(String path, boolean exists, byte[] data) {
 		Znodes znodes = Znodes.inStepWith(this.mirror);
 		String parent = path.substring(0, path.lastIndexOf('/'));
 		if (!exists) {
 			// Usually only these two znodes are missing. Try them in one transaction
 			// first, because ensure needs a transaction for each level.
-			Op service = znodes.creation(parent, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT);
-			Op centre = znodes.creation(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
+			Op service = znodes.createOp(parent, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT);
+			Op centre = znodes.createOp(path, data, ZnodeGrant.READABLE, CreateMode.PERSISTENT);
 			return znodes.commit(List.of(service, centre)).thenCompose((reply) -> {
 				if (reply.isDone()) {
 					return CompletableFuture.completedFuture(reply);
@@ -188,7 +188,7 @@ final class ReserveStore implements AutoCloseable {
 			});
 		}
 		if (data.length > 0) {
-			return znodes.commit(List.of(Op.setData(path, data, Znodes.ANY)));
+			return znodes.commit(List.of(Op.setData(path, data, Znodes.ANY_VERSION)));
 		}
 		// Deleting the parent fails harmlessly if it contains another data centre.
 		return znodes.delete(path).thenCompose((reply) -> znodes.delete(parent).thenApply((ignored) -> reply));
@@ -201,7 +201,7 @@ final class ReserveStore implements AutoCloseable {
 	boolean keepOnly(Set<String> centres) {
 		for (Node node : nodes().toList()) {
 			if (!centres.contains(node.name())) {
-				write(node.name(), Map.of(service(node), Map.of()));
+				write(node.name(), Map.of(serviceOf(node), Map.of()));
 			}
 		}
 		return isLoaded() && nodes().allMatch((node) -> centres.contains(node.name()));
@@ -212,11 +212,11 @@ final class ReserveStore implements AutoCloseable {
 		this.mirror.close();
 	}
 
-	private record Stored(Node node, Map<String, InstanceData> instances) {
+	private record ParsedReserve(Node node, Map<String, InstanceData> instances) {
 
 	}
 
-	private record Formatted(Map<String, InstanceData> instances, ReserveFormat.Written written) {
+	private record SerializedReserve(Map<String, InstanceData> instances, ReserveFormat.SerializedReserve written) {
 
 	}
 

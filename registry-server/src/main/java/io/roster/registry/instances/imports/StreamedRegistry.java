@@ -34,12 +34,12 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
-	private static final long USUAL_HEARTBEAT_MS = 5_000;
+	private static final long DEFAULT_HEARTBEAT_MS = 5_000;
 
 	/**
 	 * The number of missed heartbeats after which a stream is considered dead.
 	 */
-	private static final int SILENT_HEARTBEATS = 3;
+	private static final int MAX_MISSED_HEARTBEATS = 3;
 
 	private final ImportProperties.Registry registry;
 
@@ -48,7 +48,7 @@ final class StreamedRegistry implements RemoteRegistry {
 	/**
 	 * The current connection, if any. All mutable fields are guarded by {@code this}.
 	 */
-	private @Nullable Events events;
+	private @Nullable RegistrySubscriber connection;
 
 	private long openedAt = System.nanoTime() - RETRY_NANOS;
 
@@ -63,15 +63,16 @@ final class StreamedRegistry implements RemoteRegistry {
 	 */
 	@Override
 	public synchronized Set<String> services() {
-		if (this.events != null && System.nanoTime() - this.events.heardAt > this.events.patienceNanos) {
-			fail(this.events, "it is silent");
+		if (this.connection != null
+				&& System.nanoTime() - this.connection.lastReceivedNanos > this.connection.idleTimeoutNanos) {
+			fail(this.connection, "it is silent");
 		}
-		if (this.events == null && System.nanoTime() - this.openedAt >= RETRY_NANOS) {
+		if (this.connection == null && System.nanoTime() - this.openedAt >= RETRY_NANOS) {
 			this.openedAt = System.nanoTime();
-			this.events = new Events();
-			this.events.open();
+			this.connection = new RegistrySubscriber();
+			this.connection.open();
 		}
-		return (this.events != null) ? Set.copyOf(this.events.lists.keySet()) : Set.of();
+		return (this.connection != null) ? Set.copyOf(this.connection.lists.keySet()) : Set.of();
 	}
 
 	/**
@@ -80,11 +81,11 @@ final class StreamedRegistry implements RemoteRegistry {
 	 */
 	@Override
 	public synchronized @Nullable Map<String, InstanceData> instances(String service) {
-		if (this.events == null || this.staleSince != null) {
+		if (this.connection == null || this.staleSince != null) {
 			return null;
 		}
-		Map<String, InstanceData> instances = this.events.lists.get(service);
-		if (instances == null && this.events.complete) {
+		Map<String, InstanceData> instances = this.connection.lists.get(service);
+		if (instances == null && this.connection.complete) {
 			return Map.of();
 		}
 		return instances;
@@ -107,8 +108,8 @@ final class StreamedRegistry implements RemoteRegistry {
 	 * Closes a failed connection and marks the lists as stale. Does nothing if the
 	 * connection is no longer the current one.
 	 */
-	private synchronized void fail(Events failed, String reason) {
-		if (failed.equals(this.events)) {
+	private synchronized void fail(RegistrySubscriber failed, String reason) {
+		if (failed.equals(this.connection)) {
 			close();
 			setStale(reason);
 		}
@@ -137,8 +138,8 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	@Override
 	public synchronized void close() {
-		Events closed = this.events;
-		this.events = null;
+		RegistrySubscriber closed = this.connection;
+		this.connection = null;
 		if (closed != null) {
 			closed.cancel();
 		}
@@ -147,7 +148,7 @@ final class StreamedRegistry implements RemoteRegistry {
 	/**
 	 * One connection to the event stream, which begins with a snapshot of each service.
 	 */
-	private final class Events implements Flow.Subscriber<String> {
+	private final class RegistrySubscriber implements Flow.Subscriber<String> {
 
 		/**
 		 * The instances by service and id. The map of a service is replaced rather than
@@ -165,22 +166,22 @@ final class StreamedRegistry implements RemoteRegistry {
 		 */
 		private long currentHeartbeats;
 
-		private volatile long heardAt = System.nanoTime();
+		private volatile long lastReceivedNanos = System.nanoTime();
 
-		private volatile long patienceNanos = patience(USUAL_HEARTBEAT_MS);
+		private volatile long idleTimeoutNanos = computeIdleTimeout(DEFAULT_HEARTBEAT_MS);
 
 		private volatile Flow.@Nullable Subscription subscription;
 
-		private @Nullable CompletableFuture<?> answer;
+		private @Nullable CompletableFuture<?> responseFuture;
 
-		private String name = "";
+		private String eventName = "";
 
 		/**
 		 * Returns the tolerated silence in nanoseconds: three heartbeat intervals of at
 		 * least a second each.
 		 */
-		private static long patience(long heartbeatMs) {
-			return TimeUnit.MILLISECONDS.toNanos(SILENT_HEARTBEATS * Math.max(heartbeatMs, 1_000));
+		private static long computeIdleTimeout(long heartbeatMs) {
+			return TimeUnit.MILLISECONDS.toNanos(MAX_MISSED_HEARTBEATS * Math.max(heartbeatMs, 1_000));
 		}
 
 		/**
@@ -188,18 +189,18 @@ final class StreamedRegistry implements RemoteRegistry {
 		 * response. Any end of the response counts as a failure of this connection.
 		 */
 		void open() {
-			HttpRequest request = StreamedRegistry.this.registry.request("/stream")
+			HttpRequest request = StreamedRegistry.this.registry.newRequest("/stream")
 				.header(HttpHeaders.ACCEPT, MediaType.TEXT_EVENT_STREAM_VALUE)
 				.build();
 			CompletableFuture<HttpResponse<Void>> sent = StreamedRegistry.this.http.get().sendAsync(request, (head) -> {
-				this.patienceNanos = patience(
-						head.headers().firstValueAsLong("Roster-Heartbeat-Ms").orElse(USUAL_HEARTBEAT_MS));
+				this.idleTimeoutNanos = computeIdleTimeout(
+						head.headers().firstValueAsLong("Roster-Heartbeat-Ms").orElse(DEFAULT_HEARTBEAT_MS));
 				if (head.statusCode() == HttpStatus.OK.value()) {
 					return HttpResponse.BodySubscribers.fromLineSubscriber(this);
 				}
 				return HttpResponse.BodySubscribers.discarding();
 			});
-			this.answer = sent;
+			this.responseFuture = sent;
 			CompletableFuture<?> unused = sent.whenComplete((response, failure) -> {
 				if (failure != null) {
 					fail(this, failure.toString());
@@ -218,8 +219,8 @@ final class StreamedRegistry implements RemoteRegistry {
 			if (current != null) {
 				current.cancel();
 			}
-			if (this.answer != null) {
-				this.answer.cancel(true);
+			if (this.responseFuture != null) {
+				this.responseFuture.cancel(true);
 			}
 		}
 
@@ -236,13 +237,13 @@ final class StreamedRegistry implements RemoteRegistry {
 		 */
 		@Override
 		public void onNext(String line) {
-			this.heardAt = System.nanoTime();
+			this.lastReceivedNanos = System.nanoTime();
 			try {
 				if (line.startsWith("event:")) {
-					this.name = line.substring("event:".length()).strip();
+					this.eventName = line.substring("event:".length()).strip();
 				}
 				else if (line.startsWith("data:")) {
-					take(JSON.readTree(line.substring("data:".length())));
+					handleEvent(JSON.readTree(line.substring("data:".length())));
 				}
 			}
 			catch (RuntimeException ex) {
@@ -255,9 +256,9 @@ final class StreamedRegistry implements RemoteRegistry {
 		 * the service is imported, its instances. Ignores overflow events and the events
 		 * of a closed connection.
 		 */
-		private void take(JsonNode data) {
+		private void handleEvent(JsonNode data) {
 			synchronized (StreamedRegistry.this) {
-				if (!equals(StreamedRegistry.this.events) || this.name.equals("overflow")) {
+				if (!equals(StreamedRegistry.this.connection) || this.eventName.equals("overflow")) {
 					return;
 				}
 				boolean stale = data.path("stale").asBoolean(true);
@@ -265,15 +266,15 @@ final class StreamedRegistry implements RemoteRegistry {
 					String reason = stale ? "it has lost its ZooKeeper" : null;
 					setStale(reason);
 				}
-				if (this.name.equals("heartbeat")) {
+				if (this.eventName.equals("heartbeat")) {
 					this.currentHeartbeats = stale ? 0 : this.currentHeartbeats + 1;
 					// Servers up to 0.1.0-preview.3 lack the field. They send one
 					// heartbeat before the snapshots, and others only while idle.
 					this.complete |= data.path("complete").asBoolean(this.currentHeartbeats > 1);
 				}
 				String service = data.path("name").asString("");
-				if (!service.isEmpty() && StreamedRegistry.this.registry.has(service)) {
-					change(service, data);
+				if (!service.isEmpty() && StreamedRegistry.this.registry.importsService(service)) {
+					updateInstances(service, data);
 				}
 			}
 		}
@@ -282,16 +283,16 @@ final class StreamedRegistry implements RemoteRegistry {
 		 * Applies a snapshot, or an added, updated or removed instance, to the list of a
 		 * service. An empty list is dropped once all snapshots have arrived.
 		 */
-		private void change(String service, JsonNode data) {
+		private void updateInstances(String service, JsonNode data) {
 			Map<String, InstanceData> list = new HashMap<>();
-			if (this.name.equals("snapshot")) {
-				data.path("instances").forEach((instance) -> RemoteRegistry.add(instance, list));
+			if (this.eventName.equals("snapshot")) {
+				data.path("instances").forEach((instance) -> RemoteRegistry.addIfImportable(instance, list));
 			}
 			else {
 				list.putAll(this.lists.getOrDefault(service, Map.of()));
 				list.remove(data.path("id").asString());
-				if (!this.name.equals("removed")) {
-					RemoteRegistry.add(data, list);
+				if (!this.eventName.equals("removed")) {
+					RemoteRegistry.addIfImportable(data, list);
 				}
 			}
 			if (list.isEmpty() && this.complete) {

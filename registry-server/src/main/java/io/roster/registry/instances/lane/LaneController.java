@@ -49,11 +49,11 @@ class LaneController {
 	@GetMapping
 	LanesView lanes() {
 		this.shares.requireLoaded();
-		Shares now = this.shares.get();
-		SortedMap<String, List<InstanceView>> lanes = instances();
-		now.lanes().forEach((lane) -> lanes.putIfAbsent(lane, List.of()));
+		Shares currentShares = this.shares.get();
+		SortedMap<String, List<InstanceView>> lanes = groupInstancesByLane();
+		currentShares.lanes().forEach((lane) -> lanes.putIfAbsent(lane, List.of()));
 		List<LaneView> views = new ArrayList<>();
-		lanes.forEach((lane, instances) -> views.add(new LaneView(lane, now.percent(lane), instances)));
+		lanes.forEach((lane, instances) -> views.add(new LaneView(lane, currentShares.percent(lane), instances)));
 		return new LanesView(this.directory.stale(), views);
 	}
 
@@ -68,8 +68,8 @@ class LaneController {
 		if (percent == null) {
 			throw new InvalidRequestException("percent", "percent is missing.");
 		}
-		List<InstanceView> instances = instances().getOrDefault(name, List.of());
-		return Tasks.bounded(this.shares.set(name, percent, !instances.isEmpty(), Author.of(request, body.reason()))
+		List<InstanceView> instances = groupInstancesByLane().getOrDefault(name, List.of());
+		return Tasks.withTimeout(this.shares.set(name, percent, !instances.isEmpty(), Author.of(request, body.reason()))
 			.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
 	}
 
@@ -77,7 +77,7 @@ class LaneController {
 	 * Returns the instances of each lane, sorted by lane name. Fails with status 503 if
 	 * the directory has not been loaded yet.
 	 */
-	private SortedMap<String, List<InstanceView>> instances() {
+	private SortedMap<String, List<InstanceView>> groupInstancesByLane() {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
 		SortedMap<String, List<InstanceView>> lanes = new TreeMap<>();

@@ -16,7 +16,7 @@ import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import jakarta.annotation.PreDestroy;
@@ -50,17 +50,17 @@ public class LaneShares {
 	 * @return the shares, which are empty until they have been loaded
 	 */
 	public Shares get() {
-		return Shares.in(this.mirror.snapshot());
+		return Shares.fromSnapshot(this.mirror.snapshot());
 	}
 
 	/**
 	 * Registers a listener for changes of the shares.
-	 * @param change the listener, which runs on ZooKeeper's event thread and must not
+	 * @param listener the listener, which runs on ZooKeeper's event thread and must not
 	 * block
 	 * @return the subscription, which removes the listener when it is closed
 	 */
-	public Subscription onChange(Runnable change) {
-		return this.mirror.subscribe((event) -> change.run());
+	public Subscription onChange(Runnable listener) {
+		return this.mirror.subscribe((event) -> listener.run());
 	}
 
 	/**
@@ -79,7 +79,7 @@ public class LaneShares {
 		Znodes znodes = Znodes.of(this.coordination);
 		return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
 			.thenCompose((reply) -> znodes.ensure(Shares.PATH, ZnodeGrant.READABLE))
-			.thenApply(Reply::required)
+			.thenApply(Reply::requireSuccess)
 			.thenCompose((reply) -> write(znodes, lane, percent, hasInstances, author))
 			.thenCompose((shares) -> this.mirror.caughtUp().thenApply((done) -> shares));
 	}
@@ -104,13 +104,13 @@ public class LaneShares {
 								String.join(", ", others)));
 			}
 			Shares after = InvalidRequestException.checked("percent", () -> before.with(lane, percent));
-			Op write = Op.setData(Shares.PATH, after.bytes(), Objects.requireNonNull(node.stat()).getVersion());
-			Op record = this.changeLog.toOperation(Change.ofShare(lane, before, after, author));
+			Op write = Op.setData(Shares.PATH, after.toBytes(), Objects.requireNonNull(node.stat()).getVersion());
+			Op record = this.changeLog.toOperation(ChangeLogEntry.ofShare(lane, before, after, author));
 			return znodes.commit(List.of(write, record)).thenCompose((reply) -> {
 				if (reply.failure() instanceof KeeperException.BadVersionException) {
 					return write(znodes, lane, percent, hasInstances, author);
 				}
-				return CompletableFuture.completedFuture(reply.required()).thenApply((done) -> after);
+				return CompletableFuture.completedFuture(reply.requireSuccess()).thenApply((done) -> after);
 			});
 		});
 	}

@@ -52,7 +52,7 @@ public final class CheckedInstances {
 	 * @param data the data of the znode
 	 * @param czxid the id of the transaction that created the znode
 	 */
-	public void take(String path, byte[] data, long czxid) {
+	public void collect(String path, byte[] data, long czxid) {
 		if (RegistrationRecord.isPath(path)) {
 			RegistrationRecord record = RegistrationRecord.read(data);
 			ClientData client = (record != null) ? record.client() : null;
@@ -77,14 +77,15 @@ public final class CheckedInstances {
 	 * Returns the registrations with health checks that have been collected so far.
 	 * @return the registrations for which the backup has both the instance and the record
 	 */
-	public List<Saved> all() {
+	public List<SavedRegistration> registrations() {
 		InstanceParser parser = new InstanceParser(this.root, null);
-		List<Saved> all = new ArrayList<>();
+		List<SavedRegistration> all = new ArrayList<>();
 		this.records.forEach((path, record) -> {
 			Node node = this.instances.get(path);
 			byte[] data = (node != null) ? node.data() : null;
 			if (node != null && data != null) {
-				parser.parse(node).ifPresent((instance) -> all.add(new Saved(instance, data, path, record)));
+				parser.parse(node)
+					.ifPresent((instance) -> all.add(new SavedRegistration(instance, data, path, record)));
 			}
 		});
 		return all;
@@ -99,7 +100,7 @@ public final class CheckedInstances {
 	 * @param record the data of the record znode
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // written once
-	public record Saved(Instance instance, byte[] data, String recordPath, byte[] record) {
+	public record SavedRegistration(Instance instance, byte[] data, String recordPath, byte[] record) {
 
 		/**
 		 * Returns the operations that create the instance and its record. The caller must
@@ -109,15 +110,15 @@ public final class CheckedInstances {
 		 * restored instance gets a new id
 		 * @return the two create operations
 		 */
-		public List<Op> creation(Znodes znodes, boolean isNameTaken) {
+		public List<Op> createOps(Znodes znodes, boolean isNameTaken) {
 			String path = this.instance.path();
 			CreateMode mode = CreateMode.PERSISTENT;
 			if (isNameTaken) {
 				path = path.substring(0, path.lastIndexOf('/') + 1) + this.instance.name();
 				mode = CreateMode.PERSISTENT_SEQUENTIAL;
 			}
-			Op createInstance = znodes.creation(path, this.data, ZnodeGrant.READABLE, mode);
-			Op createRecord = znodes.creation(this.recordPath, this.record, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+			Op createInstance = znodes.createOp(path, this.data, ZnodeGrant.READABLE, mode);
+			Op createRecord = znodes.createOp(this.recordPath, this.record, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 			return List.of(createInstance, createRecord);
 		}
 

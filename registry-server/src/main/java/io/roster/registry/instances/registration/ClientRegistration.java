@@ -23,14 +23,14 @@ import tools.jackson.databind.JsonNode;
 public record ClientRegistration(String service, InstanceData data, Duration ttl, JsonNode fields,
 		List<HealthCheck> checks) {
 
-	private static final int MOST_CHECKS = 20;
+	private static final int MAX_CHECKS = 20;
 
 	/**
 	 * The maximum number of characters in all checks together. ZooKeeper closes the
 	 * connection of a replica that writes more than 1 MB ({@code jute.maxbuffer}), and a
 	 * character can take six bytes.
 	 */
-	private static final int LONGEST_CHECKS = 50_000;
+	private static final int MAX_CHECKS_LENGTH = 50_000;
 
 	/**
 	 * Validates the checks, and sets the status to {@code OUT_OF_SERVICE} if any check is
@@ -39,9 +39,9 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	 * definitions are too long. Their results do not count towards the length
 	 */
 	public ClientRegistration {
-		if (checks.size() > MOST_CHECKS || checks.stream().mapToInt(HealthCheck::length).sum() > LONGEST_CHECKS) {
-			throw new InvalidRequestException("checks", "An instance has at most " + MOST_CHECKS
-					+ " checks, and these have at most " + LONGEST_CHECKS + " characters together.");
+		if (checks.size() > MAX_CHECKS || checks.stream().mapToInt(HealthCheck::length).sum() > MAX_CHECKS_LENGTH) {
+			throw new InvalidRequestException("checks", "An instance has at most " + MAX_CHECKS
+					+ " checks, and these have at most " + MAX_CHECKS_LENGTH + " characters together.");
 		}
 		if (checks.stream().anyMatch(HealthCheck::fails)) {
 			data = data.withStatus(InstanceStatus.OUT_OF_SERVICE);
@@ -67,8 +67,8 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	 * @return the copy
 	 */
 	ClientRegistration withChecks(List<HealthCheck> checks) {
-		InstanceData own = this.checks.isEmpty() ? this.data : this.data.withStatus(InstanceStatus.UP);
-		return copy(own, this.ttl, checks);
+		InstanceData baseData = this.checks.isEmpty() ? this.data : this.data.withStatus(InstanceStatus.UP);
+		return copy(baseData, this.ttl, checks);
 	}
 
 	/**

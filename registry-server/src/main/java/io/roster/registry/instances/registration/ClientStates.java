@@ -37,7 +37,7 @@ public final class ClientStates implements AutoCloseable {
 
 	private final Mirror records;
 
-	private final AtomicLong changes = new AtomicLong();
+	private final AtomicLong changeCount = new AtomicLong();
 
 	/**
 	 * Map from registration id to the sequence number of the registration's last change.
@@ -54,7 +54,7 @@ public final class ClientStates implements AutoCloseable {
 	ClientStates(@Qualifier(RegistrationConfiguration.RECORDS) Mirror records) {
 		this.records = records;
 		this.subscription = records.subscribe((event) -> {
-			event.changes().forEach(this::count);
+			event.changes().forEach(this::recordChange);
 			if (event instanceof MirrorEvent.Synced) {
 				this.loaded = true;
 			}
@@ -68,34 +68,34 @@ public final class ClientStates implements AutoCloseable {
 	 * The version is stored first, so that a reader that sees the new count also finds
 	 * the version.
 	 */
-	private void count(NodeChange change) {
+	private void recordChange(NodeChange change) {
 		if (RegistrationRecord.isHeartbeat(change)) {
 			return;
 		}
 		String id = change.node().name();
-		Long before = this.versions.get(id);
+		Long previousVersion = this.versions.get(id);
 		if (change instanceof NodeChange.Deleted) {
 			this.versions.remove(id);
 		}
 		else {
-			long version = this.changes.get() + 1;
+			long version = this.changeCount.get() + 1;
 			this.versions.put(id, version);
 			this.byVersion.put(version, id);
 		}
-		if (before != null) {
-			this.byVersion.remove(before);
+		if (previousVersion != null) {
+			this.byVersion.remove(previousVersion);
 		}
-		this.changes.incrementAndGet();
+		this.changeCount.incrementAndGet();
 	}
 
 	/**
 	 * Returns the registrations that were created or changed after the given change
 	 * count, and that still exist.
-	 * @param changes an earlier result of {@link #changes()}
+	 * @param changeCount an earlier result of {@link #changeCount()}
 	 * @return the ids of the registrations
 	 */
-	public List<String> changedSince(long changes) {
-		return List.copyOf(this.byVersion.tailMap(changes, false).values());
+	public List<String> changedSince(long changeCount) {
+		return List.copyOf(this.byVersion.tailMap(changeCount, false).values());
 	}
 
 	/**
@@ -103,8 +103,8 @@ public final class ClientStates implements AutoCloseable {
 	 * heartbeats.
 	 * @return a count that only increases
 	 */
-	public long changes() {
-		return this.changes.get();
+	public long changeCount() {
+		return this.changeCount.get();
 	}
 
 	/**

@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
 public record HealthCheck(String id, String name, State state, String output, long reports, long ttlMs, long removalMs,
 		@Nullable Probe probe) {
 
-	private static final int LONGEST_OUTPUT = 500;
+	private static final int MAX_OUTPUT_LENGTH = 500;
 
 	/**
 	 * Truncates the output to the maximum length.
 	 */
 	public HealthCheck {
 		Objects.requireNonNull(state);
-		int end = Math.min(output.length(), LONGEST_OUTPUT);
+		int end = Math.min(output.length(), MAX_OUTPUT_LENGTH);
 		// Do not cut a surrogate pair in half.
-		boolean half = end > 0 && Character.isHighSurrogate(output.charAt(end - 1));
-		if (half) {
+		boolean splitsSurrogatePair = end > 0 && Character.isHighSurrogate(output.charAt(end - 1));
+		if (splitsSurrogatePair) {
 			end--;
 		}
 		output = output.substring(0, end);
@@ -48,17 +48,17 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	 * @param output a human-readable explanation of the result
 	 * @return the copy
 	 */
-	public HealthCheck reported(State state, String output) {
+	public HealthCheck withResult(State state, String output) {
 		return copy(state, output, this.reports + 1);
 	}
 
 	/**
 	 * Returns a copy with the state, the output and the report count of another check.
-	 * @param before the check whose result is carried over
+	 * @param previous the check whose result is carried over
 	 * @return the copy
 	 */
-	public HealthCheck continuing(HealthCheck before) {
-		return copy(before.state, before.output, before.reports);
+	public HealthCheck withResultOf(HealthCheck previous) {
+		return copy(previous.state, previous.output, previous.reports);
 	}
 
 	private HealthCheck copy(State state, String output, long reports) {

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import io.roster.coordination.Node;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
-import io.roster.registry.instances.registration.RegistrationWriter.Write;
-import io.roster.registry.instances.registration.RegistrationWriter.Written;
+import io.roster.registry.instances.registration.RegistrationWriter.WriteRequest;
+import io.roster.registry.instances.registration.RegistrationWriter.WriteResult;
 import lombok.RequiredArgsConstructor;
 
 /**
@@ -43,12 +43,13 @@ final class Heartbeats {
 	 * @return a future with a supplier that parses the instance on demand, since only
 	 * some callers need it
 	 */
-	CompletableFuture<Supplier<Registered>> heartbeat(String id, RegistrationLookup lookup,
-			Predicate<Registration> expected, RegistrationOwner caller) {
+	CompletableFuture<Supplier<InstanceWithTtl>> heartbeat(String id, RegistrationLookup lookup,
+			Predicate<StoredRegistration> expected, RegistrationOwner caller) {
 		Znodes znodes = this.table.znodes();
-		Write write = new Write(znodes, null, () -> lookup.ask(znodes), (found, last) -> found.heartbeat(id, caller));
+		WriteRequest write = new WriteRequest(znodes, null, () -> lookup.fetch(znodes),
+				(found, isLastTry) -> found.planHeartbeat(id, caller));
 		return find(znodes, id, lookup, expected).thenCompose((found) -> this.writer.write(write, found))
-			.thenApply((written) -> kept(id, written));
+			.thenApply((written) -> toRenewedInstance(id, written));
 	}
 
 	/**
@@ -56,17 +57,17 @@ final class Heartbeats {
 	 * predicate, and otherwise reads it from ZooKeeper. Fails with {@code INSTANCE_GONE}
 	 * if ZooKeeper has a complete registration that does not match.
 	 */
-	private static CompletableFuture<Registration> find(Znodes znodes, String id, RegistrationLookup lookup,
-			Predicate<Registration> expected) {
-		Registration mirrored = lookup.mirrored();
+	private static CompletableFuture<StoredRegistration> find(Znodes znodes, String id, RegistrationLookup lookup,
+			Predicate<StoredRegistration> expected) {
+		StoredRegistration mirrored = lookup.findInMirrors();
 		if (mirrored.isComplete() && expected.test(mirrored)) {
 			return CompletableFuture.completedFuture(mirrored);
 		}
-		return lookup.ask(znodes).thenApply((asked) -> {
-			if (asked.isComplete() && !expected.test(asked)) {
-				throw Registration.gone(id);
+		return lookup.fetch(znodes).thenApply((stored) -> {
+			if (stored.isComplete() && !expected.test(stored)) {
+				throw StoredRegistration.instanceGone(id);
 			}
-			return asked;
+			return stored;
 		});
 	}
 
@@ -74,30 +75,30 @@ final class Heartbeats {
 	 * Converts the outcome of a heartbeat into a supplier of the renewed instance. Throws
 	 * an {@code INSTANCE_GONE} problem if the write did not succeed.
 	 */
-	private Supplier<Registered> kept(String id, Written written) {
+	private Supplier<InstanceWithTtl> toRenewedInstance(String id, WriteResult written) {
 		if (!written.reply().isDone()) {
-			throw Registration.gone(id);
+			throw StoredRegistration.instanceGone(id);
 		}
-		Registration result = written.plan().result();
+		StoredRegistration result = written.plan().result();
 		Node instance = Objects.requireNonNull(result.instanceNode());
 		Duration ttl = Objects.requireNonNull(result.record()).ttl();
-		return () -> registered(instance, ttl, written.sent());
+		return () -> toInstanceWithTtl(instance, ttl, written.sentAt());
 	}
 
 	/**
 	 * Parses an instance znode, and computes how much of its TTL is left.
 	 * @param node the instance znode
 	 * @param ttl the TTL of the registration
-	 * @param sent the ticker time at which the last write was sent, in nanoseconds
+	 * @param sentAt the ticker time at which the last write was sent, in nanoseconds
 	 */
-	Registered registered(Node node, Duration ttl, long sent) {
+	InstanceWithTtl toInstanceWithTtl(Node node, Duration ttl, long sentAt) {
 		Instance instance = this.table.layout().parse(node);
 		if (instance == null) {
 			throw new IllegalStateException(node.path() + " is not a valid instance");
 		}
-		Duration left = ttl.minusNanos(this.ticker.getAsLong() - sent);
-		Duration expiresIn = left.isNegative() ? Duration.ZERO : left;
-		return new Registered(instance, ttl, expiresIn);
+		Duration remaining = ttl.minusNanos(this.ticker.getAsLong() - sentAt);
+		Duration expiresIn = remaining.isNegative() ? Duration.ZERO : remaining;
+		return new InstanceWithTtl(instance, ttl, expiresIn);
 	}
 
 	/**
@@ -108,7 +109,7 @@ final class Heartbeats {
 	 * @param expiresIn the guaranteed remaining lifetime, based on the time at which the
 	 * last write was sent; never negative
 	 */
-	record Registered(Instance instance, Duration ttl, Duration expiresIn) {
+	record InstanceWithTtl(Instance instance, Duration ttl, Duration expiresIn) {
 	}
 
 }

@@ -35,7 +35,7 @@ public final class ImportedInstances {
 	 * The maximum number of writes in flight, which limits how long the heartbeats of
 	 * local instances are queued behind an import.
 	 */
-	private static final int WINDOW = 128;
+	private static final int MAX_WRITES_IN_FLIGHT = 128;
 
 	private final Registrations registrations;
 
@@ -47,12 +47,12 @@ public final class ImportedInstances {
 	/**
 	 * The registrations that this replica has written.
 	 */
-	private final Map<RegistrationKey, ClientRegistration> taken = new HashMap<>();
+	private final Map<RegistrationKey, ClientRegistration> imported = new HashMap<>();
 
 	/**
 	 * The instances that have been rejected so far in the current round.
 	 */
-	private final Set<RegistrationKey> refusedNow = new HashSet<>();
+	private final Set<RegistrationKey> refusedInRound = new HashSet<>();
 
 	private volatile Set<RegistrationKey> refused = Set.of();
 
@@ -65,42 +65,42 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Writes the differences as {@link #takePart} does, and then ends the round, which
+	 * Writes the differences as {@link #reconcile} does, and then ends the round, which
 	 * updates {@link #refused()}. Failed writes are retried in the next round.
-	 * @param there the instances of the other registry
-	 * @param here the instances that any replica has already imported from that registry
+	 * @param remote the instances of the other registry
+	 * @param local the instances that any replica has already imported from that registry
 	 */
-	public void take(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
-		takePart(there, here);
-		this.refused = new HashSet<>(this.refusedNow);
-		this.refusedNow.clear();
+	public void reconcileAndEndRound(Map<RegistrationKey, ClientRegistration> remote, Set<RegistrationKey> local) {
+		reconcile(remote, local);
+		this.refused = new HashSet<>(this.refusedInRound);
+		this.refusedInRound.clear();
 	}
 
 	/**
 	 * Registers the new and changed instances of some services, and removes those that
 	 * the other registry no longer has, without ending the round. Removals come last, so
 	 * that no service is temporarily empty.
-	 * @param there the instances of these services in the other registry
-	 * @param here the instances of these services that any replica has already imported
+	 * @param remote the instances of these services in the other registry
+	 * @param local the instances of these services that any replica has already imported
 	 */
-	public void takePart(Map<RegistrationKey, ClientRegistration> there, Set<RegistrationKey> here) {
-		List<RegistrationKey> changed = there.keySet()
+	public void reconcile(Map<RegistrationKey, ClientRegistration> remote, Set<RegistrationKey> local) {
+		List<RegistrationKey> changed = remote.keySet()
 			.stream()
-			.filter((key) -> !here.contains(key) || !Objects.equals(there.get(key), this.taken.get(key)))
+			.filter((key) -> !local.contains(key) || !Objects.equals(remote.get(key), this.imported.get(key)))
 			.toList();
-		this.taken.putAll(there);
-		writeAll(changed, (key) -> this.registrations.registerImported(key, Objects.requireNonNull(there.get(key))),
-				this::failed);
-		List<RegistrationKey> gone = here.stream().filter((key) -> !there.containsKey(key)).toList();
+		this.imported.putAll(remote);
+		writeAll(changed, (key) -> this.registrations.registerImported(key, Objects.requireNonNull(remote.get(key))),
+				this::handleFailure);
+		List<RegistrationKey> gone = local.stream().filter((key) -> !remote.containsKey(key)).toList();
 		forget(gone);
-		writeAll(gone, this.removal, this::failed);
+		writeAll(gone, this.removal, this::handleFailure);
 	}
 
 	/**
 	 * Returns whether this replica has registered the instance with the given data.
 	 */
-	public boolean has(RegistrationKey key, @Nullable InstanceData data) {
-		ClientRegistration written = this.taken.get(key);
+	public boolean hasImported(RegistrationKey key, @Nullable InstanceData data) {
+		ClientRegistration written = this.imported.get(key);
 		return written != null && Objects.equals(written.data(), data);
 	}
 
@@ -108,30 +108,30 @@ public final class ImportedInstances {
 	 * Writes all items, and waits until the writes have completed. Keeps a bounded number
 	 * of writes in flight at once, so that ZooKeeper can store them in batches.
 	 * @param <T> the type of the items
-	 * @param all the items to write
+	 * @param items the items to write
 	 * @param write starts the write of one item, which must complete within a bounded
 	 * time
-	 * @param failed the callback for each failed write, invoked on the calling thread
+	 * @param onFailure the callback for each failed write, invoked on the calling thread
 	 */
-	public static <T> void writeAll(Collection<T> all, Function<T, CompletableFuture<?>> write,
-			BiConsumer<T, Throwable> failed) {
-		Queue<Runnable> waits = new ArrayDeque<>();
-		for (T each : all) {
+	public static <T> void writeAll(Collection<T> items, Function<T, CompletableFuture<?>> write,
+			BiConsumer<T, Throwable> onFailure) {
+		Queue<Runnable> pendingWrites = new ArrayDeque<>();
+		for (T each : items) {
 			CompletableFuture<?> sent = CompletableFuture.completedFuture(each)
 				.thenCompose((item) -> write.apply(item).thenApply((done) -> item));
-			waits.add(() -> {
+			pendingWrites.add(() -> {
 				try {
 					sent.join();
 				}
 				catch (CompletionException ex) {
-					failed.accept(each, Objects.requireNonNullElse(ex.getCause(), ex));
+					onFailure.accept(each, Objects.requireNonNullElse(ex.getCause(), ex));
 				}
 			});
-			if (waits.size() == WINDOW) {
-				waits.remove().run();
+			if (pendingWrites.size() == MAX_WRITES_IN_FLIGHT) {
+				pendingWrites.remove().run();
 			}
 		}
-		waits.forEach(Runnable::run);
+		pendingWrites.forEach(Runnable::run);
 	}
 
 	/**
@@ -139,8 +139,8 @@ public final class ImportedInstances {
 	 * retries. A rejection is reported through {@link #warnOnce}, and other failures at
 	 * debug level.
 	 */
-	private void failed(RegistrationKey key, Throwable failure) {
-		this.taken.remove(key);
+	private void handleFailure(RegistrationKey key, Throwable failure) {
+		this.imported.remove(key);
 		if (failure instanceof ProblemException problem) {
 			warnOnce(key, problem.getBody().getDetail());
 		}
@@ -159,7 +159,7 @@ public final class ImportedInstances {
 	 * @param reason the reason why the instance cannot be registered
 	 */
 	public void warnOnce(RegistrationKey key, @Nullable String reason) {
-		boolean isFirstInRound = this.refusedNow.add(key);
+		boolean isFirstInRound = this.refusedInRound.add(key);
 		if (isFirstInRound && !this.refused.contains(key)) {
 			log.warn("The instance {} cannot be registered here ({}): {}", key.id(), key.scope(), reason);
 		}
@@ -181,7 +181,7 @@ public final class ImportedInstances {
 	 * @param keys the keys of the instances
 	 */
 	public void forget(Collection<RegistrationKey> keys) {
-		keys.forEach(this.taken::remove);
+		keys.forEach(this.imported::remove);
 	}
 
 }

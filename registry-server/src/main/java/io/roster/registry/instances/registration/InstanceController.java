@@ -20,7 +20,7 @@ import io.roster.discovery.directory.ServiceList;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.Change;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
@@ -80,9 +80,9 @@ class InstanceController {
 			.stream()
 			.filter((each) -> each.id().equals(id) && !each.suspect())
 			.findFirst()
-			.orElseThrow(() -> unknown(name, id));
-		Op changeLogEntry = record(instance, body, author);
-		return Tasks.bounded(edit(instance, edit, changeLogEntry)).handle((edited, failure) -> {
+			.orElseThrow(() -> noSuchInstance(name, id));
+		Op changeLogEntry = changeLogOp(instance, body, author);
+		return Tasks.withTimeout(edit(instance, edit, changeLogEntry)).handle((edited, failure) -> {
 			if (failure != null) {
 				throw toProblem(instance, failure);
 			}
@@ -96,21 +96,21 @@ class InstanceController {
 	 * and otherwise writes the instance znode directly. Completes with the edited
 	 * instance once this replica sees the change.
 	 */
-	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op record) {
+	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op changeLogEntry) {
 		if (this.clientStates.keepsOperatorEdits(instance)) {
-			return this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(record));
+			return this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(changeLogEntry));
 		}
-		return new InstanceEditor(this.coordination).edit(instance, edit, List.of(record))
+		return new InstanceEditor(this.coordination).edit(instance, edit, List.of(changeLogEntry))
 			.thenCompose((edited) -> this.directory.caughtUp().thenApply((done) -> edited));
 	}
 
 	/**
 	 * Returns the operation that adds the edit to the change log, without executing it.
 	 */
-	private Op record(Instance instance, InstancePatch body, Author author) {
+	private Op changeLogOp(Instance instance, InstancePatch body, Author author) {
 		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
-		return this.changeLog.toOperation(Change.ofInstance(instance.path(), instance.name(), body.status(), endpoint,
-				InstanceView.registrationOf(instance), author));
+		return this.changeLog.toOperation(ChangeLogEntry.ofInstance(instance.path(), instance.name(), body.status(),
+				endpoint, InstanceView.registrationOf(instance), author));
 	}
 
 	/**
@@ -122,7 +122,7 @@ class InstanceController {
 		boolean isInstanceDeleted = cause instanceof KeeperException.NoNodeException missing
 				&& instance.path().equals(missing.getPath());
 		if (cause instanceof ProblemException || isInstanceDeleted) {
-			return unknown(instance.name(), instance.id());
+			return noSuchInstance(instance.name(), instance.id());
 		}
 		if (cause instanceof InstanceTooLargeException) {
 			return new InvalidRequestException("metadata", "Invalid value: " + cause.getMessage() + ".");
@@ -134,7 +134,7 @@ class InstanceController {
 		return new CompletionException(cause);
 	}
 
-	private static ProblemException unknown(String name, String id) {
+	private static ProblemException noSuchInstance(String name, String id) {
 		return Problem.NO_SUCH_INSTANCE.exception("Service '%s' has no instance '%s'.".formatted(name, id));
 	}
 
@@ -159,7 +159,7 @@ class InstanceController {
 				throw new InvalidRequestException("body", "The body names neither a status nor metadata.");
 			}
 			if (this.metadata != null) {
-				Problem.requireCharacters("metadata", this.metadata.values().toString());
+				Problem.requireValidUnicode("metadata", this.metadata.values().toString());
 				if (StatusSetting.KEYS.stream().anyMatch(this.metadata::containsKey)) {
 					throw new InvalidRequestException("metadata",
 							"The entries %s belong to the status.".formatted(String.join(", ", StatusSetting.KEYS)));

@@ -12,9 +12,9 @@ import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceFormat;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
-import io.roster.registry.instances.registration.RegistrationWriter.Write;
-import io.roster.registry.instances.registration.RegistrationWriter.Written;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
+import io.roster.registry.instances.registration.RegistrationWriter.WriteRequest;
+import io.roster.registry.instances.registration.RegistrationWriter.WriteResult;
 import lombok.RequiredArgsConstructor;
 
 /**
@@ -37,25 +37,26 @@ final class OwnApiRegistrations {
 	 * Callback that receives a record path and the future response to the client. It has
 	 * the instance removed if the response fails with a timeout or a lost connection.
 	 */
-	private final BiConsumer<String, CompletableFuture<?>> endIfUnconfirmed;
+	private final BiConsumer<String, CompletableFuture<?>> withdrawIfUnconfirmed;
 
 	/**
 	 * Registers an instance under a new id. The future completes once this replica sees
 	 * the instance, or fails after at most ten seconds. Data that is too large is
 	 * rejected immediately with an exception.
 	 */
-	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
+	CompletableFuture<InstanceWithTtl> register(ClientRegistration requested, RegistrationOwner caller) {
 		// Throws if the data is too large.
-		InstanceFormat.write(said.service(), RegistrationKey.newRegistrationId(), this.clock.instant(), said.data());
+		InstanceFormat.write(requested.service(), RegistrationKey.newRegistrationId(), this.clock.instant(),
+				requested.data());
 		// The planner needs the future response, so create it before the write starts.
-		CompletableFuture<CompletableFuture<Registered>> work = new CompletableFuture<>();
-		CompletableFuture<Registered> answer = Tasks.bounded(work.thenCompose(Function.identity()));
+		CompletableFuture<CompletableFuture<InstanceWithTtl>> work = new CompletableFuture<>();
+		CompletableFuture<InstanceWithTtl> response = Tasks.withTimeout(work.thenCompose(Function.identity()));
 		Znodes znodes = this.table.znodes();
-		Write write = new Write(znodes, caller, () -> withNewId(znodes),
-				(none, last) -> plan(none, said, caller, answer, last));
-		work.complete(withNewId(znodes).thenCompose((none) -> this.writer.write(write, none))
-			.thenCompose((written) -> registered(znodes, said, written)));
-		return answer;
+		WriteRequest write = new WriteRequest(znodes, caller, () -> newEmptyRegistration(znodes),
+				(empty, isLastTry) -> plan(empty, requested, caller, response, isLastTry));
+		work.complete(newEmptyRegistration(znodes).thenCompose((empty) -> this.writer.write(write, empty))
+			.thenCompose((written) -> readInstanceWithTtl(znodes, requested, written)));
+		return response;
 	}
 
 	/**
@@ -64,12 +65,12 @@ final class OwnApiRegistrations {
 	 * catch up with the writes of other replicas, because predecessors are looked up
 	 * there.
 	 */
-	private CompletableFuture<Registration> withNewId(Znodes znodes) {
+	private CompletableFuture<StoredRegistration> newEmptyRegistration(Znodes znodes) {
 		String recordPath = RegistrationRecord.path(RegistrationKey.newRegistrationId());
 		return znodes.sync()
-			.thenApply(Reply::required)
+			.thenApply(Reply::requireSuccess)
 			.thenCompose((synced) -> this.table.caughtUp())
-			.thenApply((done) -> Registration.of(this.table.layout(), null, recordPath, null, List.of()));
+			.thenApply((done) -> StoredRegistration.of(this.table.layout(), null, recordPath, null, List.of()));
 	}
 
 	/**
@@ -78,14 +79,14 @@ final class OwnApiRegistrations {
 	 * replaces no existing instance, also arranges for its removal in case the write
 	 * remains unconfirmed.
 	 */
-	private RegistrationPlan plan(Registration none, ClientRegistration said, RegistrationOwner caller,
-			CompletableFuture<?> answer, boolean isLastTry) {
-		String recordPath = Objects.requireNonNull(none.recordPath());
-		Predecessors predecessors = Predecessors.find(this.table, recordPath, said, caller);
-		ClientRegistration next = said.withChecks(predecessors.continuing(said.checks()));
-		RegistrationPlan plan = predecessors.succession(none, next, caller, this.clock.instant(), isLastTry);
-		if (!said.checks().isEmpty() && !predecessors.replacesInstance()) {
-			this.endIfUnconfirmed.accept(recordPath, answer);
+	private RegistrationPlan plan(StoredRegistration empty, ClientRegistration requested, RegistrationOwner caller,
+			CompletableFuture<?> response, boolean isLastTry) {
+		String recordPath = Objects.requireNonNull(empty.recordPath());
+		Predecessors predecessors = Predecessors.find(this.table, recordPath, requested, caller);
+		ClientRegistration next = requested.withChecks(predecessors.withPreviousResults(requested.checks()));
+		RegistrationPlan plan = predecessors.planSuccession(empty, next, caller, this.clock.instant(), isLastTry);
+		if (!requested.checks().isEmpty() && !predecessors.replacesInstance()) {
+			this.withdrawIfUnconfirmed.accept(recordPath, response);
 		}
 		return plan;
 	}
@@ -94,12 +95,13 @@ final class OwnApiRegistrations {
 	 * Reads the new instance back to obtain its stat, and returns it once the mirrors
 	 * have caught up. Falls back to the planned znode if the read fails.
 	 */
-	private CompletableFuture<Registered> registered(Znodes znodes, ClientRegistration said, Written written) {
+	private CompletableFuture<InstanceWithTtl> readInstanceWithTtl(Znodes znodes, ClientRegistration requested,
+			WriteResult written) {
 		Node planned = Objects.requireNonNull(written.plan().result().instanceNode());
 		return znodes.read(written.reply().node().path())
 			.thenApply((read) -> read.isDone() ? read.node() : planned)
 			.thenCompose((instance) -> this.table.caughtUp()
-				.thenApply((done) -> this.heartbeats.registered(instance, said.ttl(), written.sent())));
+				.thenApply((done) -> this.heartbeats.toInstanceWithTtl(instance, requested.ttl(), written.sentAt())));
 	}
 
 }

@@ -21,7 +21,7 @@ import org.apache.zookeeper.Op;
  * @param all the predecessors, newest first
  * @param replaced the predecessors that the new registration deletes
  */
-record Predecessors(List<Registration> all, List<Registration> replaced) {
+record Predecessors(List<StoredRegistration> all, List<StoredRegistration> replaced) {
 
 	static final Predecessors NONE = new Predecessors(List.of(), List.of());
 
@@ -32,19 +32,20 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * heartbeats are not replaced, because their clients may be alive.
 	 * @param table the table to search
 	 * @param recordPath the record path of the new registration
-	 * @param said the data that the client has submitted
+	 * @param requested the data that the client has submitted
 	 * @param caller the caller that registers the instance
 	 */
-	static Predecessors find(RegistrationTable table, String recordPath, ClientRegistration said,
+	static Predecessors find(RegistrationTable table, String recordPath, ClientRegistration requested,
 			RegistrationOwner caller) {
-		ServiceAddress address = ServiceAddress.of(said.service(), said.data().address(), said.data().port());
-		List<Registration> all = table.at(address)
+		ServiceAddress address = ServiceAddress.of(requested.service(), requested.data().address(),
+				requested.data().port());
+		List<StoredRegistration> all = table.findByAddress(address)
 			.stream()
-			.filter((each) -> !recordPath.equals(each.recordPath()) && each.passesTo(caller))
+			.filter((each) -> !recordPath.equals(each.recordPath()) && each.isInheritableBy(caller))
 			.toList();
-		boolean replaces = RegistrationRecord.isOfOwnApi(recordPath) && !said.checks().isEmpty();
-		List<Registration> replaced = all.stream()
-			.filter((each) -> each.isAway() || (replaces && isCheckedFor(caller, each)))
+		boolean replacesChecked = RegistrationRecord.isOfOwnApi(recordPath) && !requested.checks().isEmpty();
+		List<StoredRegistration> replaced = all.stream()
+			.filter((each) -> each.isExpired() || (replacesChecked && isCheckedInstanceOf(caller, each)))
 			.toList();
 		return new Predecessors(all, replaced);
 	}
@@ -53,7 +54,7 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * Returns whether the registration was made through Roster's own API, has a health
 	 * check, and belongs to the caller.
 	 */
-	private static boolean isCheckedFor(RegistrationOwner caller, Registration other) {
+	private static boolean isCheckedInstanceOf(RegistrationOwner caller, StoredRegistration other) {
 		return RegistrationRecord.isOfOwnApi(String.valueOf(other.recordPath())) && !other.checks().isEmpty()
 				&& caller.owns(Objects.requireNonNull(other.record()));
 	}
@@ -63,14 +64,14 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * see.
 	 */
 	boolean replacesInstance() {
-		return this.replaced.stream().anyMatch(Registration::isComplete);
+		return this.replaced.stream().anyMatch(StoredRegistration::isComplete);
 	}
 
 	/**
 	 * Returns the given checks with the results of the replaced checks carried over, so
 	 * that consumers keep using an instance that is registered again.
 	 */
-	List<HealthCheck> continuing(List<HealthCheck> checks) {
+	List<HealthCheck> withPreviousResults(List<HealthCheck> checks) {
 		return checks.stream().map(this::withPreviousResult).toList();
 	}
 
@@ -79,10 +80,10 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * probe, or unchanged if there is none.
 	 */
 	private HealthCheck withPreviousResult(HealthCheck check) {
-		for (Registration predecessor : this.replaced) {
+		for (StoredRegistration predecessor : this.replaced) {
 			for (HealthCheck previous : predecessor.checks()) {
 				if (Objects.equals(previous.probe(), check.probe())) {
-					return check.continuing(previous);
+					return check.withResultOf(previous);
 				}
 			}
 		}
@@ -94,32 +95,32 @@ record Predecessors(List<Registration> all, List<Registration> replaced) {
 	 * registrations. The transaction fails if the newest predecessor has changed, so that
 	 * the retry picks up a concurrent edit by an operator.
 	 * @param found the current state of the successor
-	 * @param said the data that the client has submitted
+	 * @param requested the data that the client has submitted
 	 * @param caller the caller that registers the instance
 	 * @param now the current time
-	 * @param last whether this is the last attempt. The last attempt neither checks nor
-	 * deletes predecessors, so that many concurrent registrations at one address do not
-	 * make each other fail
+	 * @param isLastTry whether this is the last attempt. The last attempt neither checks
+	 * nor deletes predecessors, so that many concurrent registrations at one address do
+	 * not make each other fail
 	 * @return the plan
 	 */
-	RegistrationPlan succession(Registration found, ClientRegistration said, RegistrationOwner caller, Instant now,
-			boolean last) {
+	RegistrationPlan planSuccession(StoredRegistration found, ClientRegistration requested, RegistrationOwner caller,
+			Instant now, boolean isLastTry) {
 		ClientData inherited = this.all.isEmpty() ? null : this.all.get(0).operatorData();
-		RegistrationPlan plan = found.register(said, inherited, caller, now);
-		if (last) {
+		RegistrationPlan plan = found.planRegistration(requested, inherited, caller, now);
+		if (isLastTry) {
 			return plan;
 		}
 		List<Op> ops = new ArrayList<>();
 		if (!this.all.isEmpty()) {
 			// Prefer the version of the instance, which operators write. The version of
 			// the record changes constantly with heartbeats.
-			Registration newest = this.all.get(0);
+			StoredRegistration newest = this.all.get(0);
 			Node instance = newest.instanceNode();
-			Node read = (instance != null) ? instance : Objects.requireNonNull(newest.recordNode());
-			ops.add(Op.check(read.path(), Registration.version(read)));
+			Node guardNode = (instance != null) ? instance : Objects.requireNonNull(newest.recordNode());
+			ops.add(Op.check(guardNode.path(), StoredRegistration.version(guardNode)));
 		}
-		for (Registration predecessor : this.replaced) {
-			ops.addAll(predecessor.deletion(Registration::version));
+		for (StoredRegistration predecessor : this.replaced) {
+			ops.addAll(predecessor.deleteOps(StoredRegistration::version));
 		}
 		return plan.followedBy(ops);
 	}

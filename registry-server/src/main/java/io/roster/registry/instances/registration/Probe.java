@@ -35,25 +35,25 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 	/**
 	 * The minimum interval between two calls.
 	 */
-	public static final Duration SHORTEST = Duration.ofSeconds(1);
+	public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-	private static final int MOST_HEADERS = 20;
+	private static final int MAX_HEADERS = 20;
 
 	/**
 	 * A valid header name, see RFC 9110, section 5.1.
 	 */
-	private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]{1,100}");
+	private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]{1,100}");
 
 	/**
 	 * A valid header value. Only visible characters and spaces are allowed, because a
 	 * line break would start another header.
 	 */
-	private static final Pattern VALUE = Pattern.compile("[ -~]{0,4000}");
+	private static final Pattern HEADER_VALUE = Pattern.compile("[ -~]{0,4000}");
 
 	/**
 	 * The headers that control the connection, which a check cannot set.
 	 */
-	private static final Set<String> OWN_HEADERS = Set.of("connection", "content-length", "transfer-encoding",
+	private static final Set<String> CONNECTION_HEADERS = Set.of("connection", "content-length", "transfer-encoding",
 			"upgrade", "expect", "te", "trailer");
 
 	/**
@@ -66,16 +66,16 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 	 * value is invalid and could alter the request
 	 */
 	public static Map<String, String> requireHeaders(Map<String, String> headers) {
-		if (headers.size() > MOST_HEADERS) {
-			throw new InvalidRequestException("headers", "A check has at most " + MOST_HEADERS + " headers.");
+		if (headers.size() > MAX_HEADERS) {
+			throw new InvalidRequestException("headers", "A check has at most " + MAX_HEADERS + " headers.");
 		}
 		headers.forEach((name, value) -> {
-			if (!HEADER.matcher(name).matches() || !VALUE.matcher(value).matches()) {
+			if (!HEADER_NAME.matcher(name).matches() || !HEADER_VALUE.matcher(value).matches()) {
 				throw new InvalidRequestException("headers", "A check cannot send the header '" + name + "'.");
 			}
 		});
 		Map<String, String> sent = new HashMap<>(headers);
-		sent.keySet().removeIf((name) -> OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT)));
+		sent.keySet().removeIf((name) -> CONNECTION_HEADERS.contains(name.toLowerCase(Locale.ROOT)));
 		return Map.copyOf(sent);
 	}
 

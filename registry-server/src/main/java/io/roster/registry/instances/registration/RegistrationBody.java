@@ -39,20 +39,20 @@ record RegistrationBody(
 	 * The default time for which a check may fail before its instance is removed. The
 	 * time is long, because nothing registers the instance again when it recovers.
 	 */
-	private static final Duration REMOVAL = Duration.ofDays(3);
+	private static final Duration DEFAULT_REMOVAL_DELAY = Duration.ofDays(3);
 
-	private static final Duration LONGEST_REMOVAL = Duration.ofDays(365);
+	private static final Duration MAX_REMOVAL_DELAY = Duration.ofDays(365);
 
 	/**
 	 * Validates the address, the port and the metadata, and returns them as instance data
 	 * with the status {@code UP}.
 	 */
-	InstanceData checkedData() {
-		return new InstanceData(checkedAddress(), InvalidRequestException.checked("port", this.port, HIGHEST_PORT),
-				Boolean.TRUE.equals(this.secure), InstanceStatus.UP, checkedMetadata());
+	InstanceData validatedData() {
+		return new InstanceData(validatedAddress(), InvalidRequestException.checked("port", this.port, HIGHEST_PORT),
+				Boolean.TRUE.equals(this.secure), InstanceStatus.UP, validatedMetadata());
 	}
 
-	private String checkedAddress() {
+	private String validatedAddress() {
 		if (this.address == null) {
 			throw new InvalidRequestException("address", "address is missing.");
 		}
@@ -71,7 +71,7 @@ record RegistrationBody(
 	 * {@code null} values, invalid characters, and the key that is reserved for the
 	 * status.
 	 */
-	private Map<String, String> checkedMetadata() {
+	private Map<String, String> validatedMetadata() {
 		if (this.metadata == null) {
 			return Map.of();
 		}
@@ -79,7 +79,7 @@ record RegistrationBody(
 			if (value == null) {
 				throw new InvalidRequestException("metadata", "The entry '" + key + "' of metadata has no value.");
 			}
-			Problem.requireCharacters("metadata", value);
+			Problem.requireValidUnicode("metadata", value);
 			if (key.equals(InstanceData.STATUS_KEY)) {
 				throw new InvalidRequestException("metadata",
 						InstanceData.STATUS_KEY + " is not allowed in metadata: PATCH changes the status.");
@@ -96,24 +96,24 @@ record RegistrationBody(
 		if (this.check == null) {
 			return List.of();
 		}
-		return List.of(this.check.toCheck(checkedData(), ttl));
+		return List.of(this.check.toCheck(validatedData(), ttl));
 	}
 
 	/**
 	 * Returns the requested TTL after validating its range, or the default if none was
 	 * requested. An instance with a check has its own default and maximum.
 	 */
-	Duration checkedTtl(RegistrationProperties properties) {
+	Duration validatedTtl(RegistrationProperties properties) {
 		if (this.ttl == null) {
-			return (this.check != null) ? REMOVAL : properties.defaultTtl();
+			return (this.check != null) ? DEFAULT_REMOVAL_DELAY : properties.defaultTtl();
 		}
-		Duration asked = DurationText.parse("ttl", this.ttl);
-		Duration longest = (this.check != null) ? LONGEST_REMOVAL : properties.maxTtl();
-		if (asked.compareTo(properties.minTtl()) < 0 || asked.compareTo(longest) > 0) {
+		Duration requested = DurationText.parse("ttl", this.ttl);
+		Duration longest = (this.check != null) ? MAX_REMOVAL_DELAY : properties.maxTtl();
+		if (requested.compareTo(properties.minTtl()) < 0 || requested.compareTo(longest) > 0) {
 			throw new InvalidRequestException("ttl", "'" + this.ttl + "' is not from "
-					+ DurationText.of(properties.minTtl()) + " to " + DurationText.of(longest) + ".");
+					+ DurationText.format(properties.minTtl()) + " to " + DurationText.format(longest) + ".");
 		}
-		return asked;
+		return requested;
 	}
 
 	/**
@@ -141,9 +141,9 @@ record RegistrationBody(
 
 		private static final String ID = "check";
 
-		private static final int MOST = 100;
+		private static final int MAX_THRESHOLD = 100;
 
-		private static final int LONGEST_PATH = 2_000;
+		private static final int MAX_PATH_LENGTH = 2_000;
 
 		/**
 		 * Validates this definition and creates a health check that is critical until it
@@ -159,14 +159,14 @@ record RegistrationBody(
 				throw new InvalidRequestException("check",
 						"check must have either http, with a path such as /health, or tcp, with the value true.");
 			}
-			int at = number("check.port", this.port, Objects.requireNonNull(data.port()), HIGHEST_PORT);
+			int checkPort = validatedNumber("check.port", this.port, Objects.requireNonNull(data.port()), HIGHEST_PORT);
 			String address = Objects.requireNonNull(data.address());
-			String httpPath = (this.http != null) ? path(this.http) : null;
-			long intervalMs = duration("check.interval", this.interval, "10s", "1s", "1h");
-			long timeoutMs = duration("check.timeout", this.timeout, "5s", "100ms", "1m");
-			int successThreshold = number("check.successes", this.successes, 1, MOST);
-			int failureThreshold = number("check.failures", this.failures, 1, MOST);
-			Probe probe = new Probe(address, at, data.secure(), httpPath, "GET", Map.of(), intervalMs, timeoutMs,
+			String httpPath = (this.http != null) ? parsePath(this.http) : null;
+			long intervalMs = parseMillis("check.interval", this.interval, "10s", "1s", "1h");
+			long timeoutMs = parseMillis("check.timeout", this.timeout, "5s", "100ms", "1m");
+			int successThreshold = validatedNumber("check.successes", this.successes, 1, MAX_THRESHOLD);
+			int failureThreshold = validatedNumber("check.failures", this.failures, 1, MAX_THRESHOLD);
+			Probe probe = new Probe(address, checkPort, data.secure(), httpPath, "GET", Map.of(), intervalMs, timeoutMs,
 					successThreshold, failureThreshold);
 			return new HealthCheck(ID, ID, HealthCheck.State.CRITICAL, "", 0, 0, removal.toMillis(), probe);
 		}
@@ -175,9 +175,9 @@ record RegistrationBody(
 		 * Validates that the text is an absolute path without a host, and returns it
 		 * encoded as ASCII and without its fragment.
 		 */
-		private static String path(String text) {
+		private static String parsePath(String text) {
 			try {
-				if (text.startsWith("/") && !text.startsWith("//") && text.length() <= LONGEST_PATH) {
+				if (text.startsWith("/") && !text.startsWith("//") && text.length() <= MAX_PATH_LENGTH) {
 					return URI.create(text).toASCIIString().split("#", 2)[0];
 				}
 			}
@@ -192,19 +192,20 @@ record RegistrationBody(
 		 * Returns the number after validating that it is from 1 to the maximum, or the
 		 * default if the number is {@code null}.
 		 */
-		private static int number(String field, @Nullable Integer number, int byDefault, int most) {
-			return (number != null) ? InvalidRequestException.checked(field, number, most) : byDefault;
+		private static int validatedNumber(String field, @Nullable Integer number, int defaultValue, int max) {
+			return (number != null) ? InvalidRequestException.checked(field, number, max) : defaultValue;
 		}
 
 		/**
 		 * Parses a duration, or the default if the text is {@code null}, validates its
 		 * range, and returns it in milliseconds.
 		 */
-		private static long duration(String field, @Nullable String text, String byDefault, String least, String most) {
-			Duration given = DurationText.parse(field, Objects.requireNonNullElse(text, byDefault));
-			if (given.compareTo(DurationText.parse(field, least)) < 0
-					|| given.compareTo(DurationText.parse(field, most)) > 0) {
-				throw new InvalidRequestException(field, "'" + text + "' is not from " + least + " to " + most + ".");
+		private static long parseMillis(String field, @Nullable String text, String defaultValue, String min,
+				String max) {
+			Duration given = DurationText.parse(field, Objects.requireNonNullElse(text, defaultValue));
+			if (given.compareTo(DurationText.parse(field, min)) < 0
+					|| given.compareTo(DurationText.parse(field, max)) > 0) {
+				throw new InvalidRequestException(field, "'" + text + "' is not from " + min + " to " + max + ".");
 			}
 			return given.toMillis();
 		}

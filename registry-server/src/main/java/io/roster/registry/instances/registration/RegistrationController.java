@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.ServiceName;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import io.roster.registry.shared.problem.DurationText;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
@@ -61,14 +61,14 @@ class RegistrationController {
 	@PostMapping
 	CompletableFuture<ResponseEntity<RegisteredView>> register(@PathVariable String name,
 			@RequestBody RegistrationBody body, HttpServletRequest request) {
-		String service = valid(name);
-		InstanceData data = body.checkedData();
-		Duration ttl = body.checkedTtl(this.properties);
-		ClientRegistration said = new ClientRegistration(service, data, ttl, JsonNodeFactory.instance.objectNode(),
+		String service = requireValidName(name);
+		InstanceData data = body.validatedData();
+		Duration ttl = body.validatedTtl(this.properties);
+		ClientRegistration requested = new ClientRegistration(service, data, ttl, JsonNodeFactory.instance.objectNode(),
 				body.checks(ttl));
 		return InvalidRequestException
-			.checked("metadata", () -> this.registrations.register(said, RegistrationOwner.of(request)))
-			.thenApply((registered) -> ResponseEntity.created(location(registered)).body(view(registered)));
+			.checked("metadata", () -> this.registrations.register(requested, RegistrationOwner.of(request)))
+			.thenApply((registered) -> ResponseEntity.created(location(registered)).body(toView(registered)));
 	}
 
 	@Operation(summary = "Send a heartbeat",
@@ -82,10 +82,11 @@ class RegistrationController {
 	@PutMapping("/{id}/heartbeat")
 	CompletableFuture<RegisteredView> heartbeat(@PathVariable String name, @PathVariable String id,
 			HttpServletRequest request) {
-		if (!isOf(name, id)) {
+		if (!isInstanceIdOf(name, id)) {
 			throw Problem.INSTANCE_GONE.exception("Service '" + name + "' has no registration '" + id + "'.");
 		}
-		return this.registrations.heartbeat(id, RegistrationOwner.of(request)).thenApply(RegistrationController::view);
+		return this.registrations.heartbeat(id, RegistrationOwner.of(request))
+			.thenApply(RegistrationController::toView);
 	}
 
 	@Operation(summary = "Deregister an instance", description = "Callers stop using the instance immediately.")
@@ -97,19 +98,19 @@ class RegistrationController {
 	@DeleteMapping("/{id}")
 	CompletableFuture<ResponseEntity<@Nullable Void>> deregister(@PathVariable String name, @PathVariable String id,
 			HttpServletRequest request) {
-		if (!isOf(name, id)) {
+		if (!isInstanceIdOf(name, id)) {
 			return CompletableFuture.completedFuture(ResponseEntity.noContent().build());
 		}
 		return this.registrations.deregister(id, RegistrationOwner.of(request))
 			.thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
-	private static RegisteredView view(Registered registered) {
-		return new RegisteredView(InstanceView.of(registered.instance()), DurationText.of(registered.ttl()),
+	private static RegisteredView toView(InstanceWithTtl registered) {
+		return new RegisteredView(InstanceView.of(registered.instance()), DurationText.format(registered.ttl()),
 				registered.expiresIn().toMillis());
 	}
 
-	private static URI location(Registered registered) {
+	private static URI location(InstanceWithTtl registered) {
 		return UriComponentsBuilder.fromPath("/api/v1/services/{name}/instances/{id}")
 			.encode()
 			.build(registered.instance().name(), registered.instance().id());
@@ -119,7 +120,7 @@ class RegistrationController {
 	 * Returns whether the id has the form of an instance id of the service: the service
 	 * name, followed by a ten-digit number that may be negative.
 	 */
-	private static boolean isOf(String service, String id) {
+	private static boolean isInstanceIdOf(String service, String id) {
 		return id.startsWith(service) && id.substring(service.length()).matches("\\d{10}|-\\d{10}");
 	}
 
@@ -127,7 +128,7 @@ class RegistrationController {
 	 * Returns the given service name if it is valid.
 	 * @throws InvalidRequestException if the name is invalid
 	 */
-	private static String valid(String name) {
+	private static String requireValidName(String name) {
 		try {
 			return ServiceName.requireValid(name);
 		}

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import io.roster.coordination.Node;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
-import io.roster.registry.instances.registration.RegistrationListener.Change;
+import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.data.Stat;
@@ -55,7 +55,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	/**
 	 * The output of a check whose client has not reported a result in time.
 	 */
-	private static final String SILENT = "TTL expired";
+	private static final String TIMEOUT_OUTPUT = "TTL expired";
 
 	private static final Duration TICK = Duration.ofMillis(250);
 
@@ -65,7 +65,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 */
 	private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final RegistrationTable table;
 
@@ -83,7 +83,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	/**
 	 * All deadlines, earliest first.
 	 */
-	private final TreeSet<Deadline> ordered = new TreeSet<>();
+	private final TreeSet<Deadline> deadlinesByTime = new TreeSet<>();
 
 	/**
 	 * The deadlines of the checks that had failed before the connection was lost, by
@@ -143,7 +143,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * Passes the change on to the {@link RegistrationRepair}.
 	 */
 	@Override
-	public void changed(Change change) {
+	public void changed(RowChange change) {
 		this.thread.execute(() -> this.repair.changed(change, this.ticker.getAsLong()));
 	}
 
@@ -151,20 +151,20 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * Lets the {@link RegistrationRepair} examine all registrations.
 	 */
 	@Override
-	public void synced(List<Change> changes) {
-		this.thread.execute(() -> this.repair.findBroken(this.ticker.getAsLong()));
+	public void synced(List<RowChange> changes) {
+		this.thread.execute(() -> this.repair.scheduleRepairs(this.ticker.getAsLong()));
 	}
 
 	@Override
 	public void recordWritten(Node node, Supplier<@Nullable RegistrationRecord> record) {
-		this.thread.execute(() -> watch(node, record.get()));
+		this.thread.execute(() -> updateDeadlines(node, record.get()));
 	}
 
 	@Override
 	public void recordDeleted(String recordPath) {
 		this.thread.execute(() -> {
-			forget(recordPath);
-			this.registrations.forget(recordPath);
+			cancelDeadlines(recordPath);
+			this.registrations.clearLastWrite(recordPath);
 		});
 	}
 
@@ -178,7 +178,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			pause();
 			for (Node node : records) {
 				resume(node.path());
-				watch(node, RegistrationRecord.read(node.data()));
+				updateDeadlines(node, RegistrationRecord.read(node.data()));
 			}
 			this.paused.clear();
 		});
@@ -195,14 +195,14 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * the process may have been stalled.
 	 */
 	private void pause() {
-		for (Deadline each : this.ordered) {
-			if (each.state() == Deadline.FAILED) {
-				this.paused.computeIfAbsent(each.path(), (path) -> new ArrayList<>())
-					.add(each.at(each.due() - this.lastTick));
+		for (Deadline deadline : this.deadlinesByTime) {
+			if (deadline.state() == Deadline.FAILED) {
+				this.paused.computeIfAbsent(deadline.path(), (path) -> new ArrayList<>())
+					.add(deadline.withDueTime(deadline.due() - this.lastTick));
 			}
 		}
 		this.deadlines.clear();
-		this.ordered.clear();
+		this.deadlinesByTime.clear();
 	}
 
 	/**
@@ -211,7 +211,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	private void resume(String path) {
 		long now = this.ticker.getAsLong();
 		for (Deadline deadline : this.paused.getOrDefault(path, List.of())) {
-			put(deadline.at(now + deadline.due()));
+			schedule(deadline.withDueTime(now + deadline.due()));
 		}
 	}
 
@@ -223,14 +223,14 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * @param node the record znode
 	 * @param content the parsed record, or {@code null} if it is unreadable
 	 */
-	private void watch(Node node, @Nullable RegistrationRecord content) {
+	private void updateDeadlines(Node node, @Nullable RegistrationRecord content) {
 		Stat stat = node.stat();
 		if (stat == null) {
 			return;
 		}
 		RegistrationRecord record = Objects.requireNonNullElseGet(content,
-				() -> RegistrationRecord.unreadable(node.data()));
-		Map<String, Deadline> before = forget(node.path());
+				() -> RegistrationRecord.placeholderFor(node.data()));
+		Map<String, Deadline> before = cancelDeadlines(node.path());
 		ClientData client = record.client();
 		if (client == null || client.checks().isEmpty()) {
 			Duration remaining = record.ttl();
@@ -241,7 +241,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			}
 			Deadline deadline = new Deadline(node.path(), "", node.czxid(), stat.getVersion(), stat.getVersion(),
 					remaining.toNanos(), 0);
-			put(deadline.renewed(this.ticker.getAsLong()));
+			schedule(deadline.renewed(this.ticker.getAsLong()));
 			return;
 		}
 		for (HealthCheck check : client.checks()) {
@@ -251,11 +251,11 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 				long state = check.fails() ? Deadline.FAILED : check.reports();
 				Deadline next = new Deadline(node.path(), check.id(), node.czxid(), stat.getVersion(), state, ttl, 0);
 				Deadline last = before.get(check.id());
-				if (last != null && last.isFor(next)) {
-					put(next.at(last.due()));
+				if (last != null && last.isSameTimer(next)) {
+					schedule(next.withDueTime(last.due()));
 				}
 				else {
-					put(next.renewed(this.ticker.getAsLong()));
+					schedule(next.renewed(this.ticker.getAsLong()));
 				}
 			}
 		}
@@ -264,21 +264,21 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	/**
 	 * Schedules a deadline, replacing any previous one for the same record and check.
 	 */
-	private void put(Deadline deadline) {
+	private void schedule(Deadline deadline) {
 		Deadline before = this.deadlines.computeIfAbsent(deadline.path(), (path) -> new HashMap<>())
 			.put(deadline.check(), deadline);
 		if (before != null) {
-			this.ordered.remove(before);
+			this.deadlinesByTime.remove(before);
 		}
-		this.ordered.add(deadline);
+		this.deadlinesByTime.add(deadline);
 	}
 
 	/**
 	 * Cancels all deadlines of a record, and returns them by check id.
 	 */
-	private Map<String, Deadline> forget(String path) {
+	private Map<String, Deadline> cancelDeadlines(String path) {
 		Map<String, Deadline> before = Objects.requireNonNullElse(this.deadlines.remove(path), Map.of());
-		this.ordered.removeAll(before.values());
+		this.deadlinesByTime.removeAll(before.values());
 		return before;
 	}
 
@@ -289,23 +289,23 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 */
 	void tick() {
 		long now = this.ticker.getAsLong();
-		long late = now - this.lastTick;
-		if (late > STALL_NANOS) {
-			extendDeadlinesAfterStall(now, late);
+		long sinceLastTick = now - this.lastTick;
+		if (sinceLastTick > STALL_NANOS) {
+			extendDeadlinesAfterStall(now, sinceLastTick);
 		}
 		this.lastTick = now;
 		this.repair.tick(now);
-		this.registrations.endUnconfirmed();
-		while (!this.ordered.isEmpty() && this.ordered.first().due() - now <= 0) {
-			Deadline due = this.ordered.first();
+		this.registrations.withdrawUnconfirmed();
+		while (!this.deadlinesByTime.isEmpty() && this.deadlinesByTime.first().due() - now <= 0) {
+			Deadline due = this.deadlinesByTime.first();
 			// Retry until the mirror reports the change, or the deletion is known to have
 			// failed.
-			put(due.at(now + AGAIN_NANOS));
+			schedule(due.withDueTime(now + RETRY_NANOS));
 			if (due.check().isEmpty() || due.state() == Deadline.FAILED) {
 				expire(due);
 			}
 			else {
-				fail(due);
+				failCheck(due);
 			}
 		}
 	}
@@ -315,12 +315,12 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * duration of the stall.
 	 */
 	private void extendDeadlinesAfterStall(long now, long stallNanos) {
-		for (Deadline deadline : List.copyOf(this.ordered)) {
+		for (Deadline deadline : List.copyOf(this.deadlinesByTime)) {
 			if (deadline.state() == Deadline.FAILED) {
-				put(deadline.at(deadline.due() + stallNanos));
+				schedule(deadline.withDueTime(deadline.due() + stallNanos));
 			}
 			else {
-				put(deadline.renewed(now));
+				schedule(deadline.renewed(now));
 			}
 		}
 	}
@@ -330,11 +330,12 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * Has no effect if a new result has arrived, or if another replica has already marked
 	 * the check.
 	 */
-	private void fail(Deadline due) {
+	private void failCheck(Deadline due) {
 		String id = RegistrationRecord.id(due.path());
-		Predicate<HealthCheck> isSilent = (check) -> check.id().equals(due.check()) && check.reports() == due.state()
+		Predicate<HealthCheck> isTimedOut = (check) -> check.id().equals(due.check()) && check.reports() == due.state()
 				&& !check.fails();
-		CompletableFuture<Void> unused = this.registrations.report(id, isSilent, HealthCheck.State.CRITICAL, SILENT)
+		CompletableFuture<Void> unused = this.registrations
+			.reportCheckResult(id, isTimedOut, HealthCheck.State.CRITICAL, TIMEOUT_OUTPUT)
 			.whenComplete((done, failure) -> {
 				if (failure != null) {
 					log.debug("Check {} of {} has timed out, but could not be marked as failed", due.check(), id,
@@ -345,13 +346,13 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 
 	/**
 	 * Sends the transaction that removes an expired registration, and passes the reply to
-	 * {@link #expired} on the executor.
+	 * {@link #handleExpiryReply} on the executor.
 	 */
 	private void expire(Deadline due) {
-		Registration found = this.table.mirrored(due.path());
-		RegistrationPlan plan = found.expire(due.version(), this.table.at(found.address()));
+		StoredRegistration found = this.table.findInMirrors(due.path());
+		RegistrationPlan plan = found.planExpiry(due.version(), this.table.findByAddress(found.address()));
 		CompletableFuture<Void> unused = RegistrationWriter.commit(this.table.znodes(), plan)
-			.thenAccept((reply) -> this.thread.execute(() -> expired(due, found, reply)));
+			.thenAccept((reply) -> this.thread.execute(() -> handleExpiryReply(due, found, reply)));
 	}
 
 	/**
@@ -359,23 +360,23 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	 * record's deadlines. On a version conflict, restarts the TTL of a record without
 	 * checks. Logs a warning for unexpected failures.
 	 */
-	private void expired(Deadline due, Registration found, Reply reply) {
+	private void handleExpiryReply(Deadline due, StoredRegistration found, Reply reply) {
 		if (reply.isDone()) {
 			String reason = due.check().isEmpty() ? "no heartbeat" : "its check has failed";
 			long ttlMs = TimeUnit.NANOSECONDS.toMillis(due.ttl());
 			for (Node instance : found.instanceNodes().toList()) {
 				log.info("{} has expired: {} for {} ms", instance.path(), reason, ttlMs);
 			}
-			forget(due.path());
+			cancelDeadlines(due.path());
 		}
-		else if (reply.outcome() == Outcome.BAD_VERSION) {
+		else if (reply.outcome() == RequestOutcome.BAD_VERSION) {
 			// A heartbeat has renewed the record, and the mirror is about to report it.
-			Deadline still = this.deadlines.getOrDefault(due.path(), Map.of()).get(due.check());
-			if (still != null && still.version() == due.version() && due.check().isEmpty()) {
-				put(still.renewed(this.ticker.getAsLong()));
+			Deadline current = this.deadlines.getOrDefault(due.path(), Map.of()).get(due.check());
+			if (current != null && current.version() == due.version() && due.check().isEmpty()) {
+				schedule(current.renewed(this.ticker.getAsLong()));
 			}
 		}
-		else if (reply.outcome() != Outcome.NO_NODE && reply.outcome() != Outcome.LOST) {
+		else if (reply.outcome() != RequestOutcome.NO_NODE && reply.outcome() != RequestOutcome.LOST) {
 			log.warn("{} has expired and cannot be deleted", due.path(), reply.failure());
 		}
 	}
@@ -404,7 +405,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		/** The state of a check that has failed. */
 		static final long FAILED = -1;
 
-		Deadline at(long time) {
+		Deadline withDueTime(long time) {
 			return new Deadline(this.path, this.check, this.czxid, this.version, this.state, this.ttl, time);
 		}
 
@@ -412,14 +413,14 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		 * Returns a copy that is due a full TTL after the given time.
 		 */
 		Deadline renewed(long now) {
-			return at(now + this.ttl);
+			return withDueTime(now + this.ttl);
 		}
 
 		/**
 		 * Returns whether the other deadline has the same creation zxid, state and TTL,
 		 * so that the running timer still applies.
 		 */
-		boolean isFor(Deadline other) {
+		boolean isSameTimer(Deadline other) {
 			return this.czxid == other.czxid && this.state == other.state && this.ttl == other.ttl;
 		}
 

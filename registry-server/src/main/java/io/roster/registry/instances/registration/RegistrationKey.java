@@ -32,13 +32,13 @@ public record RegistrationKey(String client, String scope, String id) {
 
 	private static final String PREFIX = REST + "-";
 
-	private static final int DIGITS = 40;
+	private static final int HASH_LENGTH = 40;
 
 	/**
 	 * The format of the ids of Roster's own API. The prefix alone is not enough, because
 	 * applications may choose ids such as {@code rest-gateway-1}.
 	 */
-	private static final Pattern OWN = Pattern.compile(PREFIX + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+	private static final Pattern OWN_API_ID = Pattern.compile(PREFIX + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
 	private static final String ZOOKEEPER = "zookeeper";
 
@@ -48,7 +48,7 @@ public record RegistrationKey(String client, String scope, String id) {
 	 * lower-case letters
 	 */
 	public RegistrationKey {
-		if (client.isEmpty() || !consistsOf(client, 0, client.length(), RegistrationKey::isLetter)) {
+		if (client.isEmpty() || !consistsOf(client, 0, client.length(), RegistrationKey::isLowerCaseLetter)) {
 			throw new IllegalArgumentException("a client has lower-case letters only, and not '" + client + "'");
 		}
 	}
@@ -60,7 +60,7 @@ public record RegistrationKey(String client, String scope, String id) {
 	 */
 	public String registrationId() {
 		String text = this.scope.length() + ":" + this.scope + this.id;
-		return PREFIX + this.client + "-" + sha256(text).substring(0, DIGITS);
+		return PREFIX + this.client + "-" + sha256(text).substring(0, HASH_LENGTH);
 	}
 
 	private static String sha256(String text) {
@@ -103,21 +103,21 @@ public record RegistrationKey(String client, String scope, String id) {
 		}
 		// Avoid a regular expression, because this runs for all instances after each
 		// change.
-		int end = registrationId.length() - DIGITS - 1;
+		int end = registrationId.length() - HASH_LENGTH - 1;
 		boolean isDerivedFromKey = end > PREFIX.length() && registrationId.charAt(end) == '-'
-				&& consistsOf(registrationId, PREFIX.length(), end, RegistrationKey::isLetter)
-				&& consistsOf(registrationId, end + 1, registrationId.length(), RegistrationKey::isHexDigit);
+				&& consistsOf(registrationId, PREFIX.length(), end, RegistrationKey::isLowerCaseLetter)
+				&& consistsOf(registrationId, end + 1, registrationId.length(), RegistrationKey::isLowerCaseHexDigit);
 		if (isDerivedFromKey) {
 			return registrationId.substring(PREFIX.length(), end);
 		}
-		return OWN.matcher(registrationId).matches() ? REST : ZOOKEEPER;
+		return OWN_API_ID.matcher(registrationId).matches() ? REST : ZOOKEEPER;
 	}
 
-	private static boolean isLetter(int c) {
+	private static boolean isLowerCaseLetter(int c) {
 		return c >= 'a' && c <= 'z';
 	}
 
-	private static boolean isHexDigit(int c) {
+	private static boolean isLowerCaseHexDigit(int c) {
 		return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
 	}
 

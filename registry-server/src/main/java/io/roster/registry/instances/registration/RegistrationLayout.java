@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RegistrationLayout(String root, ZnodeAccess access) {
 
-	private static final int FIRST_RANDOM = 1_000_000_000;
+	private static final int MIN_RANDOM_NUMBER = 1_000_000_000;
 
 	/**
 	 * Returns the parent paths of the instances and of the records, each with the grant
@@ -44,20 +44,20 @@ record RegistrationLayout(String root, ZnodeAccess access) {
 	 * the same sequence numbers again after a loss of data. The random number is derived
 	 * from the registration id, and is higher than the numbers that ZooKeeper assigns.
 	 */
-	Op createInstance(String service, String registrationId, byte[] data) {
+	Op createInstanceOp(String service, String registrationId, byte[] data) {
 		String parent = this.root.equals("/") ? "" : this.root;
 		String path = parent + "/" + service;
 		if (!RegistrationKey.clientOf(registrationId).equals(RegistrationKey.REST)) {
 			return Op.create(path, data, this.access.acl(ZnodeGrant.READABLE), CreateMode.PERSISTENT_SEQUENTIAL);
 		}
-		int number = FIRST_RANDOM + Math.floorMod(registrationId.hashCode(), FIRST_RANDOM);
+		int number = MIN_RANDOM_NUMBER + Math.floorMod(registrationId.hashCode(), MIN_RANDOM_NUMBER);
 		return Op.create(path + number, data, this.access.acl(ZnodeGrant.READABLE), CreateMode.PERSISTENT);
 	}
 
 	/**
 	 * Returns the operation that creates a persistent record znode with a private ACL.
 	 */
-	Op createRecord(String path, byte[] data) {
+	Op createRecordOp(String path, byte[] data) {
 		return Op.create(path, data, this.access.acl(ZnodeGrant.PRIVATE), CreateMode.PERSISTENT);
 	}
 

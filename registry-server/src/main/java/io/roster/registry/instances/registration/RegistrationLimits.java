@@ -13,7 +13,7 @@ import io.roster.coordination.NodeChange;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Reply;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.RegistrationListener.Change;
+import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import io.roster.registry.instances.registration.RegistrationShare.Size;
 import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +43,13 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	private static final int RETRY_AFTER_SECONDS = 30;
 
 	/** The number of bytes by which an existing registration may always grow. */
-	private static final int GROWTH = 1_024;
+	private static final int ALLOWED_GROWTH = 1_024;
 
 	/**
 	 * The size of a name list, in bytes, above which reserve copies are withdrawn. If
 	 * {@code max-names} is higher, it applies instead.
 	 */
-	private static final long CROWDED = 896 * 1_024;
+	private static final long MIN_WITHDRAWAL_THRESHOLD = 896 * 1_024;
 
 	/**
 	 * The distance in bytes from the withdrawal threshold at which new registrations are
@@ -62,7 +62,8 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * either reached the mirrors or been deleted again. Tasks run directly, because with
 	 * two processors the default executor would start a thread for each registration.
 	 */
-	private static final Executor SHOWN = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Runnable::run);
+	private static final Executor DELAYED_RELEASE = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS,
+			Runnable::run);
 
 	private final RegistrationTable table;
 
@@ -72,31 +73,31 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * The space reserved for writes that have not reached the mirrors yet, by record
 	 * path.
 	 */
-	private final Map<String, RegistrationShare> written = new HashMap<>();
+	private final Map<String, RegistrationShare> reservations = new HashMap<>();
 
 	/**
 	 * Map from record path to the data size that the registration had when the usage was
 	 * last within the limits, or to its smaller size if it has shrunk since.
 	 */
-	private final Map<String, Long> admitted = new HashMap<>();
+	private final Map<String, Long> admittedSizes = new HashMap<>();
 
 	/**
 	 * The stored and reserved bytes of each principal.
 	 */
-	private final Map<String, Size> principals = new HashMap<>();
+	private final Map<String, Size> usageByPrincipal = new HashMap<>();
 
-	private Size home = Size.NONE;
+	private Size localUsage = Size.NONE;
 
-	private Size copies = Size.NONE;
+	private Size copyUsage = Size.NONE;
 
-	private final long crowded;
+	private final long withdrawalThreshold;
 
 	private final Subscription subscription;
 
 	RegistrationLimits(RegistrationTable table, RegistrationProperties properties) {
 		this.table = table;
 		this.properties = properties;
-		this.crowded = Math.max(CROWDED, properties.maxNames().toBytes());
+		this.withdrawalThreshold = Math.max(MIN_WITHDRAWAL_THRESHOLD, properties.maxNames().toBytes());
 		this.subscription = table.subscribe(this);
 	}
 
@@ -104,9 +105,9 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * Releases all reservations, and then applies the changes.
 	 */
 	@Override
-	public synchronized void synced(List<Change> changes) {
+	public synchronized void synced(List<RowChange> changes) {
 		// The mirrors miss a registration that began and ended during an outage.
-		List.copyOf(this.written.keySet()).forEach(this::release);
+		List.copyOf(this.reservations.keySet()).forEach(this::release);
 		changes.forEach(this::changed);
 	}
 
@@ -115,22 +116,22 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * reservation once the registration is complete or one of its znodes is deleted.
 	 */
 	@Override
-	public synchronized void changed(Change change) {
-		String record = change.recordPath();
+	public synchronized void changed(RowChange change) {
+		String recordPath = change.recordPath();
 		RegistrationShare share = change.after().share();
-		replace(change.before().share(), share);
+		replaceUsage(change.before().share(), share);
 		// Either of the two znodes may reach its mirror first.
 		if (change.after().complete() || change.cause() instanceof NodeChange.Deleted) {
-			release(record);
+			release(recordPath);
 		}
 		if (share == null || !change.after().complete()) {
-			this.admitted.remove(record);
+			this.admittedSizes.remove(recordPath);
 		}
-		else if (hasRoom(share.principal(), share.copy())) {
-			this.admitted.put(record, share.size().data());
+		else if (isWithinDataLimits(share.principal(), share.copy())) {
+			this.admittedSizes.put(recordPath, share.size().data());
 		}
 		else {
-			this.admitted.merge(record, share.size().data(), Math::min);
+			this.admittedSizes.merge(recordPath, share.size().data(), Math::min);
 		}
 	}
 
@@ -139,15 +140,15 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * withdrawn.
 	 */
 	synchronized boolean isCrowded() {
-		return longestList() > this.crowded;
+		return longestListBytes() > this.withdrawalThreshold;
 	}
 
 	/**
 	 * Returns the size in bytes of the names of all instances or of all registrations
 	 * over HTTP, whichever is larger.
 	 */
-	private long longestList() {
-		return Math.max(this.table.instanceListBytes(), this.home.names() + this.copies.names());
+	private long longestListBytes() {
+		return Math.max(this.table.instanceListBytes(), this.localUsage.names() + this.copyUsage.names());
 	}
 
 	/**
@@ -156,32 +157,32 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * @param copy whether to check the total of the reserve copies instead of the local
 	 * registrations
 	 */
-	private boolean hasRoom(@Nullable String principal, boolean copy) {
+	private boolean isWithinDataLimits(@Nullable String principal, boolean copy) {
 		long max = this.properties.maxData().toBytes();
-		Size usage = copy ? this.copies : this.home;
+		Size usage = copy ? this.copyUsage : this.localUsage;
 		if (usage.data() > max) {
 			return false;
 		}
-		return principal == null || of(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100;
+		return principal == null || usageOf(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100;
 	}
 
 	/**
 	 * Releases the space that is reserved for a write of the given record, if any.
 	 */
-	private void release(String record) {
-		replace(this.written.remove(record), null);
+	private void release(String recordPath) {
+		replaceUsage(this.reservations.remove(recordPath), null);
 	}
 
 	/**
 	 * Subtracts the first share from the usage and adds the second. Either may be
 	 * {@code null}.
 	 */
-	private void replace(@Nullable RegistrationShare before, @Nullable RegistrationShare now) {
+	private void replaceUsage(@Nullable RegistrationShare before, @Nullable RegistrationShare after) {
 		if (before != null) {
-			add(before, before.size().times(-1));
+			addUsage(before, before.size().times(-1));
 		}
-		if (now != null) {
-			add(now, now.size());
+		if (after != null) {
+			addUsage(after, after.size());
 		}
 	}
 
@@ -189,20 +190,20 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * Adds a size, which may be negative, to the usage that the share counts towards:
 	 * that of the reserve copies, or that of the local registrations and the principal.
 	 */
-	private void add(RegistrationShare share, Size size) {
+	private void addUsage(RegistrationShare share, Size size) {
 		if (share.copy()) {
-			this.copies = this.copies.plus(size);
+			this.copyUsage = this.copyUsage.plus(size);
 			return;
 		}
-		this.home = this.home.plus(size);
+		this.localUsage = this.localUsage.plus(size);
 		if (share.principal() != null) {
-			this.principals.merge(share.principal(), size, Size::plus);
-			this.principals.remove(share.principal(), Size.NONE);
+			this.usageByPrincipal.merge(share.principal(), size, Size::plus);
+			this.usageByPrincipal.remove(share.principal(), Size.NONE);
 		}
 	}
 
-	private Size of(String principal) {
-		return this.principals.getOrDefault(principal, Size.NONE);
+	private Size usageOf(String principal) {
+		return this.usageByPrincipal.getOrDefault(principal, Size.NONE);
 	}
 
 	/**
@@ -219,24 +220,25 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * @throws ProblemException if a limit would be exceeded, in which case nothing is
 	 * written
 	 */
-	CompletableFuture<Reply> write(@Nullable String principal, Registration found, Registration result,
+	CompletableFuture<Reply> write(@Nullable String principal, StoredRegistration found, StoredRegistration result,
 			Supplier<CompletableFuture<Reply>> write) {
-		String record = Objects.requireNonNull(found.recordPath());
-		Size more = Size.of(result).growthSince(Size.of(found), free(record, found));
-		if (more.equals(Size.NONE)) {
+		String recordPath = Objects.requireNonNull(found.recordPath());
+		Size growth = Size.of(result).growthSince(Size.of(found), guaranteedDataSize(recordPath, found));
+		if (growth.equals(Size.NONE)) {
 			return write.get();
 		}
-		RegistrationShare adding = new RegistrationShare(principal, RegistrationShare.isCopy(result), more);
-		reserve(record, adding);
-		return CompletableFuture.completedFuture(adding)
+		RegistrationShare reservation = new RegistrationShare(principal, RegistrationShare.isReserveCopy(result),
+				growth);
+		reserve(recordPath, reservation);
+		return CompletableFuture.completedFuture(reservation)
 			.thenCompose((reserved) -> write.get())
 			.whenComplete((reply, failure) -> {
 				if (failure != null || !reply.isDone()) {
-					forget(record, adding);
+					releaseIfCurrent(recordPath, reservation);
 				}
 				else {
 					// The mirrors miss a znode that is deleted before they read it.
-					SHOWN.execute(() -> forget(record, adding));
+					DELAYED_RELEASE.execute(() -> releaseIfCurrent(recordPath, reservation));
 				}
 			});
 	}
@@ -245,66 +247,68 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 * Reserves space for a write, replacing any earlier reservation for the record.
 	 * @throws ProblemException if a limit would be exceeded
 	 */
-	private synchronized void reserve(String record, RegistrationShare adding) {
-		String principal = adding.principal();
+	private synchronized void reserve(String recordPath, RegistrationShare reservation) {
+		String principal = reservation.principal();
 		if (principal != null) {
-			require("The registrations of '" + principal + "'", of(principal), adding.size(),
+			requireWithinLimit("The registrations of '" + principal + "'", usageOf(principal), reservation.size(),
 					this.properties.maxPercentPerPrincipal());
 		}
-		if (adding.copy()) {
-			require("The copies of reserves", this.copies, adding.size(), 100);
+		if (reservation.copy()) {
+			requireWithinLimit("The copies of reserves", this.copyUsage, reservation.size(), 100);
 		}
 		else {
-			require("All registrations over HTTP", this.home, adding.size(), 100);
+			requireWithinLimit("All registrations over HTTP", this.localUsage, reservation.size(), 100);
 		}
-		if (adding.copy() || this.copies.names() > 0) {
-			long margin = adding.copy() ? -MARGIN : MARGIN;
-			require("All instances and the copies of reserves", "names", longestList(), adding.size().names(),
-					DataSize.ofBytes(this.crowded + margin), 100);
+		if (reservation.copy() || this.copyUsage.names() > 0) {
+			long margin = reservation.copy() ? -MARGIN : MARGIN;
+			requireWithinLimit("All instances and the copies of reserves", "names", longestListBytes(),
+					reservation.size().names(), DataSize.ofBytes(this.withdrawalThreshold + margin), 100);
 		}
-		RegistrationShare previous = this.written.put(record, adding);
-		replace(previous, adding);
+		RegistrationShare previous = this.reservations.put(recordPath, reservation);
+		replaceUsage(previous, reservation);
 	}
 
 	/**
 	 * Releases the record's reservation, provided that it still equals the given one.
 	 */
-	private synchronized void forget(String record, RegistrationShare adding) {
-		if (adding.equals(this.written.get(record))) {
-			release(record);
+	private synchronized void releaseIfCurrent(String recordPath, RegistrationShare reservation) {
+		if (reservation.equals(this.reservations.get(recordPath))) {
+			release(recordPath);
 		}
 	}
 
 	/**
 	 * Returns the data size that a registration may reach regardless of the limits: its
-	 * admitted size plus {@link #GROWTH}, or 0 if the registration is new or incomplete.
+	 * admitted size plus {@link #ALLOWED_GROWTH}, or 0 if the registration is new or
+	 * incomplete.
 	 */
-	private synchronized long free(String record, Registration found) {
+	private synchronized long guaranteedDataSize(String recordPath, StoredRegistration found) {
 		if (!found.isComplete()) {
 			return 0;
 		}
-		return this.admitted.getOrDefault(record, Size.of(found).data()) + GROWTH;
+		return this.admittedSizes.getOrDefault(recordPath, Size.of(found).data()) + ALLOWED_GROWTH;
 	}
 
 	/**
 	 * Throws a {@link ProblemException} if the additional names or data would exceed the
 	 * given percentage of their configured limit.
 	 */
-	private void require(String whose, Size now, Size more, int percent) {
-		require(whose, "names", now.names(), more.names(), this.properties.maxNames(), percent);
-		require(whose, "data", now.data(), more.data(), this.properties.maxData(), percent);
+	private void requireWithinLimit(String subject, Size used, Size growth, int percent) {
+		requireWithinLimit(subject, "names", used.names(), growth.names(), this.properties.maxNames(), percent);
+		requireWithinLimit(subject, "data", used.data(), growth.data(), this.properties.maxData(), percent);
 	}
 
 	/**
 	 * Throws a {@link ProblemException} if bytes are added and the total would exceed the
 	 * given percentage of the maximum. The two strings are used in the error message.
 	 */
-	private static void require(String whose, String what, long now, long more, DataSize max, int percent) {
+	private static void requireWithinLimit(String subject, String resource, long used, long growth, DataSize max,
+			int percent) {
 		long limit = max.toBytes() * percent / 100;
-		if (more > 0 && now + more > limit) {
+		if (growth > 0 && used + growth > limit) {
 			ProblemDetail problem = Problem.TOO_MANY_REGISTRATIONS
-				.because("%s have %d bytes of %s. This one needs %d more, and %d are allowed.".formatted(whose, now,
-						what, more, limit));
+				.because("%s have %d bytes of %s. This one needs %d more, and %d are allowed.".formatted(subject, used,
+						resource, growth, limit));
 			throw new ProblemException(problem, RETRY_AFTER_SECONDS).with("limit", limit);
 		}
 	}

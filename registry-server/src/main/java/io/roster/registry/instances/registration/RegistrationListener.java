@@ -18,14 +18,14 @@ interface RegistrationListener {
 	/**
 	 * Called when one znode of a registration has changed, except by a heartbeat.
 	 */
-	default void changed(Change change) {
+	default void changed(RowChange change) {
 	}
 
 	/**
 	 * Called when one of the mirrors has been fully loaded, and when this listener
 	 * subscribes. The given changes are not also reported to {@link #changed}.
 	 */
-	default void synced(List<Change> changes) {
+	default void synced(List<RowChange> changes) {
 	}
 
 	/**
@@ -63,7 +63,7 @@ interface RegistrationListener {
 	 * @param cause the change of the instance or of the record; {@code null} if it is not
 	 * known, as for the rows that a new listener starts with
 	 */
-	record Change(String recordPath, RegistrationRow before, RegistrationRow after, @Nullable NodeChange cause) {
+	record RowChange(String recordPath, RegistrationRow before, RegistrationRow after, @Nullable NodeChange cause) {
 	}
 
 }

@@ -24,7 +24,7 @@ record RegistrationLookup(RegistrationTable table, String path) {
 	 * instances to catch up. The mirror stays behind for longer only if a record was
 	 * copied from elsewhere after all instances.
 	 */
-	private static final int ANSWERS = 100;
+	private static final int MAX_ROUND_TRIPS = 100;
 
 	/**
 	 * Creates a lookup that finds a registration by its instance id.
@@ -43,36 +43,36 @@ record RegistrationLookup(RegistrationTable table, String path) {
 	 * or on ZooKeeper's event thread. It fails if ZooKeeper reports an error other than a
 	 * missing znode
 	 */
-	CompletableFuture<Registration> find(Znodes znodes) {
-		Registration mirrored = mirrored();
+	CompletableFuture<StoredRegistration> find(Znodes znodes) {
+		StoredRegistration mirrored = findInMirrors();
 		if (mirrored.isComplete()) {
 			return CompletableFuture.completedFuture(mirrored);
 		}
-		return ask(znodes);
+		return fetch(znodes);
 	}
 
 	/**
 	 * Reads the registration from ZooKeeper after a sync, so that the result reflects all
 	 * earlier writes.
 	 */
-	CompletableFuture<Registration> ask(Znodes znodes) {
+	CompletableFuture<StoredRegistration> fetch(Znodes znodes) {
 		return znodes.sync()
-			.thenApply(Reply::required)
+			.thenApply(Reply::requireSuccess)
 			.thenCompose((synced) -> read(znodes, this.path))
 			.thenCompose((node) -> {
 				if (RegistrationRecord.isPath(this.path)) {
-					return addInstance(znodes, node.orElse(null), ANSWERS);
+					return joinWithInstance(znodes, node.orElse(null), MAX_ROUND_TRIPS);
 				}
-				return addRecord(znodes, node.orElse(null));
+				return joinWithRecord(znodes, node.orElse(null));
 			});
 	}
 
 	/**
 	 * Returns the registration from the mirrors, without a request to ZooKeeper.
 	 */
-	Registration mirrored() {
+	StoredRegistration findInMirrors() {
 		if (RegistrationRecord.isPath(this.path)) {
-			return this.table.mirrored(this.path);
+			return this.table.findInMirrors(this.path);
 		}
 		Node instance = this.table.instances().snapshot().node(this.path).orElse(null);
 		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
@@ -80,17 +80,17 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		if (recordPath != null) {
 			record = this.table.records().snapshot().node(recordPath).orElse(null);
 		}
-		return Registration.of(this.table.layout(), instance, recordPath, record, List.of());
+		return StoredRegistration.of(this.table.layout(), instance, recordPath, record, List.of());
 	}
 
 	/**
 	 * Reads the record that the data of the instance refers to, and combines both into a
 	 * registration.
 	 */
-	private CompletableFuture<Registration> addRecord(Znodes znodes, @Nullable Node instance) {
+	private CompletableFuture<StoredRegistration> joinWithRecord(Znodes znodes, @Nullable Node instance) {
 		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
-		return read(znodes, recordPath).thenApply(
-				(record) -> Registration.of(this.table.layout(), instance, recordPath, record.orElse(null), List.of()));
+		return read(znodes, recordPath).thenApply((record) -> StoredRegistration.of(this.table.layout(), instance,
+				recordPath, record.orElse(null), List.of()));
 	}
 
 	/**
@@ -98,17 +98,18 @@ record RegistrationLookup(RegistrationTable table, String path) {
 	 * both into a registration. If the mirror has not caught up with the record yet,
 	 * first waits for up to the given number of round trips.
 	 */
-	private CompletableFuture<Registration> addInstance(Znodes znodes, @Nullable Node record, int answers) {
-		if (record != null && !this.table.isCaughtUp(record.czxid()) && answers > 0) {
-			return read(znodes, this.path).thenCompose((again) -> addInstance(znodes, record, answers - 1));
+	private CompletableFuture<StoredRegistration> joinWithInstance(Znodes znodes, @Nullable Node record,
+			int roundTripsLeft) {
+		if (record != null && !this.table.isCaughtUp(record.czxid()) && roundTripsLeft > 0) {
+			return read(znodes, this.path).thenCompose((again) -> joinWithInstance(znodes, record, roundTripsLeft - 1));
 		}
-		Registration mirrored = this.table.withRecord(this.path, record);
+		StoredRegistration mirrored = this.table.withRecord(this.path, record);
 		Node instance = mirrored.instanceNode();
 		if (instance == null) {
 			return CompletableFuture.completedFuture(mirrored);
 		}
-		return read(znodes, instance.path()).thenApply((node) -> Registration.of(this.table.layout(), node.orElse(null),
-				this.path, record, mirrored.others()));
+		return read(znodes, instance.path()).thenApply((node) -> StoredRegistration.of(this.table.layout(),
+				node.orElse(null), this.path, record, mirrored.orphans()));
 	}
 
 	/**
@@ -119,7 +120,7 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		if (path == null) {
 			return CompletableFuture.completedFuture(Optional.empty());
 		}
-		return znodes.read(path).thenApply((reply) -> reply.decided().nodes().stream().findFirst());
+		return znodes.read(path).thenApply((reply) -> reply.requireDecided().nodes().stream().findFirst());
 	}
 
 }

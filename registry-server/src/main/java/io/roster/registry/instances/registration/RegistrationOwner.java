@@ -43,7 +43,7 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	/**
 	 * Returns this caller as the author of a change with the given reason.
 	 */
-	Author author(@Nullable String reason) {
+	Author toAuthor(@Nullable String reason) {
 		return new Author(Objects.requireNonNullElse(this.name, Caller.ANONYMOUS), reason);
 	}
 
@@ -54,8 +54,8 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	 * @param record the record of the registration, or {@code null} if there is none
 	 * @throws ProblemException if the caller is not permitted
 	 */
-	void requireOwn(String id, @Nullable RegistrationRecord record) {
-		require(id, record, true);
+	void requireUpdatePermission(String id, @Nullable RegistrationRecord record) {
+		requirePermission(id, record, true);
 	}
 
 	/**
@@ -70,17 +70,17 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	 * @throws ProblemException if the caller is not permitted
 	 */
 	void requireControl(String id, @Nullable RegistrationRecord record) {
-		boolean nobodysToo = record == null || record.client() == null;
-		require(id, record, nobodysToo);
+		boolean allowUnowned = record == null || record.client() == null;
+		requirePermission(id, record, allowUnowned);
 	}
 
 	/**
 	 * Throws a {@link ProblemException} if the record exists and this caller is neither
 	 * its owner nor an operator.
-	 * @param nobodysToo whether a record without an owner is open to any caller
+	 * @param allowUnowned whether a record without an owner is open to any caller
 	 */
-	private void require(String id, @Nullable RegistrationRecord record, boolean nobodysToo) {
-		if (record == null || controls(record) || (nobodysToo && record.principal() == null)) {
+	private void requirePermission(String id, @Nullable RegistrationRecord record, boolean allowUnowned) {
+		if (record == null || controls(record) || (allowUnowned && record.principal() == null)) {
 			return;
 		}
 		String principal = Objects.requireNonNullElse(this.name, "anonymous");

@@ -3,11 +3,12 @@ package io.roster.registry.instances.registration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import org.apache.zookeeper.Op;
 
 /**
- * A planned transaction that changes a {@link Registration}, with its expected result.
+ * A planned transaction that changes a {@link StoredRegistration}, with its expected
+ * result.
  *
  * @param kind the kind of transaction, which determines how it is sent and retried
  * @param ops the operations, empty if there is nothing to write. If the instance is new,
@@ -17,9 +18,9 @@ import org.apache.zookeeper.Op;
  * @param result the registration after the transaction. Znodes with new data have no
  * stat, and the path of a new sequential znode lacks its number
  */
-record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, Registration result) {
+record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, StoredRegistration result) {
 
-	RegistrationPlan(Kind kind, List<Op> ops, Registration result) {
+	RegistrationPlan(Kind kind, List<Op> ops, StoredRegistration result) {
 		this(kind, ops, List.of(), result);
 	}
 
@@ -65,11 +66,11 @@ record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, Registra
 		 * change or a removal always is, a heartbeat only after a version conflict, and a
 		 * discard never.
 		 */
-		boolean isRetriedAfter(Outcome conflict) {
+		boolean isRetriedAfter(RequestOutcome conflict) {
 			return switch (this) {
 				case CHANGE, END -> true;
 				// After any other conflict, the registration is gone.
-				case HEARTBEAT -> conflict == Outcome.BAD_VERSION;
+				case HEARTBEAT -> conflict == RequestOutcome.BAD_VERSION;
 				case DISCARD -> false;
 			};
 		}

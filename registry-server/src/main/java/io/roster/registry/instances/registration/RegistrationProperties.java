@@ -30,14 +30,15 @@ public record RegistrationProperties(@DefaultValue("30s") Duration defaultTtl, @
 		@DefaultValue("24h") Duration maxTtl, @DefaultValue("768KB") DataSize maxNames,
 		@DefaultValue("32MB") DataSize maxData, @DefaultValue("75") int maxPercentPerPrincipal) {
 
-	private static final Duration SHORTEST = Duration.ofSeconds(1);
+	private static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
 
 	/**
 	 * Validates that {@code 1s <= minTtl <= defaultTtl <= maxTtl}, and that the
 	 * percentage per principal is from 1 to 100.
 	 */
 	public RegistrationProperties {
-		if (minTtl.compareTo(SHORTEST) < 0 || defaultTtl.compareTo(minTtl) < 0 || maxTtl.compareTo(defaultTtl) < 0) {
+		if (minTtl.compareTo(SHORTEST_TTL) < 0 || defaultTtl.compareTo(minTtl) < 0
+				|| maxTtl.compareTo(defaultTtl) < 0) {
 			throw new IllegalArgumentException(
 					"roster.registrations must have 1s <= min-ttl <= default-ttl <= max-ttl, but has min-ttl=" + minTtl
 							+ ", default-ttl=" + defaultTtl + ", max-ttl=" + maxTtl);

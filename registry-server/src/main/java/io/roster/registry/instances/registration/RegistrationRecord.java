@@ -39,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 record RegistrationRecord(long ttlMs, @Nullable String principal,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String principalType,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClientData client,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Former former) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FormerInstance former) {
 
 	/**
 	 * The parent znode of all records, which are named after their registration ids.
@@ -49,19 +49,19 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	/**
 	 * How long operators' edits are retained if the client never registers again.
 	 */
-	private static final Duration OPERATOR_DATA_KEPT = Duration.ofDays(30);
+	private static final Duration OPERATOR_DATA_RETENTION = Duration.ofDays(30);
 
 	/**
 	 * The minimum time for which an unreadable record is retained.
 	 */
-	private static final Duration UNREADABLE_KEPT = Duration.ofDays(1);
+	private static final Duration UNREADABLE_RETENTION = Duration.ofDays(1);
 
 	/**
 	 * The longest time that an upgrade of all replicas is assumed to take.
 	 */
 	private static final Duration LONGEST_UPGRADE = Duration.ofDays(30);
 
-	private static final long LONGEST_TTL = Duration.ofDays(3_650).toMillis();
+	private static final long MAX_TTL_MS = Duration.ofDays(3_650).toMillis();
 
 	/**
 	 * The JSON mapper. It ignores unknown fields, which a later version may write.
@@ -121,7 +121,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	 * them drops a newly added component.
 	 */
 	private RegistrationRecord copy(long ttlMs, @Nullable String principal, @Nullable String principalType,
-			@Nullable ClientData client, @Nullable Former former) {
+			@Nullable ClientData client, @Nullable FormerInstance former) {
 		return new RegistrationRecord(ttlMs, principal, principalType, client, former);
 	}
 
@@ -184,14 +184,14 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	 * @param data the data of the znode
 	 * @return a record that has only a TTL
 	 */
-	static RegistrationRecord unreadable(byte @Nullable [] data) {
-		long ttl = UNREADABLE_KEPT.toMillis();
+	static RegistrationRecord placeholderFor(byte @Nullable [] data) {
+		long ttl = UNREADABLE_RETENTION.toMillis();
 		try {
 			byte[] json = (data != null) ? data : new byte[0];
-			JsonNode later = JSON.readTree(json);
-			long storedTtl = Math.min(later.path("ttlMs").asLong(0), LONGEST_TTL);
+			JsonNode tree = JSON.readTree(json);
+			long storedTtl = Math.min(tree.path("ttlMs").asLong(0), MAX_TTL_MS);
 			ttl = Math.max(ttl, storedTtl);
-			if (!later.path("client").path("checks").isEmpty()) {
+			if (!tree.path("client").path("checks").isEmpty()) {
 				ttl = Math.max(ttl, LONGEST_UPGRADE.toMillis());
 			}
 		}
@@ -204,24 +204,26 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	/**
 	 * Returns the record that retains the operators' edits after the instance has
 	 * expired. That record has no owner and no checks.
-	 * @param shown the data in the instance znode, or {@code null} if the znode is gone
+	 * @param published the data in the instance znode, or {@code null} if the znode is
+	 * gone
 	 * @param address the last address of the instance, or {@code null} if it is unknown
 	 * @return the record to retain, or {@code null} if there are no edits or if this
 	 * record is already a retained one
 	 */
-	@Nullable RegistrationRecord expired(@Nullable InstanceData shown, @Nullable ServiceAddress address) {
+	@Nullable RegistrationRecord afterExpiry(@Nullable InstanceData published, @Nullable ServiceAddress address) {
 		if (this.client != null && this.client.isAway()) {
 			return null;
 		}
-		ClientData said = (this.client != null) ? this.client.withOperatorsOf(shown) : ClientData.ofStatus(shown);
+		ClientData current = (this.client != null) ? this.client.withDirectEdits(published)
+				: ClientData.ofStatus(published);
 		// An override of UP keeps no traffic away, so it need not be retained.
-		InstanceStatus override = (said.override != InstanceStatus.UP) ? said.override : null;
-		if (override == null && said.edits.isEmpty()) {
+		InstanceStatus override = (current.override != InstanceStatus.UP) ? current.override : null;
+		if (override == null && current.edits.isEmpty()) {
 			return null;
 		}
-		ClientData away = said.copy(override, said.overrideText, List.of(), said.edits, true);
-		return copy(OPERATOR_DATA_KEPT.toMillis(), null, null, away,
-				new Former(address, this.principal, this.principalType));
+		ClientData away = current.copy(override, current.overrideText, List.of(), current.edits, true);
+		return copy(OPERATOR_DATA_RETENTION.toMillis(), null, null, away,
+				new FormerInstance(address, this.principal, this.principalType));
 	}
 
 	/**
@@ -232,7 +234,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	 * @param principal the former owner, or {@code null} if there was none
 	 * @param principalType the type of the principal's credentials
 	 */
-	record Former(@Nullable ServiceAddress address, @Nullable String principal, @Nullable String principalType) {
+	record FormerInstance(@Nullable ServiceAddress address, @Nullable String principal,
+			@Nullable String principalType) {
 	}
 
 	/**
@@ -270,9 +273,9 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			edits = (edits != null) ? edits : Map.of();
 		}
 
-		static ClientData of(ClientRegistration said) {
-			return new ClientData(said.data().status(), null, said.data().metadata(), said.fields(), said.checks(),
-					Map.of(), null, null);
+		static ClientData of(ClientRegistration requested) {
+			return new ClientData(requested.data().status(), null, requested.data().metadata(), requested.fields(),
+					requested.checks(), Map.of(), null, null);
 		}
 
 		/**
@@ -280,18 +283,18 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * client has no status of its own, so any status other than {@code UP} becomes an
 		 * override. Of the metadata, only the entries of the {@link StatusSetting} are
 		 * kept.
-		 * @param shown the data in the instance znode, or {@code null} if the znode is
-		 * gone
+		 * @param published the data in the instance znode, or {@code null} if the znode
+		 * is gone
 		 */
-		private static ClientData ofStatus(@Nullable InstanceData shown) {
+		private static ClientData ofStatus(@Nullable InstanceData published) {
 			ClientData none = new ClientData(InstanceStatus.UP, null, Map.of(), JSON.createObjectNode(), List.of(),
 					Map.of(), null, null);
-			if (shown == null || shown.status() == InstanceStatus.UP) {
+			if (published == null || published.status() == InstanceStatus.UP) {
 				return none;
 			}
-			Map<String, String> setting = new TreeMap<>(shown.metadata());
+			Map<String, String> setting = new TreeMap<>(published.metadata());
 			setting.keySet().retainAll(StatusSetting.KEYS);
-			return none.with(shown.status(), null, setting);
+			return none.withOperatorEdits(published.status(), null, setting);
 		}
 
 		/**
@@ -314,27 +317,27 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * operators' edits applied to the client's metadata.
 		 * @param own the data that provides the address of the instance
 		 */
-		InstanceData withOperatorData(InstanceData own) {
-			return own.withStatus(effectiveStatus()).withMetadata(edited(this.metadata, this.edits));
+		InstanceData toInstanceData(InstanceData own) {
+			return own.withStatus(effectiveStatus()).withMetadata(applyEdits(this.metadata, this.edits));
 		}
 
 		/**
 		 * Returns the client data after the client has registered again. Operators' edits
 		 * are preserved, except that an override of {@code UP} ends when the client's own
 		 * status changes.
-		 * @param said the data that the client has now submitted
-		 * @param shown the data in the instance znode, or {@code null} if the znode is
-		 * gone
+		 * @param requested the data that the client has now submitted
+		 * @param published the data in the instance znode, or {@code null} if the znode
+		 * is gone
 		 */
-		ClientData next(ClientRegistration said, @Nullable InstanceData shown) {
-			ClientData before = withOperatorsOf(shown);
+		ClientData afterRegistration(ClientRegistration requested, @Nullable InstanceData published) {
+			ClientData before = withDirectEdits(published);
 			// Only Eureka's API can override the client's status with UP.
-			boolean endsOverride = before.override == InstanceStatus.UP && !hasSameStatus(said);
-			Map<String, String> newMetadata = edited(said.data().metadata(), before.edits);
+			boolean endsOverride = before.override == InstanceStatus.UP && !hasSameStatus(requested);
+			Map<String, String> newMetadata = applyEdits(requested.data().metadata(), before.edits);
 			if (endsOverride) {
-				return of(said).with(null, null, newMetadata);
+				return of(requested).withOperatorEdits(null, null, newMetadata);
 			}
-			return of(said).with(before.override, before.overrideText, newMetadata);
+			return of(requested).withOperatorEdits(before.override, before.overrideText, newMetadata);
 		}
 
 		/**
@@ -342,27 +345,27 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * protocol-specific status field, because only that field reveals a change from
 		 * {@code OUT_OF_SERVICE} to {@code DOWN}.
 		 */
-		private boolean hasSameStatus(ClientRegistration said) {
-			return said.data().status() == this.status
-					&& said.fields().path("status").equals(this.fields.path("status"));
+		private boolean hasSameStatus(ClientRegistration requested) {
+			return requested.data().status() == this.status
+					&& requested.fields().path("status").equals(this.fields.path("status"));
 		}
 
 		/**
 		 * Returns a copy that includes the status and the metadata that operators have
 		 * written directly to the instance znode.
-		 * @param shown the data in the instance znode, or {@code null} if the znode is
-		 * gone, in which case this object is returned
+		 * @param published the data in the instance znode, or {@code null} if the znode
+		 * is gone, in which case this object is returned
 		 */
-		private ClientData withOperatorsOf(@Nullable InstanceData shown) {
-			if (shown == null) {
+		private ClientData withDirectEdits(@Nullable InstanceData published) {
+			if (published == null) {
 				return this;
 			}
-			if (shown.status() == effectiveStatus()) {
-				return with(this.override, this.overrideText, shown.metadata());
+			if (published.status() == effectiveStatus()) {
+				return withOperatorEdits(this.override, this.overrideText, published.metadata());
 			}
 			// An operator's UP ends the override.
-			InstanceStatus newOverride = (shown.status() != InstanceStatus.UP) ? shown.status() : null;
-			return with(newOverride, null, shown.metadata());
+			InstanceStatus newOverride = (published.status() != InstanceStatus.UP) ? published.status() : null;
+			return withOperatorEdits(newOverride, null, published.metadata());
 		}
 
 		/**
@@ -372,10 +375,11 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * none
 		 * @param text the name of the status in the client's protocol, or {@code null}
 		 * for the default name
-		 * @param shown the complete metadata for the instance znode
+		 * @param published the complete metadata for the instance znode
 		 */
-		ClientData with(@Nullable InstanceStatus status, @Nullable String text, Map<String, String> shown) {
-			return copy(status, text, this.checks, edits(this.metadata, shown), null);
+		ClientData withOperatorEdits(@Nullable InstanceStatus status, @Nullable String text,
+				Map<String, String> published) {
+			return copy(status, text, this.checks, diff(this.metadata, published), null);
 		}
 
 		private ClientData copy(@Nullable InstanceStatus override, @Nullable String overrideText,
@@ -387,13 +391,13 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * Returns the edits that turn the first map into the second, with a {@code null}
 		 * value for each removed entry.
 		 */
-		private static Map<String, @Nullable String> edits(Map<String, String> own, Map<String, String> shown) {
+		private static Map<String, @Nullable String> diff(Map<String, String> own, Map<String, String> published) {
 			Map<String, @Nullable String> edits = new TreeMap<>();
 			Set<String> keys = new HashSet<>(own.keySet());
-			keys.addAll(shown.keySet());
+			keys.addAll(published.keySet());
 			for (String key : keys) {
-				if (!Objects.equals(own.get(key), shown.get(key))) {
-					edits.put(key, shown.get(key));
+				if (!Objects.equals(own.get(key), published.get(key))) {
+					edits.put(key, published.get(key));
 				}
 			}
 			return edits;
@@ -403,7 +407,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * Returns a copy of the metadata with the edits applied. An edit with a
 		 * {@code null} value removes the entry.
 		 */
-		static Map<String, String> edited(Map<String, String> metadata, Map<String, @Nullable String> edits) {
+		static Map<String, String> applyEdits(Map<String, String> metadata, Map<String, @Nullable String> edits) {
 			Map<String, String> edited = new LinkedHashMap<>(metadata);
 			edits.forEach((key, value) -> {
 				if (value != null) {

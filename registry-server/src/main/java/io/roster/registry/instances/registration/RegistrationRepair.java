@@ -12,7 +12,7 @@ import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
-import io.roster.registry.instances.registration.RegistrationListener.Change;
+import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
@@ -35,32 +35,32 @@ final class RegistrationRepair {
 	 * The delay before a repair if this replica has seen the change. The two znodes are
 	 * in separate mirrors, either of which may lag behind the other.
 	 */
-	private static final long SEEN_NANOS = TimeUnit.SECONDS.toNanos(2);
+	private static final long REPAIR_DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	/**
 	 * The delay before a repair if this replica has missed the deletion. Another replica
 	 * may have seen the znode, and gets time to restore it.
 	 */
-	private static final long UNSEEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+	private static final long MISSED_DELETION_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	private final RegistrationTable table;
 
 	/**
 	 * The registrations that may need a repair, by record path.
 	 */
-	private final Map<String, Broken> broken = new HashMap<>();
+	private final Map<String, PendingRepair> pendingRepairs = new HashMap<>();
 
 	/**
 	 * Schedules an examination of the registration if the change has deleted one of its
 	 * znodes, or has created a znode while several instances refer to the record.
 	 * @param now the current ticker time
 	 */
-	void changed(Change change, long now) {
+	void changed(RowChange change, long now) {
 		if (change.cause() instanceof NodeChange.Deleted deleted) {
-			this.broken.put(change.recordPath(), new Broken(deleted.node(), now + SEEN_NANOS));
+			this.pendingRepairs.put(change.recordPath(), new PendingRepair(deleted.node(), now + REPAIR_DELAY_NANOS));
 		}
 		else if (change.cause() instanceof NodeChange.Created && change.after().instancePaths().size() > 1) {
-			this.broken.putIfAbsent(change.recordPath(), new Broken(null, now + SEEN_NANOS));
+			this.pendingRepairs.putIfAbsent(change.recordPath(), new PendingRepair(null, now + REPAIR_DELAY_NANOS));
 		}
 	}
 
@@ -68,10 +68,10 @@ final class RegistrationRepair {
 	 * Examines all mirrored registrations and schedules a repair of the broken ones,
 	 * because this replica may have missed deletions.
 	 */
-	void findBroken(long now) {
-		for (String record : this.table.recordPaths()) {
-			if (isBroken(this.table.mirrored(record))) {
-				this.broken.putIfAbsent(record, new Broken(null, now + UNSEEN_NANOS));
+	void scheduleRepairs(long now) {
+		for (String recordPath : this.table.recordPaths()) {
+			if (isBroken(this.table.findInMirrors(recordPath))) {
+				this.pendingRepairs.putIfAbsent(recordPath, new PendingRepair(null, now + MISSED_DELETION_DELAY_NANOS));
 			}
 		}
 	}
@@ -81,8 +81,8 @@ final class RegistrationRepair {
 	 * but no instance. A record without checks needs no repair, because it expires if its
 	 * client does not return.
 	 */
-	private static boolean isBroken(Registration found) {
-		return !found.others().isEmpty() || (found.instanceNode() == null && !found.checks().isEmpty());
+	private static boolean isBroken(StoredRegistration found) {
+		return !found.orphans().isEmpty() || (found.instanceNode() == null && !found.checks().isEmpty());
 	}
 
 	/**
@@ -90,26 +90,26 @@ final class RegistrationRepair {
 	 * ZooKeeper. Does nothing until both mirrors are loaded.
 	 */
 	void tick(long now) {
-		if (this.broken.isEmpty() || !this.table.instances().snapshot().loaded()
+		if (this.pendingRepairs.isEmpty() || !this.table.instances().snapshot().loaded()
 				|| !this.table.records().snapshot().loaded()) {
 			return;
 		}
-		Map<String, Broken> candidates = new LinkedHashMap<>(this.broken);
-		for (Map.Entry<String, Broken> entry : candidates.entrySet()) {
-			String record = entry.getKey();
-			Broken candidate = entry.getValue();
+		Map<String, PendingRepair> candidates = new LinkedHashMap<>(this.pendingRepairs);
+		for (Map.Entry<String, PendingRepair> entry : candidates.entrySet()) {
+			String recordPath = entry.getKey();
+			PendingRepair candidate = entry.getValue();
 			boolean isDue = candidate.due - now <= 0;
 			if (!isDue) {
 				continue;
 			}
-			boolean wasPending = this.broken.remove(record, candidate);
-			if (wasPending && isBroken(this.table.mirrored(record))) {
+			boolean wasPending = this.pendingRepairs.remove(recordPath, candidate);
+			if (wasPending && isBroken(this.table.findInMirrors(recordPath))) {
 				// Retry until the mirrors have the repair, because the connection may
 				// be lost at any moment.
-				this.broken.put(record, new Broken(candidate.missing, now + SEEN_NANOS));
+				this.pendingRepairs.put(recordPath, new PendingRepair(candidate.missing, now + REPAIR_DELAY_NANOS));
 				Znodes znodes = this.table.znodes();
-				CompletableFuture<Void> unused = new RegistrationLookup(this.table, record).ask(znodes)
-					.thenAccept((found) -> mend(znodes, found, candidate.missing));
+				CompletableFuture<Void> unused = new RegistrationLookup(this.table, recordPath).fetch(znodes)
+					.thenAccept((found) -> repair(znodes, found, candidate.missing));
 			}
 		}
 	}
@@ -122,7 +122,7 @@ final class RegistrationRepair {
 	 * @param missing the last known state of the deleted znode, or {@code null} if it is
 	 * unknown
 	 */
-	private void mend(Znodes znodes, Registration found, @Nullable Node missing) {
+	private void repair(Znodes znodes, StoredRegistration found, @Nullable Node missing) {
 		if (!isBroken(found)) {
 			return;
 		}
@@ -130,24 +130,24 @@ final class RegistrationRepair {
 		Node record = found.recordNode();
 		List<Op> ops = new ArrayList<>();
 		if (record != null) {
-			ops.add(Op.check(path, Registration.version(record)));
+			ops.add(Op.check(path, StoredRegistration.version(record)));
 		}
 		else {
 			// Creating and deleting the record asserts that it still does not exist.
-			ops.add(found.layout().createRecord(path, new RegistrationRecord(1, null, null, null).bytes()));
-			ops.add(Op.delete(path, Znodes.ANY));
+			ops.add(found.layout().createRecordOp(path, new RegistrationRecord(1, null, null, null).bytes()));
+			ops.add(Op.delete(path, Znodes.ANY_VERSION));
 		}
 		if (found.instanceNode() == null && missing != null && missing.data() != null
 				&& isMissingHalf(missing, path, record)) {
 			ZnodeGrant grant = (record != null) ? ZnodeGrant.READABLE : ZnodeGrant.PRIVATE;
-			ops.add(znodes.creation(missing.path(), missing.data(), grant, CreateMode.PERSISTENT));
+			ops.add(znodes.createOp(missing.path(), missing.data(), grant, CreateMode.PERSISTENT));
 		}
 		else {
-			for (Node orphan : found.others()) {
-				ops.add(Op.delete(orphan.path(), Registration.version(orphan)));
+			for (Node orphan : found.orphans()) {
+				ops.add(Op.delete(orphan.path(), StoredRegistration.version(orphan)));
 			}
 			if (found.instanceNode() == null && record != null) {
-				ops.add(Op.delete(path, Registration.version(record)));
+				ops.add(Op.delete(path, StoredRegistration.version(record)));
 			}
 		}
 		CompletableFuture<Void> unused = znodes.commit(ops).thenAccept((reply) -> {
@@ -177,7 +177,7 @@ final class RegistrationRepair {
 	 * @param missing the znode that was deleted, or {@code null} if it is unknown
 	 * @param due the ticker time at which to examine the registration
 	 */
-	private record Broken(@Nullable Node missing, long due) {
+	private record PendingRepair(@Nullable Node missing, long due) {
 	}
 
 }

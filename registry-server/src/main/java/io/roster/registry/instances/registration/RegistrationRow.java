@@ -25,7 +25,7 @@ record RegistrationRow(List<String> instancePaths, boolean hasRecord, boolean co
 	 * Returns the row for the new state of the registration. Keeps this row's address if
 	 * the record still exists but the new state has no address.
 	 */
-	RegistrationRow next(List<String> instancePaths, Registration found) {
+	RegistrationRow next(List<String> instancePaths, StoredRegistration found) {
 		boolean hasRecord = found.recordNode() != null;
 		ServiceAddress address = found.address();
 		if (address == null && hasRecord) {

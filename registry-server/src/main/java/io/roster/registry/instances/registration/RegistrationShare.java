@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 
-	private static final String IMPORTS = RegistrationRecord.path("rest-import-");
+	private static final String IMPORT_PATH_PREFIX = RegistrationRecord.path("rest-import-");
 
 	/**
 	 * Returns the share of a registration, or {@code null} if it has no readable record.
 	 */
-	static @Nullable RegistrationShare of(Registration registration) {
+	static @Nullable RegistrationShare of(StoredRegistration registration) {
 		RegistrationRecord record = registration.record();
 		if (record == null) {
 			return null;
 		}
-		return new RegistrationShare(record.principal(), isCopy(registration), Size.of(registration));
+		return new RegistrationShare(record.principal(), isReserveCopy(registration), Size.of(registration));
 	}
 
 	/**
@@ -35,9 +35,9 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 	 * its metadata names a data centre. The metadata alone is not enough, because any
 	 * client can set it.
 	 */
-	static boolean isCopy(Registration registration) {
+	static boolean isReserveCopy(StoredRegistration registration) {
 		RegistrationRecord.ClientData client = registration.client();
-		return String.valueOf(registration.recordPath()).startsWith(IMPORTS) && client != null
+		return String.valueOf(registration.recordPath()).startsWith(IMPORT_PATH_PREFIX) && client != null
 				&& client.metadata().containsKey(ReserveFormat.CENTRE_KEY);
 	}
 
@@ -55,13 +55,13 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 		/**
 		 * The size of the length prefix of each name in a list, in bytes.
 		 */
-		private static final int LENGTH = 4;
+		private static final int LENGTH_PREFIX_BYTES = 4;
 
 		/**
 		 * Returns the size of a registration: the longer name and the combined data of
 		 * its two znodes.
 		 */
-		static Size of(Registration registration) {
+		static Size of(StoredRegistration registration) {
 			long names = 0;
 			long data = 0;
 			for (Node node : Arrays.asList(registration.instanceNode(), registration.recordNode())) {
@@ -78,16 +78,18 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 		 * children, including the length prefix.
 		 */
 		static int ofName(String path) {
-			return path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8).length + LENGTH;
+			return path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8).length
+					+ LENGTH_PREFIX_BYTES;
 		}
 
 		/**
 		 * Returns the growth compared with an earlier size, which is never negative.
 		 * @param before the earlier size
-		 * @param free the total data size up to which a growth of the data counts as zero
+		 * @param guaranteedDataSize the total data size up to which a growth of the data
+		 * counts as zero
 		 */
-		Size growthSince(Size before, long free) {
-			long moreData = (this.data <= free) ? 0 : Math.max(0, this.data - before.data);
+		Size growthSince(Size before, long guaranteedDataSize) {
+			long moreData = (this.data <= guaranteedDataSize) ? 0 : Math.max(0, this.data - before.data);
 			return new Size(Math.max(0, this.names - before.names), moreData);
 		}
 

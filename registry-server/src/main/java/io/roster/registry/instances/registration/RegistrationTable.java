@@ -22,7 +22,7 @@ import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceFormat;
-import io.roster.registry.instances.registration.RegistrationListener.Change;
+import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import io.roster.registry.instances.registration.RegistrationShare.Size;
 import io.roster.registry.shared.SetMap;
 import lombok.extern.slf4j.Slf4j;
@@ -30,9 +30,9 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This replica's view of all {@linkplain Registration registrations}. Subscribes to the
- * mirrors of the instances and of the records, keeps one {@link RegistrationRow} for each
- * registration, and reports each change to its {@linkplain RegistrationListener
+ * This replica's view of all {@linkplain StoredRegistration registrations}. Subscribes to
+ * the mirrors of the instances and of the records, keeps one {@link RegistrationRow} for
+ * each registration, and reports each change to its {@linkplain RegistrationListener
  * listeners}. See the package documentation for the consequences of the lag between the
  * mirrors.
  * <p>
@@ -49,7 +49,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * The maximum number of registrations returned for one address. Parsing more would
 	 * delay ZooKeeper's event thread.
 	 */
-	private static final int MOST_AT_ONE_ADDRESS = 16;
+	private static final int MAX_PER_ADDRESS = 16;
 
 	private final Mirror instances;
 
@@ -81,7 +81,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * The id of the latest transaction that the mirror of the instances is known to have
 	 * reached.
 	 */
-	private volatile long newest;
+	private volatile long latestZxid;
 
 	/**
 	 * Creates a table that subscribes to the two mirrors. The table does not close them.
@@ -95,7 +95,8 @@ final class RegistrationTable implements AutoCloseable {
 		this.records = records;
 		this.znodes = znodes;
 		this.layout = new RegistrationLayout(instances.root(), instances.access());
-		this.subscriptions = List.of(instances.subscribe(this::onInstances), records.subscribe(this::onRecords));
+		this.subscriptions = List.of(instances.subscribe(this::onInstanceEvent),
+				records.subscribe(this::onRecordEvent));
 	}
 
 	Mirror instances() {
@@ -120,8 +121,8 @@ final class RegistrationTable implements AutoCloseable {
 
 	/** Adds a listener, which gets the current rows before this method returns. */
 	synchronized Subscription subscribe(RegistrationListener listener) {
-		List<Change> all = new ArrayList<>();
-		this.rows.forEach((path, row) -> all.add(new Change(path, RegistrationRow.ABSENT, row, null)));
+		List<RowChange> all = new ArrayList<>();
+		this.rows.forEach((path, row) -> all.add(new RowChange(path, RegistrationRow.ABSENT, row, null)));
 		this.listeners.add(listener);
 		listener.synced(all);
 		if (this.recordsInSync) {
@@ -134,10 +135,10 @@ final class RegistrationTable implements AutoCloseable {
 	 * Applies an event of the instance mirror to the rows, the size of the name list and
 	 * the latest zxid, and notifies the listeners.
 	 */
-	private synchronized void onInstances(MirrorEvent event) {
-		List<Change> changes = new ArrayList<>();
+	private synchronized void onInstanceEvent(MirrorEvent event) {
+		List<RowChange> changes = new ArrayList<>();
 		for (NodeChange change : event.changes()) {
-			countName(change);
+			updateInstanceListBytes(change);
 			if (!RegistrationRecord.isHeartbeat(change)) {
 				changes.addAll(applyInstance(change));
 			}
@@ -145,7 +146,7 @@ final class RegistrationTable implements AutoCloseable {
 		if (event instanceof MirrorEvent.Synced) {
 			changes.addAll(reassignInstances(event.snapshot()));
 		}
-		this.newest = newestAfter(event);
+		this.latestZxid = latestZxidAfter(event);
 		publish(event, changes);
 	}
 
@@ -154,7 +155,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * changes of the corrected rows. After a loss of data, a different instance may have
 	 * the same path and the same zxid, and the mirror reports no change for it.
 	 */
-	private List<Change> reassignInstances(Snapshot snapshot) {
+	private List<RowChange> reassignInstances(Snapshot snapshot) {
 		Map<String, List<String>> byRecord = new HashMap<>();
 		for (String recordPath : this.rows.keySet()) {
 			byRecord.put(recordPath, new ArrayList<>());
@@ -165,13 +166,13 @@ final class RegistrationTable implements AutoCloseable {
 				byRecord.computeIfAbsent(recordPath, (key) -> new ArrayList<>()).add(node.path());
 			}
 		}
-		List<Change> changes = new ArrayList<>();
+		List<RowChange> changes = new ArrayList<>();
 		for (Map.Entry<String, List<String>> entry : byRecord.entrySet()) {
 			String recordPath = entry.getKey();
 			List<String> paths = entry.getValue();
 			if (!Set.copyOf(paths).equals(Set.copyOf(instancePaths(recordPath)))) {
-				Registration registration = join(recordPath, recordNode(recordPath), paths);
-				changes.add(store(recordPath, paths, registration, null));
+				StoredRegistration registration = join(recordPath, recordNode(recordPath), paths);
+				changes.add(updateRow(recordPath, paths, registration, null));
 			}
 		}
 		return changes;
@@ -181,7 +182,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * Returns the zxid that the instance mirror has reached with the event. Only a full
 	 * load, a creation or a deletion changes the value.
 	 */
-	private long newestAfter(MirrorEvent event) {
+	private long latestZxidAfter(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			return event.snapshot().revision();
 		}
@@ -190,17 +191,17 @@ final class RegistrationTable implements AutoCloseable {
 				return created.node().czxid();
 			}
 			if (changed.change() instanceof NodeChange.Deleted deleted) {
-				return Math.max(this.newest, deleted.zxid());
+				return Math.max(this.latestZxid, deleted.zxid());
 			}
 		}
-		return this.newest;
+		return this.latestZxid;
 	}
 
 	/**
 	 * Adds the name of a created instance to the size of the name list, or subtracts the
 	 * name of a deleted one.
 	 */
-	private void countName(NodeChange change) {
+	private void updateInstanceListBytes(NodeChange change) {
 		String path = change.node().path();
 		if (!(change instanceof NodeChange.Updated) && !path.startsWith(RegistrationRecord.ROOT)) {
 			int bytes = Size.ofName(path);
@@ -214,8 +215,8 @@ final class RegistrationTable implements AutoCloseable {
 	 * row changes. Two rows change if the new data of the instance refers to a different
 	 * record.
 	 */
-	private List<Change> applyInstance(NodeChange change) {
-		List<Change> changes = new ArrayList<>();
+	private List<RowChange> applyInstance(NodeChange change) {
+		List<RowChange> changes = new ArrayList<>();
 		String recordPath = recordPath(change.node());
 		if (change instanceof NodeChange.Updated updated) {
 			String former = recordPath(updated.before());
@@ -233,30 +234,30 @@ final class RegistrationTable implements AutoCloseable {
 	 * Adds the changed instance to the row of the given record or removes it from that
 	 * row, and returns the row change.
 	 */
-	private Change applyInstance(NodeChange change, String recordPath, boolean belongsToRecord) {
+	private RowChange applyInstance(NodeChange change, String recordPath, boolean belongsToRecord) {
 		List<String> paths = new ArrayList<>(instancePaths(recordPath));
 		paths.remove(change.node().path());
 		if (belongsToRecord) {
 			paths.add(change.node().path());
 		}
-		return store(recordPath, paths, join(recordPath, recordNode(recordPath), paths), change);
+		return updateRow(recordPath, paths, join(recordPath, recordNode(recordPath), paths), change);
 	}
 
 	/**
 	 * Applies an event of the record mirror to the rows, and notifies the listeners of
 	 * row changes, record writes and the connection state. A heartbeat changes no row.
 	 */
-	private synchronized void onRecords(MirrorEvent event) {
-		List<Change> changes = new ArrayList<>();
+	private synchronized void onRecordEvent(MirrorEvent event) {
+		List<RowChange> changes = new ArrayList<>();
 		for (NodeChange change : event.changes()) {
 			String path = change.node().path();
 			if (!RegistrationRecord.isPath(path)) {
 				continue;
 			}
-			Registration found = null;
+			StoredRegistration found = null;
 			if (!RegistrationRecord.isHeartbeat(change)) {
-				found = mirrored(path);
-				changes.add(store(path, instancePaths(path), found, change));
+				found = findInMirrors(path);
+				changes.add(updateRow(path, instancePaths(path), found, change));
 			}
 			if (event instanceof MirrorEvent.Changed) {
 				publishRecord(change, found);
@@ -266,11 +267,11 @@ final class RegistrationTable implements AutoCloseable {
 		if (event instanceof MirrorEvent.Synced) {
 			this.recordsInSync = true;
 			Collection<Node> all = event.snapshot().children(RegistrationRecord.ROOT);
-			tell((listener) -> listener.recordsSynced(all));
+			notifyListeners((listener) -> listener.recordsSynced(all));
 		}
 		else if (event instanceof MirrorEvent.Disconnected) {
 			this.recordsInSync = false;
-			tell(RegistrationListener::recordsDisconnected);
+			notifyListeners(RegistrationListener::recordsDisconnected);
 		}
 	}
 
@@ -279,7 +280,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * is removed. The row is replaced atomically, so that no query misses an instance
 	 * that still exists.
 	 */
-	private Change store(String recordPath, List<String> instancePaths, Registration found,
+	private RowChange updateRow(String recordPath, List<String> instancePaths, StoredRegistration found,
 			@Nullable NodeChange cause) {
 		RegistrationRow before = this.rows.getOrDefault(recordPath, RegistrationRow.ABSENT);
 		RegistrationRow after = before.next(instancePaths, found);
@@ -297,19 +298,19 @@ final class RegistrationTable implements AutoCloseable {
 				this.byAddress.add(after.address(), recordPath);
 			}
 		}
-		return new Change(recordPath, before, after, cause);
+		return new RowChange(recordPath, before, after, cause);
 	}
 
 	/**
 	 * Reports row changes to the listeners: all at once after a full load, and otherwise
 	 * one by one.
 	 */
-	private void publish(MirrorEvent event, List<Change> changes) {
+	private void publish(MirrorEvent event, List<RowChange> changes) {
 		if (event instanceof MirrorEvent.Synced) {
-			tell((listener) -> listener.synced(changes));
+			notifyListeners((listener) -> listener.synced(changes));
 		}
 		else {
-			tell((listener) -> changes.forEach(listener::changed));
+			notifyListeners((listener) -> changes.forEach(listener::changed));
 		}
 	}
 
@@ -317,17 +318,17 @@ final class RegistrationTable implements AutoCloseable {
 	 * Notifies the listeners that a record was written or deleted. Reuses the already
 	 * parsed record if it matches the changed znode.
 	 */
-	private void publishRecord(NodeChange change, @Nullable Registration parsed) {
+	private void publishRecord(NodeChange change, @Nullable StoredRegistration parsed) {
 		Node node = change.node();
 		if (change instanceof NodeChange.Deleted) {
-			tell((listener) -> listener.recordDeleted(node.path()));
+			notifyListeners((listener) -> listener.recordDeleted(node.path()));
 		}
 		else if (parsed != null && node.equals(parsed.recordNode())) {
-			tell((listener) -> listener.recordWritten(node, parsed::record));
+			notifyListeners((listener) -> listener.recordWritten(node, parsed::record));
 		}
 		else {
 			// A heartbeat, or the snapshot already has a later write.
-			tell((listener) -> listener.recordWritten(node, () -> RegistrationRecord.read(node.data())));
+			notifyListeners((listener) -> listener.recordWritten(node, () -> RegistrationRecord.read(node.data())));
 		}
 	}
 
@@ -335,7 +336,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * Invokes the callback for each listener. An exception is logged and does not affect
 	 * the other listeners.
 	 */
-	private void tell(Consumer<RegistrationListener> call) {
+	private void notifyListeners(Consumer<RegistrationListener> call) {
 		for (RegistrationListener listener : this.listeners) {
 			try {
 				call.accept(listener);
@@ -376,7 +377,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * exists
 	 */
 	boolean isCaughtUp(long czxid) {
-		return czxid <= this.newest;
+		return czxid <= this.latestZxid;
 	}
 
 	/**
@@ -423,15 +424,15 @@ final class RegistrationTable implements AutoCloseable {
 	 * Returns a registration from the mirrors. Its znodes are {@code null} if the mirrors
 	 * do not have them.
 	 */
-	Registration mirrored(String recordPath) {
+	StoredRegistration findInMirrors(String recordPath) {
 		return withRecord(recordPath, recordNode(recordPath));
 	}
 
 	/**
-	 * Returns up to {@link #MOST_AT_ONE_ADDRESS} mirrored registrations at an address,
-	 * newest first. The list is empty if the address is {@code null}.
+	 * Returns up to {@link #MAX_PER_ADDRESS} mirrored registrations at an address, newest
+	 * first. The list is empty if the address is {@code null}.
 	 */
-	List<Registration> at(@Nullable ServiceAddress address) {
+	List<StoredRegistration> findByAddress(@Nullable ServiceAddress address) {
 		Snapshot snapshot = this.records.snapshot();
 		List<String> paths;
 		synchronized (this.byAddress) {
@@ -440,7 +441,7 @@ final class RegistrationTable implements AutoCloseable {
 		return paths.stream()
 			.flatMap((path) -> snapshot.node(path).stream())
 			.sorted(Comparator.comparingLong(Node::czxid).reversed())
-			.limit(MOST_AT_ONE_ADDRESS)
+			.limit(MAX_PER_ADDRESS)
 			.map((record) -> withRecord(record.path(), record))
 			.toList();
 	}
@@ -449,7 +450,7 @@ final class RegistrationTable implements AutoCloseable {
 	 * Combines the given record znode, which the caller has just read, with its mirrored
 	 * instances into a registration.
 	 */
-	Registration withRecord(String recordPath, @Nullable Node record) {
+	StoredRegistration withRecord(String recordPath, @Nullable Node record) {
 		return join(recordPath, record, instancePaths(recordPath));
 	}
 
@@ -457,10 +458,10 @@ final class RegistrationTable implements AutoCloseable {
 	 * Combines the record znode with the mirrored instances at the given paths into a
 	 * registration.
 	 */
-	private Registration join(String recordPath, @Nullable Node record, List<String> instancePaths) {
+	private StoredRegistration join(String recordPath, @Nullable Node record, List<String> instancePaths) {
 		Snapshot snapshot = this.instances.snapshot();
 		List<Node> known = instancePaths.stream().flatMap((path) -> snapshot.node(path).stream()).toList();
-		return Registration.ofRecord(this.layout, known, recordPath, record);
+		return StoredRegistration.ofRecord(this.layout, known, recordPath, record);
 	}
 
 	@Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @RequiredArgsConstructor
 final class RegistrationWriter {
 
-	private static final int TRIES = 10;
+	private static final int MAX_ATTEMPTS = 10;
 
 	/**
 	 * The maximum number of times per TTL that heartbeats write a record.
@@ -42,14 +42,15 @@ final class RegistrationWriter {
 	private final Map<String, Long> lastWrites = new ConcurrentHashMap<>();
 
 	/**
-	 * Plans and commits a write, with up to {@link #TRIES} attempts in case of conflicts.
+	 * Plans and commits a write, with up to {@link #MAX_ATTEMPTS} attempts in case of
+	 * conflicts.
 	 * @param write the write to perform
 	 * @param found the registration on which the first attempt is based
 	 * @return a future with the last attempt, which may have ended in a conflict. It
 	 * fails if the planner, a limit or ZooKeeper rejects the write, or if the reply is
 	 * lost
 	 */
-	CompletableFuture<Written> write(Write write, Registration found) {
+	CompletableFuture<WriteResult> write(WriteRequest write, StoredRegistration found) {
 		return attempt(write, found, 1);
 	}
 
@@ -59,24 +60,24 @@ final class RegistrationWriter {
 	 * record's last write up to date.
 	 * @param number the number of the attempt, starting at 1
 	 */
-	private CompletableFuture<Written> attempt(Write write, Registration found, int number) {
-		boolean isLast = number == TRIES;
+	private CompletableFuture<WriteResult> attempt(WriteRequest write, StoredRegistration found, int number) {
+		boolean isLast = number == MAX_ATTEMPTS;
 		RegistrationPlan plan = write.planner().plan(found, isLast);
 		long now = this.ticker.getAsLong();
 		if (plan.ops().isEmpty()) {
-			return CompletableFuture.completedFuture(new Written(plan, NOTHING_SENT, now));
+			return CompletableFuture.completedFuture(new WriteResult(plan, NOTHING_SENT, now));
 		}
 		String recordPath = Objects.requireNonNull(found.recordPath());
 		Long lastWrite = this.lastWrites.get(recordPath);
 		if (lastWrite != null && isEarlyHeartbeat(plan, now - lastWrite)) {
-			return CompletableFuture.completedFuture(new Written(plan, NOTHING_SENT, lastWrite));
+			return CompletableFuture.completedFuture(new WriteResult(plan, NOTHING_SENT, lastWrite));
 		}
 		return commitWithinLimits(write, found, plan).thenCompose((reply) -> {
 			if (plan.kind() == Kind.END) {
 				// Even if the reply is lost, the next heartbeat must go to ZooKeeper.
-				forget(recordPath);
+				clearLastWrite(recordPath);
 			}
-			boolean isDone = reply.decided().isDone();
+			boolean isDone = reply.requireDecided().isDone();
 			boolean shouldRetry = !isDone && !isLast && plan.kind().isRetriedAfter(reply.outcome());
 			if (shouldRetry) {
 				return write.reread().get().thenCompose((current) -> attempt(write, current, number + 1));
@@ -85,9 +86,9 @@ final class RegistrationWriter {
 				this.lastWrites.put(recordPath, now);
 			}
 			else if (plan.kind() == Kind.HEARTBEAT) {
-				forget(recordPath);
+				clearLastWrite(recordPath);
 			}
-			return CompletableFuture.completedFuture(new Written(plan, reply, now));
+			return CompletableFuture.completedFuture(new WriteResult(plan, reply, now));
 		});
 	}
 
@@ -105,12 +106,13 @@ final class RegistrationWriter {
 	 * Commits the plan subject to the {@link RegistrationLimits}, unless the write is
 	 * exempt from them.
 	 */
-	private CompletableFuture<Reply> commitWithinLimits(Write write, Registration found, RegistrationPlan plan) {
-		RegistrationOwner limited = write.limited();
-		if (limited == null) {
+	private CompletableFuture<Reply> commitWithinLimits(WriteRequest write, StoredRegistration found,
+			RegistrationPlan plan) {
+		RegistrationOwner chargedOwner = write.chargedOwner();
+		if (chargedOwner == null) {
 			return commit(write.znodes(), plan);
 		}
-		return this.limits.write(limited.name(), found, plan.result(), () -> commit(write.znodes(), plan));
+		return this.limits.write(chargedOwner.name(), found, plan.result(), () -> commit(write.znodes(), plan));
 	}
 
 	/**
@@ -130,7 +132,7 @@ final class RegistrationWriter {
 	 * Discards the time of the last write of a record that may have been deleted, so that
 	 * the next heartbeat is not skipped.
 	 */
-	void forget(String recordPath) {
+	void clearLastWrite(String recordPath) {
 		this.lastWrites.remove(recordPath);
 	}
 
@@ -144,7 +146,7 @@ final class RegistrationWriter {
 		 * Returns the plan for the current state of the registration, or throws an
 		 * exception to reject the write.
 		 */
-		RegistrationPlan plan(Registration found, boolean isLastTry);
+		RegistrationPlan plan(StoredRegistration found, boolean isLastTry);
 
 	}
 
@@ -152,13 +154,14 @@ final class RegistrationWriter {
 	 * A request to write a registration.
 	 *
 	 * @param znodes the session for all attempts
-	 * @param limited the caller whose share of the {@link RegistrationLimits} is charged,
-	 * or {@code null} for a write that is always allowed, such as the result of a check
+	 * @param chargedOwner the caller whose share of the {@link RegistrationLimits} is
+	 * charged, or {@code null} for a write that is always allowed, such as the result of
+	 * a check
 	 * @param reread reads the registration again after a conflict
 	 * @param planner plans each attempt
 	 */
-	record Write(Znodes znodes, @Nullable RegistrationOwner limited, Supplier<CompletableFuture<Registration>> reread,
-			Planner planner) {
+	record WriteRequest(Znodes znodes, @Nullable RegistrationOwner chargedOwner,
+			Supplier<CompletableFuture<StoredRegistration>> reread, Planner planner) {
 	}
 
 	/**
@@ -166,10 +169,10 @@ final class RegistrationWriter {
 	 *
 	 * @param plan the plan of the attempt
 	 * @param reply ZooKeeper's reply, or a successful reply if nothing had to be sent
-	 * @param sent the ticker time at which the attempt was sent. For a skipped heartbeat,
-	 * the time of the previous write
+	 * @param sentAt the ticker time at which the attempt was sent. For a skipped
+	 * heartbeat, the time of the previous write
 	 */
-	record Written(RegistrationPlan plan, Reply reply, long sent) {
+	record WriteResult(RegistrationPlan plan, Reply reply, long sentAt) {
 	}
 
 }

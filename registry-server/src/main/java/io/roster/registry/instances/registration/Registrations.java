@@ -13,18 +13,18 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.roster.coordination.thread.Tasks;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
-import io.roster.registry.instances.registration.Registration.OperatorEdit;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
+import io.roster.registry.instances.registration.StoredRegistration.OperatorEdit;
 import io.roster.registry.instances.registration.RegistrationPlan.Kind;
 import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import io.roster.registry.instances.registration.RegistrationWriter.Planner;
-import io.roster.registry.instances.registration.RegistrationWriter.Write;
+import io.roster.registry.instances.registration.RegistrationWriter.WriteRequest;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
  * of Roster's own API are assigned an id. Clients of other protocols choose their own id,
  * and update the instance in place by registering it again.
  * <p>
- * {@link Registration} represents the stored state and plans the transactions.
+ * {@link StoredRegistration} represents the stored state and plans the transactions.
  * {@link RegistrationWriter} commits them and retries after conflicts.
  * {@link ClientStates} provides read access to the result.
  * <p>
@@ -79,57 +79,61 @@ public final class Registrations {
 		this.limits = limits;
 		this.writer = new RegistrationWriter(limits, ticker);
 		this.heartbeats = new Heartbeats(table, this.writer, ticker);
-		this.ownApi = new OwnApiRegistrations(table, this.writer, this.heartbeats, clock, this::endIfUnconfirmed);
+		this.ownApi = new OwnApiRegistrations(table, this.writer, this.heartbeats, clock, this::withdrawIfUnconfirmed);
 		this.clock = clock;
 	}
 
 	/**
 	 * Registers an instance, or updates it if it already exists.
 	 * @param key the client's key for the instance
-	 * @param said the data that the client has submitted
+	 * @param requested the data that the client has submitted
 	 * @param caller the sender of the request
 	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
-	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said, RegistrationOwner caller) {
-		return register(key, said, (before) -> said.checks(), caller);
+	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration requested,
+			RegistrationOwner caller) {
+		return register(key, requested, (before) -> requested.checks(), caller);
 	}
 
 	/**
 	 * Registers or updates an instance, with health checks that are computed from its
 	 * current checks.
 	 * @param key the client's key for the instance
-	 * @param said the data that the client has submitted
+	 * @param requested the data that the client has submitted
 	 * @param checks computes the new checks from the current ones; called again after a
 	 * concurrent change
 	 * @param caller the sender of the request
 	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
-	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration said,
+	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration requested,
 			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
-		return change(checkedId(key, said), caller, registering(key, said, (fields) -> false, checks, caller));
+		return change(validateAndGetId(key, requested), caller,
+				registrationPlanner(key, requested, (fields) -> false, checks, caller));
 	}
 
 	/**
 	 * Registers or updates an instance, unless the stored registration is newer than the
 	 * request. In that case, the stored registration is only renewed for another TTL.
 	 * @param key the client's key for the instance
-	 * @param said the submitted data
-	 * @param newer tests whether the stored fields are newer than the submitted ones
+	 * @param requested the submitted data
+	 * @param isStoredNewer tests whether the stored fields are newer than the submitted
+	 * ones
 	 * @param caller the sender of the request
 	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
-	public CompletableFuture<Void> registerUnlessOlder(RegistrationKey key, ClientRegistration said,
-			Predicate<JsonNode> newer, RegistrationOwner caller) {
-		return change(checkedId(key, said), caller, registering(key, said, newer, (before) -> said.checks(), caller));
+	public CompletableFuture<Void> registerUnlessOlder(RegistrationKey key, ClientRegistration requested,
+			Predicate<JsonNode> isStoredNewer, RegistrationOwner caller) {
+		return change(validateAndGetId(key, requested), caller,
+				registrationPlanner(key, requested, isStoredNewer, (before) -> requested.checks(), caller));
 	}
 
 	/** Returns the registration id, and throws at once if the data is too large. */
-	private String checkedId(RegistrationKey key, ClientRegistration said) {
+	private String validateAndGetId(RegistrationKey key, ClientRegistration requested) {
 		String id = key.registrationId();
-		InstanceFormat.write(said.service(), id, this.clock.instant(), said.data());
+		InstanceFormat.write(requested.service(), id, this.clock.instant(), requested.data());
 		return id;
 	}
 
@@ -138,15 +142,16 @@ public final class Registrations {
 	 * has no record, the instance is written without reading from ZooKeeper first. Should
 	 * the record exist after all, the write fails and the next attempt reads it.
 	 */
-	CompletableFuture<Void> registerImported(RegistrationKey key, ClientRegistration said) {
+	CompletableFuture<Void> registerImported(RegistrationKey key, ClientRegistration requested) {
 		RegistrationOwner server = RegistrationOwner.SERVER;
 		RegistrationLookup lookup = lookup(key.registrationId());
-		Registration found = lookup.mirrored();
+		StoredRegistration found = lookup.findInMirrors();
 		if (found.recordNode() != null) {
-			return register(key, said, server);
+			return register(key, requested, server);
 		}
-		Planner planner = registering(key, said, (fields) -> false, (before) -> said.checks(), server);
-		return Tasks.bounded(change(this.table.znodes(), lookup, found, server, planner));
+		Planner planner = registrationPlanner(key, requested, (fields) -> false, (before) -> requested.checks(),
+				server);
+		return Tasks.withTimeout(change(this.table.znodes(), lookup, found, server, planner));
 	}
 
 	/**
@@ -163,47 +168,48 @@ public final class Registrations {
 	 * instance, or only renews it if the stored fields are newer. A new registration
 	 * inherits from its {@link Predecessors}.
 	 */
-	private Planner registering(RegistrationKey key, ClientRegistration said, Predicate<JsonNode> newer,
-			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
-		return (found, last) -> {
+	private Planner registrationPlanner(RegistrationKey key, ClientRegistration requested,
+			Predicate<JsonNode> isStoredNewer, UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
+		return (found, isLastTry) -> {
 			ClientData before = found.client();
-			caller.requireOwn(key.id(), found.record());
-			if (found.isJoined() && before != null && newer.test(before.fields())) {
-				return found.renew();
+			caller.requireUpdatePermission(key.id(), found.record());
+			if (found.isCreatedTogether() && before != null && isStoredNewer.test(before.fields())) {
+				return found.planRenewal();
 			}
-			ClientRegistration next = said.withChecks(checks.apply(found.checks()));
+			ClientRegistration next = requested.withChecks(checks.apply(found.checks()));
 			Predecessors predecessors = Predecessors.NONE;
 			if (before == null) {
 				predecessors = Predecessors.find(this.table, String.valueOf(found.recordPath()), next, caller);
 			}
-			return predecessors.succession(found, next, caller, this.clock.instant(), last);
+			return predecessors.planSuccession(found, next, caller, this.clock.instant(), isLastTry);
 		};
 	}
 
 	/**
 	 * Looks up a registration and commits the change that the planner returns, with a
 	 * timeout.
-	 * @param limited the caller whose limits apply, or {@code null} to skip the limits
+	 * @param chargedOwner the caller whose limits apply, or {@code null} to skip the
+	 * limits
 	 */
-	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner limited,
+	private CompletableFuture<Void> change(String registrationId, @Nullable RegistrationOwner chargedOwner,
 			Planner planner) {
 		RegistrationLookup lookup = lookup(registrationId);
 		Znodes znodes = this.table.znodes();
-		return Tasks.bounded(lookup.find(znodes)
-			.thenCompose(this::withPredecessorsShown)
-			.thenCompose((found) -> change(znodes, lookup, found, limited, planner)));
+		return Tasks.withTimeout(lookup.find(znodes)
+			.thenCompose(this::awaitPredecessors)
+			.thenCompose((found) -> change(znodes, lookup, found, chargedOwner, planner)));
 	}
 
 	/**
 	 * Commits a change of a registration that has already been looked up, and completes
 	 * when the mirrors have caught up. Fails if the last attempt ends in a conflict.
 	 */
-	private CompletableFuture<Void> change(Znodes znodes, RegistrationLookup lookup, Registration found,
-			@Nullable RegistrationOwner limited, Planner planner) {
-		Write write = new Write(znodes, limited, () -> lookup.ask(znodes).thenCompose(this::withPredecessorsShown),
-				planner);
+	private CompletableFuture<Void> change(Znodes znodes, RegistrationLookup lookup, StoredRegistration found,
+			@Nullable RegistrationOwner chargedOwner, Planner planner) {
+		WriteRequest write = new WriteRequest(znodes, chargedOwner,
+				() -> lookup.fetch(znodes).thenCompose(this::awaitPredecessors), planner);
 		return this.writer.write(write, found)
-			.thenApply((written) -> written.reply().required())
+			.thenApply((written) -> written.reply().requireSuccess())
 			.thenCompose((done) -> this.table.caughtUp());
 	}
 
@@ -212,7 +218,7 @@ public final class Registrations {
 	 * it has no client data. The missing record has just been requested from ZooKeeper,
 	 * so the mirrors then have all predecessors as of that reply.
 	 */
-	private CompletableFuture<Registration> withPredecessorsShown(Registration found) {
+	private CompletableFuture<StoredRegistration> awaitPredecessors(StoredRegistration found) {
 		if (found.client() != null) {
 			return CompletableFuture.completedFuture(found);
 		}
@@ -225,23 +231,24 @@ public final class Registrations {
 
 	/**
 	 * Registers an instance under a generated id.
-	 * @param said the data that the client has submitted. An instance with checks needs
-	 * no heartbeats
+	 * @param requested the data that the client has submitted. An instance with checks
+	 * needs no heartbeats
 	 * @param caller the sender of the request
 	 * @return a future that completes with the instance when ZooKeeper has committed it
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
-	CompletableFuture<Registered> register(ClientRegistration said, RegistrationOwner caller) {
-		return this.ownApi.register(said, caller);
+	CompletableFuture<InstanceWithTtl> register(ClientRegistration requested, RegistrationOwner caller) {
+		return this.ownApi.register(requested, caller);
 	}
 
 	/**
-	 * Marks the registration for removal by {@link #endUnconfirmed} if the given future
-	 * fails with a timeout or a lost connection.
+	 * Marks the registration for removal by {@link #withdrawUnconfirmed} if the given
+	 * future fails with a timeout or a lost connection.
 	 */
-	private void endIfUnconfirmed(String recordPath, CompletableFuture<?> answer) {
-		CompletableFuture<?> unused = answer.whenComplete((done, failure) -> {
-			boolean isReplyLost = failure instanceof KeeperException ex && Outcome.of(ex.code()) == Outcome.LOST;
+	private void withdrawIfUnconfirmed(String recordPath, CompletableFuture<?> response) {
+		CompletableFuture<?> unused = response.whenComplete((done, failure) -> {
+			boolean isReplyLost = failure instanceof KeeperException ex
+					&& RequestOutcome.of(ex.code()) == RequestOutcome.LOST;
 			if (failure instanceof TimeoutException || isReplyLost) {
 				this.unconfirmed.add(recordPath);
 			}
@@ -253,13 +260,13 @@ public final class Registrations {
 	 * received an error. Does nothing without a session. A withdrawal that is itself
 	 * unconfirmed is retried by a later call.
 	 */
-	void endUnconfirmed() {
+	void withdrawUnconfirmed() {
 		if (this.unconfirmed.isEmpty() || this.table.znodes().session() == 0) {
 			return;
 		}
 		for (String recordPath : List.copyOf(this.unconfirmed)) {
 			this.unconfirmed.remove(recordPath);
-			endIfUnconfirmed(recordPath, withdraw(new RegistrationLookup(this.table, recordPath)));
+			withdrawIfUnconfirmed(recordPath, withdraw(new RegistrationLookup(this.table, recordPath)));
 		}
 	}
 
@@ -277,16 +284,16 @@ public final class Registrations {
 	public CompletableFuture<Void> changeChecks(String registrationId, String name,
 			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
 		return change(registrationId, null,
-				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
+				(found, isLastTry) -> found.planCheckUpdate(name, change, caller, this.clock.instant()));
 	}
 
 	/**
 	 * Stores a result that this server has determined in all checks of the registration
 	 * that match the predicate.
 	 */
-	public CompletableFuture<Void> report(String id, Predicate<HealthCheck> which, HealthCheck.State state,
+	public CompletableFuture<Void> reportCheckResult(String id, Predicate<HealthCheck> filter, HealthCheck.State state,
 			String output) {
-		UnaryOperator<HealthCheck> report = (check) -> which.test(check) ? check.reported(state, output) : check;
+		UnaryOperator<HealthCheck> report = (check) -> filter.test(check) ? check.withResult(state, output) : check;
 		return changeChecks(id, id, (checks) -> checks.stream().map(report).toList(), RegistrationOwner.SERVER);
 	}
 
@@ -303,7 +310,7 @@ public final class Registrations {
 	public CompletableFuture<Void> addChecks(String registrationId, String name,
 			UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller) {
 		return change(registrationId, caller,
-				(found, last) -> found.changeChecks(name, change, caller, this.clock.instant()));
+				(found, isLastTry) -> found.planCheckUpdate(name, change, caller, this.clock.instant()));
 	}
 
 	/**
@@ -335,14 +342,14 @@ public final class Registrations {
 			@Nullable String text, @Nullable String reason, RegistrationOwner caller) {
 		Map<String, @Nullable String> setting;
 		if (status != null && reason != null) {
-			setting = StatusSetting.entries(status, caller.author(reason), this.clock.instant());
+			setting = StatusSetting.entries(status, caller.toAuthor(reason), this.clock.instant());
 		}
 		else {
-			setting = StatusSetting.none();
+			setting = StatusSetting.removalEntries();
 		}
 		OperatorEdit edit = new OperatorEdit(true, status, text, setting, Long.MAX_VALUE);
 		return change(key.registrationId(), null,
-				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
+				(found, isLastTry) -> found.planEdit(key.id(), edit, caller, this.clock.instant()));
 	}
 
 	/**
@@ -357,7 +364,7 @@ public final class Registrations {
 			RegistrationOwner caller) {
 		OperatorEdit edit = new OperatorEdit(false, null, null, metadata, Long.MAX_VALUE);
 		return change(key.registrationId(), caller,
-				(found, last) -> found.edit(key.id(), edit, caller, this.clock.instant()));
+				(found, isLastTry) -> found.planEdit(key.id(), edit, caller, this.clock.instant()));
 	}
 
 	/**
@@ -368,21 +375,21 @@ public final class Registrations {
 	 * @param status the new status. {@code UP} removes the override, and {@code null}
 	 * leaves the status unchanged
 	 * @param metadata the entries to set; a {@code null} value removes the entry
-	 * @param together additional operations to commit atomically with the change
+	 * @param additionalOps additional operations to commit atomically with the change
 	 * @return a future with the changed instance
 	 */
 	CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
-			Map<String, @Nullable String> metadata, List<Op> together) {
+			Map<String, @Nullable String> metadata, List<Op> additionalOps) {
 		boolean setsStatus = status != null;
 		InstanceStatus override = (status != InstanceStatus.UP) ? status : null;
 		OperatorEdit edit = new OperatorEdit(setsStatus, override, null, metadata, instance.czxid());
-		Planner planner = (found, last) -> found
-			.edit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant())
-			.precededBy(together);
-		return Tasks.bounded(change(String.valueOf(instance.registrationId()), null, planner)
+		Planner planner = (found, isLastTry) -> found
+			.planEdit(instance.id(), edit, RegistrationOwner.SERVER, this.clock.instant())
+			.precededBy(additionalOps);
+		return Tasks.withTimeout(change(String.valueOf(instance.registrationId()), null, planner)
 			.thenCompose((done) -> RegistrationLookup.read(this.table.znodes(), instance.path()))
 			.thenApply((node) -> node.map(this.table.layout()::parse)
-				.orElseThrow(() -> Registration.gone(instance.id()))));
+				.orElseThrow(() -> StoredRegistration.instanceGone(instance.id()))));
 	}
 
 	/**
@@ -391,9 +398,9 @@ public final class Registrations {
 	 * @param caller the sender of the request
 	 * @return a future with the renewed instance
 	 */
-	CompletableFuture<Registered> heartbeat(String id, RegistrationOwner caller) {
-		return Tasks.bounded(this.heartbeats
-			.heartbeat(id, RegistrationLookup.ofInstance(this.table, id), Registration::isComplete, caller)
+	CompletableFuture<InstanceWithTtl> heartbeat(String id, RegistrationOwner caller) {
+		return Tasks.withTimeout(this.heartbeats
+			.heartbeat(id, RegistrationLookup.ofInstance(this.table, id), StoredRegistration::isComplete, caller)
 			.thenApply(Supplier::get));
 	}
 
@@ -407,13 +414,13 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> heartbeat(RegistrationKey key, Predicate<JsonNode> expected,
 			RegistrationOwner caller) {
-		Predicate<Registration> isExpected = (found) -> {
+		Predicate<StoredRegistration> isExpected = (found) -> {
 			ClientData client = found.client();
-			return found.isJoined() && client != null && expected.test(client.fields());
+			return found.isCreatedTogether() && client != null && expected.test(client.fields());
 		};
 		RegistrationLookup lookup = lookup(key.registrationId());
 		CompletableFuture<?> renewal = this.heartbeats.heartbeat(key.id(), lookup, isExpected, caller);
-		return Tasks.bounded(renewal.thenAccept((ignored) -> {
+		return Tasks.withTimeout(renewal.thenAccept((ignored) -> {
 		}));
 	}
 
@@ -425,7 +432,8 @@ public final class Registrations {
 	 * existed
 	 */
 	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
-		return end(RegistrationLookup.ofInstance(this.table, id), (found, last) -> found.deregister(id, caller));
+		return remove(RegistrationLookup.ofInstance(this.table, id),
+				(found, isLastTry) -> found.planDeregistration(id, caller));
 	}
 
 	/**
@@ -436,7 +444,7 @@ public final class Registrations {
 	 * existed
 	 */
 	public CompletableFuture<Boolean> deregister(RegistrationKey key, RegistrationOwner caller) {
-		return end(lookup(key.registrationId()), (found, last) -> found.deregister(key.id(), caller));
+		return remove(lookup(key.registrationId()), (found, isLastTry) -> found.planDeregistration(key.id(), caller));
 	}
 
 	/**
@@ -452,27 +460,27 @@ public final class Registrations {
 	}
 
 	private CompletableFuture<Boolean> withdraw(RegistrationLookup lookup) {
-		return end(lookup, (found, last) -> found.withdraw(this.table.at(found.address())));
+		return remove(lookup, (found, isLastTry) -> found.planWithdrawal(this.table.findByAddress(found.address())));
 	}
 
 	/**
 	 * Looks up a registration and commits the removal that the planner returns. Completes
 	 * when the mirrors have caught up, with whether this call removed an instance.
 	 */
-	private CompletableFuture<Boolean> end(RegistrationLookup lookup, Planner planner) {
+	private CompletableFuture<Boolean> remove(RegistrationLookup lookup, Planner planner) {
 		Znodes znodes = this.table.znodes();
-		Write write = new Write(znodes, null, () -> lookup.ask(znodes), planner);
-		return Tasks.bounded(lookup.find(znodes)
+		WriteRequest write = new WriteRequest(znodes, null, () -> lookup.fetch(znodes), planner);
+		return Tasks.withTimeout(lookup.find(znodes)
 			.thenCompose((found) -> this.writer.write(write, found))
 			.thenApply((written) -> written.plan().kind() == Kind.END && written.reply().isDone())
-			.thenCompose((there) -> this.table.caughtUp().thenApply((done) -> there)));
+			.thenCompose((removed) -> this.table.caughtUp().thenApply((done) -> removed)));
 	}
 
 	/**
 	 * Discards the cached time of the last write of a deleted record.
 	 */
-	void forget(String recordPath) {
-		this.writer.forget(recordPath);
+	void clearLastWrite(String recordPath) {
+		this.writer.clearLastWrite(recordPath);
 	}
 
 }

@@ -58,13 +58,13 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 		if (by == null || instance.status() == InstanceStatus.UP) {
 			return null;
 		}
-		return new StatusSetting(time(instance.metadata().get(AT)), by, instance.metadata().get(REASON));
+		return new StatusSetting(parseTime(instance.metadata().get(AT)), by, instance.metadata().get(REASON));
 	}
 
 	/**
 	 * Parses an ISO-8601 instant. Returns {@code null} if the text is missing or invalid.
 	 */
-	private static @Nullable Instant time(@Nullable String text) {
+	private static @Nullable Instant parseTime(@Nullable String text) {
 		try {
 			return (text != null) ? Instant.parse(text) : null;
 		}
@@ -80,7 +80,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 * entry.
 	 */
 	static Map<String, @Nullable String> entries(InstanceStatus status, Author author, Instant now) {
-		Map<String, @Nullable String> entries = none();
+		Map<String, @Nullable String> entries = removalEntries();
 		if (status != InstanceStatus.UP) {
 			entries.put(AT, now.toString());
 			entries.put(BY, author.by());
@@ -93,7 +93,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 * Returns the metadata edits that remove a setting, as a mutable map with a
 	 * {@code null} value for each key. Used for a status whose author is unknown.
 	 */
-	static Map<String, @Nullable String> none() {
+	static Map<String, @Nullable String> removalEntries() {
 		Map<String, @Nullable String> entries = new HashMap<>();
 		for (String key : KEYS) {
 			entries.put(key, null);

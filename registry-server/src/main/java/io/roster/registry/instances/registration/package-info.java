@@ -12,8 +12,8 @@
  * <li>{@code Registrations} looks up the registration. {@code RegistrationLookup} finds
  * it in the mirrors (the local copies of the znodes) of {@code RegistrationTable}, or
  * reads it from ZooKeeper if a znode is missing there.</li>
- * <li>The resulting {@link Registration} returns a {@code RegistrationPlan}. The plan
- * creates two znodes: the instance, and the {@code RegistrationRecord}, which only
+ * <li>The resulting {@link StoredRegistration} returns a {@code RegistrationPlan}. The
+ * plan creates two znodes: the instance, and the {@code RegistrationRecord}, which only
  * registry-server reads. If both exist, the plan updates them and preserves the
  * operators' edits.</li>
  * <li>{@code RegistrationLimits} rejects a registration that would use too much space in
@@ -71,9 +71,9 @@
  * <li>If an instance was registered through Eureka's or Consul's API, or has a check, its
  * client or its checks rewrite the status. {@code ClientStates} identifies these
  * instances. For them, {@code InstanceController} calls {@code Registrations} instead of
- * {@code InstanceEditor}. The plan of the {@link Registration} writes the instance znode,
- * and stores the operators' edits in the {@code RegistrationRecord}, as part of the
- * {@code ClientData}.</li>
+ * {@code InstanceEditor}. The plan of the {@link StoredRegistration} writes the instance
+ * znode, and stores the operators' edits in the {@code RegistrationRecord}, as part of
+ * the {@code ClientData}.</li>
  * <li>When an instance that was registered over HTTP expires, its record retains the
  * operators' edits. The next registration with the same id reads them from there. A
  * registration with a new id inherits them from its {@code Predecessors}, which
@@ -81,7 +81,7 @@
  * <li>An application with its own session preserves the status itself. Its
  * {@code Registrar} receives the write from the mirror, and calls the
  * {@code Reconciler}.</li>
- * <li>{@code WrittenData} parses the written data and passes it to {@code DesiredData},
+ * <li>{@code WriteTracker} parses the written data and passes it to {@code DesiredData},
  * which gives the operator's status precedence over the application's own, by the rules
  * of {@code OperatorOverride}.</li>
  * <li>If the session is lost, the {@code Reconciler} creates the new znode with the

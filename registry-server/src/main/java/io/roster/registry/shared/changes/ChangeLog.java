@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ChangeLog {
 
-	static final int KEPT = 1000;
+	static final int MAX_RECORDS = 1000;
 
 	private static final String ROOT = ZnodeRoots.ROSTER + "/changes";
 
@@ -49,7 +49,7 @@ public class ChangeLog {
 	 * @param change the change to record
 	 * @return the operation
 	 */
-	public Op toOperation(Change change) {
+	public Op toOperation(ChangeLogEntry change) {
 		return this.journal.append("change-", this.json.writeValueAsBytes(change));
 	}
 
@@ -67,32 +67,33 @@ public class ChangeLog {
 	 * loaded yet
 	 */
 	public Stream<ChangeView> latest() {
-		return this.journal.latest().stream().flatMap((node) -> read(node).stream());
+		return this.journal.latest().stream().flatMap((node) -> parse(node).stream());
 	}
 
 	/**
 	 * Subscribes to new changes. Both callbacks run on ZooKeeper's event thread and must
 	 * not block.
-	 * @param read called once the log has been loaded, or immediately if it already is
+	 * @param onLoaded called once the log has been loaded, or immediately if it already
+	 * is
 	 * @param listener called for each subsequent change
 	 * @return a subscription that stops the notifications when closed
 	 */
-	public Subscription follow(Runnable read, Consumer<ChangeView> listener) {
-		return this.journal.follow(read, (node) -> read(node).ifPresent(listener));
+	public Subscription subscribe(Runnable onLoaded, Consumer<ChangeView> listener) {
+		return this.journal.follow(onLoaded, (node) -> parse(node).ifPresent(listener));
 	}
 
 	/**
 	 * Parses the record in the given znode. Returns an empty result if the data is
 	 * missing or invalid.
 	 */
-	private Optional<ChangeView> read(Node node) {
+	private Optional<ChangeView> parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();
 		if (data == null || data.length == 0 || stat == null) {
 			return Optional.empty();
 		}
 		try {
-			Change change = this.json.readValue(data, Change.class);
+			ChangeLogEntry change = this.json.readValue(data, ChangeLogEntry.class);
 			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change));
 		}
 		catch (JacksonException ex) {
@@ -106,7 +107,7 @@ public class ChangeLog {
 	 */
 	@Scheduled(fixedDelay = 60_000)
 	void deleteOldest() {
-		this.journal.trim(KEPT);
+		this.journal.trim(MAX_RECORDS);
 	}
 
 	@PreDestroy

@@ -2,8 +2,8 @@ package io.roster.registry.shared.changes;
 
 import java.time.Instant;
 
-import io.roster.registry.shared.changes.Change.Action;
-import io.roster.registry.shared.changes.Change.Area;
+import io.roster.registry.shared.changes.ChangeLogEntry.Action;
+import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ public record ChangeView(
 		@Schema(description = "The principal. anonymous if the server has no credentials", example = "ann") String by,
 		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason) {
 
-	static ChangeView of(long revision, Instant at, Change change) {
+	static ChangeView of(long revision, Instant at, ChangeLogEntry change) {
 		return new ChangeView(Long.toString(revision), at, change.area(), change.action(), change.path(), change.name(),
 				change.detail(), change.endpoint(), change.registration(), change.before(), change.value(), change.by(),
 				change.reason());

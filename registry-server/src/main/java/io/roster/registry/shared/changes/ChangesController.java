@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.shared.changes.Change.Area;
+import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -38,13 +38,13 @@ class ChangesController {
 			@Parameter(description = "The maximum number of changes, from 1 to 1000.") @RequestParam(
 					defaultValue = "100") int limit,
 			HttpServletRequest request) {
-		int most = InvalidRequestException.checked("limit", limit, ChangeLog.KEPT);
+		int maxResults = InvalidRequestException.checked("limit", limit, ChangeLog.MAX_RECORDS);
 		boolean operator = request.isUserInRole(Role.OPERATOR.text());
 		this.log.requireLoaded();
 		return new ChangesView(this.log.latest()
 			.filter((change) -> operator || change.area() != Area.ZNODE)
 			.filter((change) -> path == null || path.equals(change.path()))
-			.limit(most)
+			.limit(maxResults)
 			.toList());
 	}
 

@@ -50,7 +50,7 @@ class OpenApiConfiguration {
 	/**
 	 * Example response bodies, by operation id.
 	 */
-	private static final Map<String, String> ANSWERS = Map.of("znodeCreate", "{\"path\":\"/teams/billing\"}",
+	private static final Map<String, String> EXAMPLE_RESPONSES = Map.of("znodeCreate", "{\"path\":\"/teams/billing\"}",
 			"znodeWrite", "{\"path\":\"/teams/billing\",\"stat\":{\"version\":4}}", "ensembleSimulate",
 			"{\"winner\":2,\"quorum\":true,\"why\":\"Member 2 leads, because its zxid 9 is the greatest of those with the "
 					+ "greatest epoch, 1; 3 of 5 members are a strict majority.\"}");
@@ -64,7 +64,7 @@ class OpenApiConfiguration {
 		ProblemDetail problem = Problem.INVALID_REQUEST.because("path is missing.", "field", "path");
 		problem.setInstance(URI.create("/api/v1/znodes"));
 		Map<String, Object> answers = new HashMap<>();
-		ANSWERS.forEach((id, answer) -> answers.put(id, json.readValue(answer, Map.class)));
+		EXAMPLE_RESPONSES.forEach((id, answer) -> answers.put(id, json.readValue(answer, Map.class)));
 		return new OperationDefaults(problem, PARAMETERS, answers);
 	}
 

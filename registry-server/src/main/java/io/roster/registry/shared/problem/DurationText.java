@@ -32,7 +32,7 @@ public final class DurationText {
 	 * @param duration the duration to format
 	 * @return a text such as {@code 30s} or {@code 1500ms}
 	 */
-	public static String of(Duration duration) {
+	public static String format(Duration duration) {
 		long millis = duration.toMillis();
 		if (millis % 1000 == 0) {
 			return (millis / 1000) + "s";

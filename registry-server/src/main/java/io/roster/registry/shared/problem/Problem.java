@@ -233,7 +233,7 @@ public enum Problem implements ProblemType {
 	 * Matches an unpaired surrogate. Patterns match by code point, so the halves of a
 	 * valid pair do not match.
 	 */
-	private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
+	private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
 	@SuppressWarnings("ImmutableEnumChecker") // A record of an enum and two strings.
 	private final Text text;
@@ -270,8 +270,8 @@ public enum Problem implements ProblemType {
 	 * @param text the text to check
 	 * @throws InvalidRequestException if the text contains an unpaired surrogate
 	 */
-	public static void requireCharacters(String field, String text) {
-		if (HALF_PAIR.matcher(text).find()) {
+	public static void requireValidUnicode(String field, String text) {
+		if (UNPAIRED_SURROGATE.matcher(text).find()) {
 			throw new InvalidRequestException(field, field + " has half a surrogate pair, which is not a character.");
 		}
 	}

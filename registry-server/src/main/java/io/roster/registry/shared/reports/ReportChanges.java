@@ -45,15 +45,15 @@ public final class ReportChanges {
 	/**
 	 * Removes the buffered changes, parses them and passes them to the given consumer.
 	 * Must not be called on ZooKeeper's event thread.
-	 * @param reader receives the latest state of each changed znode, with a {@code null}
-	 * report if the znode was deleted
+	 * @param consumer receives the latest state of each changed znode, with a
+	 * {@code null} report if the znode was deleted
 	 */
-	public void take(Consumer<ReportData> reader) {
+	public void drain(Consumer<ReportData> consumer) {
 		pending().forEach((path, change) -> {
 			remove(path, change);
 			Stat stat = Objects.requireNonNullElseGet(change.node().stat(), Stat::new);
 			byte[] data = (change instanceof NodeChange.Deleted) ? null : change.node().data();
-			reader.accept(ReportData.parse(path, stat, data));
+			consumer.accept(ReportData.parse(path, stat, data));
 		});
 	}
 

@@ -51,7 +51,7 @@ public class ReportNodes {
 	 * Returns a new buffer that collects the changes of reports for one consumer,
 	 * starting with all existing reports.
 	 */
-	public ReportChanges follow() {
+	public ReportChanges subscribe() {
 		ReportChanges changes = new ReportChanges();
 		for (Mirror mirror : List.of(this.buckets, this.refusals)) {
 			mirror.subscribe((event) -> event.changes().forEach(changes::add));

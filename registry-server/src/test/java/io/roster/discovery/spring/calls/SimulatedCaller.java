@@ -7,8 +7,8 @@ import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.History;
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.balance.Playback;
-import io.roster.discovery.spring.calls.ReportContent.Caller;
-import io.roster.discovery.spring.calls.ReportContent.Edge;
+import io.roster.discovery.spring.calls.ReportContent.ReportingApplication;
+import io.roster.discovery.spring.calls.ReportContent.CallSummary;
 import io.roster.discovery.spring.calls.ReportContent.Fault;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -51,27 +51,27 @@ public final class SimulatedCaller {
 		this.playback.playUntil(second);
 		for (Playback.Result result : results().subList(counted, results().size())) {
 			this.now = (long) (result.at() * 1e9);
-			this.services.sent(INSTANCE, this.unusedBalancer, false);
-			this.services.finished(INSTANCE, result.failed(), result.reply().status());
+			this.services.recordSent(INSTANCE, this.unusedBalancer, false);
+			this.services.recordResult(INSTANCE, result.failed(), result.reply().status());
 		}
 		this.now = this.playback.nanos();
-		ReportContent content = new ReportContent(new Caller("rider", "host:2"), edges(), false);
-		if (!content.news().equals(this.news)) {
-			this.news = content.news();
+		ReportContent content = new ReportContent(new ReportingApplication("rider", "host:2"), edges(), false);
+		if (!content.changeKey().equals(this.news)) {
+			this.news = content.changeKey();
 			this.written = content.toJson(this.now);
 			this.writes++;
 		}
 		return this.written;
 	}
 
-	private List<Edge> edges() {
+	private List<CallSummary> edges() {
 		List<Fault> faults = new ArrayList<>(faults(this.history.home, this.playback.home));
 		faults.addAll(faults(this.history.reserve, this.playback.reserve));
 		int listed = this.history.home.size() + this.history.reserve.size();
 		return this.services.current()
 			.values()
 			.stream()
-			.map((called) -> Edge.of("bikes", called, listed, faults, this.now))
+			.map((called) -> CallSummary.of("bikes", called, listed, faults, this.now))
 			.toList();
 	}
 

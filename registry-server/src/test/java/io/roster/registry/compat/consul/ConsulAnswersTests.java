@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.roster.registry.compat.consul.ConsulAnswers.Question;
+import io.roster.registry.compat.consul.ConsulAnswers.Query;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -54,11 +54,11 @@ class ConsulAnswersTests {
 
 	@Test
 	void aListHasCommasAndAnObjectHasNoBrackets() {
-		assertThat(text(new Question<>("list", true, () -> List.of(1, 2, 3), JsonNodeFactory.instance::numberNode,
+		assertThat(text(new Query<>("list", true, () -> List.of(1, 2, 3), JsonNodeFactory.instance::numberNode,
 				(number) -> number != 2)))
 			.isEqualTo("[1,3]");
-		assertThat(text(new Question<>("object", false, () -> List.of(1), JsonNodeFactory.instance::numberNode,
-				(number) -> true)))
+		assertThat(text(
+				new Query<>("object", false, () -> List.of(1), JsonNodeFactory.instance::numberNode, (number) -> true)))
 			.isEqualTo("1");
 	}
 
@@ -82,12 +82,11 @@ class ConsulAnswersTests {
 	}
 
 	private String ask(String question, long index, Predicate<Integer> wanted) {
-		return text(
-				this.answers.get("service", new Question<>(question, true, () -> List.of(this.made.incrementAndGet()),
-						JsonNodeFactory.instance::numberNode, wanted), index, index));
+		return text(this.answers.get("service", new Query<>(question, true, () -> List.of(this.made.incrementAndGet()),
+				JsonNodeFactory.instance::numberNode, wanted), index, index));
 	}
 
-	private String text(Question<Integer> question) {
+	private String text(Query<Integer> question) {
 		return text(this.answers.get("service", question, 7, 7));
 	}
 

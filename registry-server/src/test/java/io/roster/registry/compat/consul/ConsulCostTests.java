@@ -69,13 +69,13 @@ class ConsulCostTests {
 			.mapToObj((i) -> register("id-" + i, "host-" + i, "alive"))
 			.toList();
 		this.reads.set(0);
-		assertThat(this.clients.of("host-7")).hasSize(1);
-		assertThat(this.clients.withCheck("host-7", "alive", "host-7")).hasValue(ids.get(7));
-		assertThat(this.clients.withCheck("", "alive", "host-7")).hasValue(ids.get(7));
-		assertThat(this.clients.withCheck("other", "alive", "other")).isEmpty();
+		assertThat(this.clients.findByAgent("host-7")).hasSize(1);
+		assertThat(this.clients.findByCheck("host-7", "alive", "host-7")).hasValue(ids.get(7));
+		assertThat(this.clients.findByCheck("", "alive", "host-7")).hasValue(ids.get(7));
+		assertThat(this.clients.findByCheck("other", "alive", "other")).isEmpty();
 		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> this.clients.withCheck("", "alive", "other"));
-		assertThat(this.clients.replicated()).isEmpty();
+			.isThrownBy(() -> this.clients.findByCheck("", "alive", "other"));
+		assertThat(this.clients.replicatedKeys()).isEmpty();
 		assertThat(this.reads).hasValueLessThan(10);
 	}
 
@@ -83,11 +83,11 @@ class ConsulCostTests {
 	void aRegistrationIsFoundOnlyByWhatItHasNow() {
 		register("id", "first", "old");
 		String id = register("id", "second", "new");
-		assertThat(this.clients.of("first")).isEmpty();
-		assertThat(this.clients.withCheck("", "old", "first")).isEmpty();
-		assertThat(this.clients.withCheck("", "new", "first")).hasValue(id);
+		assertThat(this.clients.findByAgent("first")).isEmpty();
+		assertThat(this.clients.findByCheck("", "old", "first")).isEmpty();
+		assertThat(this.clients.findByCheck("", "new", "first")).hasValue(id);
 		this.clients.changed(id, () -> null);
-		assertThat(this.clients.withCheck("", "new", "second")).isEmpty();
+		assertThat(this.clients.findByCheck("", "new", "second")).isEmpty();
 	}
 
 	@Test
@@ -95,20 +95,20 @@ class ConsulCostTests {
 		Mirror mirror = coordination.mirror("/servers", MirrorOptions.withData());
 		try (Directory directory = Directory.over(mirror)) {
 			directory.readFromEnsemble().get(30, TimeUnit.SECONDS);
-			Znodes.inStepWith(mirror).ensure("/servers", ZnodeGrant.SHARED).get(30, TimeUnit.SECONDS).required();
+			Znodes.inStepWith(mirror).ensure("/servers", ZnodeGrant.SHARED).get(30, TimeUnit.SECONDS).requireSuccess();
 			ServiceCache<Integer> cache = new ServiceCache<>(directory, (all) -> this.reads.incrementAndGet());
 			ConsulIndex index = new ConsulIndex(directory, mirror, this.clients);
 			add(mirror, "bikes", 1);
 			add(mirror, "Bikes", 2);
-			await().atMost(BOUND).until(() -> index.names("BIKES").equals(List.of("Bikes", "bikes")));
+			await().atMost(BOUND).until(() -> index.findNamesIgnoringCase("BIKES").equals(List.of("Bikes", "bikes")));
 			add(mirror, "rides", 3);
-			await().atMost(BOUND).until(() -> !index.names("rides").isEmpty());
-			assertThat(cache.of(directory.instances("bikes"))).isEqualTo(1);
-			assertThat(cache.of(directory.instances("Bikes"))).isEqualTo(2);
+			await().atMost(BOUND).until(() -> !index.findNamesIgnoringCase("rides").isEmpty());
+			assertThat(cache.get(directory.instances("bikes"))).isEqualTo(1);
+			assertThat(cache.get(directory.instances("Bikes"))).isEqualTo(2);
 			add(mirror, "bikes", 4);
 			await().atMost(BOUND).until(() -> directory.instances("bikes").instances().size() == 2);
-			assertThat(cache.of(directory.instances("bikes"))).isEqualTo(3);
-			assertThat(cache.of(directory.instances("Bikes"))).isEqualTo(2);
+			assertThat(cache.get(directory.instances("bikes"))).isEqualTo(3);
+			assertThat(cache.get(directory.instances("Bikes"))).isEqualTo(2);
 		}
 	}
 
@@ -117,23 +117,23 @@ class ConsulCostTests {
 		Mirror mirror = coordination.mirror("/overview", MirrorOptions.withData());
 		try (Directory directory = Directory.over(mirror)) {
 			directory.readFromEnsemble().get(30, TimeUnit.SECONDS);
-			Znodes.inStepWith(mirror).ensure("/overview", ZnodeGrant.SHARED).get(30, TimeUnit.SECONDS).required();
+			Znodes.inStepWith(mirror).ensure("/overview", ZnodeGrant.SHARED).get(30, TimeUnit.SECONDS).requireSuccess();
 			ConsulIndex index = new ConsulIndex(directory, mirror, this.clients);
 			ConsulProperties properties = new Binder(new MapConfigurationPropertySource()).bindOrCreate("roster.consul",
 					ConsulProperties.class);
 			ConsulOverview overview = new ConsulOverview(index,
 					new ConsulViews(directory, this.clients, index, properties) {
 						@Override
-						@Nullable Entry entry(Instance instance) {
+						@Nullable Entry toEntry(Instance instance) {
 							ConsulCostTests.this.reads.incrementAndGet();
-							return super.entry(instance);
+							return super.toEntry(instance);
 						}
 					});
 			for (int port = 1; port <= 20; port++) {
 				add(mirror, "bikes", port);
 			}
 			add(mirror, "rides", 21);
-			await().atMost(BOUND).until(() -> !index.names("rides").isEmpty());
+			await().atMost(BOUND).until(() -> !index.findNamesIgnoringCase("rides").isEmpty());
 			assertThat(overview.nodes()).containsExactly("127.0.0.1");
 			this.reads.set(0);
 
@@ -141,8 +141,8 @@ class ConsulCostTests {
 			for (String host : List.of("127.0.0.2", "127.0.0.3")) {
 				coordination.client().setData().forPath(ride, (host + ":21").getBytes(StandardCharsets.UTF_8));
 				await().atMost(BOUND).until(() -> overview.nodes().equals(List.of("127.0.0.1", host)));
-				assertThat(overview.withCheck(HealthCheck.State.CRITICAL)).isEmpty();
-				assertThat(overview.withCheck(null)).isEmpty();
+				assertThat(overview.findByCheckState(HealthCheck.State.CRITICAL)).isEmpty();
+				assertThat(overview.findByCheckState(null)).isEmpty();
 			}
 			assertThat(this.reads).hasValueLessThan(10);
 		}
@@ -153,7 +153,7 @@ class ConsulCostTests {
 			.create(mirror.root() + "/" + service, ("127.0.0.1:" + port).getBytes(StandardCharsets.UTF_8),
 					ZnodeGrant.SHARED, CreateMode.EPHEMERAL_SEQUENTIAL)
 			.get(30, TimeUnit.SECONDS)
-			.required();
+			.requireSuccess();
 	}
 
 	private String register(String name, String agent, String check) {

@@ -287,7 +287,7 @@ class ConsulTests extends AbstractServerTests {
 
 	@Test
 	void aServiceThatIsGoneIsForgottenAndItsIndexNeverGoesBack(@Autowired ApplicationContext context) throws Exception {
-		var numbered = assertThat(context.getBean("consulIndex")).extracting("services")
+		var numbered = assertThat(context.getBean("consulIndex")).extracting("indexByService")
 			.asInstanceOf(InstanceOfAssertFactories.MAP);
 		long last = 0;
 		for (int i = 0; i < 3; i++) {

@@ -60,7 +60,7 @@ class DnsAnswersFuzzTests {
 	@MethodSource("seeds")
 	@FuzzTest
 	void isAnsweredOrIgnored(byte[] query) throws Exception {
-		for (byte[] answer : new byte[][] { answers.udp(query), answers.tcp(query) }) {
+		for (byte[] answer : new byte[][] { answers.answerUdp(query), answers.answerTcp(query) }) {
 			assertThat(answer != null).isEqualTo(query.length >= 12 && query[2] >= 0);
 			if (answer != null) {
 				Message read = new Message(answer);

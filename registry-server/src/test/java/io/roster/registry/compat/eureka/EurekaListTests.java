@@ -108,16 +108,16 @@ class EurekaListTests {
 	void aVirtualAddressListsOnlyTheInstancesThatHaveItNow() {
 		EurekaInstance old = instance("bikes", "one", 1, InstanceStatus.UP);
 		EurekaInstance moved = instance("bikes", "one", 2, InstanceStatus.UP);
-		moved.shown().put("vipAddress", "a,b,a");
-		this.kept.change(List.of(), List.of(old), START);
-		this.kept.change(List.of(), List.of(moved), START);
+		moved.json().put("vipAddress", "a,b,a");
+		this.kept.applyChanges(List.of(), List.of(old), START);
+		this.kept.applyChanges(List.of(), List.of(moved), START);
 		assertThat(text(this.kept.withAddress("vipAddress", "a"))).contains("UP_1_");
 		assertThat(text(this.kept.withAddress("vipAddress", "bikes"))).doesNotContain("UP_");
 		assertThat(text(this.kept.withAddress("secureVipAddress", "bikes"))).contains("UP_1_");
-		this.kept.change(List.of(moved), List.of(), START);
+		this.kept.applyChanges(List.of(moved), List.of(), START);
 		assertThat(text(this.kept.withAddress("vipAddress", "b"))).doesNotContain("UP_");
 		assertThat(text(this.kept.withAddress("vipAddress", "bikes"))).contains("UP_1_");
-		this.kept.change(List.of(old), List.of(), START);
+		this.kept.applyChanges(List.of(old), List.of(), START);
 		assertThat(text(this.kept.withAddress("vipAddress", "bikes"))).doesNotContain("UP_");
 	}
 
@@ -133,7 +133,7 @@ class EurekaListTests {
 				return super.get(key);
 			}
 		};
-		ObjectNode shown = new ObjectNode(JsonNodeFactory.instance, counted).setAll(other.shown());
+		ObjectNode shown = new ObjectNode(JsonNodeFactory.instance, counted).setAll(other.json());
 		this.instances.put("other", new EurekaInstance(other.instance(), 0, other.fields(), shown));
 		put("one");
 		EurekaList list = list(START);
@@ -147,16 +147,16 @@ class EurekaListTests {
 	void twoApplicationsMayHaveTheSameId() {
 		EurekaInstance ride = instance("rides", "one", 2, InstanceStatus.UP);
 		EurekaInstance bike = instance("bikes", "one", 1, InstanceStatus.UP);
-		this.kept.change(List.of(), List.of(ride, bike), START);
+		this.kept.applyChanges(List.of(), List.of(ride, bike), START);
 		assertThat(this.kept.instances(null)).containsExactly(bike, ride);
-		assertThat(this.kept.newest(null, "one")).containsSame(bike);
-		assertThat(this.kept.newest("Rides", "one")).containsSame(ride);
-		assertThat(this.kept.newest(null, "two")).isEmpty();
+		assertThat(this.kept.findNewest(null, "one")).containsSame(bike);
+		assertThat(this.kept.findNewest("Rides", "one")).containsSame(ride);
+		assertThat(this.kept.findNewest(null, "two")).isEmpty();
 
-		this.kept.change(List.of(bike), List.of(), START);
+		this.kept.applyChanges(List.of(bike), List.of(), START);
 		assertThat(this.kept.instances(null)).containsExactly(ride);
-		assertThat(this.kept.newest("bikes", "one")).isEmpty();
-		assertThat(this.kept.newest(null, "one")).containsSame(ride);
+		assertThat(this.kept.findNewest("bikes", "one")).isEmpty();
+		assertThat(this.kept.findNewest(null, "one")).containsSame(ride);
 	}
 
 	@ParameterizedTest
@@ -165,13 +165,14 @@ class EurekaListTests {
 		AtomicInteger written = new AtomicInteger();
 		for (int i = 0; i < 2_000; i++) {
 			EurekaInstance each = instance("app-" + i % applications, "id-" + i, i, InstanceStatus.UP);
-			each.shown().putPOJO("number", new Counted(written));
+			each.json().putPOJO("number", new Counted(written));
 			this.instances.put(each.id(), each);
 		}
 		list(START);
-		this.kept.change(this.listed, this.listed, 2 * START);
+		this.kept.applyChanges(this.listed, this.listed, 2 * START);
 		for (int i = 0; i <= 10; i++) {
-			this.kept.change(List.of(), List.of(instance("app-0", "id-" + i + "a", i, InstanceStatus.UP)), 2 * START);
+			this.kept.applyChanges(List.of(), List.of(instance("app-0", "id-" + i + "a", i, InstanceStatus.UP)),
+					2 * START);
 			this.kept.all().bytes(Format.JSON, true);
 			this.kept.changes(null, 2 * START).bytes(Format.JSON, true);
 			assertThat(written.getAndSet(0)).isBetween((i == 0) ? 4_000 : 0, (i == 0) ? 4_000 : 400);
@@ -193,7 +194,7 @@ class EurekaListTests {
 			Map<String, JsonNode> whole = new HashMap<>();
 			apply(this.kept.all(), whole);
 			assertThat(client).isEqualTo(whole).hasSameSizeAs(this.instances);
-			this.instances.forEach((id, each) -> assertThat(whole.get(id)).hasToString(each.shown().toString()));
+			this.instances.forEach((id, each) -> assertThat(whole.get(id)).hasToString(each.json().toString()));
 		}
 	}
 
@@ -224,14 +225,14 @@ class EurekaListTests {
 	private static EurekaInstance instance(String service, String id, int number, InstanceStatus status) {
 		Instance instance = new Instance(id, service, null, "/servers/" + id, "127.0.0.1", number + 1, false, status,
 				Map.of(), null, Layout.SEQUENTIAL, number, null, null, false);
-		return EurekaInstance.of(instance, 0, EurekaInstance.fieldsOf(instance, "127.0.0.1", number + 1), null,
+		return EurekaInstance.of(instance, 0, EurekaInstance.generateFields(instance, "127.0.0.1", number + 1), null,
 				EurekaInstance.ADDED);
 	}
 
 	private EurekaList list(long now) {
 		List<EurekaInstance> before = this.listed;
 		this.listed = List.copyOf(this.instances.values());
-		this.kept.change(before.stream().filter((each) -> !this.listed.contains(each)).toList(),
+		this.kept.applyChanges(before.stream().filter((each) -> !this.listed.contains(each)).toList(),
 				this.listed.stream().filter((each) -> !before.contains(each)).toList(), now);
 		return this.kept;
 	}

@@ -72,7 +72,7 @@ class EurekaRegistrationFuzzTests {
 				data.secure(), data.status(), data.metadata(), null, Layout.SEQUENTIAL, 1, null, null, false);
 		EurekaInstance shown = EurekaInstance.of(instance, 0, (ObjectNode) said.fields(), null, EurekaInstance.ADDED);
 		EurekaList list = new EurekaList();
-		list.change(List.of(), List.of(shown), 0);
+		list.applyChanges(List.of(), List.of(shown), 0);
 		EurekaDocument all = list.all();
 		assertThat(EurekaRegistration.parse(all.bytes(Format.JSON, false)).path("applications").path("application"))
 			.hasSize(1);

@@ -31,7 +31,7 @@ class ReportFuzzTests {
 		Report report = Report.of(ReportData.parse("/a", stat, data));
 		ReportIndex index = new ReportIndex("/config", Stream.ofNullable(report).toList());
 		ContextUsage usage = new ContextUsage(index.context("a"), new SilentInstances(0, List.of()), false);
-		assertThat(usage.of("b", 8).instances()).isBetween(usage.instances(), 1);
+		assertThat(usage.getUsage("b", 8).instances()).isBetween(usage.countInstances(), 1);
 	}
 
 }

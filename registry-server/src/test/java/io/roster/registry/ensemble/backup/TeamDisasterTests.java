@@ -151,7 +151,7 @@ class TeamDisasterTests {
 			CuratorFramework application = connect("", team.applications()).client();
 			assertThat(application.getData().forPath(path)).isEqualTo(bytes("7"));
 			assertThat(application.getChildren().forPath(team.path() + team.locks()))
-				.filteredOn(FencingFloor::isStoredIn)
+				.filteredOn(FencingFloor::isFloorZnode)
 				.isNotEmpty()
 				.allSatisfy((name) -> assertThat(application.getData().forPath(team.path() + team.locks() + "/" + name))
 					.isEqualTo(FencingFloor.data()));
@@ -242,10 +242,10 @@ class TeamDisasterTests {
 	}
 
 	private ZooKeeperLocks locks(Team team) throws Exception {
-		ZooKeeperLocks locks = ZooKeeperLocks.over(connect(team),
+		ZooKeeperLocks locks = ZooKeeperLocks.create(connect(team),
 				new LockOptions(team.locks(), 0, BOUND, LockLimits.defaults(), true, true));
 		this.running.add(locks);
-		await().atMost(BOUND).until(locks::available);
+		await().atMost(BOUND).until(locks::isAvailable);
 		return locks;
 	}
 

@@ -11,7 +11,7 @@ import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus;
 import io.roster.ensemble.status.MemberStatus.Role;
-import io.roster.registry.ensemble.members.Diagnosis.Server;
+import io.roster.registry.ensemble.members.Diagnosis.ServerState;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,9 +25,9 @@ class DiagnosisTests {
 
 	private static final long EPOCH = 5;
 
-	private static final Server CONNECTED = new Server(true, true, null, true);
+	private static final ServerState CONNECTED = new ServerState(true, true, null, true);
 
-	private static final Server CUT_OFF = new Server(false, false, null, true);
+	private static final ServerState CUT_OFF = new ServerState(false, false, null, true);
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
@@ -62,13 +62,14 @@ class DiagnosisTests {
 	void onlyMembersThatLogInAreAskedForTheirPassword() {
 		EnsembleStatus status = status("leader follower looking");
 		assertThat(view(status, Map.of(), CONNECTED).findings().get(0).action()).contains("roster.zookeeper.password");
-		assertThat(codes(view(status, Map.of(), new Server(true, true, null, false)))).isEqualTo("member-cannot-join");
+		assertThat(codes(view(status, Map.of(), new ServerState(true, true, null, false))))
+			.isEqualTo("member-cannot-join");
 	}
 
 	@Test
 	void aRefusalOfThisServerIsNamed() {
 		EnsembleView view = view(status("leader follower follower"), Map.of(),
-				new Server(true, false, "The password is wrong", false));
+				new ServerState(true, false, "The password is wrong", false));
 		assertThat(view.quorum()).isTrue();
 		assertThat(view.findings()).singleElement().asString().contains("The password is wrong");
 	}
@@ -116,7 +117,7 @@ class DiagnosisTests {
 	void aSecondAddressOfAMemberIsNoFourthMember() {
 		List<MemberStatus> members = new ArrayList<>(status("leader follower down").members());
 		members.add(member(new MemberAddress("alias", 2181), "down"));
-		EnsembleView view = view(EnsembleStatus.judge(members, 3), Map.of(), CONNECTED);
+		EnsembleView view = view(EnsembleStatus.evaluate(members, 3), Map.of(), CONNECTED);
 		assertThat(view.members()).hasSize(3);
 		assertThat(codes(view)).isEqualTo("member-down address-unlisted");
 	}
@@ -124,7 +125,7 @@ class DiagnosisTests {
 	@Test
 	void theConsoleTranslatesEveryFinding() throws IOException {
 		String translations = Files.readString(Path.of("src/main/resources/static/assets/shared/ensemble-findings.js"));
-		for (Trouble trouble : Trouble.values()) {
+		for (FindingType trouble : FindingType.values()) {
 			assertThat(translations).contains("'finding." + trouble.code() + "':",
 					"'finding." + trouble.code() + ".do':");
 		}
@@ -134,7 +135,7 @@ class DiagnosisTests {
 		return String.join(" ", view.findings().stream().map(EnsembleFinding::code).toList());
 	}
 
-	private static EnsembleView view(EnsembleStatus status, Map<Integer, MemberReport> reports, Server server) {
+	private static EnsembleView view(EnsembleStatus status, Map<Integer, MemberReport> reports, ServerState server) {
 		return new Diagnosis(status, true, reports, server, DiagnosisTests::name).view();
 	}
 
@@ -148,7 +149,7 @@ class DiagnosisTests {
 			int id = members.size() + 1;
 			members.add(member(new MemberAddress("zk" + id, 2181), answer).withId(id));
 		}
-		return EnsembleStatus.judge(members, members.size());
+		return EnsembleStatus.evaluate(members, members.size());
 	}
 
 	private static MemberStatus member(MemberAddress address, String answer) {
@@ -160,7 +161,7 @@ class DiagnosisTests {
 			case "waiting" -> MemberStatus.notServing(address, "The disk is full. Make room.");
 			case "down" -> MemberStatus.unreachable(address, MemberStatus.REFUSING);
 			case "closing" -> MemberStatus.unreachable(address, MemberStatus.CLOSING);
-			case "hiding" -> MemberStatus.unreachable(address, MemberStatus.HIDING);
+			case "hiding" -> MemberStatus.unreachable(address, MemberStatus.COMMANDS_DISABLED);
 			case "untrusted" -> MemberStatus.unreachable(address, MemberStatus.UNTRUSTED);
 			case "silent" -> MemberStatus.unreachable(address, "does not answer in time");
 			default -> throw new IllegalArgumentException(answer);

@@ -54,27 +54,27 @@ class MemberChangesTests {
 
 	@Test
 	void anOutageIsKnownToAllWhenTheEnsembleHasElectedAgain() {
-		this.seen.note(status(1, true));
-		this.seen.note(status(1, false));
+		this.seen.recordSurvey(status(1, true));
+		this.seen.recordSurvey(status(1, false));
 		assertThat(this.seen.all()).extracting(MemberChange::answers).containsOnly(false).hasSize(4);
-		this.seen.note(status(2, true));
+		this.seen.recordSurvey(status(2, true));
 		await().atMost(BOUND).until(() -> {
-			this.seen.write();
+			this.seen.flush();
 			return this.others.all().size() == 8;
 		});
 	}
 
 	@Test
 	void whatOnlyThisReplicaCouldNotReachHasNotHappened() {
-		this.seen.note(status(1, true));
-		this.seen.note(status(1, false));
-		this.seen.note(status(1, true));
+		this.seen.recordSurvey(status(1, true));
+		this.seen.recordSurvey(status(1, false));
+		this.seen.recordSurvey(status(1, true));
 		assertThat(this.seen.all()).isEmpty();
 		// One that everybody can see comes through.
-		this.seen
-			.note(new EnsembleStatus(true, 3, List.of(member(1, 1, true), member(2, 1, true), member(3, 1, false))));
+		this.seen.recordSurvey(
+				new EnsembleStatus(true, 3, List.of(member(1, 1, true), member(2, 1, true), member(3, 1, false))));
 		await().atMost(BOUND).until(() -> {
-			this.seen.write();
+			this.seen.flush();
 			return !this.others.all().isEmpty();
 		});
 		assertThat(this.others.all()).extracting(MemberChange::member).containsExactly(3);

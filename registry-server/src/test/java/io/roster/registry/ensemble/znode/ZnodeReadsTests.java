@@ -17,13 +17,13 @@ class ZnodeReadsTests {
 	void moreThanTheMemoryHoldsWaitForTheirTurn() {
 		Runnable first = turn("first");
 		Runnable impatient = turn("impatient");
-		this.reads.begin(first);
-		this.reads.begin(turn("second"));
-		this.reads.begin(impatient);
-		this.reads.begin(turn("third"));
+		this.reads.submit(first);
+		this.reads.submit(turn("second"));
+		this.reads.submit(impatient);
+		this.reads.submit(turn("third"));
 		assertThat(this.begun).containsExactly("first", "second");
-		this.reads.end(impatient);
-		this.reads.end(first);
+		this.reads.finish(impatient);
+		this.reads.finish(first);
 		assertThat(this.begun).containsExactly("first", "second", "third");
 	}
 

@@ -31,11 +31,11 @@ class CallReportFuzzTests {
 	@FuzzTest
 	void countsOnce(byte[] data) {
 		CallReport report = CallReport.of(ReportData.parse("/a", new Stat(), data));
-		Application application = new Application("a", Stream.ofNullable(report), List.of());
-		CallsView view = new Verdicts(List.of(application), 20).view((target) -> true, false);
-		assertThat(view.calls()).hasSizeLessThanOrEqualTo(ReportOnCalls.MOST_ENTRIES)
+		ApplicationSummary application = new ApplicationSummary("a", Stream.ofNullable(report), List.of());
+		CallsView view = new Verdicts(List.of(application), 20).createView((target) -> true, false);
+		assertThat(view.calls()).hasSizeLessThanOrEqualTo(ReportOnCalls.MAX_ENTRIES)
 			.allMatch((call) -> call.instances() == 1);
-		assertThat(view.ejections()).hasSizeLessThanOrEqualTo(ReportOnCalls.MOST_ENTRIES)
+		assertThat(view.ejections()).hasSizeLessThanOrEqualTo(ReportOnCalls.MAX_ENTRIES)
 			.allMatch((each) -> each.ejectedBy() == 1 && each.callers() == 1);
 		assertThat(view.calls()).allMatch((call) -> call.failedPercent() >= 0 && call.failedPercent() <= 100);
 		assertThat(JsonMapper.shared().writeValueAsBytes(view)).isNotEmpty();

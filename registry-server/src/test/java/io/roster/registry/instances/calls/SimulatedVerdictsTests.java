@@ -109,8 +109,8 @@ class SimulatedVerdictsTests {
 
 	private static CallsView judge(String json) {
 		CallReport report = CallReport.of(ReportData.parse("/a", new Stat(), json.getBytes(StandardCharsets.UTF_8)));
-		Application application = new Application("rider", Stream.of(report), List.of());
-		return new Verdicts(List.of(application), 20).view((target) -> true, false);
+		ApplicationSummary application = new ApplicationSummary("rider", Stream.of(report), List.of());
+		return new Verdicts(List.of(application), 20).createView((target) -> true, false);
 	}
 
 	private record Moment(int seed, History history, List<Result> results, int second, CallsView view, int writes,

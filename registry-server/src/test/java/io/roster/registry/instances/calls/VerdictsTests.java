@@ -22,7 +22,7 @@ class VerdictsTests {
 	/** The applications that were summed up. */
 	private final List<String> summed = new ArrayList<>();
 
-	private final Applications applications = new Applications((name) -> {
+	private final ApplicationSummaries applications = new ApplicationSummaries((name) -> {
 		this.summed.add(name);
 		return List.of();
 	});
@@ -44,12 +44,13 @@ class VerdictsTests {
 		report("a", failing("bikes"));
 		report("b", well("bikes"));
 		assertThat(verdicts()).containsExactly("bikes 1/2");
-		assertThat(this.applications.witnesses()).extracting((each) -> each.name).containsExactlyInAnyOrder("a", "b");
-		Set<String> registered = this.applications.registered();
+		assertThat(this.applications.findAffectedByTrouble()).extracting((each) -> each.name)
+			.containsExactlyInAnyOrder("a", "b");
+		Set<String> registered = this.applications.getRegisteredNames();
 		report("a", well("bikes"));
 		assertThat(verdicts()).isEmpty();
-		assertThat(this.applications.witnesses()).isEmpty();
-		assertThat(this.applications.registered()).isSameAs(registered);
+		assertThat(this.applications.findAffectedByTrouble()).isEmpty();
+		assertThat(this.applications.getRegisteredNames()).isSameAs(registered);
 	}
 
 	@Test
@@ -65,8 +66,8 @@ class VerdictsTests {
 		assertThat(verdicts()).containsExactly("a cut off");
 		report("b", well("bikes"), failing("stock"));
 		assertThat(verdicts()).containsExactly("stock 1/1 sick", "a cut off");
-		assertThat(view().about("bikes").cutOff()).hasSize(1);
-		assertThat(view().about("other").cutOff()).isEmpty();
+		assertThat(view().filterByService("bikes").cutOff()).hasSize(1);
+		assertThat(view().filterByService("other").cutOff()).isEmpty();
 	}
 
 	@Test
@@ -124,7 +125,7 @@ class VerdictsTests {
 		report("c", share("bikes", 0));
 		report("c@anna", share("stock", 100));
 		assertThat(failures()).containsExactly("docks 100 [a]", "bikes 50 [a, b]");
-		assertThat(view().about("docks").failures()).hasSize(1);
+		assertThat(view().filterByService("docks").failures()).hasSize(1);
 		assertThat(view().calls()).contains(new CallView("a", "bikes", 1, State.FAILING, 20),
 				new CallView("a", "stock", 1, State.WELL, 19));
 	}
@@ -157,17 +158,17 @@ class VerdictsTests {
 	@Test
 	void aLongReportIsCut() {
 		report("a".repeat(1_000), IntStream.range(0, 300).mapToObj((i) -> failing("s" + i)).toArray(String[]::new));
-		assertThat(view().calls()).hasSize(ReportOnCalls.MOST_ENTRIES)
-			.allMatch((call) -> call.caller().length() == ReportOnCalls.LONGEST_TEXT);
+		assertThat(view().calls()).hasSize(ReportOnCalls.MAX_ENTRIES)
+			.allMatch((call) -> call.caller().length() == ReportOnCalls.MAX_TEXT_LENGTH);
 		assertThat(view().truncated()).isTrue();
 	}
 
 	@Test
 	void aCutAnswerKeepsTheTrouble() {
-		IntStream.range(0, CallsView.MOST_CALLS).forEach((i) -> report("a" + i, well("bikes")));
+		IntStream.range(0, CallsView.MAX_CALLS).forEach((i) -> report("a" + i, well("bikes")));
 		report("z", "{'service':'invoice','instances':0}");
-		CallsView cut = view().bounded();
-		assertThat(cut.calls()).hasSize(CallsView.MOST_CALLS)
+		CallsView cut = view().truncateLists();
+		assertThat(cut.calls()).hasSize(CallsView.MAX_CALLS)
 			.startsWith(new CallView("z", "invoice", 1, State.NO_INSTANCE, 0));
 		assertThat(cut.truncated()).isTrue();
 		assertThat(cut.cutOff()).isEmpty();
@@ -179,7 +180,7 @@ class VerdictsTests {
 		assertThat(verdicts()).isEmpty();
 		this.summed.clear();
 		report("a7", failing("bikes"));
-		this.applications.changed("a8");
+		this.applications.markChanged("a8");
 		assertThat(verdicts()).containsExactly("bikes 1/1000");
 		assertThat(this.summed).containsExactlyInAnyOrder("a7", "a8");
 		assertThat(this.applications.hasChanges()).isFalse();
@@ -193,7 +194,7 @@ class VerdictsTests {
 		report("b", well("bikes"));
 		assertThat(view().calls()).containsExactly(new CallView("b", "bikes", 1, State.WELL, 0));
 		this.applications.put("/1", null);
-		assertThat(this.applications.byName()).isEmpty();
+		assertThat(this.applications.refreshAndGetAll()).isEmpty();
 	}
 
 	private void report(String application, String... calls) {
@@ -237,8 +238,10 @@ class VerdictsTests {
 	}
 
 	private CallsView view() {
-		CallsView ofAll = new Verdicts(this.applications.byName().values(), 20).view((target) -> true, false);
-		CallsView ofWitnesses = new Verdicts(this.applications.witnesses(), 20).view((target) -> true, false);
+		CallsView ofAll = new Verdicts(this.applications.refreshAndGetAll().values(), 20).createView((target) -> true,
+				false);
+		CallsView ofWitnesses = new Verdicts(this.applications.findAffectedByTrouble(), 20).createView((target) -> true,
+				false);
 		assertThat(ofWitnesses.ejections()).isEqualTo(ofAll.ejections());
 		assertThat(ofWitnesses.failures()).isEqualTo(ofAll.failures());
 		return ofAll;

@@ -216,7 +216,7 @@ class ServicesTests extends AbstractServerTests {
 		HttpResponse<String> registered = this.api.send("POST", "/api/v1/services/leaving/instances",
 				"{\"address\":\"127.0.0.1\",\"port\":9001}");
 		awaitInstances("leaving", 1);
-		var kept = assertThat(context.getBean("serviceViewCache")).extracting("written.values")
+		var kept = assertThat(context.getBean("serviceViewCache")).extracting("serializedInstances.values")
 			.asInstanceOf(InstanceOfAssertFactories.MAP);
 		kept.containsKey("leaving");
 		this.api.send("DELETE", registered.headers().firstValue("Location").orElseThrow());

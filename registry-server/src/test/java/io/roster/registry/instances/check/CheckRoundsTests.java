@@ -11,13 +11,13 @@ class CheckRoundsTests {
 	@Test
 	void goneInstancesLeaveMostThreadsToOthers() {
 		Duration call = Duration.ofSeconds(10);
-		Duration round = call.plus(CheckRounds.rest(Duration.ofHours(1)));
+		Duration round = call.plus(CheckRounds.computeBackoff(Duration.ofHours(1)));
 		assertThat(1_000 * call.toMillis() / round.toMillis()).isLessThan(50);
 	}
 
 	@Test
 	void whoWasAwayForAMomentIsSoonCalledAgain() {
-		assertThat(CheckRounds.rest(Duration.ofMinutes(1))).isLessThanOrEqualTo(Duration.ofSeconds(15));
+		assertThat(CheckRounds.computeBackoff(Duration.ofMinutes(1))).isLessThanOrEqualTo(Duration.ofSeconds(15));
 	}
 
 }

@@ -28,12 +28,13 @@ class CheckingReplicasTests {
 			try (CheckingReplicas first = new CheckingReplicas(one);
 					CheckingReplicas second = new CheckingReplicas(other)) {
 				await().atMost(BOUND)
-					.untilAsserted(() -> assertThat(IDS).allMatch((id) -> first.hold(id) != second.hold(id)));
-				long part = IDS.stream().filter(first::hold).count();
+					.untilAsserted(() -> assertThat(IDS)
+						.allMatch((id) -> first.isResponsibleFor(id) != second.isResponsibleFor(id)));
+				long part = IDS.stream().filter(first::isResponsibleFor).count();
 				assertThat(part).isBetween(350L, 650L);
 				other.close();
-				await().atMost(BOUND).untilAsserted(() -> assertThat(IDS).allMatch(first::hold));
-				assertThat(IDS).noneMatch(second::hold);
+				await().atMost(BOUND).untilAsserted(() -> assertThat(IDS).allMatch(first::isResponsibleFor));
+				assertThat(IDS).noneMatch(second::isResponsibleFor);
 			}
 		}
 	}

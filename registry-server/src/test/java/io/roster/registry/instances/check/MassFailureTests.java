@@ -20,17 +20,17 @@ class MassFailureTests {
 	@ParameterizedTest
 	@CsvSource({ "2, 2, false", "3, 3, true", "100, 25, false", "100, 26, true" })
 	void needsMoreThanTwoChecksAndMoreThanAQuarter(int checks, int failing, boolean expected) {
-		IntStream.range(0, checks).forEach(this.failure::passes);
-		IntStream.range(0, failing).forEach(this.failure::beginsToFail);
+		IntStream.range(0, checks).forEach(this.failure::markPassing);
+		IntStream.range(0, failing).forEach(this.failure::markNewlyFailing);
 		assertThat(this.failure.includes(0)).isEqualTo(expected);
 	}
 
 	@Test
 	void eachFailureCountsForItsOwnGracePeriod() {
-		IntStream.range(0, 4).forEach(this.failure::beginsToFail);
+		IntStream.range(0, 4).forEach(this.failure::markNewlyFailing);
 		this.now.addAndGet(Duration.ofSeconds(29).toNanos());
-		IntStream.range(0, 3).forEach(this.failure::passes);
-		IntStream.range(0, 3).forEach(this.failure::beginsToFail);
+		IntStream.range(0, 3).forEach(this.failure::markPassing);
+		IntStream.range(0, 3).forEach(this.failure::markNewlyFailing);
 		assertThat(IntStream.range(0, 4).filter(this.failure::includes)).containsExactly(0, 1, 2, 3);
 		this.now.addAndGet(Duration.ofSeconds(1).toNanos());
 		assertThat(IntStream.range(0, 4).filter(this.failure::includes)).containsExactly(0, 1, 2);
@@ -38,10 +38,10 @@ class MassFailureTests {
 
 	@Test
 	void endsWhenChecksPassOrLeave() {
-		IntStream.range(0, 4).forEach(this.failure::beginsToFail);
-		this.failure.passes(3);
+		IntStream.range(0, 4).forEach(this.failure::markNewlyFailing);
+		this.failure.markPassing(3);
 		assertThat(IntStream.range(0, 4).filter(this.failure::includes)).containsExactly(0, 1, 2);
-		this.failure.forget(2);
+		this.failure.remove(2);
 		assertThat(this.failure.includes(0)).isFalse();
 	}
 

@@ -59,7 +59,8 @@ class ProbeCallsTests {
 	@ValueSource(strings = { "127.0.0.1", "localhost", "::1", "0.0.0.0", "::", "169.254.169.254",
 			"::ffff:169.254.169.254", "fe80::1", "224.0.0.1", "2130706433" })
 	void onlyInstancesAreCalled(String address) throws Exception {
-		assertThat(new ProbeAddresses(false, (port) -> false).allow(InetAddress.getByName(address), 9001)).isFalse();
+		assertThat(new ProbeAddresses(false, (port) -> false).isAllowed(InetAddress.getByName(address), 9001))
+			.isFalse();
 	}
 
 	@ParameterizedTest
@@ -82,13 +83,13 @@ class ProbeCallsTests {
 		mapped[11] = -1;
 		System.arraycopy(InetAddress.getByName(hidden).getAddress(), 0, mapped, 12, 4);
 		InetAddress address = Inet6Address.getByAddress("instance.example", mapped, -1);
-		assertThat(new ProbeAddresses(false, (port) -> false).allow(address, 9001)).isFalse();
+		assertThat(new ProbeAddresses(false, (port) -> false).isAllowed(address, 9001)).isFalse();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "fd00:ec2::254", "fd20:ce::254", "100.100.100.200", "168.63.129.16" })
 	void noCloudIsAskedForCredentials(String address) throws Exception {
-		assertThat(new ProbeAddresses(true, (port) -> false).allow(InetAddress.getByName(address), 9001)).isFalse();
+		assertThat(new ProbeAddresses(true, (port) -> false).isAllowed(InetAddress.getByName(address), 9001)).isFalse();
 	}
 
 	/** Programs on the machine of registry-server may be instances. */
@@ -101,10 +102,10 @@ class ProbeCallsTests {
 			.toList();
 		assumeThat(machine).isNotEmpty();
 		for (InetAddress address : machine) {
-			assertThat(addresses.allow(address, 8760)).as("%s", address).isFalse();
-			assertThat(addresses.allow(address, 9001)).as("%s", address).isTrue();
+			assertThat(addresses.isAllowed(address, 8760)).as("%s", address).isFalse();
+			assertThat(addresses.isAllowed(address, 9001)).as("%s", address).isTrue();
 		}
-		assertThat(addresses.allow(InetAddress.getByName("192.0.2.1"), 8760)).isTrue();
+		assertThat(addresses.isAllowed(InetAddress.getByName("192.0.2.1"), 8760)).isTrue();
 	}
 
 	@Test
@@ -113,10 +114,11 @@ class ProbeCallsTests {
 			Probe probe = probe("localhost", server.getLocalPort(), false, null);
 			assertThat(this.local.call(probe, LIMIT).state()).isEqualTo(State.PASSING);
 		}
-		assertThat(new ProbeAddresses(true, (port) -> false).allow(InetAddress.getByName("169.254.169.254"), 9001))
+		assertThat(new ProbeAddresses(true, (port) -> false).isAllowed(InetAddress.getByName("169.254.169.254"), 9001))
 			.isFalse();
-		assertThat(new ProbeAddresses(false, (port) -> false).allow(InetAddress.getByName("10.0.0.7"), 9001)).isTrue();
-		assertThat(new ProbeAddresses(false, (port) -> false).allow(InetAddress.getByName("2001:db8::1"), 9001))
+		assertThat(new ProbeAddresses(false, (port) -> false).isAllowed(InetAddress.getByName("10.0.0.7"), 9001))
+			.isTrue();
+		assertThat(new ProbeAddresses(false, (port) -> false).isAllowed(InetAddress.getByName("2001:db8::1"), 9001))
 			.isTrue();
 	}
 
@@ -183,7 +185,7 @@ class ProbeCallsTests {
 					.ignoreExceptionsInstanceOf(SocketException.class)
 					.until(() -> result.isDone() || sends(socket, 'H'));
 			}
-			assertThat(result.get(30, TimeUnit.SECONDS).late()).isTrue();
+			assertThat(result.get(30, TimeUnit.SECONDS).timedOut()).isTrue();
 		}
 	}
 

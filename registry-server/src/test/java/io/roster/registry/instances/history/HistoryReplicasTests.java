@@ -252,11 +252,11 @@ class HistoryReplicasTests {
 		}
 
 		List<HistoryEvent> events() {
-			return this.history.after(0, 1000, null).events();
+			return this.history.findAfter(0, 1000, null).events();
 		}
 
 		boolean hasGapAfter(long revision) {
-			return this.history.after(revision, 1000, null).gap();
+			return this.history.findAfter(revision, 1000, null).gap();
 		}
 
 		List<String> told() {
@@ -276,7 +276,7 @@ class HistoryReplicasTests {
 			List<String> names = this.coordination.client().getChildren().forPath(EventStore.ROOT);
 			for (String name : names.stream().filter((each) -> each.startsWith("batch-")).sorted().toList()) {
 				byte[] data = this.coordination.client().getData().forPath(EventStore.ROOT + "/" + name);
-				EventFormat.events(new Node(EventStore.ROOT + "/" + name, 1, null, data))
+				EventFormat.readEvents(new Node(EventStore.ROOT + "/" + name, 1, null, data))
 					.forEach((entry) -> events.add(entry.change() + " " + entry.service()));
 			}
 			return events;

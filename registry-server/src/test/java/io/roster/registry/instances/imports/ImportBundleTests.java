@@ -17,7 +17,7 @@ class ImportBundleTests {
 	@Test
 	void aBundleThatDoesNotExistIsRefused() {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
-			.isThrownBy(() -> registry("https://127.0.0.1").client(new DefaultSslBundleRegistry()))
+			.isThrownBy(() -> registry("https://127.0.0.1").createClient(new DefaultSslBundleRegistry()))
 			.withMessageContaining("roster.imports.ssl-bundle of https://127.0.0.1 is 'team-b'");
 	}
 

@@ -31,7 +31,7 @@ class ImportedComponentsTests {
 		Instance instance = Instance.of("id", "bikesvc", null, "/services/bikesvc/id", data(), null, Layout.CURATOR, 1,
 				null, null, false);
 		Map<String, InstanceData> imported = new HashMap<>();
-		RemoteRegistry.add(JSON.valueToTree(InstanceView.of(instance)), imported);
+		RemoteRegistry.addIfImportable(JSON.valueToTree(InstanceView.of(instance)), imported);
 		assertThat(imported).containsEntry("id", data());
 	}
 

@@ -57,14 +57,14 @@ class ImportedRegistryTests {
 		this.client = this.replica.coordination.client();
 		this.replica.states.subscribe((id, state) -> {
 			ClientState now = state.get();
-			this.imported.compute(id, (same, before) -> (now != null) ? ImportedRegistry.key(now.fields()) : null);
+			this.imported.compute(id, (same, before) -> (now != null) ? ImportedRegistry.toKey(now.fields()) : null);
 		});
 		this.store = new ReserveStore(this.replica.coordination);
 		await().atMost(BOUND).until(() -> this.store.isLoaded() && this.replica.directory.loaded());
 		Registry west = new Registry(URI.create("http://" + this.line.connectString()), null, List.of("*"), "", "west");
-		this.registry = new ImportedRegistry(west, west.client(new DefaultSslBundleRegistry()),
-				new ImportedRegistry.Home(this.replica.directory, this.replica.registrations, this.imported.values(),
-						this.store, (task) -> true),
+		this.registry = new ImportedRegistry(west, west.createClient(new DefaultSslBundleRegistry()),
+				new ImportedRegistry.LocalRegistry(this.replica.directory, this.replica.registrations,
+						this.imported.values(), this.store, (task) -> true),
 				BATCH);
 	}
 
@@ -80,15 +80,15 @@ class ImportedRegistryTests {
 	void aChangePassesBetweenTheBatchesOfAFirstImport() throws Exception {
 		start(100);
 		reserve("urgent", 1);
-		this.registry.round();
+		this.registry.runRound();
 		reserve("first", BATCH);
 		reserve("second", BATCH);
 		reserve("urgent", 2);
-		assertThat(this.registry.round()).isTrue();
+		assertThat(this.registry.runRound()).isTrue();
 		assertThat(List.of("first", "second", "urgent")).map(this::copies).containsExactly(40L, 0L, 2L);
-		this.registry.round();
+		this.registry.runRound();
 		assertThat(copies("second")).isEqualTo(BATCH);
-		assertThat(this.registry.round()).isFalse();
+		assertThat(this.registry.runRound()).isFalse();
 	}
 
 	@Test
@@ -96,10 +96,10 @@ class ImportedRegistryTests {
 		start(200);
 		reserve("large", 100);
 		reserve("small", 1);
-		assertThat(this.registry.round()).isTrue();
+		assertThat(this.registry.runRound()).isTrue();
 		reserve("small", 2);
-		assertThat(this.registry.round()).isTrue();
-		assertThat(this.registry.round()).isFalse();
+		assertThat(this.registry.runRound()).isTrue();
+		assertThat(this.registry.runRound()).isFalse();
 		assertThat(this.client.getChildren().forPath("/servers")).hasSize(102)
 			.filteredOn((name) -> name.startsWith("small"))
 			.containsExactlyInAnyOrder("small0000000000", "small0000000041");
@@ -109,10 +109,10 @@ class ImportedRegistryTests {
 	void aLargeServiceGetsAllNewCopiesBeforeItLosesOldOnes() throws Exception {
 		start(200);
 		reserve("large", 40);
-		this.registry.round();
+		this.registry.runRound();
 		reserve("large", 101, 150);
 		for (int expected : List.of(40 + 40, 10 + 50, 50)) {
-			this.registry.round();
+			this.registry.runRound();
 			assertThat(copies("large")).isEqualTo(expected);
 		}
 	}
@@ -121,9 +121,9 @@ class ImportedRegistryTests {
 	void allRefusedCopiesOfALargeServiceAreReportedAndTheRoundsPause() throws Exception {
 		start(3);
 		reserve("large", 100);
-		this.registry.round();
+		this.registry.runRound();
 		for (int round = 0; round < 3; round++) {
-			assertThat(this.registry.round()).isFalse();
+			assertThat(this.registry.runRound()).isFalse();
 		}
 		assertThat(refusals()).singleElement().asString().startsWith("large: " + (100 - copies("large")) + " of");
 	}
@@ -133,14 +133,14 @@ class ImportedRegistryTests {
 		start(100);
 		reserve("few", 2);
 		reserve("many", 40);
-		this.registry.round();
+		this.registry.runRound();
 		// The copies have 754 bytes of names. Half of the 40 make enough room.
 		int filler = (896 * 1_024 - 600) / 4;
 		for (String letter : List.of("w", "x", "y", "z")) {
 			this.client.create().forPath("/servers/" + letter.repeat(filler));
 		}
 		await().atMost(BOUND).until(this.replica.registrations::isCrowded);
-		this.registry.round();
+		this.registry.runRound();
 		assertThat(List.of("few", "many")).map(this::copies).containsExactly(2L, 20L);
 	}
 
@@ -148,17 +148,17 @@ class ImportedRegistryTests {
 	void refusedCopiesAreReportedUntilTheyAreGoneOrRegistered() throws Exception {
 		start(3);
 		reserve("bikes", 3);
-		this.registry.round();
+		this.registry.runRound();
 		reserve("maps", 2);
-		this.registry.round();
+		this.registry.runRound();
 		assertThat(refusals())
 			.containsExactly("maps: 2 of its instances cannot be registered here, see the log of registry-server");
 		reserve("maps", 1);
-		this.registry.round();
+		this.registry.runRound();
 		assertThat(refusals()).singleElement().asString().startsWith("maps: 1 of");
 		reserve("bikes", 0);
-		this.registry.round();
-		this.registry.round();
+		this.registry.runRound();
+		this.registry.runRound();
 		assertThat(copies("maps")).isOne();
 		assertThat(refusals()).isEmpty();
 	}
@@ -167,15 +167,15 @@ class ImportedRegistryTests {
 	void aCopyFollowsItsInstanceAndComesBackIfItIsRemoved() throws Exception {
 		start(10);
 		reserve("bikes", 1);
-		this.registry.round();
+		this.registry.runRound();
 		this.store.write("west", Map.of("bikes", Map.of("1", InstanceData.at("127.0.0.1", 7))));
-		this.registry.round();
+		this.registry.runRound();
 		await().atMost(BOUND)
 			.untilAsserted(() -> assertThat(this.replica.directory.instances("bikes").instances()).map(Instance::port)
 				.containsExactly(7));
 		assertThat(this.replica.registrations.withdraw(this.imported.values().iterator().next())).succeedsWithin(BOUND)
 			.isEqualTo(true);
-		this.registry.round();
+		this.registry.runRound();
 		assertThat(copies("bikes")).isOne();
 	}
 

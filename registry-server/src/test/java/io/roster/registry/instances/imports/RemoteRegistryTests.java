@@ -45,7 +45,7 @@ class RemoteRegistryTests {
 		this.server.start();
 		this.registry = new Registry(URI.create("http://127.0.0.1:" + this.server.getAddress().getPort()), null,
 				List.of("*"), "", "west");
-		this.streamed = new StreamedRegistry(this.registry, this.registry.client(new DefaultSslBundleRegistry()));
+		this.streamed = new StreamedRegistry(this.registry, this.registry.createClient(new DefaultSslBundleRegistry()));
 		this.streamed.services();
 		assertThat(this.line).succeedsWithin(BOUND);
 	}
@@ -94,7 +94,8 @@ class RemoteRegistryTests {
 			exchange.sendResponseHeaders(200, -1);
 			exchange.close();
 		});
-		PolledRegistry polled = new PolledRegistry(this.registry, this.registry.client(new DefaultSslBundleRegistry()));
+		PolledRegistry polled = new PolledRegistry(this.registry,
+				this.registry.createClient(new DefaultSslBundleRegistry()));
 		assertThat(polled.instances("billing")).isNull();
 		assertThat(polled.failures()).containsKey("billing");
 	}

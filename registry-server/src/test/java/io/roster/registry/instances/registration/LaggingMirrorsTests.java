@@ -15,7 +15,7 @@ import io.roster.coordination.MemoryConnection;
 import io.roster.coordination.MemoryEnsemble;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.RegistrationListener.Change;
+import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +54,7 @@ class LaggingMirrorsTests {
 	@Test
 	void aHeartbeatFindsARegistrationOfWhichOneZnodeShows() {
 		completeElsewhere(register(this.other));
-		assertThat(this.replica.table.mirrored(RECORD).isComplete()).isFalse();
+		assertThat(this.replica.table.findInMirrors(RECORD).isComplete()).isFalse();
 		completeWhileCatchingUp(this.replica.registrations.heartbeat(KEY, (fields) -> true, Replica.ANYBODY));
 	}
 
@@ -72,7 +72,7 @@ class LaggingMirrorsTests {
 		this.lagging.passAll();
 		drainElsewhere();
 		completeWhileCatchingUp(register(this.replica));
-		Registration found = this.replica.table.mirrored(RECORD);
+		StoredRegistration found = this.replica.table.findInMirrors(RECORD);
 		assertThat(Objects.requireNonNull(found.instance()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 		assertThat(Objects.requireNonNull(found.client()).override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 	}
@@ -85,9 +85,9 @@ class LaggingMirrorsTests {
 		passSeconds(this.other, 31);
 		assertThat(this.ensemble.paths(SimulatedReplica.INSTANCES)).isEmpty();
 		this.replica.connection.passAll();
-		assertThat(this.replica.table.at(ADDRESS)).hasSize(1);
+		assertThat(this.replica.table.findByAddress(ADDRESS)).hasSize(1);
 		this.lagging.passAll();
-		assertThat(this.replica.table.at(ADDRESS)).singleElement().matches(Registration::isAway);
+		assertThat(this.replica.table.findByAddress(ADDRESS)).singleElement().matches(StoredRegistration::isExpired);
 	}
 
 	@Test
@@ -106,16 +106,16 @@ class LaggingMirrorsTests {
 	@Test
 	void eachReportedChangeStartsFromThePreviousRow() {
 		completeElsewhere(register(this.other));
-		List<Change> changes = new ArrayList<>();
+		List<RowChange> changes = new ArrayList<>();
 		this.replica.table.subscribe(new RegistrationListener() {
 
 			@Override
-			public void synced(List<Change> missed) {
+			public void synced(List<RowChange> missed) {
 				changes.addAll(missed);
 			}
 
 			@Override
-			public void changed(Change change) {
+			public void changed(RowChange change) {
 				changes.add(change);
 			}
 
@@ -128,7 +128,7 @@ class LaggingMirrorsTests {
 		assertThat(changes).extracting((change) -> change.after().complete())
 			.containsExactly(false, true, false, false);
 		RegistrationRow row = RegistrationRow.ABSENT;
-		for (Change change : changes) {
+		for (RowChange change : changes) {
 			assertThat(change.before()).isEqualTo(row);
 			row = change.after();
 		}

@@ -15,7 +15,7 @@ import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.junit.jupiter.api.Test;
@@ -78,14 +78,16 @@ class RegistrationFaultsTests {
 
 	@Test
 	void aCheckedInstanceWhoseRegistrationWasReportedAsFailedDoesNotStay() {
-		CompletableFuture<Registered> lost = this.one.registrations.register(said("bikes", check()), Replica.ANYBODY);
+		CompletableFuture<InstanceWithTtl> lost = this.one.registrations.register(said("bikes", check()),
+				Replica.ANYBODY);
 		while (instances().isEmpty()) {
 			assertThat(this.one.connection.passRequest() || this.one.connection.passAnswer()).isTrue();
 		}
 		this.one.connection.disconnect();
 		assertThat(lost).isCompletedExceptionally();
 		this.one.connection.reconnect(true);
-		CompletableFuture<Registered> again = this.one.registrations.register(said("bikes", check()), Replica.ANYBODY);
+		CompletableFuture<InstanceWithTtl> again = this.one.registrations.register(said("bikes", check()),
+				Replica.ANYBODY);
 		pass(this.one, 5);
 		assertThat(again).isCompleted();
 		assertThat(instances()).containsExactly(again.join().instance().path());
@@ -93,11 +95,11 @@ class RegistrationFaultsTests {
 
 	@Test
 	void aCheckedInstanceIsMendedAfterAnOutage() {
-		CompletableFuture<Registered> registered = this.one.registrations.register(said("bikes", check()),
+		CompletableFuture<InstanceWithTtl> registered = this.one.registrations.register(said("bikes", check()),
 				Replica.ANYBODY);
 		this.one.connection.passAll();
 		String path = registered.join().instance().path();
-		new MemoryConnection(this.ensemble, false).znodes().commit(List.of(Op.delete(path, Znodes.ANY)));
+		new MemoryConnection(this.ensemble, false).znodes().commit(List.of(Op.delete(path, Znodes.ANY_VERSION)));
 		this.one.connection.passAll();
 		this.one.connection.disconnect();
 		pass(this.one, 5);
@@ -142,7 +144,7 @@ class RegistrationFaultsTests {
 			});
 			reader.start();
 			for (int i = 0; i < 20_000 && !isMissing.get(); i++) {
-				connection.znodes().commit(List.of(Op.setData(path, data, Znodes.ANY)));
+				connection.znodes().commit(List.of(Op.setData(path, data, Znodes.ANY_VERSION)));
 			}
 			isOver.set(true);
 			reader.join();

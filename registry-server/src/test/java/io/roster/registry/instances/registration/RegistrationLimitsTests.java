@@ -13,7 +13,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class RegistrationLimitsTests {
 	void namesHaveALimitAndGoingAwayMakesRoom() throws Exception {
 		try (Replica replica = replica("/names", Replica.limits(DataSize.ofKilobytes(10), MUCH))) {
 			String longName = "单".repeat(200);
-			List<Registered> registered = new ArrayList<>();
+			List<InstanceWithTtl> registered = new ArrayList<>();
 			ProblemException refused = null;
 			while (refused == null) {
 				assertThat(registered).hasSizeLessThan(17);
@@ -75,12 +75,12 @@ class RegistrationLimitsTests {
 	@Test
 	void whatIsWrittenAtOnceCountsToo() throws Exception {
 		try (Replica replica = replica("/at-once", Replica.limits(DataSize.ofKilobytes(10), MUCH))) {
-			List<CompletableFuture<Registered>> calls = new ArrayList<>();
+			List<CompletableFuture<InstanceWithTtl>> calls = new ArrayList<>();
 			for (int i = 0; i < 100; i++) {
 				calls.add(replica.register("单".repeat(200), Duration.ofHours(24), List.of(), null));
 			}
 			long refused = 0;
-			for (CompletableFuture<Registered> call : calls) {
+			for (CompletableFuture<InstanceWithTtl> call : calls) {
 				refused += call.handle((registered, failure) -> (failure != null) ? 1 : 0).get(30, TimeUnit.SECONDS);
 			}
 			assertThat(refused).isEqualTo(84);
@@ -127,7 +127,7 @@ class RegistrationLimitsTests {
 					Replica.ANYBODY), "data");
 			assertThat(replica.registrations.changeChecks(id, id,
 					(before) -> before.stream()
-						.map((check) -> check.reported(HealthCheck.State.PASSING, "x".repeat(500)))
+						.map((check) -> check.withResult(HealthCheck.State.PASSING, "x".repeat(500)))
 						.toList(),
 					Replica.ANYBODY))
 				.succeedsWithin(BOUND);
@@ -191,9 +191,9 @@ class RegistrationLimitsTests {
 	void whatIsWrittenAndNeverShowsCountsForAWhileOnly() throws Exception {
 		try (Replica replica = replica("/unseen", Replica.limits(MUCH, DataSize.ofKilobytes(10)))) {
 			String record = RegistrationRecord.path("unseen");
-			Registration result = replica.table.withRecord(record,
+			StoredRegistration result = replica.table.withRecord(record,
 					new Node(record, Node.UNKNOWN, null, new byte[8_000]));
-			assertThat(replica.limits.write(null, replica.table.mirrored(record), result,
+			assertThat(replica.limits.write(null, replica.table.findInMirrors(record), result,
 					() -> CompletableFuture.completedFuture(Reply.done(List.of()))))
 				.succeedsWithin(BOUND);
 			assertRefused(replica.registrations.register(key("next"), said("", 2_000), Replica.ANYBODY), "data");

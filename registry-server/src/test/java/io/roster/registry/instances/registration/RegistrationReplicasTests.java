@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +35,7 @@ class RegistrationReplicasTests {
 	@Test
 	void registersBelowAChroot() throws Exception {
 		try (Replica rooted = new Replica(ensemble.connectString() + "/team-a", System::nanoTime)) {
-			Registered registered = rooted.register("bikesvc", Duration.ofSeconds(30));
+			InstanceWithTtl registered = rooted.register("bikesvc", Duration.ofSeconds(30));
 			assertThat(registered.instance().path()).isEqualTo("/servers/" + registered.instance().id());
 			assertThat(rooted.heartbeat(registered).instance()).isEqualTo(registered.instance());
 		}
@@ -44,7 +44,7 @@ class RegistrationReplicasTests {
 	@Test
 	void anotherReplicaKeepsAndExpiresWhatOneHasRegistered() throws Exception {
 		try (Replica other = new Replica(ensemble.connectString(), System::nanoTime)) {
-			Registered registered;
+			InstanceWithTtl registered;
 			try (Replica first = new Replica(ensemble.connectString(), System::nanoTime)) {
 				registered = first.register("handed-over", Duration.ofSeconds(5));
 				Stat instance = first.stat(registered.instance().path());
@@ -52,7 +52,7 @@ class RegistrationReplicasTests {
 				assertThat(record.getCzxid()).isEqualTo(instance.getCzxid());
 				assertThat(instance.getEphemeralOwner()).isZero();
 			}
-			Registered kept = other.heartbeat(registered);
+			InstanceWithTtl kept = other.heartbeat(registered);
 			assertThat(kept.instance().id()).isEqualTo(registered.instance().id());
 			String record = other.recordOf(registered);
 			await().atMost(BOUND).until(() -> !other.stands(registered.instance().path()) && !other.stands(record));
@@ -67,7 +67,7 @@ class RegistrationReplicasTests {
 	void heartbeatsInAThirdOfTheTtlAreOneWrite() throws Exception {
 		AtomicLong now = new AtomicLong();
 		try (Replica replica = new Replica(ensemble.connectString(), now::get)) {
-			Registered registered = replica.register("thrifty", Duration.ofSeconds(30));
+			InstanceWithTtl registered = replica.register("thrifty", Duration.ofSeconds(30));
 			String record = replica.recordOf(registered);
 			for (int beat = 0; beat < 100; beat++) {
 				replica.heartbeat(registered);
@@ -91,7 +91,7 @@ class RegistrationReplicasTests {
 			looks.incrementAndGet();
 			return now.get();
 		})) {
-			Registered registered = replica.register("stalled", Duration.ofSeconds(10));
+			InstanceWithTtl registered = replica.register("stalled", Duration.ofSeconds(10));
 			await().atMost(BOUND).until(() -> replica.table.size() > 0);
 			now.addAndGet(TimeUnit.HOURS.toNanos(1));
 			int before = looks.get();
@@ -114,7 +114,7 @@ class RegistrationReplicasTests {
 			return now.get();
 		})) {
 			HealthCheck check = new HealthCheck("check", "check", HealthCheck.State.CRITICAL, "", 0, 0, 10_000, null);
-			Registered registered = replica.register("failed", Duration.ofHours(1), List.of(check), null)
+			InstanceWithTtl registered = replica.register("failed", Duration.ofHours(1), List.of(check), null)
 				.get(30, TimeUnit.SECONDS);
 			await().atMost(BOUND).until(() -> replica.table.size() > 0);
 			pass(now, looks, 1_500, 1_500, 1_500);
@@ -142,7 +142,7 @@ class RegistrationReplicasTests {
 	@Test
 	void anInstanceThatSomebodyDeletedLeavesNoRecord() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
-			Registered registered = replica.register("deleted", Duration.ofSeconds(5));
+			InstanceWithTtl registered = replica.register("deleted", Duration.ofSeconds(5));
 			String record = replica.recordOf(registered);
 			replica.coordination.client().delete().forPath(registered.instance().path());
 			await().atMost(BOUND)
@@ -160,7 +160,7 @@ class RegistrationReplicasTests {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime);
 				Replica other = new Replica(ensemble.connectString(), System::nanoTime)) {
 			HealthCheck check = new HealthCheck("check", "check", HealthCheck.State.PASSING, "", 0, 0, 10_000, null);
-			Registered registered = replica.register("mended", Duration.ofHours(1), List.of(check), null)
+			InstanceWithTtl registered = replica.register("mended", Duration.ofHours(1), List.of(check), null)
 				.get(30, TimeUnit.SECONDS);
 			String instance = registered.instance().path();
 			String record = replica.recordOf(registered);
@@ -178,7 +178,7 @@ class RegistrationReplicasTests {
 	@Test
 	void whatHasExpiredIsNotListedAnyMore() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
-			Registered registered = replica.register("expired", Duration.ofSeconds(5));
+			InstanceWithTtl registered = replica.register("expired", Duration.ofSeconds(5));
 			await().atMost(BOUND).until(() -> !replica.directory.instances("expired").instances().isEmpty());
 			await().atMost(BOUND).until(() -> !replica.stands(registered.instance().path()));
 			await().atMost(Duration.ofSeconds(20))
@@ -189,7 +189,7 @@ class RegistrationReplicasTests {
 	@Test
 	void whatBelongsToAnotherIsLeftAlone() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
-			Registered registered = replica.register("owned", Duration.ofMinutes(1), List.of(), "billing")
+			InstanceWithTtl registered = replica.register("owned", Duration.ofMinutes(1), List.of(), "billing")
 				.get(30, TimeUnit.SECONDS);
 			String id = registered.instance().id();
 			assertThatThrownBy(() -> replica.registrations.heartbeat(id, new RegistrationOwner("rentals", "key", false))

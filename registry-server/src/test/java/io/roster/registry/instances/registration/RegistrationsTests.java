@@ -371,9 +371,9 @@ class RegistrationsTests {
 				Duration.ofMinutes(5), fields(), List.of(check));
 		register(one, key, said);
 		assertThat(written("checked")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-		check(key, (checks) -> List.of(checks.get(0).reported(HealthCheck.State.PASSING, "")));
+		check(key, (checks) -> List.of(checks.get(0).withResult(HealthCheck.State.PASSING, "")));
 		assertThat(written("checked")).isEqualTo(InstanceStatus.UP);
-		one.registrations.register(key, said, (before) -> List.of(check.continuing(before.get(0))), Replica.ANYBODY)
+		one.registrations.register(key, said, (before) -> List.of(check.withResultOf(before.get(0))), Replica.ANYBODY)
 			.get(30, TimeUnit.SECONDS);
 		assertThat(written("checked")).isEqualTo(InstanceStatus.UP);
 	}
@@ -390,7 +390,7 @@ class RegistrationsTests {
 			.hasCauseInstanceOf(InvalidRequestException.class);
 		check(key,
 				(checks) -> checks.stream()
-					.map((each) -> each.reported(HealthCheck.State.PASSING, "y".repeat(500)))
+					.map((each) -> each.withResult(HealthCheck.State.PASSING, "y".repeat(500)))
 					.toList());
 		assertThat(written(service)).isEqualTo(InstanceStatus.UP);
 	}

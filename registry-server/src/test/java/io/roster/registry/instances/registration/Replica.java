@@ -16,7 +16,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.directory.Directory;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -84,21 +84,21 @@ public final class Replica implements AutoCloseable {
 				maxData, 75);
 	}
 
-	Registered register(String service, Duration ttl) throws Exception {
+	InstanceWithTtl register(String service, Duration ttl) throws Exception {
 		return register(service, ttl, List.of(), null).get(30, TimeUnit.SECONDS);
 	}
 
-	CompletableFuture<Registered> register(String service, Duration ttl, List<HealthCheck> checks,
+	CompletableFuture<InstanceWithTtl> register(String service, Duration ttl, List<HealthCheck> checks,
 			@Nullable String principal) {
 		return this.registrations.register(new ClientRegistration(service, InstanceData.at("127.0.0.1", 9001), ttl,
 				JsonNodeFactory.instance.objectNode(), checks), new RegistrationOwner(principal, "key", false));
 	}
 
-	Registered heartbeat(Registered registered) throws Exception {
+	InstanceWithTtl heartbeat(InstanceWithTtl registered) throws Exception {
 		return this.registrations.heartbeat(registered.instance().id(), ANYBODY).get(30, TimeUnit.SECONDS);
 	}
 
-	String recordOf(Registered registered) throws Exception {
+	String recordOf(InstanceWithTtl registered) throws Exception {
 		byte[] data = this.coordination.client().getData().forPath(registered.instance().path());
 		return RegistrationRecord.path(InstanceFormat.registrationId(data).orElseThrow());
 	}

@@ -21,7 +21,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.Heartbeats.Registered;
+import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import io.roster.registry.shared.changes.Author;
 import org.apache.zookeeper.Op;
@@ -109,7 +109,7 @@ class SameAddressTests {
 		lagging.connection.passAll();
 		drain(register("rest"));
 		expire();
-		CompletableFuture<Registered> again = lagging.registrations.register(said("maps", 9001), CLIENT);
+		CompletableFuture<InstanceWithTtl> again = lagging.registrations.register(said("maps", 9001), CLIENT);
 		lagging.connection.passAll();
 		assertThat(again.join().instance().status()).isEqualTo(InstanceStatus.DRAINING);
 	}
@@ -131,7 +131,7 @@ class SameAddressTests {
 	void anInstanceWithACheckReplacesTheOneBeforeAndKeepsItsResult() {
 		Instance first = register("checked");
 		answer(this.one.registrations.changeChecks(String.valueOf(first.registrationId()), "maps",
-				(checks) -> List.of(checks.get(0).reported(HealthCheck.State.PASSING, "")), CLIENT));
+				(checks) -> List.of(checks.get(0).withResult(HealthCheck.State.PASSING, "")), CLIENT));
 		Instance second = register("checked");
 		assertThat(second.status()).isEqualTo(InstanceStatus.UP);
 		assertThat(instances()).containsExactly(second);
@@ -150,7 +150,7 @@ class SameAddressTests {
 	@Test
 	void manyCallsAtOnceAllSucceedAndKeepTheStatus() {
 		drain(register("checked"));
-		List<CompletableFuture<Registered>> calls = IntStream.range(0, 30)
+		List<CompletableFuture<InstanceWithTtl>> calls = IntStream.range(0, 30)
 			.mapToObj((i) -> ((i % 2 == 0) ? this.one : this.other).registrations.register(checked(), CLIENT))
 			.toList();
 		calls.forEach(this::answer);
@@ -165,7 +165,7 @@ class SameAddressTests {
 			expire();
 		}
 		List<Instance> before = instances();
-		CompletableFuture<Registered> lost = this.one.registrations.register(checked(), CLIENT);
+		CompletableFuture<InstanceWithTtl> lost = this.one.registrations.register(checked(), CLIENT);
 		while (instances().equals(before)) {
 			assertThat(this.one.connection.passRequest() || this.one.connection.passAnswer()).isTrue();
 		}
@@ -224,10 +224,10 @@ class SameAddressTests {
 	private void write(Instance instance, InstanceStatus status) {
 		InstanceData edited = InstanceData.at("127.0.0.1", 9001)
 			.withStatus(status)
-			.withMetadata(ClientData.edited(Map.of(), setting(status)));
+			.withMetadata(ClientData.applyEdits(Map.of(), setting(status)));
 		byte[] data = InstanceFormat.write("maps", String.valueOf(instance.registrationId()), Instant.EPOCH, edited);
 		assertThat(new MemoryConnection(this.ensemble, false).znodes()
-			.commit(List.of(Op.setData(instance.path(), data, Znodes.ANY)))).isCompleted();
+			.commit(List.of(Op.setData(instance.path(), data, Znodes.ANY_VERSION)))).isCompleted();
 	}
 
 	private static Map<String, @Nullable String> setting(InstanceStatus status) {

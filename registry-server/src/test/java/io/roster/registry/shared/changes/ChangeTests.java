@@ -9,11 +9,11 @@ class ChangeTests {
 	@Test
 	void aValueIsShortenedBetweenCharacters() {
 		String ninetyNine = "x".repeat(99);
-		assertThat(Change.shortened(ninetyNine + "x")).isEqualTo(ninetyNine + "x");
-		assertThat(Change.shortened(ninetyNine + "xx")).isEqualTo(ninetyNine + "x…");
-		assertThat(Change.shortened(ninetyNine + "🚲🚲")).isEqualTo(ninetyNine + "…");
-		assertThat(Change.shortened("x".repeat(98) + "🚲🚲")).isEqualTo("x".repeat(98) + "🚲…");
-		assertThat(Change.shortened(null)).isNull();
+		assertThat(ChangeLogEntry.truncate(ninetyNine + "x")).isEqualTo(ninetyNine + "x");
+		assertThat(ChangeLogEntry.truncate(ninetyNine + "xx")).isEqualTo(ninetyNine + "x…");
+		assertThat(ChangeLogEntry.truncate(ninetyNine + "🚲🚲")).isEqualTo(ninetyNine + "…");
+		assertThat(ChangeLogEntry.truncate("x".repeat(98) + "🚲🚲")).isEqualTo("x".repeat(98) + "🚲…");
+		assertThat(ChangeLogEntry.truncate(null)).isNull();
 	}
 
 }

@@ -41,15 +41,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Api {
 
-	private static final int CONNECT_MS = 3_000;
+	private static final int CONNECT_TIMEOUT_MS = 3_000;
 
-	private static final int ANSWER_MS = 30_000;
+	private static final int READ_TIMEOUT_MS = 30_000;
 
 	/**
 	 * The read timeout for transfers, which is long because the server reads all znodes
 	 * before it responds.
 	 */
-	private static final int TRANSFER_MS = 600_000;
+	private static final int TRANSFER_TIMEOUT_MS = 600_000;
 
 	/**
 	 * The path for probing a server. The response is short, and is marked as
@@ -84,10 +84,10 @@ public final class Api {
 	 * Builds a path or query by replacing each {@code %s} in the template with a
 	 * URL-encoded value.
 	 */
-	public static String path(String template, Object... texts) {
-		Object[] encoded = new Object[texts.length];
-		for (int i = 0; i < texts.length; i++) {
-			encoded[i] = URLEncoder.encode(texts[i].toString(), StandardCharsets.UTF_8).replace("+", "%20");
+	public static String path(String template, Object... values) {
+		Object[] encoded = new Object[values.length];
+		for (int i = 0; i < values.length; i++) {
+			encoded[i] = URLEncoder.encode(values[i].toString(), StandardCharsets.UTF_8).replace("+", "%20");
 		}
 		return String.format(template, encoded);
 	}
@@ -104,15 +104,15 @@ public final class Api {
 	/**
 	 * Returns the objects in the named array, which the response must contain.
 	 */
-	public static List<JsonObject> entries(JsonObject answer, String list) {
-		return answer.getArray(list).stream().map(JsonObject.class::cast).toList();
+	public static List<JsonObject> entries(JsonObject response, String list) {
+		return response.getArray(list).stream().map(JsonObject.class::cast).toList();
 	}
 
 	/**
 	 * Returns whether an array in the response contains an entry with the given name.
 	 */
-	public static boolean hasNamed(JsonObject answer, String list, String name) {
-		return entries(answer, list).stream().anyMatch((one) -> name.equals(one.getString("name")));
+	public static boolean hasNamed(JsonObject response, String list, String name) {
+		return entries(response, list).stream().anyMatch((entry) -> name.equals(entry.getString("name")));
 	}
 
 	/**
@@ -121,7 +121,7 @@ public final class Api {
 	 * @throws Failure if a server rejects the request, or no server has current data
 	 */
 	public JsonObject get(String path) {
-		return first((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
+		return executeWithFailover((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
 	}
 
 	/**
@@ -149,20 +149,20 @@ public final class Api {
 	 * response, or a server error
 	 * @throws Failure if no server responds
 	 */
-	public Answer read(String path) {
-		Map<URI, Answer> rejected = new LinkedHashMap<>();
+	public Response read(String path) {
+		Map<URI, Response> rejected = new LinkedHashMap<>();
 		try {
-			return first((url) -> {
-				Answer answer = exchange(open(url, "GET", path, Map.of()), null);
-				if (answer.isImpaired()) {
-					rejected.put(url, answer);
+			return executeWithFailover((url) -> {
+				Response response = exchange(open(url, "GET", path, Map.of()), null);
+				if (response.isImpaired()) {
+					rejected.put(url, response);
 					throw new Failure(Failure.UNAVAILABLE, "no current answer");
 				}
-				return answer;
+				return response;
 			});
 		}
 		catch (Failure ex) {
-			Map.Entry<URI, Answer> best = rejected.entrySet()
+			Map.Entry<URI, Response> best = rejected.entrySet()
 				.stream()
 				.min(Comparator.comparingLong((each) -> each.getValue().ageMs()))
 				.orElseThrow(() -> ex);
@@ -175,7 +175,7 @@ public final class Api {
 	 * Returns the servers that have responded to a read with stale data or a server
 	 * error.
 	 */
-	public List<URI> impaired() {
+	public List<URI> impairedServers() {
 		return List.copyOf(this.impaired);
 	}
 
@@ -185,17 +185,17 @@ public final class Api {
 	 * @throws Failure if the server rejects the request, or no server responds
 	 */
 	public JsonObject change(String method, String path, @Nullable Map<String, ?> body) {
-		return call(method, path, body, Map.of()).require();
+		return call(method, path, body, Map.of()).requireSuccess();
 	}
 
 	/**
 	 * Sends a modifying request once and returns the response regardless of its status.
 	 */
-	public Answer call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
+	public Response call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
 		if (method.equals("PATCH")) {
-			return once((url) -> patch(address(url, path), body, headers));
+			return executeOnce((url) -> patch(apiUrl(url, path), body, headers));
 		}
-		return once((url) -> exchange(open(url, method, path, headers), body));
+		return executeOnce((url) -> exchange(open(url, method, path, headers), body));
 	}
 
 	/**
@@ -206,13 +206,13 @@ public final class Api {
 	public <T> T transfer(String method, String path, Attempt<HttpURLConnection, T> transfer) {
 		Attempt<URI, T> attempt = (url) -> {
 			HttpURLConnection connection = open(url, method, path, Map.of());
-			connection.setReadTimeout(TRANSFER_MS);
-			return transfer.with(connection);
+			connection.setReadTimeout(TRANSFER_TIMEOUT_MS);
+			return transfer.execute(connection);
 		};
 		if (method.equals("GET")) {
-			return first(attempt);
+			return executeWithFailover(attempt);
 		}
-		return once(attempt);
+		return executeOnce(attempt);
 	}
 
 	/**
@@ -220,16 +220,16 @@ public final class Api {
 	 * tried first from then on.
 	 * @throws Failure if a server rejects the request, or all servers are unavailable
 	 */
-	private <T> T first(Attempt<URI, T> attempt) {
+	private <T> T executeWithFailover(Attempt<URI, T> attempt) {
 		StringJoiner failures = new StringJoiner("; ");
 		for (URI url : List.copyOf(this.urls)) {
 			try {
-				T result = attempt.with(url);
+				T result = attempt.execute(url);
 				prefer(url);
 				return result;
 			}
 			catch (IOException ex) {
-				failures.add(url + problem(ex));
+				failures.add(url + describeFailure(ex));
 			}
 			catch (Failure ex) {
 				if (ex.exitCode() != Failure.UNAVAILABLE) {
@@ -246,19 +246,19 @@ public final class Api {
 	 * Sends a change to the preferred server without retrying. After an I/O error, the
 	 * failure states whether the change may have been applied.
 	 */
-	private <T> T once(Attempt<URI, T> change) {
+	private <T> T executeOnce(Attempt<URI, T> change) {
 		if (this.urls.size() > 1) {
 			// The probe moves a server that is connected to ZooKeeper to the front.
 			read(PROBE);
 		}
 		URI url = this.urls.get(0);
 		try {
-			return change.with(url);
+			return change.execute(url);
 		}
 		catch (IOException ex) {
 			boolean isUnsent = ex instanceof ConnectException || ex instanceof UnknownHostException
 					|| ex instanceof SSLHandshakeException;
-			String message = url + problem(ex);
+			String message = url + describeFailure(ex);
 			if (isUnsent) {
 				throw new Failure(Failure.UNAVAILABLE, message + ". Nothing was changed");
 			}
@@ -275,7 +275,7 @@ public final class Api {
 		this.urls.add(0, url);
 	}
 
-	private static URI address(URI server, String path) {
+	private static URI apiUrl(URI server, String path) {
 		return URI.create(server + "/api/v1" + path);
 	}
 
@@ -283,21 +283,21 @@ public final class Api {
 	 * Describes a connection or certificate error, as a phrase to append to the server's
 	 * URL.
 	 */
-	private static String problem(IOException failure) {
+	private static String describeFailure(IOException failure) {
 		Throwable innermost = failure;
-		boolean isOfCertificate = false;
+		boolean isCertificateError = false;
 		while (innermost.getCause() != null) {
 			innermost = innermost.getCause();
-			isOfCertificate |= innermost instanceof CertificateException;
+			isCertificateError |= innermost instanceof CertificateException;
 		}
-		if (isOfCertificate) {
+		if (isCertificateError) {
 			return " has a certificate that is not trusted (" + innermost.getMessage()
 					+ "). It must name this host, and its issuer must be in the PEM file of --cacert or $ROSTER_CACERT";
 		}
-		return " does not answer: " + cause(failure);
+		return " does not answer: " + describeCause(failure);
 	}
 
-	private static String cause(IOException failure) {
+	private static String describeCause(IOException failure) {
 		if (failure instanceof UnknownHostException) {
 			return "its name is unknown";
 		}
@@ -310,14 +310,14 @@ public final class Api {
 	 */
 	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
 			throws IOException {
-		HttpURLConnection connection = (HttpURLConnection) address(url, path).toURL().openConnection();
+		HttpURLConnection connection = (HttpURLConnection) apiUrl(url, path).toURL().openConnection();
 		if (this.trusted != null) {
 			this.trusted.applyTo(connection);
 		}
 		connection.setRequestMethod(method);
 		connection.setInstanceFollowRedirects(false);
-		connection.setConnectTimeout(CONNECT_MS);
-		connection.setReadTimeout(ANSWER_MS);
+		connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
+		connection.setReadTimeout(READ_TIMEOUT_MS);
 		headers.forEach(connection::setRequestProperty);
 		if (this.key != null) {
 			connection.setRequestProperty("Authorization", "Bearer " + this.key);
@@ -328,7 +328,7 @@ public final class Api {
 	/**
 	 * Sends the request with an optional JSON body and reads the response.
 	 */
-	public static Answer exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
+	public static Response exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
 		if (!connection.getRequestMethod().equals("GET")) {
 			String json = (body != null) ? JsonWriter.string(body) : "";
 			byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
@@ -341,16 +341,16 @@ public final class Api {
 				out.write(bytes);
 			}
 		}
-		return Answer.read(connection);
+		return Response.read(connection);
 	}
 
 	/**
 	 * Sends a PATCH request with {@link HttpClient}, because {@link HttpURLConnection}
 	 * does not support this method.
 	 */
-	private Answer patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
+	private Response patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(url)
-			.timeout(Duration.ofMillis(ANSWER_MS))
+			.timeout(Duration.ofMillis(READ_TIMEOUT_MS))
 			.header("Content-Type", "application/json")
 			.method("PATCH", HttpRequest.BodyPublishers.ofString(JsonWriter.string(body)));
 		headers.forEach(request::header);
@@ -359,13 +359,13 @@ public final class Api {
 		}
 		HttpClient.Builder client = HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
-			.connectTimeout(Duration.ofMillis(CONNECT_MS));
+			.connectTimeout(Duration.ofMillis(CONNECT_TIMEOUT_MS));
 		if (this.trusted != null) {
 			client.sslContext(this.trusted.context());
 		}
 		try {
 			HttpResponse<String> response = client.build().send(request.build(), HttpResponse.BodyHandlers.ofString());
-			return new Answer(url, response.statusCode(), response.body(), 0);
+			return new Response(url, response.statusCode(), response.body(), 0);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -382,15 +382,15 @@ public final class Api {
 	 * @param date the server's time of the response in epoch milliseconds, or 0 if
 	 * unknown
 	 */
-	public record Answer(URI url, int status, String body, long date) {
+	public record Response(URI url, int status, String body, long date) {
 
-		public static Answer read(HttpURLConnection connection) throws IOException {
+		public static Response read(HttpURLConnection connection) throws IOException {
 			int status = connection.getResponseCode();
 			try (InputStream in = openBody(connection, status)) {
 				String text = (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
-				Answer answer = new Answer(URI.create(connection.getURL().toString()), status, text,
+				Response response = new Response(URI.create(connection.getURL().toString()), status, text,
 						connection.getDate());
-				return (connection.getHeaderField("Roster-Stale") != null) ? answer.markedStale() : answer;
+				return (connection.getHeaderField("Roster-Stale") != null) ? response.markedStale() : response;
 			}
 		}
 
@@ -405,17 +405,17 @@ public final class Api {
 		 * Returns a copy whose body has the field {@code stale} set. The registry sends
 		 * this field itself, whereas the lock service uses a header.
 		 */
-		private Answer markedStale() {
-			JsonObject marked = json();
+		private Response markedStale() {
+			JsonObject marked = parseBody();
 			marked.put("stale", true);
-			return new Answer(this.url, this.status, JsonWriter.string(marked), this.date);
+			return new Response(this.url, this.status, JsonWriter.string(marked), this.date);
 		}
 
 		/**
 		 * Returns the server's time of the response, or the current local time if that is
 		 * unknown.
 		 */
-		public Instant now() {
+		public Instant serverTime() {
 			return (this.date != 0) ? Instant.ofEpochMilli(this.date) : Instant.now();
 		}
 
@@ -424,34 +424,34 @@ public final class Api {
 		 * @throws Failure if the response is an error or does not come from a Roster
 		 * server
 		 */
-		public JsonObject require() {
+		public JsonObject requireSuccess() {
 			if (this.status == HttpURLConnection.HTTP_NO_CONTENT) {
 				return new JsonObject();
 			}
 			// Java discards the body of a 401 response to a modifying request.
 			boolean isBodyDiscarded = this.status == HttpURLConnection.HTTP_UNAUTHORIZED && this.body.isEmpty();
-			JsonObject read = isBodyDiscarded ? new JsonObject() : json();
+			JsonObject content = isBodyDiscarded ? new JsonObject() : parseBody();
 			if (this.status < HttpURLConnection.HTTP_MULT_CHOICE) {
-				return read;
+				return content;
 			}
 			if (this.status == HttpURLConnection.HTTP_UNAUTHORIZED) {
 				throw new Failure(Failure.REFUSED, "the server needs a valid API key in $ROSTER_KEY or --key-file. "
-						+ read.getString("detail", ""));
+						+ content.getString("detail", ""));
 			}
 			boolean isServerError = this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
 			int exitCode = isServerError ? Failure.UNAVAILABLE : Failure.REFUSED;
 			if (isNotReadYet()) {
-				throw new Failure(exitCode, "no data from ZooKeeper yet. " + problem() + " See: roster status");
+				throw new Failure(exitCode, "no data from ZooKeeper yet. " + errorMessage() + " See: roster status");
 			}
-			throw new Failure(exitCode, problem());
+			throw new Failure(exitCode, errorMessage());
 		}
 
 		/**
 		 * Returns the detail of an error response, falling back to its title and then to
 		 * its status.
 		 */
-		public String problem() {
-			JsonObject problem = json();
+		public String errorMessage() {
+			JsonObject problem = parseBody();
 			return problem.getString("detail", problem.getString("title", "status " + this.status));
 		}
 
@@ -460,25 +460,25 @@ public final class Api {
 		 * started.
 		 */
 		public boolean isNotReadYet() {
-			return "urn:roster:problem:not-read-yet".equals(json().getString("type"));
+			return "urn:roster:problem:not-read-yet".equals(parseBody().getString("type"));
 		}
 
 		/**
 		 * Returns the JSON body of a successful response with current data.
-		 * @throws Failure if the data is stale, or if {@link #require()} fails
+		 * @throws Failure if the data is stale, or if {@link #requireSuccess()} fails
 		 */
 		public JsonObject requireCurrent() {
-			JsonObject read = require();
-			if (read.getBoolean("stale")) {
+			JsonObject content = requireSuccess();
+			if (content.getBoolean("stale")) {
 				throw new Failure(Failure.UNAVAILABLE, "ZooKeeper does not answer the server");
 			}
-			return read;
+			return content;
 		}
 
 		/**
 		 * Returns this response, or fails with the given message if the status is 404.
 		 */
-		public Answer requireFound(String message) {
+		public Response requireFound(String message) {
 			if (this.status == HttpURLConnection.HTTP_NOT_FOUND) {
 				throw new Failure(Failure.REFUSED, message);
 			}
@@ -490,7 +490,7 @@ public final class Api {
 		 * last known data.
 		 */
 		public boolean isStale() {
-			return this.status == HttpURLConnection.HTTP_OK && json().getBoolean("stale");
+			return this.status == HttpURLConnection.HTTP_OK && parseBody().getBoolean("stale");
 		}
 
 		/**
@@ -505,10 +505,10 @@ public final class Api {
 		 * so that server errors rank last.
 		 */
 		private long ageMs() {
-			return isStale() ? json().getLong("ageMs") : Long.MAX_VALUE;
+			return isStale() ? parseBody().getLong("ageMs") : Long.MAX_VALUE;
 		}
 
-		private JsonObject json() {
+		private JsonObject parseBody() {
 			try {
 				return JsonParser.object().from(this.body);
 			}
@@ -527,7 +527,7 @@ public final class Api {
 	@FunctionalInterface
 	public interface Attempt<A, T> {
 
-		T with(A server) throws IOException;
+		T execute(A server) throws IOException;
 
 	}
 

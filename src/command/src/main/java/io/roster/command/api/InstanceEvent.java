@@ -21,7 +21,8 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	/**
 	 * Fetches the history, oldest event first.
 	 * @param since the earliest time to include
-	 * @throws Failure if the server rejects the request, or no server responds
+	 * @throws io.roster.command.terminal.Failure if the server rejects the request, or no
+	 * server responds
 	 */
 	public static List<InstanceEvent> read(Api api, Instant since) {
 		List<InstanceEvent> events = new ArrayList<>();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ConfigDiff(String application, JsonObject json) {
 
 	public boolean hasChanges() {
-		return !lines(false).isEmpty();
+		return !entries(false).isEmpty();
 	}
 
 	/** Returns whether the files have any value. */
@@ -40,7 +40,7 @@ public record ConfigDiff(String application, JsonObject json) {
 	}
 
 	public List<ConfigEdit> edits(boolean withUnchanged) {
-		return lines(withUnchanged).stream().map(this::edit).toList();
+		return entries(withUnchanged).stream().map(this::toEdit).toList();
 	}
 
 	/**
@@ -52,12 +52,12 @@ public record ConfigDiff(String application, JsonObject json) {
 		for (ConfigEdit edit : edits(false)) {
 			if (!edit.application().equals(heading)) {
 				heading = edit.application();
-				terminal.print(Terminal.shown(heading) + ":");
+				terminal.print(Terminal.escape(heading) + ":");
 			}
 			edit.printDiff(terminal);
 		}
 		if (!hasChanges()) {
-			terminal.print(Terminal.shown(this.application) + " has these values already.");
+			terminal.print(Terminal.escape(this.application) + " has these values already.");
 		}
 	}
 
@@ -74,7 +74,7 @@ public record ConfigDiff(String application, JsonObject json) {
 		JsonObject body = new JsonObject();
 		body.put("reason", reason);
 		List<JsonObject> changes = new ArrayList<>();
-		for (JsonObject change : lines(false)) {
+		for (JsonObject change : entries(false)) {
 			JsonObject item = new JsonObject(change);
 			item.remove("before");
 			item.put("delete", !change.has("value"));
@@ -90,10 +90,10 @@ public record ConfigDiff(String application, JsonObject json) {
 	 */
 	public void addUsage(UsageWait wait, List<ConfigEdit> awaited) {
 		Set<ConfigEdit> known = Set.copyOf(awaited);
-		for (JsonObject line : lines(true)) {
-			ConfigEdit edit = edit(line);
+		for (JsonObject entry : entries(true)) {
+			ConfigEdit edit = toEdit(entry);
 			if (known.contains(edit)) {
-				line.put("usage", wait.json(edit));
+				entry.put("usage", wait.json(edit));
 			}
 		}
 	}
@@ -102,7 +102,7 @@ public record ConfigDiff(String application, JsonObject json) {
 	 * Returns the JSON entries of the changed properties, optionally followed by the
 	 * unchanged ones.
 	 */
-	private List<JsonObject> lines(boolean withUnchanged) {
+	private List<JsonObject> entries(boolean withUnchanged) {
 		List<JsonObject> lines = new ArrayList<>(ValueUsage.objects(this.json, "changes"));
 		if (withUnchanged) {
 			lines.addAll(ValueUsage.objects(this.json, "unchanged"));
@@ -110,12 +110,12 @@ public record ConfigDiff(String application, JsonObject json) {
 		return lines;
 	}
 
-	private ConfigEdit edit(JsonObject line) {
+	private ConfigEdit toEdit(JsonObject entry) {
 		String name = this.application;
-		if (line.has("profile")) {
-			name += "," + line.getString("profile");
+		if (entry.has("profile")) {
+			name += "," + entry.getString("profile");
 		}
-		return new ConfigEdit(name, line.getString("key"), line.getString("before"), line.getString("value"));
+		return new ConfigEdit(name, entry.getString("key"), entry.getString("before"), entry.getString("value"));
 	}
 
 }

@@ -19,16 +19,16 @@ public record ConfigEdit(String application, String key, @Nullable String before
 	 */
 	public void printDiff(Terminal terminal) {
 		if (this.before != null) {
-			terminal.print(terminal.bad(formatLine("- ", this.before)));
+			terminal.print(terminal.red(formatLine("- ", this.before)));
 		}
 		if (this.value != null) {
-			terminal.print(terminal.good(formatLine("+ ", this.value)));
+			terminal.print(terminal.green(formatLine("+ ", this.value)));
 		}
 	}
 
 	private String formatLine(String sign, String text) {
 		String singleLine = text.replace("\r", "\\r").replace("\n", "\\n");
-		return Terminal.shown(sign + this.key + "=" + singleLine);
+		return Terminal.escape(sign + this.key + "=" + singleLine);
 	}
 
 }

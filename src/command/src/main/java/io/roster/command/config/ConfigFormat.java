@@ -31,7 +31,7 @@ public enum ConfigFormat {
 	/**
 	 * Formats a property as one line, with the necessary quoting and escaping.
 	 */
-	public String line(String key, String value) {
+	public String formatProperty(String key, String value) {
 		if (this == YAML) {
 			String yamlKey = PLAIN_KEY.matcher(key).matches() ? key : quoted(key);
 			return yamlKey + ": " + quoted(value);
@@ -69,18 +69,18 @@ public enum ConfigFormat {
 	private static String escaped(String text, String special, boolean isAscii) {
 		StringBuilder escaped = new StringBuilder();
 		for (int i = 0; i < text.length(); i++) {
-			char each = text.charAt(i);
-			if (each == '\\' || special.indexOf(each) >= 0) {
-				escaped.append('\\').append(each);
+			char character = text.charAt(i);
+			if (character == '\\' || special.indexOf(character) >= 0) {
+				escaped.append('\\').append(character);
 			}
-			else if (each == '\n') {
+			else if (character == '\n') {
 				escaped.append("\\n");
 			}
-			else if ((each >= ' ' && each <= '~') || (!isAscii && isVisible(each))) {
-				escaped.append(each);
+			else if ((character >= ' ' && character <= '~') || (!isAscii && isVisible(character))) {
+				escaped.append(character);
 			}
 			else {
-				escaped.append(String.format("\\u%04x", (int) each));
+				escaped.append(String.format("\\u%04x", (int) character));
 			}
 		}
 		return escaped.toString();

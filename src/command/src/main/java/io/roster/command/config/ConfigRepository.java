@@ -42,7 +42,7 @@ public final class ConfigRepository {
 	 * @param names names that are known to be applications
 	 */
 	public ConfigRepository(List<Path> folders, Collection<String> excluded, Collection<String> names) {
-		List<Path> files = list(folders, excluded);
+		List<Path> files = listFiles(folders, excluded);
 		files.sort(Comparator.comparing(ConfigRepository::stem));
 		Set<String> applications = new HashSet<>(names);
 		applications.add(SHARED);
@@ -69,7 +69,7 @@ public final class ConfigRepository {
 	 * excluded ones, and records the skipped subfolders.
 	 * @throws Failure if there are no such files, or two have the same name
 	 */
-	private List<Path> list(List<Path> folders, Collection<String> excluded) {
+	private List<Path> listFiles(List<Path> folders, Collection<String> excluded) {
 		Map<String, Path> files = new TreeMap<>();
 		List<Path> listed = folders.stream().map(ConfigRepository::absolute).toList();
 		for (Path child : folders.stream().flatMap((folder) -> children(folder).stream()).toList()) {

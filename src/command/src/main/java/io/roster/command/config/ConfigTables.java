@@ -30,11 +30,11 @@ public final class ConfigTables {
 	 * Returns the sorted keys of the deleted properties whose old value is still in use,
 	 * because an instance has rejected the deletion or needs a restart.
 	 */
-	public static List<String> kept(JsonObject application) {
+	public static List<String> deletedKeysStillInUse(JsonObject application) {
 		JsonObject deleted = application.getObject("deleted", new JsonObject());
 		return deleted.keySet().stream().sorted().filter((key) -> {
 			ValueUsage usage = new ValueUsage(deleted.getObject(key));
-			return usage.has(ValueUsage.REFUSED) || usage.has("RESTART");
+			return usage.hasState(ValueUsage.REFUSED) || usage.hasState("RESTART");
 		}).toList();
 	}
 
@@ -50,33 +50,33 @@ public final class ConfigTables {
 			JsonObject property = (JsonObject) entry.getValue();
 			String usage = "";
 			if (property.has("usage")) {
-				usage = use(key, property.getObject("usage"), details);
+				usage = summarizeUsage(key, property.getObject("usage"), details);
 			}
 			else if (property.has("refused")) {
 				usage = "refused by the application";
 			}
-			rows.add(List.of(key, property.getString("value"), Terminal.time(property.getString("at")),
+			rows.add(List.of(key, property.getString("value"), Terminal.formatTime(property.getString("at")),
 					property.getString("by", ""), usage));
 		}
-		for (String key : kept(application)) {
+		for (String key : deletedKeysStillInUse(application)) {
 			rows.add(List.of(key, "(deleted)", "", "",
-					"deletion " + use(key, application.getObject("deleted").getObject(key), details)));
+					"deletion " + summarizeUsage(key, application.getObject("deleted").getObject(key), details)));
 		}
 		terminal.printTable(rows);
-		details.forEach((line) -> terminal.print(terminal.warn(Terminal.shown(line))));
+		details.forEach((line) -> terminal.print(terminal.yellow(Terminal.escape(line))));
 	}
 
 	/**
 	 * Returns the usage summary of a property, and adds its warnings and the instances
 	 * that do not use it to {@code details}.
 	 */
-	private static String use(String key, JsonObject json, Set<String> details) {
+	private static String summarizeUsage(String key, JsonObject json, Set<String> details) {
 		ValueUsage usage = new ValueUsage(json);
 		usage.warnings().forEach((warning) -> details.add("! " + warning));
 		// Skip instances that do not report their usage, because they would be listed for
 		// every property.
 		for (String line : usage.details(false)) {
-			if (!line.startsWith(ValueUsage.UNKNOWN_WORDS)) {
+			if (!line.startsWith(ValueUsage.UNKNOWN_LABEL)) {
 				details.add("! " + key + ": " + line);
 			}
 		}

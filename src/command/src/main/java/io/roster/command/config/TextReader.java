@@ -39,7 +39,7 @@ public final class TextReader {
 			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
 		}
 		catch (CharacterCodingException ex) {
-			return notUnicode(bytes, file, terminal);
+			return decodeLegacyEncoding(bytes, file, terminal);
 		}
 	}
 
@@ -47,7 +47,7 @@ public final class TextReader {
 	 * Decodes a non-Unicode file with the charset of {@code --encoding}. Without that
 	 * option, uses windows-1252 and prints a warning.
 	 */
-	private String notUnicode(byte[] bytes, String file, Terminal terminal) {
+	private String decodeLegacyEncoding(byte[] bytes, String file, Terminal terminal) {
 		Charset charset = (this.encoding != null) ? this.encoding : Charset.forName("windows-1252");
 		try {
 			String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

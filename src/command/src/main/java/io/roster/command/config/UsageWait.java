@@ -22,15 +22,15 @@ import io.roster.command.terminal.Terminal;
  */
 public final class UsageWait {
 
-	private static final Duration PAUSE = Duration.ofMillis(250);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
 	/**
 	 * The time to wait for instances whose usage is unknown. Earlier versions of the
 	 * starter report only a rejection, and do so within this time.
 	 */
-	private static final Duration SILENCE = Duration.ofMillis(1_500);
+	private static final Duration UNKNOWN_USAGE_TIMEOUT = Duration.ofMillis(1_500);
 
-	private static final int MOST_NAMED = 10;
+	private static final int MAX_LISTED = 10;
 
 	private final Terminal terminal;
 
@@ -45,7 +45,7 @@ public final class UsageWait {
 	/**
 	 * Messages that explain why the usage of a property is unknown.
 	 */
-	private final List<String> unknown = new ArrayList<>();
+	private final List<String> unknownReasons = new ArrayList<>();
 
 	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
 		this.terminal = terminal;
@@ -68,16 +68,16 @@ public final class UsageWait {
 	public void await(List<ConfigEdit> edits) {
 		long began = System.nanoTime();
 		try {
-			read(edits);
-			while (isOpen(Duration.ofNanos(System.nanoTime() - began))) {
-				Thread.sleep(PAUSE.toMillis());
-				read(edits);
+			readUsages(edits);
+			while (shouldKeepWaiting(Duration.ofNanos(System.nanoTime() - began))) {
+				Thread.sleep(POLL_INTERVAL.toMillis());
+				readUsages(edits);
 			}
 		}
 		catch (Failure ex) {
 			// The change has been written, so the command itself has not failed.
 			this.usages.clear();
-			this.unknown.add("who uses the change is not known: " + ex.getMessage());
+			this.unknownReasons.add("who uses the change is not known: " + ex.getMessage());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -87,28 +87,28 @@ public final class UsageWait {
 	/**
 	 * Returns whether an instance may still respond and the timeout has not elapsed.
 	 */
-	private boolean isOpen(Duration waited) {
+	private boolean shouldKeepWaiting(Duration waited) {
 		if (waited.compareTo(this.options.wait) >= 0) {
 			return false;
 		}
-		return has("PENDING") || (has("UNKNOWN") && waited.compareTo(SILENCE) < 0);
+		return hasState("PENDING") || (hasState("UNKNOWN") && waited.compareTo(UNKNOWN_USAGE_TIMEOUT) < 0);
 	}
 
 	/**
 	 * Returns whether any instance is in the given state for any edited property.
 	 */
-	private boolean has(String state) {
-		return this.usages.values().stream().anyMatch((usage) -> usage.has(state));
+	private boolean hasState(String state) {
+		return this.usages.values().stream().anyMatch((usage) -> usage.hasState(state));
 	}
 
 	/**
 	 * Fetches the current usage of each edit, replacing the previous results. The usage
 	 * of a property that has since been overwritten is recorded as unknown.
 	 */
-	private void read(List<ConfigEdit> edits) {
+	private void readUsages(List<ConfigEdit> edits) {
 		this.applications.clear();
 		this.usages.clear();
-		this.unknown.clear();
+		this.unknownReasons.clear();
 		for (ConfigEdit edit : edits) {
 			JsonObject application = this.applications.computeIfAbsent(edit.application(),
 					(name) -> this.api.get(Api.path("/config/%s", name)));
@@ -123,7 +123,7 @@ public final class UsageWait {
 				usage = application.getObject("deleted", new JsonObject()).getObject(edit.key());
 			}
 			if (!Objects.equals(storedValue, edit.value())) {
-				this.unknown.add("somebody else has changed %s since.".formatted(edit.key()));
+				this.unknownReasons.add("somebody else has changed %s since.".formatted(edit.key()));
 			}
 			else if (usage != null) {
 				this.usages.put(edit, new ValueUsage(usage));
@@ -146,7 +146,7 @@ public final class UsageWait {
 	 */
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
-		boolean isUniform = this.unknown.isEmpty() && summaries.size() == 1;
+		boolean isUniform = this.unknownReasons.isEmpty() && summaries.size() == 1;
 		if (isUniform && this.usages.values().stream().allMatch((usage) -> usage.details(false).isEmpty())) {
 			String summary = summaries.get(0);
 			this.terminal.print(Character.toUpperCase(summary.charAt(0)) + summary.substring(1) + ".");
@@ -155,12 +155,12 @@ public final class UsageWait {
 		List<Map.Entry<ConfigEdit, ValueUsage>> listed = this.usages.entrySet()
 			.stream()
 			.sorted(Comparator.comparingInt((entry) -> rank(entry.getValue())))
-			.limit(MOST_NAMED)
+			.limit(MAX_LISTED)
 			.toList();
 		for (Map.Entry<ConfigEdit, ValueUsage> entry : listed) {
 			print(entry.getKey(), entry.getValue());
 		}
-		if (this.usages.size() > MOST_NAMED) {
+		if (this.usages.size() > MAX_LISTED) {
 			this.terminal.print("For the other properties, see: roster config get APPLICATION");
 		}
 	}
@@ -170,7 +170,7 @@ public final class UsageWait {
 	 * instances use last.
 	 */
 	private static int rank(ValueUsage usage) {
-		if (usage.has(ValueUsage.REFUSED)) {
+		if (usage.hasState(ValueUsage.REFUSED)) {
 			return 0;
 		}
 		return usage.isUsedByAll() ? 2 : 1;
@@ -181,23 +181,23 @@ public final class UsageWait {
 		if (this.applications.size() > 1) {
 			subject += " of " + edit.application();
 		}
-		String line = Terminal.shown(subject + ": " + usage.summary() + ".");
+		String line = Terminal.escape(subject + ": " + usage.summary() + ".");
 		if (!usage.isUsedByAll()) {
-			line = this.terminal.warn(line);
+			line = this.terminal.yellow(line);
 		}
 		this.terminal.print(line);
-		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.shown(detail)));
+		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.escape(detail)));
 	}
 
 	/**
 	 * Warns about applications whose configuration no running instance imports.
 	 * Applications for which the server suggests no similar name share one line.
 	 */
-	private void hintAtNames() {
+	private void warnOfUnusedApplications() {
 		List<String> idle = new ArrayList<>();
 		this.applications.forEach((name, application) -> {
 			if (this.applications.size() == 1 || application.has("nearest")) {
-				ValueUsage.hintAtName(application, this.terminal);
+				ValueUsage.warnIfNoInstances(application, this.terminal);
 			}
 			else if (application.getInt("instances", -1) == 0) {
 				idle.add(name);
@@ -219,8 +219,8 @@ public final class UsageWait {
 		Set<String> warnings = new LinkedHashSet<>();
 		this.usages.values().forEach((usage) -> warnings.addAll(usage.warnings()));
 		warnings.forEach((warning) -> this.terminal.printError("warning: " + warning));
-		hintAtNames();
-		for (String message : this.unknown.stream().limit(MOST_NAMED).toList()) {
+		warnOfUnusedApplications();
+		for (String message : this.unknownReasons.stream().limit(MAX_LISTED).toList()) {
 			this.terminal.printError(message);
 		}
 		boolean isUsed = !edits.isEmpty() && this.usages.size() == edits.size()
@@ -228,7 +228,7 @@ public final class UsageWait {
 		if (!this.options.requireUse || isUsed) {
 			return 0;
 		}
-		if (has(ValueUsage.REFUSED)) {
+		if (hasState(ValueUsage.REFUSED)) {
 			this.terminal.printError("the change is stored, and instances refuse it.");
 			return Failure.REFUSED;
 		}

@@ -21,17 +21,17 @@ public record ValueUsage(JsonObject json) {
 
 	public static final String REFUSED = "REFUSED";
 
-	static final String UNKNOWN_WORDS = "unknown for";
+	static final String UNKNOWN_LABEL = "unknown for";
 
-	private static final Map<String, String> WORDS = Map.of(IN_USE, "in use by", REFUSED, "refused by", "RESTART",
-			"taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from", "UNREAD",
-			"not read by");
+	private static final Map<String, String> STATE_LABELS = Map.of(IN_USE, "in use by", REFUSED, "refused by",
+			"RESTART", "taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from",
+			"UNREAD", "not read by");
 
 	/**
 	 * Prints a warning if no running instance imports the application's configuration,
 	 * suggesting a similar name if the server found one.
 	 */
-	public static void hintAtName(JsonObject application, Terminal terminal) {
+	public static void warnIfNoInstances(JsonObject application, Terminal terminal) {
 		if (application.getInt("instances", -1) == 0) {
 			String nearest = application.getString("nearest");
 			String suggestion = (nearest != null) ? " Did you mean " + nearest + "?" : "";
@@ -43,7 +43,7 @@ public record ValueUsage(JsonObject json) {
 	/**
 	 * Returns whether any instance is in the given usage state.
 	 */
-	public boolean has(String state) {
+	public boolean hasState(String state) {
 		return groups().stream().anyMatch((group) -> state.equals(group.getString("state")));
 	}
 
@@ -61,7 +61,7 @@ public record ValueUsage(JsonObject json) {
 		if (groups().isEmpty()) {
 			return "no instance runs";
 		}
-		return groups().stream().map(this::counted).collect(Collectors.joining(", "));
+		return groups().stream().map(this::summarizeGroup).collect(Collectors.joining(", "));
 	}
 
 	/** Returns the side effects of the value, such as a list that it hides. */
@@ -71,12 +71,12 @@ public record ValueUsage(JsonObject json) {
 
 	/**
 	 * Returns a line for each state and reason, with the names of the instances.
-	 * @param withUsers whether to include the instances that use the value
+	 * @param includeInUse whether to include the instances that use the value
 	 */
-	public List<String> details(boolean withUsers) {
+	public List<String> details(boolean includeInUse) {
 		List<String> lines = new ArrayList<>();
 		for (JsonObject group : groups()) {
-			if (withUsers || !IN_USE.equals(group.getString("state"))) {
+			if (includeInUse || !IN_USE.equals(group.getString("state"))) {
 				addDetails(group, lines);
 			}
 		}
@@ -93,22 +93,22 @@ public record ValueUsage(JsonObject json) {
 		}
 		byReason.forEach((reason, names) -> {
 			String suffix = reason.isEmpty() ? "" : ": " + reason;
-			lines.add(words(group) + " " + String.join(", ", names) + suffix);
+			lines.add(stateLabel(group) + " " + String.join(", ", names) + suffix);
 		});
 		if (!examples.isEmpty() && group.getInt("count") > examples.size()) {
-			lines.add("%s %d more".formatted(words(group), group.getInt("count") - examples.size()));
+			lines.add("%s %d more".formatted(stateLabel(group), group.getInt("count") - examples.size()));
 		}
 	}
 
 	/**
 	 * Returns a group's state and size, such as {@code in use by 2 of 3}.
 	 */
-	private String counted(JsonObject group) {
-		return "%s %d of %d".formatted(words(group), group.getInt("count"), this.json.getInt("instances"));
+	private String summarizeGroup(JsonObject group) {
+		return "%s %d of %d".formatted(stateLabel(group), group.getInt("count"), this.json.getInt("instances"));
 	}
 
-	private static String words(JsonObject group) {
-		return WORDS.getOrDefault(group.getString("state", ""), UNKNOWN_WORDS);
+	private static String stateLabel(JsonObject group) {
+		return STATE_LABELS.getOrDefault(group.getString("state", ""), UNKNOWN_LABEL);
 	}
 
 	/**

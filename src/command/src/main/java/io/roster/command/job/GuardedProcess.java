@@ -28,11 +28,11 @@ public final class GuardedProcess {
 	 * The minimum TTL of the lock. The watchdog's shell counts in whole seconds, and must
 	 * not mistake a short pause on a busy machine for a crash.
 	 */
-	public static final Duration SHORTEST_TTL = Duration.ofSeconds(10);
+	public static final Duration MIN_TTL = Duration.ofSeconds(10);
 
-	private static final long LONGEST_GRACE_S = 5;
+	private static final long MAX_GRACE_SECONDS = 5;
 
-	private static final long LOOK_MS = 100;
+	private static final long POLL_INTERVAL_MS = 100;
 
 	/**
 	 * The time reserved for finding and killing the processes.
@@ -42,7 +42,7 @@ public final class GuardedProcess {
 	/**
 	 * The number of polls after which processes that outlive the command are reported.
 	 */
-	private static final int QUIET_LOOKS = 10;
+	private static final int POLLS_BEFORE_REPORT = 10;
 
 	private final JobProcesses processes = new JobProcesses();
 
@@ -57,10 +57,10 @@ public final class GuardedProcess {
 	/**
 	 * The time that the watchdog waits for a heartbeat, which is a third of the TTL.
 	 */
-	private final Duration silence;
+	private final Duration heartbeatTimeout;
 
 	/** The time between two heartbeats. */
-	private final Duration interval;
+	private final Duration heartbeatInterval;
 
 	/** The time between SIGTERM and SIGKILL. */
 	private final Duration grace;
@@ -77,9 +77,9 @@ public final class GuardedProcess {
 
 	private long nextHeartbeat = System.nanoTime();
 
-	private String lastHeartbeat = "";
+	private String lastHeartbeatPids = "";
 
-	private int looksAfterCommand;
+	private int pollsAfterExit;
 
 	private volatile @Nullable StopSignal stoppedBy;
 
@@ -94,14 +94,14 @@ public final class GuardedProcess {
 		this.deadline = System.nanoTime() + held.remaining().toNanos();
 		// Round down to whole seconds. Regular renewals keep two thirds of the TTL
 		// remaining.
-		this.silence = Duration.ofSeconds(held.ttl().toSeconds() / 3);
-		this.interval = this.silence.dividedBy(3);
-		this.grace = Duration.ofSeconds(Math.min(LONGEST_GRACE_S, this.silence.toSeconds() / 2));
-		ProcessBuilder builder = new ProcessBuilder(Caller.withPipes(command)).inheritIO();
-		Caller.restoreEnvironment(builder.environment());
+		this.heartbeatTimeout = Duration.ofSeconds(held.ttl().toSeconds() / 3);
+		this.heartbeatInterval = this.heartbeatTimeout.dividedBy(3);
+		this.grace = Duration.ofSeconds(Math.min(MAX_GRACE_SECONDS, this.heartbeatTimeout.toSeconds() / 2));
+		ProcessBuilder builder = new ProcessBuilder(CallerEnvironment.resolvePipes(command)).inheritIO();
+		CallerEnvironment.restoreEnvironment(builder.environment());
 		builder.environment().put("ROSTER_LOCK", held.lock());
 		builder.environment().put("ROSTER_FENCING_TOKEN", Long.toString(held.fencingToken()));
-		this.watchdog = new Watchdog(this.processes.markPattern(), this.silence, this.grace);
+		this.watchdog = new Watchdog(this.processes.markPattern(), this.heartbeatTimeout, this.grace);
 		this.command = this.processes.start(builder);
 	}
 
@@ -131,7 +131,7 @@ public final class GuardedProcess {
 			}
 			finally {
 				if (!ended) {
-					end();
+					terminate();
 				}
 			}
 			if (!isWatched) {
@@ -168,10 +168,10 @@ public final class GuardedProcess {
 				return false;
 			}
 			if (this.command.isAlive()) {
-				this.command.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+				this.command.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
 			}
 			else {
-				Thread.sleep(LOOK_MS);
+				Thread.sleep(POLL_INTERVAL_MS);
 			}
 		}
 		return true;
@@ -184,39 +184,39 @@ public final class GuardedProcess {
 	 * @return {@code false} if the lock is lost or about to be lost
 	 */
 	private boolean heartbeat() {
-		String pids = pids(this.processes.known());
+		String pids = pids(this.processes.refreshKnown());
 		long now = System.nanoTime();
 		Duration remaining = this.held.remaining();
 		// Give up before the watchdog fires. Its timeout has been running since the last
 		// heartbeat.
-		if (remaining.compareTo(this.grace.plus(this.interval).plus(MARGIN)) < 0) {
+		if (remaining.compareTo(this.grace.plus(this.heartbeatInterval).plus(MARGIN)) < 0) {
 			return false;
 		}
 		this.deadline = now + remaining.toNanos();
-		boolean isDue = now - this.nextHeartbeat >= 0 || !pids.equals(this.lastHeartbeat);
-		Duration neededByWatchdog = this.silence.plus(this.grace).plus(MARGIN);
+		boolean isDue = now - this.nextHeartbeat >= 0 || !pids.equals(this.lastHeartbeatPids);
+		Duration neededByWatchdog = this.heartbeatTimeout.plus(this.grace).plus(MARGIN);
 		if (isDue && remaining.compareTo(neededByWatchdog) > 0) {
 			this.watchdog.heartbeat(pids);
-			this.lastHeartbeat = pids;
-			this.nextHeartbeat = now + this.interval.toNanos();
+			this.lastHeartbeatPids = pids;
+			this.nextHeartbeat = now + this.heartbeatInterval.toNanos();
 		}
 		return true;
 	}
 
 	/**
 	 * Returns whether there are still processes to wait for after the command has exited.
-	 * Reports them to the user once, after {@link #QUIET_LOOKS} polls.
+	 * Reports them to the user once, after {@link #POLLS_BEFORE_REPORT} polls.
 	 */
 	private boolean hasProcessesLeft() {
-		List<Stat> left = awaited(this.processes.known());
+		List<Stat> left = processesToAwait(this.processes.refreshKnown());
 		if (left.isEmpty()) {
-			left = awaited(this.processes.search());
+			left = processesToAwait(this.processes.search());
 		}
 		if (left.isEmpty()) {
 			return false;
 		}
-		this.looksAfterCommand++;
-		if (this.looksAfterCommand == QUIET_LOOKS) {
+		this.pollsAfterExit++;
+		if (this.pollsAfterExit == POLLS_BEFORE_REPORT) {
 			this.messages.accept("holds the lock until these processes end: " + pids(left));
 		}
 		return true;
@@ -230,7 +230,7 @@ public final class GuardedProcess {
 	 * that was killed by a signal leaves unfinished work behind, so the processes in this
 	 * session are awaited, and only daemons such as gpg-agent keep running.
 	 */
-	private List<Stat> awaited(List<Stat> job) {
+	private List<Stat> processesToAwait(List<Stat> job) {
 		if (this.stoppedBy != null) {
 			return job;
 		}
@@ -245,16 +245,16 @@ public final class GuardedProcess {
 	 */
 	private void forward(StopSignal signal) throws IOException, InterruptedException {
 		List<Stat> job = new ArrayList<>(this.processes.search());
-		if (this.looksAfterCommand >= QUIET_LOOKS) {
+		if (this.pollsAfterExit >= POLLS_BEFORE_REPORT) {
 			// Processes that a script starts in the background ignore SIGINT.
-			kill("TERM", job);
+			sendSignal("TERM", job);
 			return;
 		}
 		if (signal == StopSignal.INT && Stat.self().foreground() == this.self.group()) {
 			// The terminal has sent Ctrl-C to the whole group.
 			job.removeIf((process) -> process.group() == this.self.group());
 		}
-		kill(signal.name(), job);
+		sendSignal(signal.name(), job);
 	}
 
 	/**
@@ -262,7 +262,7 @@ public final class GuardedProcess {
 	 * first, and SIGKILL after the grace period or shortly before the lock's deadline,
 	 * whichever comes first.
 	 */
-	private void end() throws InterruptedException {
+	private void terminate() throws InterruptedException {
 		for (Stat process : this.processes.search()) {
 			ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
 		}
@@ -275,11 +275,11 @@ public final class GuardedProcess {
 					ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
 				}
 				kills++;
-				if (kills == QUIET_LOOKS) {
+				if (kills == POLLS_BEFORE_REPORT) {
 					this.messages.accept("cannot end these processes, and the lock may pass on: " + pids(job));
 				}
 			}
-			Thread.sleep(LOOK_MS);
+			Thread.sleep(POLL_INTERVAL_MS);
 		}
 	}
 
@@ -287,7 +287,7 @@ public final class GuardedProcess {
 	 * Sends the named signal to the processes. Uses a shell, because Java can send only
 	 * SIGTERM and SIGKILL.
 	 */
-	private static void kill(String signal, List<Stat> job) throws IOException, InterruptedException {
+	private static void sendSignal(String signal, List<Stat> job) throws IOException, InterruptedException {
 		new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + pids(job))
 			.redirectError(ProcessBuilder.Redirect.DISCARD)
 			.start()

@@ -43,7 +43,7 @@ final class JobProcesses {
 
 	private final Pattern marked = Pattern.compile(markPattern());
 
-	private final long begin = Stat.self().start();
+	private final long ownStartTime = Stat.self().start();
 
 	private List<Stat> known = List.of();
 
@@ -73,7 +73,7 @@ final class JobProcesses {
 	 * Returns the previously found processes that are still running, and forgets the
 	 * others. This is much cheaper than {@link #search()}.
 	 */
-	List<Stat> known() {
+	List<Stat> refreshKnown() {
 		List<Stat> running = new ArrayList<>();
 		for (Stat before : this.known) {
 			Stat now = Stat.of(Long.toString(before.pid()));
@@ -91,17 +91,17 @@ final class JobProcesses {
 	 */
 	List<Stat> search() {
 		Map<Long, Stat> job = new HashMap<>();
-		for (Stat stat : known()) {
+		for (Stat stat : refreshKnown()) {
 			job.put(stat.pid(), stat);
 		}
 		List<Stat> all = new ArrayList<>();
 		Set<String> seen = new HashSet<>();
 		// Repeat until no new process appears, because a process can start a child and
 		// exit between being listed and being read.
-		for (List<String> pids = unseen(seen); !pids.isEmpty(); pids = unseen(seen)) {
+		for (List<String> pids = listNewPids(seen); !pids.isEmpty(); pids = listNewPids(seen)) {
 			for (String pid : pids) {
 				Stat stat = Stat.of(pid);
-				if (stat != null && stat.start() >= this.begin) {
+				if (stat != null && stat.start() >= this.ownStartTime) {
 					all.add(stat);
 					if (hasMark(pid, "limits") || hasMark(pid, "environ")) {
 						job.put(stat.pid(), stat);
@@ -115,7 +115,7 @@ final class JobProcesses {
 	}
 
 	private boolean hasMark(String pid, String file) {
-		return this.marked.matcher(read(pid, file)).find();
+		return this.marked.matcher(readProcFile(pid, file)).find();
 	}
 
 	private static void addDescendants(Map<Long, Stat> job, List<Stat> all) {
@@ -134,7 +134,7 @@ final class JobProcesses {
 	 * Returns the process ids in {@code /proc} that are not yet in the given set, and
 	 * adds them to the set.
 	 */
-	private static List<String> unseen(Set<String> seen) {
+	private static List<String> listNewPids(Set<String> seen) {
 		List<String> pids = new ArrayList<>();
 		for (String name : Objects.requireNonNull(new File("/proc").list(), "/proc is missing")) {
 			if (Character.isDigit(name.charAt(0)) && seen.add(name)) {
@@ -148,7 +148,7 @@ final class JobProcesses {
 	 * Returns the content of a process's file in {@code /proc}, or an empty string if the
 	 * file cannot be read, for example because the process has exited.
 	 */
-	private static String read(String pid, String file) {
+	private static String readProcFile(String pid, String file) {
 		try {
 			return Files.readString(Path.of("/proc", pid, file), StandardCharsets.ISO_8859_1);
 		}
@@ -179,7 +179,7 @@ final class JobProcesses {
 		 * Reads the status of a process. Returns {@code null} if the process has exited.
 		 */
 		static @Nullable Stat of(String pid) {
-			String line = read(pid, "stat");
+			String line = readProcFile(pid, "stat");
 			if (line.isEmpty()) {
 				return null;
 			}

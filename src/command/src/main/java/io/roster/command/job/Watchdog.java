@@ -45,12 +45,12 @@ final class Watchdog implements AutoCloseable {
 	/**
 	 * Starts the shell in a session of its own, where the signals of the terminal and of
 	 * the caller's process group do not arrive.
-	 * @param silence how long the shell waits for a heartbeat, in whole seconds
+	 * @param heartbeatTimeout how long the shell waits for a heartbeat, in whole seconds
 	 * @param grace the time between SIGTERM and SIGKILL, in whole seconds
 	 */
-	Watchdog(String markPattern, Duration silence, Duration grace) throws IOException {
+	Watchdog(String markPattern, Duration heartbeatTimeout, Duration grace) throws IOException {
 		ProcessBuilder builder = new ProcessBuilder("/usr/bin/setsid", "/bin/sh", "-c", SCRIPT, markPattern,
-				Long.toString(silence.toSeconds()), Long.toString(grace.toSeconds()))
+				Long.toString(heartbeatTimeout.toSeconds()), Long.toString(grace.toSeconds()))
 			.redirectError(ProcessBuilder.Redirect.DISCARD);
 		builder.environment().clear();
 		builder.environment().put("PATH", "/usr/bin:/bin");

@@ -19,41 +19,41 @@ public final class InputFile {
 	/**
 	 * The maximum file size, which is enough for all certificates that a system trusts.
 	 */
-	private static final int MOST_BYTES = 4 * 1024 * 1024;
+	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-	private static final String MARK = "\ufeff";
+	private static final String BYTE_ORDER_MARK = "\ufeff";
 
 	/**
 	 * The cached content of a pipe, which can be read only once. Guarded by {@code this}.
 	 */
-	private byte @Nullable [] piped;
+	private byte @Nullable [] pipeContent;
 
 	/**
 	 * Reads the file. A regular file is read each time, because a token in it may change.
 	 * @return text in UTF-8 without a byte order mark, or other data as it is
 	 */
 	public synchronized byte[] read(Path file) throws IOException {
-		if (this.piped != null) {
-			return this.piped;
+		if (this.pipeContent != null) {
+			return this.pipeContent;
 		}
 		try (InputStream in = Files.newInputStream(file)) {
 			byte[] content = read(in);
-			this.piped = Files.isRegularFile(file) ? null : content;
+			this.pipeContent = Files.isRegularFile(file) ? null : content;
 			return content;
 		}
 	}
 
 	/** Reads a stream to its end, as {@link #read(Path)} reads a file. */
 	public static byte[] read(InputStream in) throws IOException {
-		byte[] bytes = in.readNBytes(MOST_BYTES);
+		byte[] bytes = in.readNBytes(MAX_BYTES);
 		if (in.read() >= 0) {
 			throw new IOException("it has more than 4 MB");
 		}
-		Charset charset = charset(bytes);
+		Charset charset = detectCharset(bytes);
 		if (charset == null) {
 			return bytes;
 		}
-		return withoutMark(new String(bytes, charset)).getBytes(StandardCharsets.UTF_8);
+		return stripByteOrderMark(new String(bytes, charset)).getBytes(StandardCharsets.UTF_8);
 	}
 
 	/**
@@ -61,26 +61,26 @@ public final class InputFile {
 	 * by the zero byte in its first character, which is assumed to be ASCII.
 	 * @return the charset, or {@code null} if none was detected
 	 */
-	private static @Nullable Charset charset(byte[] bytes) {
-		if (startsWithMark(bytes, StandardCharsets.UTF_8)) {
+	private static @Nullable Charset detectCharset(byte[] bytes) {
+		if (startsWithByteOrderMark(bytes, StandardCharsets.UTF_8)) {
 			return StandardCharsets.UTF_8;
 		}
-		if (startsWithMark(bytes, StandardCharsets.UTF_16BE) || (bytes.length > 1 && bytes[0] == 0)) {
+		if (startsWithByteOrderMark(bytes, StandardCharsets.UTF_16BE) || (bytes.length > 1 && bytes[0] == 0)) {
 			return StandardCharsets.UTF_16BE;
 		}
-		if (startsWithMark(bytes, StandardCharsets.UTF_16LE) || (bytes.length > 1 && bytes[1] == 0)) {
+		if (startsWithByteOrderMark(bytes, StandardCharsets.UTF_16LE) || (bytes.length > 1 && bytes[1] == 0)) {
 			return StandardCharsets.UTF_16LE;
 		}
 		return null;
 	}
 
-	private static boolean startsWithMark(byte[] bytes, Charset charset) {
-		byte[] mark = MARK.getBytes(charset);
+	private static boolean startsWithByteOrderMark(byte[] bytes, Charset charset) {
+		byte[] mark = BYTE_ORDER_MARK.getBytes(charset);
 		return Arrays.equals(Arrays.copyOf(bytes, mark.length), mark);
 	}
 
-	public static String withoutMark(String text) {
-		return text.startsWith(MARK) ? text.substring(1) : text;
+	public static String stripByteOrderMark(String text) {
+		return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
 	}
 
 }

@@ -76,14 +76,14 @@ public final class Terminal {
 			return;
 		}
 		Matcher parts = Pattern.compile("[^\n\t]+").matcher(text);
-		print(parts.replaceAll((part) -> Matcher.quoteReplacement(shown(part.group()))));
+		print(parts.replaceAll((part) -> Matcher.quoteReplacement(escape(part.group()))));
 	}
 
 	/**
 	 * Prints an escaped message to standard error, prefixed with the command's name.
 	 */
 	public void printError(@Nullable String message) {
-		this.err.println("roster: " + shown(String.valueOf(message)));
+		this.err.println("roster: " + escape(String.valueOf(message)));
 	}
 
 	public void warnOfStaleData() {
@@ -113,13 +113,13 @@ public final class Terminal {
 		for (List<String> row : rows) {
 			StringBuilder line = new StringBuilder();
 			for (int i = 0; i < widths.length; i++) {
-				String cell = shown(row.get(i));
+				String cell = escape(row.get(i));
 				line.append(cell).append(" ".repeat(widths[i] - width(cell) + 2));
 			}
 			String text = line.toString().stripTrailing();
 			boolean isHeader = row == rows.get(0);
 			if (isHeader) {
-				text = paint("1", text);
+				text = applyStyle("1", text);
 			}
 			print(text);
 		}
@@ -129,17 +129,17 @@ public final class Terminal {
 	 * Replaces control and format characters with Unicode escapes, so that untrusted text
 	 * cannot control the terminal.
 	 */
-	public static String shown(String text) {
-		StringBuilder shown = new StringBuilder();
+	public static String escape(String text) {
+		StringBuilder escaped = new StringBuilder();
 		for (int character : text.codePoints().toArray()) {
 			if (Character.isISOControl(character) || Character.getType(character) == Character.FORMAT) {
-				shown.append(String.format("\\u%04x", character));
+				escaped.append(String.format("\\u%04x", character));
 			}
 			else {
-				shown.appendCodePoint(character);
+				escaped.appendCodePoint(character);
 			}
 		}
-		return shown.toString();
+		return escaped.toString();
 	}
 
 	/**
@@ -147,7 +147,7 @@ public final class Terminal {
 	 * Japanese and Korean characters take two columns.
 	 */
 	static int width(String text) {
-		return shown(text).codePoints().map(Terminal::characterWidth).sum();
+		return escape(text).codePoints().map(Terminal::characterWidth).sum();
 	}
 
 	private static int characterWidth(int character) {
@@ -162,45 +162,45 @@ public final class Terminal {
 		return isWide ? 2 : 1;
 	}
 
-	public String good(String text) {
-		return paint("32", text);
+	public String green(String text) {
+		return applyStyle("32", text);
 	}
 
-	public String warn(String text) {
-		return paint("33", text);
+	public String yellow(String text) {
+		return applyStyle("33", text);
 	}
 
-	public String bad(String text) {
-		return paint("31", text);
+	public String red(String text) {
+		return applyStyle("31", text);
 	}
 
 	/**
 	 * Wraps the text in the given ANSI style if colours are enabled.
 	 */
-	private String paint(String color, String text) {
+	private String applyStyle(String color, String text) {
 		return this.hasColors ? "\u001b[" + color + "m" + text + "\u001b[0m" : text;
 	}
 
 	/**
 	 * Returns a number with its noun, such as {@code 1 instance} or {@code 2 instances}.
 	 */
-	public static String counted(int count, String noun) {
+	public static String formatCount(int count, String noun) {
 		String pluralSuffix = (count == 1) ? "" : "s";
 		return count + " " + noun + pluralSuffix;
 	}
 
 	/**
-	 * Formats an ISO 8601 instant like {@link #time(Instant)}. Returns an empty string
-	 * for {@code null}.
+	 * Formats an ISO 8601 instant like {@link #formatTime(Instant)}. Returns an empty
+	 * string for {@code null}.
 	 */
-	public static String time(@Nullable String instant) {
-		return (instant != null) ? time(Instant.parse(instant)) : "";
+	public static String formatTime(@Nullable String instant) {
+		return (instant != null) ? formatTime(Instant.parse(instant)) : "";
 	}
 
 	/**
 	 * Formats an instant in the local time zone, omitting the date if it is today.
 	 */
-	public static String time(Instant instant) {
+	public static String formatTime(Instant instant) {
 		var at = instant.atZone(ZoneId.systemDefault());
 		boolean isToday = at.toLocalDate().equals(Instant.now().atZone(ZoneId.systemDefault()).toLocalDate());
 		String pattern = isToday ? "HH:mm:ss" : "yyyy-MM-dd HH:mm";
@@ -210,7 +210,7 @@ public final class Terminal {
 	/**
 	 * Formats a duration in its two largest units, such as {@code 2h 5m}.
 	 */
-	public static String span(Duration time) {
+	public static String formatDuration(Duration time) {
 		long seconds = Math.max(0, time.toSeconds());
 		long[] units = { seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60 };
 		String[] names = { "d", "h", "m", "s" };
@@ -231,7 +231,7 @@ public final class Terminal {
 	 * prompt goes to standard error, because standard output may contain JSON.
 	 */
 	public void requireYes(String question, InputStream keyboard) {
-		this.err.println(shown(question) + " Type yes:");
+		this.err.println(escape(question) + " Type yes:");
 		Scanner input = new Scanner(keyboard, StandardCharsets.UTF_8);
 		if (!input.hasNextLine() || !input.nextLine().strip().equalsIgnoreCase("yes")) {
 			throw new Failure(Failure.REFUSED, "nothing was changed. Without a question: --yes");

@@ -27,7 +27,7 @@ class TerminalTests {
 
 	@Test
 	void controlCharactersAreEscaped() {
-		assertThat(Terminal.shown("\u001b[2J\nZürich" + (char) 0x202e)).isEqualTo("\\u001b[2J\\u000aZürich\\u202e");
+		assertThat(Terminal.escape("\u001b[2J\nZürich" + (char) 0x202e)).isEqualTo("\\u001b[2J\\u000aZürich\\u202e");
 	}
 
 	@ParameterizedTest
@@ -40,12 +40,12 @@ class TerminalTests {
 	@CsvSource({ "PT-5S, 0s", "PT0.9S, 0s", "PT59S, 59s", "PT61S, 1m 1s", "PT2H5M9S, 2h 5m", "PT1H9S, 1h",
 			"PT49H, 2d 1h" })
 	void aSpanHasItsTwoLargestUnits(Duration time, String expected) {
-		assertThat(Terminal.span(time)).isEqualTo(expected);
+		assertThat(Terminal.formatDuration(time)).isEqualTo(expected);
 	}
 
 	@Test
 	void aTimeOfAnotherDayHasItsDate() {
-		assertThat(Terminal.time("2020-06-15T12:00:00Z")).matches("2020-06-1[56] \\d\\d:\\d\\d");
+		assertThat(Terminal.formatTime("2020-06-15T12:00:00Z")).matches("2020-06-1[56] \\d\\d:\\d\\d");
 	}
 
 	@Test

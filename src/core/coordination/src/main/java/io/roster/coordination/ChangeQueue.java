@@ -36,7 +36,7 @@ final class ChangeQueue {
 
 	private final SubtreeMirror mirror;
 
-	private final Deque<Change> waiting = new ArrayDeque<>();
+	private final Deque<PendingChange> waiting = new ArrayDeque<>();
 
 	/**
 	 * The number of queued deletions, by path.
@@ -46,7 +46,7 @@ final class ChangeQueue {
 	/**
 	 * The queued changes that require a read of their node's data, by path.
 	 */
-	private final Map<String, List<Change>> reads = new HashMap<>();
+	private final Map<String, List<PendingChange>> reads = new HashMap<>();
 
 	/**
 	 * The paths of nodes that were written and then deleted before the data could be
@@ -57,7 +57,7 @@ final class ChangeQueue {
 	/**
 	 * The number of pending reads that fetch the zxid of an already published change.
 	 */
-	private int completions;
+	private int pendingZxidLookups;
 
 	ChangeQueue(SubtreeWatch watch, SubtreeMirror mirror) {
 		this.watch = watch;
@@ -67,8 +67,8 @@ final class ChangeQueue {
 	/**
 	 * Returns whether no change is queued and no zxid lookup is pending.
 	 */
-	boolean idle() {
-		return this.waiting.isEmpty() && this.completions == 0;
+	boolean isIdle() {
+		return this.waiting.isEmpty() && this.pendingZxidLookups == 0;
 	}
 
 	/**
@@ -82,18 +82,18 @@ final class ChangeQueue {
 	 * Queues a watch event, starts any read that the event requires, and publishes the
 	 * changes that are ready.
 	 */
-	void event(EventType type, String path, long zxid) {
-		boolean readsData = this.watch.reads(path);
-		Change change = new Change(type, path, zxid, readsData, this.mirror.publicationDelays().now());
+	void onEvent(EventType type, String path, long zxid) {
+		boolean readsData = this.watch.readsDataOf(path);
+		PendingChange change = new PendingChange(type, path, zxid, readsData, this.mirror.publicationDelays().now());
 		this.waiting.add(change);
 		if (change.isDeletion()) {
 			this.deletions.merge(path, 1, Integer::sum);
-			overtakeReads(path);
+			skipPendingReads(path);
 		}
 		if (readsData && !change.isDeletion()) {
 			this.reads.computeIfAbsent(path, (key) -> new ArrayList<>(1)).add(change);
 			if (type == EventType.NodeDataChanged) {
-				this.watch.afterReceived(() -> readUnlessOvertaken(change));
+				this.watch.runAfterEvents(() -> readUnlessResolved(change));
 			}
 			else {
 				read(change);
@@ -103,13 +103,13 @@ final class ChangeQueue {
 			change.resolved = true;
 		}
 		else {
-			stat(Paths.parent(path), (parentStat) -> {
+			readStat(Paths.parent(path), (parentStat) -> {
 				long deletionZxid = (parentStat != null) ? parentStat.getPzxid() : 0;
 				change.resolve(null, deletionZxid);
 			});
 		}
 		if (!change.hasZxid && !readsData) {
-			complete(change);
+			lookUpMissingZxid(change);
 		}
 		publishResolved();
 	}
@@ -118,10 +118,10 @@ final class ChangeQueue {
 	 * Runs the given step once all currently queued changes have been published, or when
 	 * the connection is lost. Runs the step immediately if the queue is empty.
 	 */
-	void afterWaiting(Runnable step) {
-		Change last = this.waiting.peekLast();
+	void runAfterQueuedChanges(Runnable step) {
+		PendingChange last = this.waiting.peekLast();
 		if (last != null) {
-			last.next.add(step);
+			last.followUpSteps.add(step);
 		}
 		else {
 			step.run();
@@ -133,10 +133,10 @@ final class ChangeQueue {
 	 * and marks the nodes being read as suspects, because an oversized response may have
 	 * caused the loss.
 	 */
-	void lost() {
-		this.waiting.forEach((change) -> change.next.forEach(Runnable::run));
+	void onConnectionLost() {
+		this.waiting.forEach((change) -> change.followUpSteps.forEach(Runnable::run));
 		List<String> reading = this.waiting.stream().filter((each) -> each.reading).map((each) -> each.path).toList();
-		this.mirror.batches().nodes().lost(reading);
+		this.mirror.batches().nodes().markSuspects(reading);
 	}
 
 	/**
@@ -144,8 +144,8 @@ final class ChangeQueue {
 	 * data would not be published anyway, so it need not delay the deletion. A change
 	 * without a zxid keeps waiting, because its read supplies the zxid.
 	 */
-	private void overtakeReads(String path) {
-		for (Change change : this.reads.getOrDefault(path, List.of())) {
+	private void skipPendingReads(String path) {
+		for (PendingChange change : this.reads.getOrDefault(path, List.of())) {
 			if (change.hasZxid) {
 				change.resolve(null);
 			}
@@ -157,7 +157,7 @@ final class ChangeQueue {
 	 * This saves the read for a deregistration, which writes and deletes the znode in one
 	 * transaction: both events arrive before this method runs.
 	 */
-	private void readUnlessOvertaken(Change change) {
+	private void readUnlessResolved(PendingChange change) {
 		if (!change.resolved) {
 			read(change);
 		}
@@ -168,17 +168,17 @@ final class ChangeQueue {
 	 * large for a response when last seen, checks its size first, and resolves the change
 	 * without data if the node is still too large.
 	 */
-	private void read(Change change) {
+	private void read(PendingChange change) {
 		Stat stat = Node.statOf(this.mirror.snapshot().find(change.path));
-		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.watch.maxAnswerBytes()) {
+		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.watch.maxResponseBytes()) {
 			readData(change);
 			return;
 		}
-		stat(change.path, (currentStat) -> {
+		readStat(change.path, (currentStat) -> {
 			if (currentStat == null) {
 				change.resolve(null);
 			}
-			else if (ReadBatches.sizeOfNode(currentStat) <= this.watch.maxAnswerBytes()) {
+			else if (ReadBatches.sizeOfNode(currentStat) <= this.watch.maxResponseBytes()) {
 				readData(change);
 			}
 			else {
@@ -192,17 +192,17 @@ final class ChangeQueue {
 	 * are ready. If access is denied, the change resolves to a node without stat and
 	 * data.
 	 */
-	private void readData(Change change) {
+	private void readData(PendingChange change) {
 		change.reading = true;
 		this.watch.handle()
-			.getData(change.path, false, (rc, path, context, data, stat) -> this.watch.takeAnswer(rc, () -> {
+			.getData(change.path, false, (rc, path, context, data, stat) -> this.watch.handleResponse(rc, () -> {
 				change.reading = false;
 				if (stat != null) {
 					Node node = new Node(change.path, stat.getCzxid(), stat, data);
 					change.resolve(node.limitedTo(this.mirror.options().maxDataBytes()));
 				}
 				else if (rc == Code.NOAUTH.intValue()) {
-					change.resolve(new Node(change.path, change.createdAt(), null, null));
+					change.resolve(new Node(change.path, change.creationZxid(), null, null));
 				}
 				else {
 					change.resolve(null);
@@ -216,9 +216,9 @@ final class ChangeQueue {
 	 * changes that are ready. The stat is {@code null} if the node is missing or access
 	 * is denied.
 	 */
-	private void stat(String path, Consumer<@Nullable Stat> then) {
-		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.takeAnswer(rc, () -> {
-			then.accept(stat);
+	private void readStat(String path, Consumer<@Nullable Stat> callback) {
+		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {
+			callback.accept(stat);
 			publishResolved();
 		}, Code.NONODE, Code.NOAUTH), null);
 	}
@@ -229,35 +229,35 @@ final class ChangeQueue {
 	 */
 	private void publishResolved() {
 		List<NodeChange> changes = new ArrayList<>();
-		List<Runnable> next = new ArrayList<>();
+		List<Runnable> followUpSteps = new ArrayList<>();
 		TreeSnapshot tree = this.mirror.snapshot();
-		boolean any = false;
+		boolean anyResolved = false;
 		boolean hasZxid = true;
-		Change change = this.waiting.peek();
-		long oldest = (change != null) ? change.receivedAt : 0;
+		PendingChange change = this.waiting.peek();
+		long oldestReceivedAt = (change != null) ? change.receivedAt : 0;
 		while (change != null && change.resolved) {
 			this.waiting.remove();
 			forgetRead(change);
-			any = true;
+			anyResolved = true;
 			hasZxid &= change.hasZxid;
-			this.mirror.saw(change.zxid);
+			this.mirror.recordZxid(change.zxid);
 			tree = apply(change, tree, changes);
-			next.addAll(change.next);
+			followUpSteps.addAll(change.followUpSteps);
 			change = this.waiting.peek();
 		}
-		if (any && this.watch.inSync()) {
-			this.mirror.publish(tree.at(revision(hasZxid)), changes);
+		if (anyResolved && this.watch.inSync()) {
+			this.mirror.publish(tree.withRevision(revision(hasZxid)), changes);
 			if (!changes.isEmpty()) {
-				this.mirror.publicationDelays().published(oldest);
+				this.mirror.publicationDelays().reportDelay(oldestReceivedAt);
 			}
 		}
-		next.forEach(Runnable::run);
+		followUpSteps.forEach(Runnable::run);
 	}
 
 	/**
 	 * Removes the given change from {@link #reads}.
 	 */
-	private void forgetRead(Change change) {
+	private void forgetRead(PendingChange change) {
 		this.reads.computeIfPresent(change.path, (path, changes) -> {
 			changes.remove(change);
 			return changes.isEmpty() ? null : changes;
@@ -269,51 +269,51 @@ final class ChangeQueue {
 	 * or the queue is idle, and otherwise a unique placeholder.
 	 */
 	private long revision(boolean hasZxid) {
-		if (hasZxid || idle()) {
+		if (hasZxid || isIdle()) {
 			return this.mirror.newestZxid();
 		}
-		return this.mirror.standInRevision();
+		return this.mirror.nextPlaceholderRevision();
 	}
 
 	/**
 	 * Returns the snapshot with the given change applied, and adds the resulting
 	 * notifications for listeners to {@code changes}.
 	 */
-	private TreeSnapshot apply(Change change, TreeSnapshot tree, List<NodeChange> changes) {
+	private TreeSnapshot apply(PendingChange change, TreeSnapshot tree, List<NodeChange> changes) {
 		Node known = tree.find(change.path);
 		if (change.isDeletion()) {
 			return applyDeletion(change, known, tree, changes);
 		}
-		if (!change.readsData && this.watch.reads(change.path)) {
+		if (!change.readsData && this.watch.readsDataOf(change.path)) {
 			// The node's part has been requested since, and the node is read with it.
 			return tree;
 		}
-		Node now = change.readsData ? change.node : change.named(known);
-		if (now == null || this.deletions.containsKey(change.path)) {
+		Node current = change.readsData ? change.node : change.nodeFromEvent(known);
+		if (current == null || this.deletions.containsKey(change.path)) {
 			// The node has been deleted since. Its later events follow in this queue.
 			if (change.type == EventType.NodeDataChanged && known != null) {
 				this.finalWrites.add(change.path);
 			}
 			return tree;
 		}
-		if (known != null && known.isSameAs(now)) {
-			if (change.readsData && now.stat() == null) {
+		if (known != null && known.isSameAs(current)) {
+			if (change.readsData && current.stat() == null) {
 				// Access was denied. Keep the last known state, as SubtreeReader does.
-				this.mirror.retry().keepsOldData(known);
+				this.mirror.retry().warnOfOldData(known);
 				return tree;
 			}
-			boolean unread = !change.readsData && change.type == EventType.NodeDataChanged;
-			if (unread || now.isChangedSince(known)) {
-				changes.add(new NodeChange.Updated(known, now));
+			boolean writtenWithoutRead = !change.readsData && change.type == EventType.NodeDataChanged;
+			if (writtenWithoutRead || current.isChangedSince(known)) {
+				changes.add(new NodeChange.Updated(known, current));
 			}
 		}
 		else {
 			if (known != null) {
 				changes.add(new NodeChange.Deleted(known));
 			}
-			changes.add(new NodeChange.Created(now));
+			changes.add(new NodeChange.Created(current));
 		}
-		return tree.with(now);
+		return tree.with(current);
 	}
 
 	/**
@@ -321,7 +321,7 @@ final class ChangeQueue {
 	 * {@code changes}. Ignores the deletion if the node is unknown or was created after
 	 * the deletion.
 	 */
-	private TreeSnapshot applyDeletion(Change change, @Nullable Node known, TreeSnapshot tree,
+	private TreeSnapshot applyDeletion(PendingChange change, @Nullable Node known, TreeSnapshot tree,
 			List<NodeChange> changes) {
 		this.deletions.computeIfPresent(change.path, (path, count) -> (count > 1) ? count - 1 : null);
 		boolean finalWrite = this.finalWrites.remove(change.path);
@@ -339,26 +339,26 @@ final class ChangeQueue {
 	 * publication of the change. Reads the stat of the node, or of its parent after a
 	 * deletion, and then publishes the updated node and revision.
 	 */
-	private void complete(Change change) {
-		this.completions++;
+	private void lookUpMissingZxid(PendingChange change) {
+		this.pendingZxidLookups++;
 		String path = change.isDeletion() ? Paths.parent(change.path) : change.path;
-		stat(path, (stat) -> {
-			this.completions--;
+		readStat(path, (stat) -> {
+			this.pendingZxidLookups--;
 			TreeSnapshot tree = this.mirror.snapshot();
 			List<NodeChange> changes = new ArrayList<>();
 			if (stat != null && change.isDeletion()) {
-				this.mirror.saw(stat.getPzxid());
+				this.mirror.recordZxid(stat.getPzxid());
 			}
 			else if (stat != null) {
-				this.mirror.saw(newest(path, stat));
+				this.mirror.recordZxid(relevantZxid(path, stat));
 				Node known = tree.find(path);
-				Node complete = new Node(path, stat.getCzxid(), stat, null);
-				if (known != null && known.isSameAs(complete) && !this.watch.reads(path)) {
-					changes.add(new NodeChange.Updated(known, complete));
-					tree = tree.with(complete);
+				Node nodeWithStat = new Node(path, stat.getCzxid(), stat, null);
+				if (known != null && known.isSameAs(nodeWithStat) && !this.watch.readsDataOf(path)) {
+					changes.add(new NodeChange.Updated(known, nodeWithStat));
+					tree = tree.with(nodeWithStat);
 				}
 			}
-			this.mirror.publish(tree.at(revision(false)), changes);
+			this.mirror.publish(tree.withRevision(revision(false)), changes);
 		});
 	}
 
@@ -367,14 +367,14 @@ final class ChangeQueue {
 	 * or the czxid if only the node's name is kept, because the next full read would not
 	 * see the writes to such a node.
 	 */
-	private long newest(String path, Stat stat) {
+	private long relevantZxid(String path, Stat stat) {
 		return this.watch.keepsOnlyName(path) ? stat.getCzxid() : stat.getMzxid();
 	}
 
 	/**
 	 * A queued watch event. The change is resolved once it no longer waits for a read.
 	 */
-	private static final class Change {
+	private static final class PendingChange {
 
 		private final EventType type;
 
@@ -389,7 +389,7 @@ final class ChangeQueue {
 		/**
 		 * The steps to run once this change has been published.
 		 */
-		private final List<Runnable> next = new ArrayList<>(0);
+		private final List<Runnable> followUpSteps = new ArrayList<>(0);
 
 		private long zxid;
 
@@ -399,7 +399,7 @@ final class ChangeQueue {
 
 		private @Nullable Node node;
 
-		Change(EventType type, String path, long zxid, boolean readsData, long receivedAt) {
+		PendingChange(EventType type, String path, long zxid, boolean readsData, long receivedAt) {
 			this.readsData = readsData;
 			this.receivedAt = receivedAt;
 			this.type = type;
@@ -416,7 +416,7 @@ final class ChangeQueue {
 		 * Returns the event's zxid if the event is a creation and has a zxid, and
 		 * otherwise {@link Node#UNKNOWN}.
 		 */
-		long createdAt() {
+		long creationZxid() {
 			return (this.type == EventType.NodeCreated && this.hasZxid) ? this.zxid : Node.UNKNOWN;
 		}
 
@@ -424,8 +424,8 @@ final class ChangeQueue {
 		 * Creates a node without stat and data from the event alone. For a write, the
 		 * czxid comes from the known node.
 		 */
-		Node named(@Nullable Node known) {
-			long czxid = (this.type == EventType.NodeDataChanged && known != null) ? known.czxid() : createdAt();
+		Node nodeFromEvent(@Nullable Node known) {
+			long czxid = (this.type == EventType.NodeDataChanged && known != null) ? known.czxid() : creationZxid();
 			return new Node(this.path, czxid, null, null);
 		}
 
@@ -436,21 +436,21 @@ final class ChangeQueue {
 		 */
 		void resolve(@Nullable Node node) {
 			Stat stat = Node.statOf(node);
-			long learned = 0;
+			long zxidFromRead = 0;
 			if (stat != null) {
-				learned = (this.type == EventType.NodeCreated) ? stat.getCzxid() : stat.getMzxid();
+				zxidFromRead = (this.type == EventType.NodeCreated) ? stat.getCzxid() : stat.getMzxid();
 			}
-			resolve(node, learned);
+			resolve(node, zxidFromRead);
 		}
 
 		/**
 		 * Marks this change as ready to publish, using the given zxid only if the event
 		 * had none.
 		 */
-		void resolve(@Nullable Node node, long learned) {
+		void resolve(@Nullable Node node, long zxidFromRead) {
 			this.node = node;
 			if (!this.hasZxid) {
-				this.zxid = learned;
+				this.zxid = zxidFromRead;
 			}
 			this.resolved = true;
 		}

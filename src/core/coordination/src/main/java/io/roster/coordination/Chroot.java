@@ -72,12 +72,12 @@ final class Chroot {
 	 */
 	private void create() {
 		String connectString = connectString();
-		int end = connectString.indexOf('/');
-		String path = connectString.substring(end);
-		try (CuratorFramework other = Coordination.ownClient(connectString.substring(0, end), SESSION_TIMEOUT,
-				this.coordination.access(), this.coordination.tls())) {
-			other.start();
-			other.create()
+		int chrootStart = connectString.indexOf('/');
+		String path = connectString.substring(chrootStart);
+		try (CuratorFramework temporaryClient = Coordination.buildClient(connectString.substring(0, chrootStart),
+				SESSION_TIMEOUT, this.coordination.access(), this.coordination.tls())) {
+			temporaryClient.start();
+			temporaryClient.create()
 				.creatingParentsIfNeeded()
 				.withMode(CreateMode.PERSISTENT)
 				.withACL(this.coordination.access().acl(ZnodeGrant.SHARED), true)

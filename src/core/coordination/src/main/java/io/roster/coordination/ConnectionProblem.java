@@ -33,7 +33,7 @@ public final class ConnectionProblem {
 
 	private static final Logger logger = LoggerFactory.getLogger(ConnectionProblem.class);
 
-	private static final int TIMEOUT = 2_000;
+	private static final int TIMEOUT_MILLIS = 2_000;
 
 	/**
 	 * The first character of the response "This ZooKeeper instance is not currently
@@ -77,8 +77,8 @@ public final class ConnectionProblem {
 		if (this.tls != null) {
 			return findWithTls(this.tls);
 		}
-		if (isSilent() && speaksTls()) {
-			return at("accepts only TLS, and this process uses none. Set " + SETTING
+		if (ignoresPlainText() && speaksTls()) {
+			return withServerAddress("accepts only TLS, and this process uses none. Set " + SETTING
 					+ " to the name of an SSL bundle that trusts ZooKeeper's certificate");
 		}
 		return null;
@@ -98,7 +98,7 @@ public final class ConnectionProblem {
 					+ settings.setting();
 		}
 		try {
-			greet(context, settings);
+			tryHandshake(context, settings);
 			return null;
 		}
 		catch (IOException ex) {
@@ -112,29 +112,32 @@ public final class ConnectionProblem {
 	 */
 	private @Nullable String explain(IOException failure, ClientTls settings) {
 		String message = String.valueOf(failure.getMessage());
-		if (has(failure, CertificateExpiredException.class) || has(failure, CertificateNotYetValidException.class)) {
-			return at("has a certificate that is not valid now (" + deepest(failure)
+		if (hasCause(failure, CertificateExpiredException.class)
+				|| hasCause(failure, CertificateNotYetValidException.class)) {
+			return withServerAddress("has a certificate that is not valid now (" + rootCauseMessage(failure)
 					+ "). Renew the certificate of the server");
 		}
 		if (message.contains("No subject alternative") || message.contains("No name matching")) {
-			return at("has a certificate for another host (" + message
+			return withServerAddress("has a certificate for another host (" + message
 					+ "). Connect to a name in the certificate (spring.cloud.zookeeper.connect-string), or renew the certificate");
 		}
-		if (has(failure, CertificateException.class)) {
-			return at("has a certificate that this process does not trust (" + message
+		if (hasCause(failure, CertificateException.class)) {
+			return withServerAddress("has a certificate that this process does not trust (" + message
 					+ "). Correct the trusted certificates of " + settings.setting());
 		}
 		if (message.contains("certificate") || message.contains("unknown_ca")) {
-			return at("refuses the certificate of this process, or misses one (" + message
+			return withServerAddress("refuses the certificate of this process, or misses one (" + message
 					+ "). Correct the key and the certificate of " + settings.setting());
 		}
 		boolean mayBePlainTextServer = !message.contains("fatal alert") && !(failure instanceof SocketTimeoutException);
 		if (mayBePlainTextServer && servesPlainText()) {
-			return at("does not use TLS, and this process does. Connect to the TLS port of the ensemble, or remove "
-					+ SETTING);
+			return withServerAddress(
+					"does not use TLS, and this process does. Connect to the TLS port of the ensemble, or remove "
+							+ SETTING);
 		}
-		if (failure instanceof SSLException && !has(failure, EOFException.class)) {
-			return at("accepts no TLS connection of this process (" + message + "). Correct " + settings.setting());
+		if (failure instanceof SSLException && !hasCause(failure, EOFException.class)) {
+			return withServerAddress(
+					"accepts no TLS connection of this process (" + message + "). Correct " + settings.setting());
 		}
 		// TLS is not the cause: the server is not listening, or is shutting down.
 		return null;
@@ -143,20 +146,20 @@ public final class ConnectionProblem {
 	/**
 	 * Prefixes the given text with "ZooKeeper at host:port".
 	 */
-	private String at(String what) {
-		return "ZooKeeper at " + this.server.getHostString() + ":" + this.server.getPort() + " " + what;
+	private String withServerAddress(String problem) {
+		return "ZooKeeper at " + this.server.getHostString() + ":" + this.server.getPort() + " " + problem;
 	}
 
 	/**
 	 * Returns whether the failure or any of its causes has the given type.
 	 */
-	private static boolean has(@Nullable Throwable failure, Class<? extends Throwable> type) {
-		return failure != null && (type.isInstance(failure) || has(failure.getCause(), type));
+	private static boolean hasCause(@Nullable Throwable failure, Class<? extends Throwable> type) {
+		return failure != null && (type.isInstance(failure) || hasCause(failure.getCause(), type));
 	}
 
-	private static String deepest(Throwable failure) {
+	private static String rootCauseMessage(Throwable failure) {
 		Throwable cause = failure.getCause();
-		return (cause != null) ? deepest(cause) : String.valueOf(failure.getMessage());
+		return (cause != null) ? rootCauseMessage(cause) : String.valueOf(failure.getMessage());
 	}
 
 	/**
@@ -164,7 +167,7 @@ public final class ConnectionProblem {
 	 * Waits briefly before closing, because with TLS 1.3 a rejection arrives after the
 	 * handshake.
 	 */
-	private void greet(SSLContext context, @Nullable ClientTls settings) throws IOException {
+	private void tryHandshake(SSLContext context, @Nullable ClientTls settings) throws IOException {
 		try (Socket plain = open();
 				SSLSocket socket = (SSLSocket) context.getSocketFactory()
 					.createSocket(plain, this.server.getHostString(), this.server.getPort(), true)) {
@@ -203,11 +206,11 @@ public final class ConnectionProblem {
 	 */
 	private boolean speaksTls() {
 		try {
-			greet(SSLContext.getDefault(), null);
+			tryHandshake(SSLContext.getDefault(), null);
 			return true;
 		}
 		catch (SSLException ex) {
-			return has(ex, CertificateException.class) || String.valueOf(ex.getMessage()).contains("fatal alert");
+			return hasCause(ex, CertificateException.class) || String.valueOf(ex.getMessage()).contains("fatal alert");
 		}
 		catch (IOException | NoSuchAlgorithmException ex) {
 			return false;
@@ -218,7 +221,7 @@ public final class ConnectionProblem {
 	 * Returns whether the server accepts a connection but sends no text in response to a
 	 * plain-text command.
 	 */
-	private boolean isSilent() {
+	private boolean ignoresPlainText() {
 		return answersWith((first) -> first < ' ');
 	}
 
@@ -236,7 +239,7 @@ public final class ConnectionProblem {
 	 */
 	private boolean answersWith(IntPredicate first) {
 		try (Socket socket = open()) {
-			return first.test(firstLetter(socket));
+			return first.test(requestFirstByte(socket));
 		}
 		catch (IOException ex) {
 			return false;
@@ -248,7 +251,7 @@ public final class ConnectionProblem {
 	 * there is none. A server without TLS responds to every four-letter word, even if the
 	 * word is not allowed.
 	 */
-	private static int firstLetter(Socket socket) {
+	private static int requestFirstByte(Socket socket) {
 		try {
 			socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
 			return socket.getInputStream().read();
@@ -261,8 +264,8 @@ public final class ConnectionProblem {
 	private Socket open() throws IOException {
 		Socket socket = new Socket();
 		try {
-			socket.setSoTimeout(TIMEOUT);
-			socket.connect(new InetSocketAddress(this.server.getHostString(), this.server.getPort()), TIMEOUT);
+			socket.setSoTimeout(TIMEOUT_MILLIS);
+			socket.connect(new InetSocketAddress(this.server.getHostString(), this.server.getPort()), TIMEOUT_MILLIS);
 			return socket;
 		}
 		catch (IOException ex) {

@@ -55,7 +55,7 @@ public final class Coordination implements AutoCloseable {
 	 * The time without any response after which the event thread is considered blocked.
 	 * ZooKeeper's client disconnects from an unresponsive server much earlier.
 	 */
-	static final Duration BLOCKED = Duration.ofMinutes(2);
+	static final Duration BLOCKED_THRESHOLD = Duration.ofMinutes(2);
 
 	private final CuratorFramework client;
 
@@ -69,9 +69,9 @@ public final class Coordination implements AutoCloseable {
 
 	private final Chroot chroot;
 
-	private final ConnectionCheck problems;
+	private final ConnectionCheck connectionCheck;
 
-	private final LoginCheck login = new LoginCheck();
+	private final LoginCheck loginCheck = new LoginCheck();
 
 	private final Elections elections = new Elections();
 
@@ -93,7 +93,7 @@ public final class Coordination implements AutoCloseable {
 		this.options = options;
 		this.log = new ConnectionLog(options.ticker(), () -> client.getZookeeperClient().getCurrentConnectionString());
 		this.chroot = new Chroot(this);
-		this.problems = new ConnectionCheck(options.ticker(),
+		this.connectionCheck = new ConnectionCheck(options.ticker(),
 				() -> ConnectionProblem.find(client.getZookeeperClient().getCurrentConnectionString(), options.tls()));
 		this.thread = new ScheduledThreadPoolExecutor(1, new DaemonThreads("roster-coordination"));
 	}
@@ -142,7 +142,7 @@ public final class Coordination implements AutoCloseable {
 	 * @return the connection. Closing it closes its mirrors and the client
 	 */
 	public static Coordination connect(String connectString, Duration sessionTimeout, CoordinationOptions options) {
-		CuratorFramework client = ownClient(connectString, sessionTimeout, options.access(), options.tls());
+		CuratorFramework client = buildClient(connectString, sessionTimeout, options.access(), options.tls());
 		Coordination coordination = new Coordination(client, true, options);
 		client.start();
 		coordination.start();
@@ -152,7 +152,7 @@ public final class Coordination implements AutoCloseable {
 	/**
 	 * Builds a Curator client with the given settings, without starting it.
 	 */
-	static CuratorFramework ownClient(String connectString, Duration sessionTimeout, ZnodeAccess access,
+	static CuratorFramework buildClient(String connectString, Duration sessionTimeout, ZnodeAccess access,
 			@Nullable ClientTls tls) {
 		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
 			.connectString(connectString)
@@ -176,8 +176,8 @@ public final class Coordination implements AutoCloseable {
 	private void start() {
 		this.client.getConnectionStateListenable().addListener(this.connectionListener);
 		boolean connected = this.client.getZookeeperClient().isConnected();
-		this.log.started(connected);
-		this.problems.changed(connected);
+		this.log.recordInitialState(connected);
+		this.connectionCheck.onConnectionChanged(connected);
 		if (connected) {
 			this.chroot.ensure();
 		}
@@ -219,8 +219,8 @@ public final class Coordination implements AutoCloseable {
 	 * client is connected or no such cause was found
 	 */
 	public @Nullable String connectionProblem() {
-		String refusal = this.login.found();
-		return (refusal != null) ? refusal : this.problems.found();
+		String refusal = this.loginCheck.problem();
+		return (refusal != null) ? refusal : this.connectionCheck.problem();
 	}
 
 	/**
@@ -240,7 +240,7 @@ public final class Coordination implements AutoCloseable {
 			mirror.close();
 			throw new IllegalStateException("The connection is closed, so " + root + " cannot be mirrored");
 		}
-		attachSoon(mirror);
+		scheduleAttach(mirror);
 		return mirror;
 	}
 
@@ -273,9 +273,9 @@ public final class Coordination implements AutoCloseable {
 	 * @return the current state and the counters since startup
 	 */
 	public Status status() {
-		ConnectionLog.Summary now = this.log.summary();
-		return new Status(now.connected(), now.since(), now.reconnects(), now.sessionsLost(), this.elections.count(),
-				this.elections.epoch());
+		ConnectionLog.Summary summary = this.log.summary();
+		return new Status(summary.connected(), summary.since(), summary.reconnects(), summary.sessionsLost(),
+				this.elections.count(), this.elections.epoch());
 	}
 
 	/**
@@ -292,7 +292,7 @@ public final class Coordination implements AutoCloseable {
 			.filter((mirror) -> mirror.handle() != null)
 			.map(Mirror::age)
 			.min(Comparator.naturalOrder());
-		boolean isBlocked = lowestAge.isPresent() && lowestAge.get().compareTo(BLOCKED) > 0;
+		boolean isBlocked = lowestAge.isPresent() && lowestAge.get().compareTo(BLOCKED_THRESHOLD) > 0;
 		boolean wasBlocked = this.blocked.getAndSet(isBlocked);
 		if (isBlocked && !wasBlocked) {
 			logger.error("ZooKeeper's event thread is blocked. Restart this process. The thread is at {}",
@@ -379,11 +379,11 @@ public final class Coordination implements AutoCloseable {
 	 * schedules all mirrors to be attached.
 	 */
 	private void connectionChanged(CuratorFramework source, ConnectionState state) {
-		this.log.changed(state);
-		this.problems.changed(state.isConnected());
+		this.log.onStateChanged(state);
+		this.connectionCheck.onConnectionChanged(state.isConnected());
 		if (state.isConnected()) {
 			this.chroot.ensure();
-			this.mirrors.forEach(this::attachSoon);
+			this.mirrors.forEach(this::scheduleAttach);
 		}
 	}
 
@@ -391,7 +391,7 @@ public final class Coordination implements AutoCloseable {
 	 * Schedules {@link #attach} on this connection's thread. Does nothing after this
 	 * connection has been closed.
 	 */
-	void attachSoon(SubtreeMirror mirror) {
+	void scheduleAttach(SubtreeMirror mirror) {
 		try {
 			this.thread.execute(() -> attach(mirror));
 		}
@@ -400,7 +400,7 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
-	void forget(SubtreeMirror mirror) {
+	void removeMirror(SubtreeMirror mirror) {
 		this.mirrors.remove(mirror);
 	}
 
@@ -428,9 +428,9 @@ public final class Coordination implements AutoCloseable {
 	 * mirrors, and sends a heartbeat if one is due.
 	 */
 	private void tick() {
-		this.problems.tick();
+		this.connectionCheck.tick();
 		ZooKeeper handle = currentHandle();
-		this.login.look(handle);
+		this.loginCheck.check(handle);
 		this.mirrors.forEach((mirror) -> {
 			try {
 				attach(mirror);

@@ -38,7 +38,7 @@ public record DigestCredentials(String username, String password) {
 					"The ZooKeeper user name '" + username + "' must have a character, and no colon");
 		}
 		if (password.isEmpty()) {
-			username = subject(username);
+			username = normalizeSubject(username);
 		}
 	}
 
@@ -46,7 +46,7 @@ public record DigestCredentials(String username, String password) {
 	 * Normalizes a certificate subject to the form that ZooKeeper uses.
 	 * @throws IllegalArgumentException if the name is not a valid subject
 	 */
-	private static String subject(String username) {
+	private static String normalizeSubject(String username) {
 		try {
 			return new X500Principal(username).getName();
 		}

@@ -36,12 +36,12 @@ final class Heartbeat {
 		for (SubtreeMirror mirror : mirrors) {
 			SubtreeWatch watch = mirror.watch();
 			if (watch != null && watch.inSync() && watch.handle() == handle) {
-				List<Op> probe = watch.probe(watch.maxAnswerBytes() / 2 / mirrors.size());
+				List<Op> probe = watch.probe(watch.maxResponseBytes() / 2 / mirrors.size());
 				if (!probe.isEmpty()) {
 					probes.put(watch, probe);
-					due |= mirror.isSilent();
+					due |= mirror.isHeartbeatDue();
 				}
-				else if (mirror.isSilent()) {
+				else if (mirror.isHeartbeatDue()) {
 					mirror.runIfCurrent(watch, watch::checkServer);
 				}
 			}
@@ -64,19 +64,19 @@ final class Heartbeat {
 	 * separately.
 	 */
 	private void send(Map<SubtreeWatch, List<Op>> probes, ZooKeeper handle) {
-		List<Op> all = probes.values().stream().flatMap(List::stream).toList();
-		handle.multi(all, (rc, path, context, results) -> {
+		List<Op> operations = probes.values().stream().flatMap(List::stream).toList();
+		handle.multi(operations, (rc, path, context, results) -> {
 			try {
-				if (results != null && results.size() == all.size()) {
+				if (results != null && results.size() == operations.size()) {
 					Iterator<OpResult> remainingResults = results.iterator();
 					probes.forEach((watch, probe) -> {
 						for (int i = 0; i < probe.size(); i++) {
-							watch.probed(remainingResults.next());
+							watch.onProbeResult(remainingResults.next());
 						}
 					});
 				}
 				else {
-					probes.keySet().forEach((watch) -> watch.takeAnswer(rc, watch::checkServer));
+					probes.keySet().forEach((watch) -> watch.handleResponse(rc, watch::checkServer));
 				}
 			}
 			finally {

@@ -21,14 +21,14 @@ final class MirrorListeners {
 	private final Queue<Entry> newSubscribers = new ConcurrentLinkedQueue<>();
 
 	/**
-	 * Adds a listener, which receives no events until {@link #tellNewSubscribers} is
+	 * Adds a listener, which receives no events until {@link #notifyNewSubscribers} is
 	 * called. Closing the returned subscription removes the listener.
 	 */
 	Subscription add(MirrorListener listener) {
 		Entry entry = new Entry(listener);
 		this.newSubscribers.add(entry);
 		return () -> {
-			entry.ended = true;
+			entry.unsubscribed = true;
 			this.newSubscribers.remove(entry);
 			this.entries.remove(entry);
 		};
@@ -47,10 +47,10 @@ final class MirrorListeners {
 	 * Delivers the initial events to each new subscriber, and includes the subscriber in
 	 * all later notifications.
 	 */
-	void tellNewSubscribers(List<MirrorEvent> initialEvents) {
+	void notifyNewSubscribers(List<MirrorEvent> initialEvents) {
 		for (Entry entry = this.newSubscribers.poll(); entry != null; entry = this.newSubscribers.poll()) {
 			this.entries.add(entry);
-			initialEvents.forEach(entry::tell);
+			initialEvents.forEach(entry::deliver);
 		}
 	}
 
@@ -58,15 +58,15 @@ final class MirrorListeners {
 	 * Delivers the event to all listeners except those still waiting for their initial
 	 * events.
 	 */
-	void tell(MirrorEvent event) {
-		this.entries.forEach((entry) -> entry.tell(event));
+	void notifyListeners(MirrorEvent event) {
+		this.entries.forEach((entry) -> entry.deliver(event));
 	}
 
 	private static final class Entry {
 
 		private final MirrorListener listener;
 
-		private volatile boolean ended;
+		private volatile boolean unsubscribed;
 
 		Entry(MirrorListener listener) {
 			this.listener = listener;
@@ -75,8 +75,8 @@ final class MirrorListeners {
 		/**
 		 * Calls the listener unless it has unsubscribed, and logs any failure.
 		 */
-		void tell(MirrorEvent event) {
-			if (this.ended) {
+		void deliver(MirrorEvent event) {
+			if (this.unsubscribed) {
 				return;
 			}
 			try {

@@ -24,13 +24,13 @@ public final class NearestName {
 	 */
 	public static @Nullable String of(String name, Collection<String> candidates) {
 		int maxDistance = Math.min(Math.max(2, name.length() / 3), name.length() - 1);
-		int best = maxDistance + 1;
+		int bestDistance = maxDistance + 1;
 		String nearest = null;
 		for (String candidate : candidates) {
-			if (!candidate.equals(name) && Math.abs(candidate.length() - name.length()) < best) {
+			if (!candidate.equals(name) && Math.abs(candidate.length() - name.length()) < bestDistance) {
 				int distance = distance(name.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
-				if (distance < best) {
-					best = distance;
+				if (distance < bestDistance) {
+					bestDistance = distance;
 					nearest = candidate;
 				}
 			}
@@ -41,19 +41,19 @@ public final class NearestName {
 	/**
 	 * Returns the Levenshtein distance between the two strings.
 	 */
-	private static int distance(String one, String other) {
-		int[] row = IntStream.rangeClosed(0, other.length()).toArray();
-		for (int i = 1; i <= one.length(); i++) {
+	private static int distance(String source, String target) {
+		int[] row = IntStream.rangeClosed(0, target.length()).toArray();
+		for (int i = 1; i <= source.length(); i++) {
 			int diagonal = row[0];
 			row[0] = i;
-			for (int j = 1; j <= other.length(); j++) {
-				int substitutionCost = (one.charAt(i - 1) == other.charAt(j - 1)) ? 0 : 1;
+			for (int j = 1; j <= target.length(); j++) {
+				int substitutionCost = (source.charAt(i - 1) == target.charAt(j - 1)) ? 0 : 1;
 				int replaced = diagonal + substitutionCost;
 				diagonal = row[j];
 				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
 			}
 		}
-		return row[other.length()];
+		return row[target.length()];
 	}
 
 }

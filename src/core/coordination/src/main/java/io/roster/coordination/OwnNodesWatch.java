@@ -66,8 +66,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 */
 	@Override
 	void start() {
-		handle().exists(root(), false, (rc, path, context, stat) -> takeAnswer(rc, this::watchConnection, Code.NONODE),
-				null);
+		handle().exists(root(), false,
+				(rc, path, context, stat) -> handleResponse(rc, this::watchConnection, Code.NONODE), null);
 	}
 
 	/**
@@ -76,7 +76,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 */
 	private void watchConnection() {
 		handle().exists(connectionPath(), watcher(),
-				(rc, path, context, stat) -> takeAnswer(rc, this::sync, Code.NONODE), null);
+				(rc, path, context, stat) -> handleResponse(rc, this::sync, Code.NONODE), null);
 	}
 
 	/**
@@ -99,20 +99,20 @@ final class OwnNodesWatch extends SubtreeWatch {
 	void readAll() {
 		this.announcements = this.mirror.coordination().announcements().get();
 		String chroot = this.mirror.coordination().chroot();
-		handle().getEphemerals(Paths.under(chroot, root()), (rc, context, paths) -> takeAnswer(rc, () -> {
-			List<String> below = paths.stream()
+		handle().getEphemerals(Paths.prependChroot(chroot, root()), (rc, context, paths) -> handleResponse(rc, () -> {
+			List<String> pathsBelowRoot = paths.stream()
 				.map((path) -> stripChroot(chroot, path))
 				.filter((path) -> Paths.isBelow(root(), path))
 				.toList();
-			this.mirror.coordination().elections().answered(handle());
-			this.paths = below;
+			this.mirror.coordination().elections().recordLastResponse(handle());
+			this.paths = pathsBelowRoot;
 			TreeSnapshot known = this.mirror.snapshot();
-			boolean upToDate = inSync() && this.changed.isEmpty() && containsExactly(known, below);
+			boolean upToDate = inSync() && this.changed.isEmpty() && containsExactly(known, pathsBelowRoot);
 			if (upToDate) {
 				this.checking = false;
 				return;
 			}
-			readChanged(below, known);
+			readChanged(pathsBelowRoot, known);
 		}), null);
 	}
 
@@ -131,9 +131,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * Sets a watch on each new node, and starts reading the nodes that may be missing or
 	 * outdated in the snapshot. The other nodes are reused from the snapshot.
 	 */
-	private void readChanged(List<String> own, TreeSnapshot known) {
+	private void readChanged(List<String> ownPaths, TreeSnapshot known) {
 		List<String> outdated = new ArrayList<>();
-		for (String path : own) {
+		for (String path : ownPaths) {
 			Node node = known.find(path);
 			if (this.watched.add(path)) {
 				watchNode(path);
@@ -161,7 +161,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * during the read.
 	 */
 	@Override
-	void finishReading(Collection<Node> read, long newest) {
+	void finishReading(Collection<Node> read, long newestZxid) {
 		List<Node> nodes = new ArrayList<>(read);
 		nodes.addAll(this.unchanged);
 		this.unchanged.clear();
@@ -173,7 +173,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}
 		else {
 			// The zxids of this session's nodes do not reflect changes to other nodes.
-			this.mirror.publishSynced(this, nodes, Math.max(newest, lastZxid), Set.of());
+			this.mirror.publishSynced(this, nodes, Math.max(newestZxid, lastZxid), Set.of());
 		}
 		if (!this.changed.isEmpty()) {
 			checkServer();
@@ -184,7 +184,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * Marks the event's node as changed and triggers a new listing.
 	 */
 	@Override
-	void nodeEvent(WatchedEvent event) {
+	void onNodeEvent(WatchedEvent event) {
 		this.changed.add(event.getPath());
 		checkServer();
 	}
@@ -209,9 +209,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * does not use announcements, has too many nodes, or has a new announcement
 	 */
 	@Override
-	List<Op> probe(int room) {
+	List<Op> probe(int maxBytes) {
 		List<String> known = this.paths;
-		if (!this.mirror.getsAnnouncements() || known.size() > ReadBatches.MOST || hasNewAnnouncement()) {
+		if (!this.mirror.getsAnnouncements() || known.size() > ReadBatches.MAX_BATCH_SIZE || hasNewAnnouncement()) {
 			return List.of();
 		}
 		if (known.isEmpty()) {
@@ -229,9 +229,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * known node is missing.
 	 */
 	@Override
-	void probed(OpResult result) {
-		takeAnswer(codeOf(result), () -> {
-			this.mirror.coordination().elections().answered(handle());
+	void onProbeResult(OpResult result) {
+		handleResponse(codeOf(result), () -> {
+			this.mirror.coordination().elections().recordLastResponse(handle());
 			if (codeOf(result) == Code.NONODE.intValue() && !this.paths.isEmpty()) {
 				checkServer();
 			}

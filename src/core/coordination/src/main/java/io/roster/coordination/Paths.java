@@ -22,7 +22,7 @@ final class Paths {
 	/**
 	 * Converts a client's path to the server's path by prepending the chroot.
 	 */
-	static String under(String chroot, String path) {
+	static String prependChroot(String chroot, String path) {
 		if (path.equals("/") && !chroot.isEmpty()) {
 			return chroot;
 		}
@@ -42,7 +42,7 @@ final class Paths {
 	 * Returns the first segment of the path below the root, such as {@code b} for the
 	 * root {@code /a} and the path {@code /a/b/c}.
 	 */
-	static String first(String root, String path) {
+	static String firstSegmentBelow(String root, String path) {
 		int start = root.equals("/") ? 1 : root.length() + 1;
 		int end = path.indexOf('/', start);
 		return (end < 0) ? path.substring(start) : path.substring(start, end);
@@ -51,7 +51,7 @@ final class Paths {
 	/**
 	 * Returns whether the given string is a valid name for a single znode.
 	 */
-	static boolean isName(String name) {
+	static boolean isValidName(String name) {
 		try {
 			PathUtils.validatePath("/" + name);
 			return !name.isEmpty() && name.indexOf('/') < 0;

@@ -40,14 +40,14 @@ final class PublicationDelays {
 	 * Reports the nanoseconds elapsed since the given time to all observers, and logs any
 	 * observer's failure.
 	 */
-	void published(long receivedAt) {
+	void reportDelay(long receivedAt) {
 		long nanos = Math.max(0, now() - receivedAt);
-		for (LongConsumer each : this.observers) {
+		for (LongConsumer observer : this.observers) {
 			try {
-				each.accept(nanos);
+				observer.accept(nanos);
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("The observer {} of publications failed", each, ex);
+				logger.error("The observer {} of publications failed", observer, ex);
 			}
 		}
 	}

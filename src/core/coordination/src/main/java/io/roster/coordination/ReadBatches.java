@@ -19,47 +19,47 @@ import org.apache.zookeeper.data.Stat;
  * @param nodes the batching state for reading node data
  * @param lists the batching state for listing children
  */
-record ReadBatches(OfOneKind nodes, OfOneKind lists) {
+record ReadBatches(Batcher nodes, Batcher lists) {
 
 	/**
 	 * The maximum number of paths per batch. In a test with 20,000 nodes, larger batches
 	 * were not faster.
 	 */
-	static final int MOST = 500;
+	static final int MAX_BATCH_SIZE = 500;
 
 	/**
 	 * The batch size until enough responses have arrived to estimate the size of nodes.
 	 */
-	private static final int FIRST = 64;
+	private static final int INITIAL_BATCH_SIZE = 64;
 
 	/**
 	 * The bytes that a {@code GetDataResponse} adds to the data: the reply header (16),
 	 * the data length (4) and the stat (68).
 	 */
-	private static final int AROUND_DATA = 88;
+	private static final int RESPONSE_OVERHEAD_BYTES = 88;
 
 	/**
 	 * The estimated bytes of a child's name and length prefix, used when only the number
 	 * of children is known.
 	 */
-	private static final int NAME = 64;
+	private static final int ESTIMATED_NAME_BYTES = 64;
 
 	ReadBatches() {
-		this(new OfOneKind(), new OfOneKind());
+		this(new Batcher(), new Batcher());
 	}
 
 	/**
 	 * Returns the size in bytes of the response to a read of the node's data.
 	 */
 	static int sizeOfNode(Stat stat) {
-		return stat.getDataLength() + AROUND_DATA;
+		return stat.getDataLength() + RESPONSE_OVERHEAD_BYTES;
 	}
 
 	/**
 	 * Estimates the size in bytes of the response to a listing of the node's children.
 	 */
 	static int sizeOfList(Stat stat) {
-		return stat.getNumChildren() * NAME;
+		return stat.getNumChildren() * ESTIMATED_NAME_BYTES;
 	}
 
 	/**
@@ -73,7 +73,7 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 	 * Clears the suspects and oversized listings after a complete read. From then on,
 	 * large nodes are recognized by their stat.
 	 */
-	void succeeded() {
+	void clearSuspects() {
 		this.nodes.suspects.clear();
 		this.lists.suspects.clear();
 		this.lists.tooLong.clear();
@@ -81,10 +81,10 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 
 	/**
 	 * The batching state for one kind of read. Paths that were being read when the
-	 * connection was lost become {@linkplain #suspect suspects}, and are not read
+	 * connection was lost become {@linkplain #isSuspect suspects}, and are not read
 	 * together again until their sizes are known.
 	 */
-	static final class OfOneKind {
+	static final class Batcher {
 
 		private final Set<String> suspects = new HashSet<>();
 
@@ -93,7 +93,7 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 		 */
 		private final Map<String, Integer> tooLong = new HashMap<>();
 
-		private long answers;
+		private long pathsRead;
 
 		private long bytes;
 
@@ -106,14 +106,14 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 		 * negative number if it is unknown
 		 * @param buffer the maximum response size in bytes
 		 */
-		List<String> next(Collection<String> waiting, ToIntFunction<String> known, int buffer) {
+		List<String> nextBatch(Collection<String> waiting, ToIntFunction<String> known, int buffer) {
 			List<String> batch = new ArrayList<>();
-			int limit = (this.answers < FIRST) ? FIRST : MOST;
-			long room = buffer / 2;
+			int limit = (this.pathsRead < INITIAL_BATCH_SIZE) ? INITIAL_BATCH_SIZE : MAX_BATCH_SIZE;
+			long remainingBytes = buffer / 2;
 			for (String path : waiting) {
 				int size = known.applyAsInt(path);
-				room -= (size >= 0) ? size : mean();
-				boolean full = batch.size() == limit || room < 0 || suspect(path);
+				remainingBytes -= (size >= 0) ? size : meanBytesPerPath();
+				boolean full = batch.size() == limit || remainingBytes < 0 || isSuspect(path);
 				if (batch.isEmpty() || !full) {
 					batch.add(path);
 				}
@@ -128,24 +128,24 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 		 * Adds a response to the statistics from which the mean size per path is
 		 * calculated.
 		 */
-		void answered(int paths, int bytes) {
-			this.answers += paths;
+		void recordResponse(int paths, int bytes) {
+			this.pathsRead += paths;
 			this.bytes += bytes;
 		}
 
-		private long mean() {
-			return (this.answers > 0) ? this.bytes / this.answers : 0;
+		private long meanBytesPerPath() {
+			return (this.pathsRead > 0) ? this.bytes / this.pathsRead : 0;
 		}
 
 		/**
 		 * Marks the given paths as suspects, because the connection was lost while they
 		 * were being read.
 		 */
-		void lost(Collection<String> batch) {
+		void markSuspects(Collection<String> batch) {
 			this.suspects.addAll(batch);
 		}
 
-		boolean suspect(String path) {
+		boolean isSuspect(String path) {
 			return this.suspects.contains(path);
 		}
 
@@ -153,7 +153,7 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 		 * Records that listing this path alone, with the given number of children, broke
 		 * the connection.
 		 */
-		void tooLong(String path, int children) {
+		void markTooLong(String path, int children) {
 			this.tooLong.put(path, children);
 		}
 
@@ -170,7 +170,7 @@ record ReadBatches(OfOneKind nodes, OfOneKind lists) {
 		 * Removes a path from the suspects after it has been read or its size has become
 		 * known.
 		 */
-		void acquit(String path) {
+		void clearSuspect(String path) {
 			this.suspects.remove(path);
 		}
 

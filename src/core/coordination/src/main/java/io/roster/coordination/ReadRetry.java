@@ -25,13 +25,13 @@ final class ReadRetry {
 
 	private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
 
-	private static final int MOST_DOUBLINGS = 7;
+	private static final int MAX_DOUBLINGS = 7;
 
 	/**
 	 * The lower backoff limit for denied access, because an operator who has corrected an
 	 * ACL waits for the next attempt.
 	 */
-	private static final int MOST_DOUBLINGS_OF_A_REFUSAL = 4;
+	private static final int MAX_DOUBLINGS_AFTER_REFUSAL = 4;
 
 	private final String root;
 
@@ -74,7 +74,7 @@ final class ReadRetry {
 	/**
 	 * Resets the backoff and clears any refusal after the subtree has been read.
 	 */
-	void succeeded() {
+	void recordSuccess() {
 		this.failures = 0;
 		this.pauses = 0;
 		this.dueAt = this.ticker.getAsLong();
@@ -89,22 +89,22 @@ final class ReadRetry {
 	 * {@link #QUICK_ATTEMPTS} retries start right after reconnecting, because smaller
 	 * reads may solve the problem. Later retries are delayed.
 	 */
-	void connectionLost() {
+	void recordConnectionLoss() {
 		this.failures++;
 		if (this.failures > QUICK_ATTEMPTS) {
-			pause(MOST_DOUBLINGS);
+			backOff(MAX_DOUBLINGS);
 		}
 	}
 
 	/**
 	 * Records an error response and delays the next attempt. Logs only the first failure.
 	 */
-	void failed(Code code) {
+	void recordFailure(Code code) {
 		this.failures++;
 		if (code == Code.NOAUTH) {
-			refused();
+			recordRefusal();
 		}
-		else if (pause(MOST_DOUBLINGS)) {
+		else if (backOff(MAX_DOUBLINGS)) {
 			logger.warn("{} cannot be mirrored: the ensemble answers {}. Trying again until it can", this.root, code);
 		}
 	}
@@ -113,8 +113,8 @@ final class ReadRetry {
 	 * Delays the next attempt after access to the root was denied. Stores and logs the
 	 * reason the first time.
 	 */
-	private void refused() {
-		pause(MOST_DOUBLINGS_OF_A_REFUSAL);
+	private void recordRefusal() {
+		backOff(MAX_DOUBLINGS_AFTER_REFUSAL);
 		if (this.refusal == null) {
 			this.refusal = this.access.refusalOf(this.root);
 			logger.warn("{}. Going on with the last good state, and trying again every few seconds", this.refusal);
@@ -125,7 +125,7 @@ final class ReadRetry {
 	 * Logs a warning, once per mirror, that access to a znode is denied and its last
 	 * known data is kept. Does nothing for a node without data.
 	 */
-	void keepsOldData(Node known) {
+	void warnOfOldData(Node known) {
 		if (known.data() != null && !this.oldDataLogged) {
 			this.oldDataLogged = true;
 			logger.warn(
@@ -139,7 +139,7 @@ final class ReadRetry {
 	 * Logs a warning, once per mirror, that access is denied to a znode that has never
 	 * been read.
 	 */
-	void misses(String path) {
+	void warnOfUnreadableNode(String path) {
 		if (!this.missingLogged) {
 			this.missingLogged = true;
 			logger.warn(
@@ -153,8 +153,8 @@ final class ReadRetry {
 	 * Delays the next attempt because a node has too many children to list, and logs an
 	 * error the first time. Without intervention, the next attempt would fail as well.
 	 */
-	void tooManyChildren(String path, int children, int maxAnswerBytes) {
-		if (pause(MOST_DOUBLINGS)) {
+	void recordTooManyChildren(String path, int children, int maxAnswerBytes) {
+		if (backOff(MAX_DOUBLINGS)) {
 			logger.error("The {} children of {} cannot be listed: the answer seems to be larger than this client's "
 					+ "jute.maxbuffer of {} bytes. Raise the system property jute.maxbuffer here and on the servers, "
 					+ "or keep fewer nodes there. Going on when there are fewer", children, path, maxAnswerBytes);
@@ -167,8 +167,8 @@ final class ReadRetry {
 	 * @return whether this is the first delay since the last success, in which case the
 	 * caller should log the cause
 	 */
-	private boolean pause(int mostDoublings) {
-		long pauseNanos = FIRST_PAUSE.toNanos() << Math.min(this.pauses, mostDoublings);
+	private boolean backOff(int maxDoublings) {
+		long pauseNanos = FIRST_PAUSE.toNanos() << Math.min(this.pauses, maxDoublings);
 		this.dueAt = this.ticker.getAsLong() + pauseNanos;
 		this.pauses++;
 		return this.pauses == 1;

@@ -37,7 +37,7 @@ public final class ReadableNames {
 	 * offending character
 	 */
 	public static void check(String what, String name) {
-		if (isPlain(name)) {
+		if (isVisibleAscii(name)) {
 			return;
 		}
 		for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
@@ -61,7 +61,7 @@ public final class ReadableNames {
 	 * Returns whether the name consists only of visible ASCII characters. Nearly all
 	 * names do, which avoids the slower Unicode lookups.
 	 */
-	private static boolean isPlain(String name) {
+	private static boolean isVisibleAscii(String name) {
 		return name.chars().allMatch((character) -> character > ' ' && character < 0x7F);
 	}
 
@@ -84,8 +84,8 @@ public final class ReadableNames {
 	 * Returns the code and Unicode name of the character at the given index, or "nothing"
 	 * if the index is past the end.
 	 */
-	private static String describe(String name, int at) {
-		return (at < name.length()) ? describe(name.codePointAt(at)) : "nothing";
+	private static String describe(String name, int index) {
+		return (index < name.length()) ? describe(name.codePointAt(index)) : "nothing";
 	}
 
 	private static String describe(int character) {

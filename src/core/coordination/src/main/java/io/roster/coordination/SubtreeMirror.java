@@ -61,13 +61,13 @@ final class SubtreeMirror implements Mirror {
 
 	private final ReadRetry retry;
 
-	private final CompletableFuture<Snapshot> first = new CompletableFuture<>();
+	private final CompletableFuture<Snapshot> firstSnapshot = new CompletableFuture<>();
 
 	private volatile TreeSnapshot snapshot;
 
 	private volatile @Nullable SubtreeWatch watch;
 
-	private volatile long lastHeard;
+	private volatile long lastContactNanos;
 
 	private volatile boolean closed;
 
@@ -88,18 +88,19 @@ final class SubtreeMirror implements Mirror {
 	/**
 	 * The next placeholder revision. Negative, so that it never equals a zxid.
 	 */
-	private long standIn = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE / 2, Node.UNKNOWN);
+	private long placeholderRevision = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE / 2, Node.UNKNOWN);
 
-	SubtreeMirror(Coordination coordination, String root, MirrorOptions options, CoordinationOptions time) {
+	SubtreeMirror(Coordination coordination, String root, MirrorOptions options,
+			CoordinationOptions coordinationOptions) {
 		this.coordination = coordination;
 		this.root = root;
 		this.options = options;
-		this.ticker = time.ticker();
-		this.heartbeatNanos = time.heartbeat().toNanos();
+		this.ticker = coordinationOptions.ticker();
+		this.heartbeatNanos = coordinationOptions.heartbeat().toNanos();
 		this.publicationDelays = new PublicationDelays(this.ticker);
 		this.retry = new ReadRetry(root, coordination.access(), this.ticker);
 		this.snapshot = TreeSnapshot.unread(root);
-		this.lastHeard = this.ticker.getAsLong();
+		this.lastContactNanos = this.ticker.getAsLong();
 	}
 
 	@Override
@@ -117,11 +118,11 @@ final class SubtreeMirror implements Mirror {
 		if (this.options.partOf() == null) {
 			return;
 		}
-		if (this.options.watchesParts() && !Paths.isName(part)) {
+		if (this.options.watchesParts() && !Paths.isValidName(part)) {
 			return;
 		}
 		if (this.parts.add(part)) {
-			this.coordination.attachSoon(this);
+			this.coordination.scheduleAttach(this);
 		}
 	}
 
@@ -157,17 +158,18 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public CompletableFuture<Snapshot> firstSnapshot() {
-		return this.first.copy();
+		return this.firstSnapshot.copy();
 	}
 
 	@Override
 	public Duration age() {
-		return Duration.ofNanos(Math.max(0, this.ticker.getAsLong() - this.lastHeard));
+		return Duration.ofNanos(Math.max(0, this.ticker.getAsLong() - this.lastContactNanos));
 	}
 
 	@Override
 	public boolean stale() {
-		return handle() == null || this.ticker.getAsLong() - this.lastHeard > SILENT_HEARTBEATS * this.heartbeatNanos;
+		return handle() == null
+				|| this.ticker.getAsLong() - this.lastContactNanos > SILENT_HEARTBEATS * this.heartbeatNanos;
 	}
 
 	@Override
@@ -195,11 +197,11 @@ final class SubtreeMirror implements Mirror {
 		}
 		CompletableFuture<Void> caughtUp = new CompletableFuture<>();
 		// Complete the future outside the lock, so that its callbacks do not hold it.
-		Runnable end = () -> current.afterAll(() -> caughtUp.complete(null));
-		current.afterAll(() -> {
-			runIfCurrent(current, () -> current.afterWaiting(end));
+		Runnable completeFuture = () -> current.runUnlockedAfterEvents(() -> caughtUp.complete(null));
+		current.runUnlockedAfterEvents(() -> {
+			runIfCurrent(current, () -> current.runAfterQueuedChanges(completeFuture));
 			if (this.watch != current) {
-				end.run();
+				completeFuture.run();
 			}
 		});
 		return caughtUp;
@@ -208,7 +210,7 @@ final class SubtreeMirror implements Mirror {
 	@Override
 	public Subscription subscribe(MirrorListener listener) {
 		Subscription subscription = this.mirrorListeners.add(listener);
-		tellNewSubscribers();
+		notifyNewSubscribers();
 		return subscription;
 	}
 
@@ -226,11 +228,12 @@ final class SubtreeMirror implements Mirror {
 		SubtreeWatch last = this.watch;
 		this.watch = null;
 		this.mirrorListeners.clear();
-		this.coordination.forget(this);
+		this.coordination.removeMirror(this);
 		if (last != null) {
 			last.remove();
 		}
-		this.first.completeExceptionally(new IllegalStateException("The mirror of " + this.root + " is closed"));
+		this.firstSnapshot
+			.completeExceptionally(new IllegalStateException("The mirror of " + this.root + " is closed"));
 	}
 
 	/**
@@ -267,7 +270,7 @@ final class SubtreeMirror implements Mirror {
 		finally {
 			this.lock.unlock();
 		}
-		tellNewSubscribers();
+		notifyNewSubscribers();
 	}
 
 	private SubtreeWatch createWatch(ZooKeeper handle) {
@@ -280,8 +283,8 @@ final class SubtreeMirror implements Mirror {
 	/**
 	 * Returns whether no response or event has arrived for a heartbeat interval.
 	 */
-	boolean isSilent() {
-		return this.ticker.getAsLong() - this.lastHeard >= this.heartbeatNanos;
+	boolean isHeartbeatDue() {
+		return this.ticker.getAsLong() - this.lastContactNanos >= this.heartbeatNanos;
 	}
 
 	/**
@@ -289,21 +292,21 @@ final class SubtreeMirror implements Mirror {
 	 * the step throws an exception, logs it and detaches the watch so that the subtree is
 	 * read again.
 	 */
-	void runIfCurrent(SubtreeWatch from, Runnable step) {
+	void runIfCurrent(SubtreeWatch source, Runnable step) {
 		this.lock.lock();
 		try {
-			if (this.watch == from) {
+			if (this.watch == source) {
 				step.run();
 			}
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("The mirror of {} could not apply a change, and reads everything again", this.root, ex);
-			detach(from, Code.RUNTIMEINCONSISTENCY);
+			detach(source, Code.RUNTIMEINCONSISTENCY);
 		}
 		finally {
 			this.lock.unlock();
 		}
-		tellNewSubscribers();
+		notifyNewSubscribers();
 	}
 
 	Coordination coordination() {
@@ -325,17 +328,17 @@ final class SubtreeMirror implements Mirror {
 	/**
 	 * Records that a response or event has just arrived, which resets the {@link #age()}.
 	 */
-	void heard() {
-		this.lastHeard = this.ticker.getAsLong();
+	void recordContact() {
+		this.lastContactNanos = this.ticker.getAsLong();
 	}
 
 	/**
 	 * Advances the newest known zxid if the given one is higher, and passes it on for the
 	 * detection of elections.
 	 */
-	void saw(long zxid) {
+	void recordZxid(long zxid) {
 		this.newestZxid = Math.max(this.newestZxid, zxid);
-		this.coordination.elections().saw(zxid);
+		this.coordination.elections().recordZxid(zxid);
 	}
 
 	PublicationDelays publicationDelays() {
@@ -349,8 +352,8 @@ final class SubtreeMirror implements Mirror {
 	/**
 	 * Returns a new, unique negative revision for a snapshot whose zxid is not known yet.
 	 */
-	long standInRevision() {
-		return this.standIn--;
+	long nextPlaceholderRevision() {
+		return this.placeholderRevision--;
 	}
 
 	/**
@@ -358,23 +361,23 @@ final class SubtreeMirror implements Mirror {
 	 * listeners, and completes {@link #firstSnapshot()}. If the given zxid is lower than
 	 * the newest one seen before, reports the ensemble as rebuilt.
 	 */
-	void publishSynced(SubtreeWatch from, Collection<Node> nodes, long newest, Set<String> read) {
+	void publishSynced(SubtreeWatch source, Collection<Node> nodes, long newest, Set<String> loadedParts) {
 		TreeSnapshot before = this.snapshot;
 		boolean rebuilt = newest < this.newestZxid;
 		Elections elections = this.coordination.elections();
 		if (rebuilt) {
-			elections.rebuilt(from.handle(), newest, this.newestZxid);
+			elections.recordRebuild(source.handle(), newest, this.newestZxid);
 		}
 		this.newestZxid = newest;
-		elections.saw(newest);
-		elections.answered(from.handle());
-		this.retry.succeeded();
+		elections.recordZxid(newest);
+		elections.recordLastResponse(source.handle());
+		this.retry.recordSuccess();
 		TreeSnapshot after = TreeSnapshot.of(this.root, newest, nodes);
 		this.snapshot = after;
-		from.enterSync();
-		this.mirrorListeners.tell(new MirrorEvent.Synced(after, after.changesSince(before), rebuilt));
-		tellPartsRead(read);
-		this.first.complete(after);
+		source.enterSync();
+		this.mirrorListeners.notifyListeners(new MirrorEvent.Synced(after, after.changesSince(before), rebuilt));
+		notifyPartsRead(loadedParts);
+		this.firstSnapshot.complete(after);
 	}
 
 	/**
@@ -382,10 +385,10 @@ final class SubtreeMirror implements Mirror {
 	 * listeners. Children of the root that belong to these parts but are not among the
 	 * given nodes are removed.
 	 */
-	void publishParts(Collection<Node> nodes, Set<String> read) {
+	void publishParts(Collection<Node> nodes, Set<String> loadedParts) {
 		TreeSnapshot after = this.snapshot;
 		for (String path : after.children(this.root).stream().map(Node::path).toList()) {
-			if (isPartOf(path, read)) {
+			if (isPartOf(path, loadedParts)) {
 				after = after.without(path);
 			}
 		}
@@ -393,50 +396,50 @@ final class SubtreeMirror implements Mirror {
 			after = after.with(node);
 		}
 		this.snapshot = after;
-		tellPartsRead(read);
+		notifyPartsRead(loadedParts);
 	}
 
 	/**
 	 * Publishes the creations and deletions revealed by a new listing of the root's
 	 * children. Skips the children in watched parts, because they have their own events.
 	 */
-	void publishNames(SubtreeWatch from, Collection<String> names) {
+	void publishNames(SubtreeWatch source, Collection<String> names) {
 		TreeSnapshot after = this.snapshot;
 		List<NodeChange> changes = new ArrayList<>();
 		for (Node node : after.children(this.root)) {
-			if (!names.contains(node.name()) && from.keepsOnlyName(node.path())) {
+			if (!names.contains(node.name()) && source.keepsOnlyName(node.path())) {
 				changes.add(new NodeChange.Deleted(node));
 				after = after.without(node.path());
 			}
 		}
 		for (String name : names) {
 			Node node = new Node(Paths.child(this.root, name), Node.UNKNOWN, null, null);
-			if (after.find(node.path()) == null && from.keepsOnlyName(node.path())) {
+			if (after.find(node.path()) == null && source.keepsOnlyName(node.path())) {
 				changes.add(new NodeChange.Created(node));
 				after = after.with(node);
 			}
 		}
-		publish(after.at(this.newestZxid), changes);
+		publish(after.withRevision(this.newestZxid), changes);
 	}
 
 	/**
 	 * Returns whether the path belongs to one of the given parts.
 	 */
-	boolean isPartOf(String path, Set<String> some) {
+	boolean isPartOf(String path, Set<String> partNames) {
 		UnaryOperator<String> partOf = this.options.partOf();
 		return partOf != null && Paths.isBelow(this.root, path)
-				&& some.contains(partOf.apply(Paths.first(this.root, path)));
+				&& partNames.contains(partOf.apply(Paths.firstSegmentBelow(this.root, path)));
 	}
 
 	/**
 	 * Sends a {@link MirrorEvent.PartsRead} for those of the given parts that have not
 	 * been reported before, if any.
 	 */
-	private void tellPartsRead(Set<String> read) {
-		Set<String> news = new HashSet<>(read);
-		news.removeAll(this.partsRead);
-		if (this.partsRead.addAll(news)) {
-			this.mirrorListeners.tell(new MirrorEvent.PartsRead(this.snapshot, Set.copyOf(news)));
+	private void notifyPartsRead(Set<String> loadedParts) {
+		Set<String> newParts = new HashSet<>(loadedParts);
+		newParts.removeAll(this.partsRead);
+		if (this.partsRead.addAll(newParts)) {
+			this.mirrorListeners.notifyListeners(new MirrorEvent.PartsRead(this.snapshot, Set.copyOf(newParts)));
 		}
 	}
 
@@ -458,7 +461,7 @@ final class SubtreeMirror implements Mirror {
 	 */
 	void publish(TreeSnapshot after, List<NodeChange> changes) {
 		this.snapshot = after;
-		changes.forEach((change) -> this.mirrorListeners.tell(new MirrorEvent.Changed(after, change)));
+		changes.forEach((change) -> this.mirrorListeners.notifyListeners(new MirrorEvent.Changed(after, change)));
 	}
 
 	/**
@@ -470,15 +473,15 @@ final class SubtreeMirror implements Mirror {
 		if (this.watch != ended) {
 			return;
 		}
-		boolean wasInSync = drop(ended);
+		boolean wasInSync = dropWatch(ended);
 		boolean connectionLost = code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED;
 		if (!connectionLost) {
-			this.retry.failed(code);
+			this.retry.recordFailure(code);
 		}
 		else if (!wasInSync) {
-			this.retry.connectionLost();
+			this.retry.recordConnectionLoss();
 		}
-		tellOfTheLoss(wasInSync);
+		notifyDisconnected(wasInSync);
 	}
 
 	/**
@@ -487,8 +490,8 @@ final class SubtreeMirror implements Mirror {
 	 */
 	void restart(SubtreeWatch ended, String reason) {
 		logger.info("{} is read again: {}", this.root, reason);
-		tellOfTheLoss(drop(ended));
-		this.coordination.attachSoon(this);
+		notifyDisconnected(dropWatch(ended));
+		this.coordination.scheduleAttach(this);
 	}
 
 	/**
@@ -496,9 +499,9 @@ final class SubtreeMirror implements Mirror {
 	 * so that a thread that sees the refusal also sees a stale mirror.
 	 * @return whether the watch was in sync
 	 */
-	private boolean drop(SubtreeWatch ended) {
+	private boolean dropWatch(SubtreeWatch ended) {
 		boolean wasInSync = ended.inSync();
-		ended.lost();
+		ended.onConnectionLost();
 		this.watch = null;
 		return wasInSync;
 	}
@@ -506,9 +509,9 @@ final class SubtreeMirror implements Mirror {
 	/**
 	 * Sends a {@link MirrorEvent.Disconnected} if the mirror was in sync.
 	 */
-	private void tellOfTheLoss(boolean wasInSync) {
+	private void notifyDisconnected(boolean wasInSync) {
 		if (wasInSync) {
-			this.mirrorListeners.tell(new MirrorEvent.Disconnected(this.snapshot));
+			this.mirrorListeners.notifyListeners(new MirrorEvent.Disconnected(this.snapshot));
 		}
 	}
 
@@ -516,12 +519,12 @@ final class SubtreeMirror implements Mirror {
 	 * Delivers the initial events to new subscribers, unless another thread holds the
 	 * lock.
 	 */
-	private void tellNewSubscribers() {
+	private void notifyNewSubscribers() {
 		// If another thread holds the lock, it notifies new subscribers after unlocking.
 		// This way, subscribe() never waits for a listener.
 		while (this.mirrorListeners.hasNewSubscribers() && this.lock.tryLock()) {
 			try {
-				this.mirrorListeners.tellNewSubscribers(initialEvents());
+				this.mirrorListeners.notifyNewSubscribers(initialEvents());
 			}
 			finally {
 				this.lock.unlock();
@@ -534,15 +537,15 @@ final class SubtreeMirror implements Mirror {
 	 * the first read.
 	 */
 	private List<MirrorEvent> initialEvents() {
-		TreeSnapshot now = this.snapshot;
+		TreeSnapshot current = this.snapshot;
 		List<MirrorEvent> events = new ArrayList<>();
-		if (now.loaded()) {
-			events.add(new MirrorEvent.Synced(now, now.changesSince(TreeSnapshot.unread(this.root)), false));
+		if (current.loaded()) {
+			events.add(new MirrorEvent.Synced(current, current.changesSince(TreeSnapshot.unread(this.root)), false));
 			if (!this.partsRead.isEmpty()) {
-				events.add(new MirrorEvent.PartsRead(now, Set.copyOf(this.partsRead)));
+				events.add(new MirrorEvent.PartsRead(current, Set.copyOf(this.partsRead)));
 			}
 			if (handle() == null) {
-				events.add(new MirrorEvent.Disconnected(now));
+				events.add(new MirrorEvent.Disconnected(current));
 			}
 		}
 		return events;

@@ -30,7 +30,7 @@ final class SubtreeReader {
 
 	private final SubtreeWatch watch;
 
-	private final TreeSnapshot before;
+	private final TreeSnapshot previousSnapshot;
 
 	private final ReadBatches batches;
 
@@ -59,7 +59,7 @@ final class SubtreeReader {
 	 */
 	private final Map<String, Integer> measured = new HashMap<>();
 
-	private int unanswered;
+	private int pendingSizeChecks;
 
 	private List<String> inFlight = List.of();
 
@@ -70,15 +70,15 @@ final class SubtreeReader {
 	 */
 	private long ancestorZxid = Node.UNKNOWN;
 
-	private long newest;
+	private long newestZxid;
 
 	SubtreeReader(SubtreeMirror mirror, SubtreeWatch watch, Scope scope, Collection<String> paths) {
 		this.mirror = mirror;
 		this.watch = watch;
-		this.before = mirror.snapshot();
+		this.previousSnapshot = mirror.snapshot();
 		this.batches = mirror.batches();
 		this.scope = scope;
-		paths.forEach(this::want);
+		paths.forEach(this::queueRead);
 	}
 
 	/**
@@ -89,31 +89,31 @@ final class SubtreeReader {
 	void proceed() {
 		this.inFlight = List.of();
 		if (!this.toCheck.isEmpty()) {
-			check(this.toCheck.stream().limit(ReadBatches.MOST).toList());
+			checkSizes(this.toCheck.stream().limit(ReadBatches.MAX_BATCH_SIZE).toList());
 		}
 		else if (!this.toRead.isEmpty()) {
-			read(this.batches.nodes().next(this.toRead, this::knownSize, this.watch.maxAnswerBytes()));
+			read(this.batches.nodes().nextBatch(this.toRead, this::knownSize, this.watch.maxResponseBytes()));
 		}
 		else if (!this.toList.isEmpty()) {
-			list(this.batches.lists().next(this.toList, this::listSize, this.watch.maxAnswerBytes()));
+			list(this.batches.lists().nextBatch(this.toList, this::listSize, this.watch.maxResponseBytes()));
 		}
 		else if (this.scope != Scope.ALL || this.nodes.containsKey(this.watch.root())) {
-			this.watch.finishReading(this.nodes.values(), this.newest);
+			this.watch.finishReading(this.nodes.values(), this.newestZxid);
 		}
 		else if (this.ancestorZxid == Node.UNKNOWN) {
 			readAncestor(this.watch.root());
 		}
 		else {
-			this.watch.finishReading(this.nodes.values(), Math.max(this.newest, this.ancestorZxid));
+			this.watch.finishReading(this.nodes.values(), Math.max(this.newestZxid, this.ancestorZxid));
 		}
 	}
 
 	/**
 	 * Handles a watch event that arrives during the read. Discards a deleted node, and
-	 * passes any other node to {@link #enter(String)}.
+	 * passes any other node to {@link #includeNode(String)}.
 	 */
-	void event(EventType type, String path, long zxid) {
-		saw(zxid);
+	void onEvent(EventType type, String path, long zxid) {
+		recordZxid(zxid);
 		if (type == EventType.NodeDeleted) {
 			this.nodes.remove(path);
 			this.toCheck.remove(path);
@@ -123,7 +123,7 @@ final class SubtreeReader {
 			this.deleted.put(path, zxid);
 		}
 		else {
-			enter(path);
+			includeNode(path);
 		}
 	}
 
@@ -132,26 +132,26 @@ final class SubtreeReader {
 	 * because an oversized response may have caused the loss. If a suspect was being
 	 * listed alone, records that it has too many children.
 	 */
-	void lost() {
+	void onConnectionLost() {
 		if (this.inFlight.isEmpty()) {
 			return;
 		}
 		if (!this.listing) {
-			this.batches.nodes().lost(this.inFlight);
+			this.batches.nodes().markSuspects(this.inFlight);
 			return;
 		}
 		String first = this.inFlight.get(0);
-		if (this.inFlight.size() == 1 && this.batches.lists().suspect(first)) {
-			this.batches.lists().tooLong(first, children(first));
-			this.mirror.retry().tooManyChildren(first, children(first), this.watch.maxAnswerBytes());
+		if (this.inFlight.size() == 1 && this.batches.lists().isSuspect(first)) {
+			this.batches.lists().markTooLong(first, childCount(first));
+			this.mirror.retry().recordTooManyChildren(first, childCount(first), this.watch.maxResponseBytes());
 		}
-		this.batches.lists().lost(this.inFlight);
+		this.batches.lists().markSuspects(this.inFlight);
 	}
 
 	/**
 	 * Returns the number of children according to the node's stat, or 0 if it is unknown.
 	 */
-	private int children(String path) {
+	private int childCount(String path) {
 		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? stat.getNumChildren() : 0;
 	}
@@ -160,13 +160,13 @@ final class SubtreeReader {
 	 * Queues the node for reading, or adds it directly to the result if only its name is
 	 * kept.
 	 */
-	private void enter(String path) {
+	private void includeNode(String path) {
 		if (this.watch.keepsOnlyName(path)) {
-			Node known = this.before.find(path);
+			Node known = this.previousSnapshot.find(path);
 			this.nodes.put(path, knownOrPlaceholder(path, known));
 		}
 		else {
-			want(path);
+			queueRead(path);
 		}
 	}
 
@@ -184,8 +184,8 @@ final class SubtreeReader {
 	 * Queues the node for reading, or for a size check first if it may be too large for a
 	 * response.
 	 */
-	private void want(String path) {
-		if (this.batches.nodes().suspect(path) || knownSize(path) > this.watch.maxAnswerBytes()) {
+	private void queueRead(String path) {
+		if (this.batches.nodes().isSuspect(path) || knownSize(path) > this.watch.maxResponseBytes()) {
 			this.toCheck.add(path);
 		}
 		else {
@@ -198,14 +198,14 @@ final class SubtreeReader {
 	 * responses have arrived. This is safe for large nodes, because the responses contain
 	 * no data.
 	 */
-	private void check(List<String> batch) {
+	private void checkSizes(List<String> batch) {
 		batch.forEach(this.toCheck::remove);
-		this.unanswered = batch.size();
+		this.pendingSizeChecks = batch.size();
 		for (String path : batch) {
-			this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.takeAnswer(rc, () -> {
-				checked(path, Code.get(rc), stat);
-				this.unanswered--;
-				if (this.unanswered == 0) {
+			this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {
+				onSizeChecked(path, Code.get(rc), stat);
+				this.pendingSizeChecks--;
+				if (this.pendingSizeChecks == 0) {
 					proceed();
 				}
 			}, Code.NONODE, Code.NOAUTH), null);
@@ -216,13 +216,13 @@ final class SubtreeReader {
 	 * Handles the result of a size check. Keeps an oversized node without its data, skips
 	 * a missing node, and queues any other node for reading.
 	 */
-	private void checked(String path, Code code, @Nullable Stat stat) {
-		this.batches.nodes().acquit(path);
+	private void onSizeChecked(String path, Code code, @Nullable Stat stat) {
+		this.batches.nodes().clearSuspect(path);
 		if (stat != null) {
 			this.measured.put(path, ReadBatches.sizeOfNode(stat));
 		}
-		if (stat != null && ReadBatches.sizeOfNode(stat) > this.watch.maxAnswerBytes()) {
-			keep(new Node(path, stat.getCzxid(), stat, null));
+		if (stat != null && ReadBatches.sizeOfNode(stat) > this.watch.maxResponseBytes()) {
+			addToResult(new Node(path, stat.getCzxid(), stat, null));
 		}
 		else if (code != Code.NONODE) {
 			this.toRead.add(path);
@@ -234,12 +234,12 @@ final class SubtreeReader {
 	 * that a {@code multi} adds to the response.
 	 */
 	private void readAlone(String path) {
-		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.takeAnswer(rc, () -> {
+		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.handleResponse(rc, () -> {
 			if (stat != null) {
-				this.batches.nodes().answered(1, ReadBatches.sizeOfNode(stat));
-				keep(new Node(path, stat.getCzxid(), stat, data));
+				this.batches.nodes().recordResponse(1, ReadBatches.sizeOfNode(stat));
+				addToResult(new Node(path, stat.getCzxid(), stat, data));
 			}
-			else if (!withoutData(path, Code.get(rc))) {
+			else if (!handleReadError(path, Code.get(rc))) {
 				return;
 			}
 			proceed();
@@ -262,13 +262,14 @@ final class SubtreeReader {
 			for (int i = 0; i < batch.size(); i++) {
 				if (results.get(i) instanceof OpResult.GetDataResult result) {
 					bytes += ReadBatches.sizeOfNode(result.getStat());
-					keep(new Node(batch.get(i), result.getStat().getCzxid(), result.getStat(), result.getData()));
+					addToResult(
+							new Node(batch.get(i), result.getStat().getCzxid(), result.getStat(), result.getData()));
 				}
-				else if (!withoutData(batch.get(i), codeOf(results.get(i)))) {
+				else if (!handleReadError(batch.get(i), codeOf(results.get(i)))) {
 					return;
 				}
 			}
-			this.batches.nodes().answered(batch.size(), bytes);
+			this.batches.nodes().recordResponse(batch.size(), bytes);
 			proceed();
 		});
 	}
@@ -280,9 +281,9 @@ final class SubtreeReader {
 	 */
 	private void list(List<String> batch) {
 		String first = batch.get(0);
-		if (this.batches.lists().isTooLong(first, children(first))) {
+		if (this.batches.lists().isTooLong(first, childCount(first))) {
 			// Another request would again break the connection for the whole process.
-			this.mirror.retry().tooManyChildren(first, children(first), this.watch.maxAnswerBytes());
+			this.mirror.retry().recordTooManyChildren(first, childCount(first), this.watch.maxResponseBytes());
 			this.mirror.detach(this.watch, Code.CONNECTIONLOSS);
 			return;
 		}
@@ -294,25 +295,25 @@ final class SubtreeReader {
 			for (int i = 0; i < batch.size(); i++) {
 				if (results.get(i) instanceof OpResult.GetChildrenResult result) {
 					bytes += ReadBatches.sizeOfNames(result.getChildren());
-					enter(batch.get(i), result.getChildren());
+					includeChildren(batch.get(i), result.getChildren());
 				}
-				else if (codeOf(results.get(i)) == Code.NOAUTH && !keepChildren(batch.get(i))) {
+				else if (codeOf(results.get(i)) == Code.NOAUTH && !handleDeniedListing(batch.get(i))) {
 					return;
 				}
 			}
-			this.batches.lists().answered(batch.size(), bytes);
+			this.batches.lists().recordResponse(batch.size(), bytes);
 			proceed();
 		});
 	}
 
 	/**
-	 * Passes each child that is not yet in the result to {@link #enter(String)}.
+	 * Passes each child that is not yet in the result to {@link #includeNode(String)}.
 	 */
-	private void enter(String parent, Collection<String> names) {
+	private void includeChildren(String parent, Collection<String> names) {
 		for (String name : names) {
 			String path = Paths.child(parent, name);
 			if (!this.nodes.containsKey(path)) {
-				enter(path);
+				includeNode(path);
 			}
 		}
 	}
@@ -324,7 +325,7 @@ final class SubtreeReader {
 	 */
 	private void readAncestor(String path) {
 		String parent = Paths.parent(path);
-		this.watch.handle().exists(parent, false, (rc, p, context, stat) -> this.watch.takeAnswer(rc, () -> {
+		this.watch.handle().exists(parent, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {
 			boolean refused = rc == Code.NOAUTH.intValue();
 			if (stat == null && !refused && !parent.equals("/")) {
 				readAncestor(parent);
@@ -348,11 +349,11 @@ final class SubtreeReader {
 	 * of its children if the scope includes them. Drops any data that the mirror does not
 	 * keep.
 	 */
-	private void keep(Node node) {
+	private void addToResult(Node node) {
 		String path = node.path();
 		Stat stat = node.stat();
 		if (stat != null) {
-			saw(Math.max(Math.max(stat.getCzxid(), stat.getMzxid()), stat.getPzxid()));
+			recordZxid(Math.max(Math.max(stat.getCzxid(), stat.getMzxid()), stat.getPzxid()));
 			if (stat.getCzxid() < this.deleted.getOrDefault(path, 0L)) {
 				return;
 			}
@@ -368,8 +369,8 @@ final class SubtreeReader {
 		}
 	}
 
-	private void saw(long zxid) {
-		this.newest = Math.max(this.newest, zxid);
+	private void recordZxid(long zxid) {
+		this.newestZxid = Math.max(this.newestZxid, zxid);
 	}
 
 	/**
@@ -377,7 +378,7 @@ final class SubtreeReader {
 	 * from the previous snapshot, or -1 if it is unknown.
 	 */
 	private int knownSize(String path) {
-		Stat stat = Node.statOf(this.before.find(path));
+		Stat stat = Node.statOf(this.previousSnapshot.find(path));
 		int previousSize = (stat != null) ? ReadBatches.sizeOfNode(stat) : -1;
 		return this.measured.getOrDefault(path, previousSize);
 	}
@@ -396,9 +397,9 @@ final class SubtreeReader {
 	 * other than the root keeps its previous state. Any other error aborts the attempt.
 	 * @return whether reading can continue
 	 */
-	private boolean withoutData(String path, Code code) {
+	private boolean handleReadError(String path, Code code) {
 		if (code == Code.NOAUTH && !path.equals(this.watch.root())) {
-			keepAsBefore(path);
+			keepPreviousState(path);
 		}
 		else if (code != Code.NONODE) {
 			this.mirror.detach(this.watch, code);
@@ -412,12 +413,12 @@ final class SubtreeReader {
 	 * Keeps the previously known children, or aborts the attempt if the node is the root.
 	 * @return whether reading can continue
 	 */
-	private boolean keepChildren(String path) {
+	private boolean handleDeniedListing(String path) {
 		if (path.equals(this.watch.root())) {
 			this.mirror.detach(this.watch, Code.NOAUTH);
 			return false;
 		}
-		this.before.children(path).forEach((child) -> keepAsBefore(child.path()));
+		this.previousSnapshot.children(path).forEach((child) -> keepPreviousState(child.path()));
 		return true;
 	}
 
@@ -426,21 +427,21 @@ final class SubtreeReader {
 	 * denied access does not mean that they have changed. An unknown node is added with
 	 * only its path. Skips nodes that were already read or deleted during this read.
 	 */
-	private void keepAsBefore(String path) {
+	private void keepPreviousState(String path) {
 		if (this.nodes.containsKey(path) || this.deleted.containsKey(path)) {
 			return;
 		}
-		Node known = this.before.find(path);
+		Node known = this.previousSnapshot.find(path);
 		if (known != null) {
-			this.mirror.retry().keepsOldData(known);
+			this.mirror.retry().warnOfOldData(known);
 			// The unreadable node may hold the newest zxid of the subtree.
-			saw(this.mirror.newestZxid());
+			recordZxid(this.mirror.newestZxid());
 		}
 		else if (this.watch.keepsData()) {
-			this.mirror.retry().misses(path);
+			this.mirror.retry().warnOfUnreadableNode(path);
 		}
 		this.nodes.put(path, knownOrPlaceholder(path, known));
-		this.before.children(path).forEach((child) -> keepAsBefore(child.path()));
+		this.previousSnapshot.children(path).forEach((child) -> keepPreviousState(child.path()));
 	}
 
 	/**

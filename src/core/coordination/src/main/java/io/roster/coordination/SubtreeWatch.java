@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * instead.
  * <p>
  * A ZooKeeper event arrives at the {@link HandleWatcher} and passes through
- * {@link #nodeEvent} and {@link #change} to the {@link ChangeQueue}, which reads the
- * znode.
+ * {@link #onNodeEvent} and {@link #dispatchChange} to the {@link ChangeQueue}, which
+ * reads the znode.
  * <p>
  * A handle is ZooKeeper's client object, which reconnects for as long as its session is
  * alive. A {@code SubtreeWatch} ends with the connection, and the next connection gets a
@@ -44,7 +44,7 @@ class SubtreeWatch {
 	/**
 	 * The size above which the root is too expensive to read in every heartbeat.
 	 */
-	private static final int MOST_PROBED_BYTES = 4096;
+	private static final int MAX_PROBED_BYTES = 4096;
 
 	private static final Set<KeeperState> CONNECTION_LOST = EnumSet.of(KeeperState.Disconnected, KeeperState.Expired,
 			KeeperState.Closed, KeeperState.AuthFailed);
@@ -53,7 +53,7 @@ class SubtreeWatch {
 
 	private final ZooKeeper handle;
 
-	private final int maxAnswerBytes;
+	private final int maxResponseBytes;
 
 	private @Nullable SubtreeReader reader;
 
@@ -71,7 +71,7 @@ class SubtreeWatch {
 	/**
 	 * The parts that are currently being read.
 	 */
-	private Set<String> partsInReading = Set.of();
+	private Set<String> partsBeingRead = Set.of();
 
 	/**
 	 * Whether a listing of the root's children is in flight.
@@ -96,7 +96,7 @@ class SubtreeWatch {
 	SubtreeWatch(SubtreeMirror mirror, ZooKeeper handle) {
 		this.mirror = mirror;
 		this.handle = handle;
-		this.maxAnswerBytes = handle.getClientConfig()
+		this.maxResponseBytes = handle.getClientConfig()
 			.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
 	}
 
@@ -124,7 +124,7 @@ class SubtreeWatch {
 	/**
 	 * Returns whether the mirror reads the data of the given node.
 	 */
-	boolean reads(String path) {
+	boolean readsDataOf(String path) {
 		return keepsData() && !keepsOnlyName(path);
 	}
 
@@ -132,8 +132,8 @@ class SubtreeWatch {
 	 * Returns the maximum response size in bytes, which is the client's
 	 * {@code jute.maxbuffer}.
 	 */
-	int maxAnswerBytes() {
-		return this.maxAnswerBytes;
+	int maxResponseBytes() {
+		return this.maxResponseBytes;
 	}
 
 	boolean inSync() {
@@ -146,10 +146,10 @@ class SubtreeWatch {
 	 */
 	void start() {
 		this.parts = this.mirror.parts();
-		this.partsInReading = this.parts;
+		this.partsBeingRead = this.parts;
 		boolean watchesParts = this.mirror.options().watchesParts();
 		AddWatchMode mode = watchesParts ? AddWatchMode.PERSISTENT : AddWatchMode.PERSISTENT_RECURSIVE;
-		this.handle.addWatch(root(), watcher(), mode, (rc, path, context) -> takeAnswer(rc, this::sync), null);
+		this.handle.addWatch(root(), watcher(), mode, (rc, path, context) -> handleResponse(rc, this::sync), null);
 		watchParts(this.parts);
 	}
 
@@ -158,15 +158,15 @@ class SubtreeWatch {
 	 * server sets these watches before it responds to any later read. Denied access to
 	 * one part does not affect the others.
 	 */
-	private void watchParts(Set<String> asked) {
+	private void watchParts(Set<String> newParts) {
 		if (!this.mirror.options().watchesParts()) {
 			return;
 		}
 		Runnable noAction = () -> {
 		};
-		for (String part : asked) {
+		for (String part : newParts) {
 			this.handle.addWatch(Paths.child(root(), part), watcher(), AddWatchMode.PERSISTENT_RECURSIVE,
-					(rc, path, context) -> takeAnswer(rc, noAction, Code.NOAUTH), null);
+					(rc, path, context) -> handleResponse(rc, noAction, Code.NOAUTH), null);
 		}
 	}
 
@@ -175,7 +175,7 @@ class SubtreeWatch {
 	 * follower would otherwise return an old or empty state.
 	 */
 	void sync() {
-		this.handle.sync(root(), (rc, path, context) -> takeAnswer(rc, this::readAll), null);
+		this.handle.sync(root(), (rc, path, context) -> handleResponse(rc, this::readAll), null);
 	}
 
 	/**
@@ -197,18 +197,18 @@ class SubtreeWatch {
 	void readParts() {
 		ChangeQueue current = this.queue;
 		Set<String> wanted = this.mirror.parts();
-		if (current == null || !this.partsInReading.isEmpty() || wanted.equals(this.parts)) {
+		if (current == null || !this.partsBeingRead.isEmpty() || wanted.equals(this.parts)) {
 			return;
 		}
-		Set<String> asked = new HashSet<>(wanted);
-		asked.removeAll(this.parts);
+		Set<String> newParts = new HashSet<>(wanted);
+		newParts.removeAll(this.parts);
 		this.parts = wanted;
-		this.partsInReading = asked;
-		watchParts(asked);
-		SubtreeReader started = new SubtreeReader(this.mirror, this, Scope.PARTS, pathsOfParts(asked, current));
-		this.reader = started;
+		this.partsBeingRead = newParts;
+		watchParts(newParts);
+		SubtreeReader partsReader = new SubtreeReader(this.mirror, this, Scope.PARTS, pathsOfParts(newParts, current));
+		this.reader = partsReader;
 		// Listeners must be notified on the event thread, even if nothing is read.
-		afterReceived(started::proceed);
+		runAfterEvents(partsReader::proceed);
 	}
 
 	/**
@@ -231,13 +231,13 @@ class SubtreeWatch {
 	 * additional parts afterwards. Then starts any part read or listing that has become
 	 * necessary in the meantime.
 	 */
-	void finishReading(Collection<Node> nodes, long newest) {
-		Set<String> read = this.partsInReading;
-		this.partsInReading = Set.of();
+	void finishReading(Collection<Node> nodes, long newestZxid) {
+		Set<String> read = this.partsBeingRead;
+		this.partsBeingRead = Set.of();
 		endReading();
 		if (this.queue == null) {
 			this.queue = new ChangeQueue(this, this.mirror);
-			this.mirror.publishSynced(this, nodes, newest, read);
+			this.mirror.publishSynced(this, nodes, newestZxid, read);
 		}
 		else {
 			this.mirror.publishParts(nodes, read);
@@ -251,7 +251,7 @@ class SubtreeWatch {
 	 */
 	void endReading() {
 		this.reader = null;
-		this.mirror.batches().succeeded();
+		this.mirror.batches().clearSuspects();
 	}
 
 	/**
@@ -263,13 +263,13 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Passes a node event to {@link #nodeEvent}, or ends this watch if the event reports
-	 * a lost connection.
+	 * Passes a node event to {@link #onNodeEvent}, or ends this watch if the event
+	 * reports a lost connection.
 	 */
-	private void event(WatchedEvent event) {
+	private void onEvent(WatchedEvent event) {
 		if (event.getType() != EventType.None) {
-			this.mirror.heard();
-			nodeEvent(event);
+			this.mirror.recordContact();
+			onNodeEvent(event);
 		}
 		else if (CONNECTION_LOST.contains(event.getState())) {
 			this.mirror.detach(this, Code.CONNECTIONLOSS);
@@ -278,12 +278,13 @@ class SubtreeWatch {
 
 	/**
 	 * Handles the event of a znode. Forwards a creation, write or deletion to
-	 * {@link #change}, lists the root again if its children changed and parts are watched
-	 * separately, and restarts the mirror if the watch was removed.
+	 * {@link #dispatchChange}, lists the root again if its children changed and parts are
+	 * watched separately, and restarts the mirror if the watch was removed.
 	 */
-	void nodeEvent(WatchedEvent event) {
+	void onNodeEvent(WatchedEvent event) {
 		switch (event.getType()) {
-			case NodeCreated, NodeDataChanged, NodeDeleted -> change(event.getType(), event.getPath(), event.getZxid());
+			case NodeCreated, NodeDataChanged, NodeDeleted ->
+				dispatchChange(event.getType(), event.getPath(), event.getZxid());
 			case NodeChildrenChanged -> {
 				if (this.mirror.options().watchesParts() && event.getPath().equals(root())) {
 					// Take the zxid from the listing: a running read may finish first.
@@ -302,19 +303,19 @@ class SubtreeWatch {
 	 * path. In parts that have not been requested, ignores everything except the creation
 	 * and deletion of the root's children.
 	 */
-	private void change(EventType type, String path, long zxid) {
+	private void dispatchChange(EventType type, String path, long zxid) {
 		if (path.equals(root())) {
 			this.rootBytes = Integer.MAX_VALUE;
 		}
-		boolean aboutName = type != EventType.NodeDataChanged && Paths.parent(path).equals(root());
-		if (!aboutName && keepsOnlyName(path)) {
+		boolean changesRootChildren = type != EventType.NodeDataChanged && Paths.parent(path).equals(root());
+		if (!changesRootChildren && keepsOnlyName(path)) {
 			return;
 		}
 		if (this.queue != null) {
-			this.queue.event(type, path, zxid);
+			this.queue.onEvent(type, path, zxid);
 		}
-		if (this.reader != null && (this.queue == null || this.mirror.isPartOf(path, this.partsInReading))) {
-			this.reader.event(type, path, zxid);
+		if (this.reader != null && (this.queue == null || this.mirror.isPartOf(path, this.partsBeingRead))) {
+			this.reader.onEvent(type, path, zxid);
 		}
 	}
 
@@ -329,10 +330,10 @@ class SubtreeWatch {
 		}
 		this.listing = true;
 		this.namesChanged = false;
-		this.handle.getChildren(root(), false, (rc, path, context, names, stat) -> takeAnswer(rc, () -> {
+		this.handle.getChildren(root(), false, (rc, path, context, names, stat) -> handleResponse(rc, () -> {
 			this.listing = false;
 			if (stat != null) {
-				this.mirror.saw(stat.getPzxid());
+				this.mirror.recordZxid(stat.getPzxid());
 			}
 			Set<String> childNames = (names != null) ? new HashSet<>(names) : Set.of();
 			this.mirror.publishNames(this, childNames);
@@ -351,9 +352,9 @@ class SubtreeWatch {
 			return;
 		}
 		this.checking = true;
-		this.handle.exists(root(), false, (rc, path, context, stat) -> takeAnswer(rc, () -> {
+		this.handle.exists(root(), false, (rc, path, context, stat) -> handleResponse(rc, () -> {
 			this.checking = false;
-			checked(stat);
+			onRootChecked(stat);
 		}, Code.NONODE), null);
 	}
 
@@ -361,11 +362,11 @@ class SubtreeWatch {
 	 * Returns the reads that replace {@link #checkServer} in the combined
 	 * {@link Heartbeat} request. That request can only fetch the root's stat together
 	 * with its data, so the root must be known to be small. Does not require the lock.
-	 * @param room the maximum size of the responses in bytes
+	 * @param maxBytes the maximum size of the responses in bytes
 	 * @return the reads, or an empty list if this watch must send its own request
 	 */
-	List<Op> probe(int room) {
-		if (this.rootBytes > Math.min(room, MOST_PROBED_BYTES)) {
+	List<Op> probe(int maxBytes) {
+		if (this.rootBytes > Math.min(maxBytes, MAX_PROBED_BYTES)) {
 			return List.of();
 		}
 		return List.of(Op.getData(root()));
@@ -373,11 +374,11 @@ class SubtreeWatch {
 
 	/**
 	 * Handles the result of one {@link #probe} read by passing the root's stat to
-	 * {@link #checked}.
+	 * {@link #onRootChecked}.
 	 */
-	void probed(OpResult result) {
+	void onProbeResult(OpResult result) {
 		Stat stat = (result instanceof OpResult.GetDataResult read) ? read.getStat() : null;
-		takeAnswer(codeOf(result), () -> checked(stat), Code.NONODE);
+		handleResponse(codeOf(result), () -> onRootChecked(stat), Code.NONODE);
 	}
 
 	static int codeOf(OpResult result) {
@@ -389,10 +390,10 @@ class SubtreeWatch {
 	 * stat reveals a missed event.
 	 * @param stat the root's stat, or {@code null} if the root does not exist
 	 */
-	private void checked(@Nullable Stat stat) {
+	private void onRootChecked(@Nullable Stat stat) {
 		this.rootBytes = (stat != null) ? ReadBatches.sizeOfNode(stat) : 0;
-		this.mirror.coordination().elections().answered(this.handle);
-		if (missed(stat)) {
+		this.mirror.coordination().elections().recordLastResponse(this.handle);
+		if (hasMissedEvent(stat)) {
 			this.mirror.restart(this, "an event did not come");
 		}
 	}
@@ -402,8 +403,8 @@ class SubtreeWatch {
 	 * event always precedes a response that reflects it, so that event was missed.
 	 * Returns {@code false} while changes are still being processed.
 	 */
-	private boolean missed(@Nullable Stat stat) {
-		if (this.queue == null || !this.queue.idle() || this.listing) {
+	private boolean hasMissedEvent(@Nullable Stat stat) {
+		if (this.queue == null || !this.queue.isIdle() || this.listing) {
 			return false;
 		}
 		if (stat == null) {
@@ -417,11 +418,11 @@ class SubtreeWatch {
 	 * the result code is {@code OK} or one of the accepted codes, and otherwise ends this
 	 * watch. Ignores the response if this watch has already ended.
 	 */
-	void takeAnswer(int rc, Runnable step, Code... accepted) {
+	void handleResponse(int rc, Runnable step, Code... accepted) {
 		this.mirror.runIfCurrent(this, () -> {
 			Code code = Code.get(rc);
 			if (code == Code.OK || List.of(accepted).contains(code)) {
-				this.mirror.heard();
+				this.mirror.recordContact();
 				step.run();
 			}
 			else {
@@ -434,8 +435,8 @@ class SubtreeWatch {
 	 * Runs a step under the mirror's lock after all events that the client has received
 	 * so far, unless this watch has ended by then.
 	 */
-	void afterReceived(Runnable step) {
-		afterAll(() -> this.mirror.runIfCurrent(this, step));
+	void runAfterEvents(Runnable step) {
+		runUnlockedAfterEvents(() -> this.mirror.runIfCurrent(this, step));
 	}
 
 	/**
@@ -443,7 +444,7 @@ class SubtreeWatch {
 	 * so far. Uses an empty transaction, which the client completes locally after
 	 * everything already queued.
 	 */
-	void afterAll(Runnable step) {
+	void runUnlockedAfterEvents(Runnable step) {
 		this.handle.multi(List.of(), (rc, path, context, results) -> step.run(), null);
 	}
 
@@ -451,9 +452,9 @@ class SubtreeWatch {
 	 * Runs a step once the currently queued changes have been published, or when the
 	 * connection is lost.
 	 */
-	void afterWaiting(Runnable step) {
+	void runAfterQueuedChanges(Runnable step) {
 		if (this.queue != null) {
-			this.queue.afterWaiting(step);
+			this.queue.runAfterQueuedChanges(step);
 		}
 		else {
 			step.run();
@@ -468,7 +469,7 @@ class SubtreeWatch {
 		this.handle.multi(operations, (rc, path, context, results) -> {
 			boolean answered = results != null && results.size() == operations.size();
 			int resultCode = answered ? Code.OK.intValue() : rc;
-			takeAnswer(resultCode, () -> step.accept(results));
+			handleResponse(resultCode, () -> step.accept(results));
 		}, null);
 	}
 
@@ -476,13 +477,13 @@ class SubtreeWatch {
 	 * Marks this watch as out of sync, and notifies the reader and the queue that the
 	 * connection is lost.
 	 */
-	void lost() {
+	void onConnectionLost() {
 		this.inSync = false;
 		if (this.reader != null) {
-			this.reader.lost();
+			this.reader.onConnectionLost();
 		}
 		if (this.queue != null) {
-			this.queue.lost();
+			this.queue.onConnectionLost();
 		}
 	}
 
@@ -539,10 +540,10 @@ class SubtreeWatch {
 		public void process(WatchedEvent event) {
 			SubtreeWatch current = this.mirror.watch();
 			if (event.getType() == EventType.None && event.getState() == KeeperState.SyncConnected) {
-				this.mirror.coordination().attachSoon(this.mirror);
+				this.mirror.coordination().scheduleAttach(this.mirror);
 			}
 			else if (current != null && current.handle == this.handle) {
-				this.mirror.runIfCurrent(current, () -> current.event(event));
+				this.mirror.runIfCurrent(current, () -> current.onEvent(event));
 			}
 		}
 

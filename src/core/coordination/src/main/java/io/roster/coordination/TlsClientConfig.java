@@ -23,27 +23,27 @@ final class TlsClientConfig extends ZKClientConfig {
 
 	private final ClientTls tls;
 
-	private final @Nullable ZKClientConfig others;
+	private final @Nullable ZKClientConfig fallback;
 
-	private final Map<String, String> own = new HashMap<>();
+	private final Map<String, String> tlsProperties = new HashMap<>();
 
-	private final String supplier;
+	private final String supplierProperty;
 
-	TlsClientConfig(ClientTls tls, @Nullable ZKClientConfig others) {
+	TlsClientConfig(ClientTls tls, @Nullable ZKClientConfig fallback) {
 		this.tls = tls;
-		this.others = others;
-		this.own.put(SECURE_CLIENT, "true");
-		this.own.put(ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
+		this.fallback = fallback;
+		this.tlsProperties.put(SECURE_CLIENT, "true");
+		this.tlsProperties.put(ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
 		try (ClientX509Util names = new ClientX509Util()) {
-			this.supplier = names.getSslContextSupplierClassProperty();
-			this.own.put(this.supplier, SuppliedContext.class.getName());
-			this.own.put(names.getSslProviderProperty(), "JDK");
-			this.own.put(names.getSslHostnameVerificationEnabledProperty(), "true");
+			this.supplierProperty = names.getSslContextSupplierClassProperty();
+			this.tlsProperties.put(this.supplierProperty, SuppliedContext.class.getName());
+			this.tlsProperties.put(names.getSslProviderProperty(), "JDK");
+			this.tlsProperties.put(names.getSslHostnameVerificationEnabledProperty(), "true");
 			if (!tls.protocols().isEmpty()) {
-				this.own.put(names.getSslEnabledProtocolsProperty(), String.join(",", tls.protocols()));
+				this.tlsProperties.put(names.getSslEnabledProtocolsProperty(), String.join(",", tls.protocols()));
 			}
 			if (!tls.ciphers().isEmpty()) {
-				this.own.put(names.getSslCipherSuitesProperty(), String.join(",", tls.ciphers()));
+				this.tlsProperties.put(names.getSslCipherSuitesProperty(), String.join(",", tls.ciphers()));
 			}
 		}
 	}
@@ -82,18 +82,18 @@ final class TlsClientConfig extends ZKClientConfig {
 	@Override
 	public @Nullable String getProperty(String key) {
 		// The superclass constructor calls this before the fields are initialized.
-		if (this.own == null) {
+		if (this.tlsProperties == null) {
 			return super.getProperty(key);
 		}
-		if (key.equals(this.supplier)) {
+		if (key.equals(this.supplierProperty)) {
 			SuppliedContext.expect(this.tls.contexts());
 		}
-		String value = this.own.get(key);
+		String value = this.tlsProperties.get(key);
 		if (value != null) {
 			return value;
 		}
-		if (this.others != null) {
-			return this.others.getProperty(key);
+		if (this.fallback != null) {
+			return this.fallback.getProperty(key);
 		}
 		return super.getProperty(key);
 	}

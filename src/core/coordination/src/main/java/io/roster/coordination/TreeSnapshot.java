@@ -69,22 +69,22 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		if (path.length() <= 1) {
 			return null;
 		}
-		return below(Paths.parent(path)).get(Paths.name(path));
+		return childrenByName(Paths.parent(path)).get(Paths.name(path));
 	}
 
 	@Override
 	public Collection<Node> children(String path) {
-		return Collections.unmodifiableCollection(below(path).values());
+		return Collections.unmodifiableCollection(childrenByName(path).values());
 	}
 
-	private TreePMap<String, Node> below(String parent) {
+	private TreePMap<String, Node> childrenByName(String parent) {
 		return this.byParent.getOrDefault(parent, TreePMap.empty());
 	}
 
 	/**
 	 * Returns all nodes, including the root, in no particular order.
 	 */
-	private Stream<Node> all() {
+	private Stream<Node> allNodes() {
 		return Stream.concat(Stream.ofNullable(this.rootNode),
 				this.byParent.values().stream().flatMap((siblings) -> siblings.values().stream()));
 	}
@@ -97,7 +97,7 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 			return new TreeSnapshot(this.root, this.loaded, this.revision, node, this.byParent, this.size);
 		}
 		String parent = Paths.parent(node.path());
-		return withChildren(parent, below(parent).plus(node.name(), node));
+		return withChildren(parent, childrenByName(parent).plus(node.name(), node));
 	}
 
 	/**
@@ -109,11 +109,11 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 			return new TreeSnapshot(this.root, this.loaded, this.revision, null, this.byParent, this.size);
 		}
 		String parent = Paths.parent(path);
-		return withChildren(parent, below(parent).minus(Paths.name(path)));
+		return withChildren(parent, childrenByName(parent).minus(Paths.name(path)));
 	}
 
 	private TreeSnapshot withChildren(String parent, TreePMap<String, Node> children) {
-		int newSize = this.size + children.size() - below(parent).size();
+		int newSize = this.size + children.size() - childrenByName(parent).size();
 		HashPMap<String, TreePMap<String, Node>> newByParent;
 		if (children.isEmpty()) {
 			newByParent = this.byParent.minus(parent);
@@ -132,14 +132,14 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 	List<NodeChange> changesSince(TreeSnapshot before) {
 		List<NodeChange> changes = new ArrayList<>();
 		Comparator<Node> byPath = Comparator.comparing(Node::path);
-		List<Node> deletedNodes = before.all()
+		List<Node> deletedNodes = before.allNodes()
 			.filter((old) -> !containsSameNode(old))
 			.sorted(byPath.reversed())
 			.toList();
 		for (Node deleted : deletedNodes) {
 			changes.add(new NodeChange.Deleted(deleted));
 		}
-		for (Node node : all().sorted(byPath).toList()) {
+		for (Node node : allNodes().sorted(byPath).toList()) {
 			Node old = before.find(node.path());
 			if (old == null || !node.isSameAs(old)) {
 				changes.add(new NodeChange.Created(node));
@@ -159,7 +159,7 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return current != null && node.isSameAs(current);
 	}
 
-	TreeSnapshot at(long revision) {
+	TreeSnapshot withRevision(long revision) {
 		return new TreeSnapshot(this.root, this.loaded, revision, this.rootNode, this.byParent, this.size);
 	}
 

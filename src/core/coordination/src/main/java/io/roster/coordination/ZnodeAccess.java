@@ -110,11 +110,12 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	 */
 	public String refusalOf(String path) {
 		String names = this.own.stream().map((each) -> "'" + each.username() + "'").collect(Collectors.joining(", "));
-		String who = "a client without credentials";
+		String identity = "a client without credentials";
 		if (closed()) {
-			who = "its ZooKeeper user " + names + ", or with this password or certificate";
+			identity = "its ZooKeeper user " + names + ", or with this password or certificate";
 		}
-		return "The ensemble refuses " + path + " to this process (NoAuth): the znode's ACL does not allow it to " + who
+		return "The ensemble refuses " + path + " to this process (NoAuth): the znode's ACL does not allow it to "
+				+ identity
 				+ ". Check the user name and the password, or let an operator of the ensemble correct the ACL";
 	}
 
@@ -160,30 +161,30 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	 * @throws IllegalArgumentException if the text is not a valid entry
 	 */
 	public static ACL parse(String text) {
-		int scheme = text.indexOf(':');
-		int perms = text.lastIndexOf(':');
-		if (scheme <= 0 || perms - scheme < 2 || perms == text.length() - 1) {
-			throw notAnEntry(text);
+		int firstColon = text.indexOf(':');
+		int lastColon = text.lastIndexOf(':');
+		if (firstColon <= 0 || lastColon - firstColon < 2 || lastColon == text.length() - 1) {
+			throw invalidEntry(text);
 		}
 		int bits = 0;
-		for (char letter : text.substring(perms + 1).toCharArray()) {
+		for (char letter : text.substring(lastColon + 1).toCharArray()) {
 			bits |= switch (letter) {
 				case 'c' -> Perms.CREATE;
 				case 'd' -> Perms.DELETE;
 				case 'r' -> Perms.READ;
 				case 'w' -> Perms.WRITE;
 				case 'a' -> Perms.ADMIN;
-				default -> throw notAnEntry(text);
+				default -> throw invalidEntry(text);
 			};
 		}
-		String id = text.substring(scheme + 1, perms);
+		String id = text.substring(firstColon + 1, lastColon);
 		if (text.startsWith("x509:")) {
 			return new ACL(bits, new DigestCredentials(id, "").id());
 		}
-		return new ACL(bits, new Id(text.substring(0, scheme), id));
+		return new ACL(bits, new Id(text.substring(0, firstColon), id));
 	}
 
-	private static IllegalArgumentException notAnEntry(String text) {
+	private static IllegalArgumentException invalidEntry(String text) {
 		return new IllegalArgumentException("'" + text
 				+ "' is not an ACL entry: it must be scheme:id:permissions, such as digest:backup:7mX2n4w9=:r or world:anyone:cdrwa");
 	}

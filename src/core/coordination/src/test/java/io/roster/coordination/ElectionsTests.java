@@ -119,15 +119,15 @@ class ElectionsTests {
 	@Test
 	void lowerAndUnknownZxidsAreNoElections() {
 		Elections elections = new Elections();
-		elections.saw(-1);
-		elections.saw(0);
+		elections.recordZxid(-1);
+		elections.recordZxid(0);
 		assertThat(elections.epoch()).isEqualTo(-1);
-		elections.saw(5L << 32 | 7);
-		elections.saw(5L << 32 | 8);
-		elections.saw(4L << 32 | 9);
+		elections.recordZxid(5L << 32 | 7);
+		elections.recordZxid(5L << 32 | 8);
+		elections.recordZxid(4L << 32 | 9);
 		assertThat(elections.count()).isZero();
 		assertThat(elections.epoch()).isEqualTo(5);
-		elections.saw(8L << 32 | 1);
+		elections.recordZxid(8L << 32 | 1);
 		assertThat(elections.count()).isEqualTo(1);
 		assertThat(elections.epoch()).isEqualTo(8);
 	}

@@ -51,7 +51,7 @@ class EventThreadTests {
 	}
 
 	private void pass() {
-		this.nanos.addAndGet(Coordination.BLOCKED.plusSeconds(1).toNanos());
+		this.nanos.addAndGet(Coordination.BLOCKED_THRESHOLD.plusSeconds(1).toNanos());
 	}
 
 	private static void awaitUninterruptibly(CountDownLatch latch) {

@@ -54,7 +54,7 @@ final class MemoryMirror implements Mirror {
 		NodeChange seen = this.options.data() ? change : withoutData(change);
 		this.snapshot = ((seen instanceof NodeChange.Deleted) ? this.snapshot.without(path)
 				: this.snapshot.with(seen.node()))
-			.at(zxid);
+			.withRevision(zxid);
 		tell(new MirrorEvent.Changed(this.snapshot, seen));
 	}
 

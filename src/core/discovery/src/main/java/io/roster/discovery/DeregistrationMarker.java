@@ -17,7 +17,7 @@ import org.apache.zookeeper.Op;
  */
 public final class DeregistrationMarker {
 
-	private static final byte[] NOTHING = {};
+	private static final byte[] EMPTY_DATA = {};
 
 	private DeregistrationMarker() {
 	}
@@ -31,7 +31,7 @@ public final class DeregistrationMarker {
 	 */
 	public static List<Op> andDelete(String path, int version) {
 		int versionAfterWrite = (version < 0) ? version : version + 1;
-		return List.of(Op.setData(path, NOTHING, version), Op.delete(path, versionAfterWrite));
+		return List.of(Op.setData(path, EMPTY_DATA, version), Op.delete(path, versionAfterWrite));
 	}
 
 }

@@ -18,19 +18,19 @@ public record Endpoint(String address, int port) {
 	/**
 	 * The maximum length of a host name, according to RFC 1035.
 	 */
-	private static final int LONGEST_HOST = 253;
+	private static final int MAX_HOST_LENGTH = 253;
 
 	/**
 	 * The maximum length of an endpoint in text form: host, brackets, colon and five
 	 * digits.
 	 */
-	static final int LONGEST = LONGEST_HOST + 8;
+	static final int MAX_LENGTH = MAX_HOST_LENGTH + 8;
 
 	/**
 	 * Matches an IPv4 address or an RFC 1123 host name. Also accepts underscores, which
 	 * occur in practice.
 	 */
-	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9._-]*[A-Za-z0-9_])?\\.?");
+	private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9._-]*[A-Za-z0-9_])?\\.?");
 
 	/**
 	 * Matches an IPv6 address. Deliberately lenient: only rejects characters that would
@@ -38,7 +38,7 @@ public record Endpoint(String address, int port) {
 	 */
 	private static final Pattern IPV6 = Pattern.compile("(?=[^:]*:[^:]*:)[0-9A-Fa-f:.]+(%[A-Za-z0-9._-]+)?");
 
-	private static final Pattern TEXT = Pattern.compile("(?:\\[([^\\]]+)\\]|([^:\\[\\]]+)):(\\d{1,5})");
+	private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([^\\]]+)\\]|([^:\\[\\]]+)):(\\d{1,5})");
 
 	/**
 	 * Parses an endpoint of the form {@code host:port} or {@code [IPv6]:port}.
@@ -46,8 +46,8 @@ public record Endpoint(String address, int port) {
 	 * @return the endpoint, or empty if the text is not a valid endpoint
 	 */
 	static Optional<Endpoint> parse(String text) {
-		Matcher matcher = TEXT.matcher(text);
-		if (text.length() > LONGEST || !matcher.matches()) {
+		Matcher matcher = HOST_AND_PORT.matcher(text);
+		if (text.length() > MAX_LENGTH || !matcher.matches()) {
 			return Optional.empty();
 		}
 		String bracketed = matcher.group(1);
@@ -71,7 +71,7 @@ public record Endpoint(String address, int port) {
 		}
 		boolean bracketed = address.startsWith("[") && address.endsWith("]");
 		String host = bracketed ? address.substring(1, address.length() - 1) : address;
-		if (!isHost(host) || !isPort(port)) {
+		if (!isValidHost(host) || !isValidPort(port)) {
 			return Optional.empty();
 		}
 		return Optional.of(new Endpoint(host, port));
@@ -81,11 +81,11 @@ public record Endpoint(String address, int port) {
 	 * Returns whether the text is a valid host name, IPv4 address or IPv6 address without
 	 * brackets.
 	 */
-	static boolean isHost(String text) {
-		return text.length() <= LONGEST_HOST && (NAME.matcher(text).matches() || IPV6.matcher(text).matches());
+	static boolean isValidHost(String text) {
+		return text.length() <= MAX_HOST_LENGTH && (HOST_NAME.matcher(text).matches() || IPV6.matcher(text).matches());
 	}
 
-	static boolean isPort(int number) {
+	static boolean isValidPort(int number) {
 		return number >= 1 && number <= 65_535;
 	}
 

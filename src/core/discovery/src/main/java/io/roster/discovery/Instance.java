@@ -66,7 +66,7 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	 */
 	public static final String GRPC_AUTHORITY_KEY = "gRPC_authority";
 
-	private static final int USUAL_WEIGHT = 1;
+	private static final int DEFAULT_WEIGHT = 1;
 
 	/**
 	 * Creates an instance from its registered data and the details of its znode.
@@ -136,15 +136,15 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	public static int weightOf(Map<String, String> metadata) {
 		String weight = metadata.get(WEIGHT_KEY);
 		if (weight == null) {
-			return USUAL_WEIGHT;
+			return DEFAULT_WEIGHT;
 		}
 		try {
 			int number = Integer.parseInt(weight.strip());
-			return (number >= 0) ? number : USUAL_WEIGHT;
+			return (number >= 0) ? number : DEFAULT_WEIGHT;
 		}
 		catch (NumberFormatException ex) {
 			// Any program may have written the metadata, so tolerate invalid values.
-			return USUAL_WEIGHT;
+			return DEFAULT_WEIGHT;
 		}
 	}
 

@@ -38,7 +38,7 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	 * Matches an unpaired surrogate. Patterns match by code point, so the halves of a
 	 * valid pair do not match.
 	 */
-	private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
+	private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
 	/**
 	 * The data of an instance without an endpoint.
@@ -58,18 +58,18 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 					"an endpoint is an address and a port, not address=" + address + " and port=" + port);
 		}
 		address = withoutBrackets(address);
-		if (address != null && !Endpoint.isHost(address)) {
+		if (address != null && !Endpoint.isValidHost(address)) {
 			throw new IllegalArgumentException(
 					"the address must be a host name or an IP address, not '" + address + "'");
 		}
-		if (port != null && !Endpoint.isPort(port)) {
+		if (port != null && !Endpoint.isValidPort(port)) {
 			throw new IllegalArgumentException("the port must be from 1 to 65535, not " + port);
 		}
 		Map<String, String> copy = new LinkedHashMap<>();
 		metadata.forEach((key, value) -> {
 			// An application's map may contain null values despite its declared type.
 			if (value != null) {
-				copy.put(repair(key), repair(value));
+				copy.put(replaceUnpairedSurrogates(key), replaceUnpairedSurrogates(value));
 			}
 		});
 		copy.remove(STATUS_KEY);
@@ -96,10 +96,10 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	 * Replaces unpaired surrogates with U+FFFD. This runs for every mirrored instance, so
 	 * the regular expression is only applied to the rare text that contains a surrogate.
 	 */
-	private static String repair(String text) {
+	private static String replaceUnpairedSurrogates(String text) {
 		for (int i = 0; i < text.length(); i++) {
 			if (Character.isSurrogate(text.charAt(i))) {
-				return HALF_PAIR.matcher(text).replaceAll("\uFFFD");
+				return UNPAIRED_SURROGATE.matcher(text).replaceAll("\uFFFD");
 			}
 		}
 		return text;

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.thread.Tasks;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -34,7 +34,7 @@ public final class InstanceEditor {
 	/**
 	 * The maximum number of attempts when an edit conflicts with concurrent writes.
 	 */
-	private static final int TRIES = 10;
+	private static final int MAX_ATTEMPTS = 10;
 
 	private final Coordination coordination;
 
@@ -70,7 +70,7 @@ public final class InstanceEditor {
 	 * {@link KeeperException} contains the path of the operation that failed
 	 */
 	public CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, List<Op> otherOperations) {
-		return Tasks.withCause(edit(Znodes.of(this.coordination), instance, edit, otherOperations, TRIES));
+		return Tasks.withCause(edit(Znodes.of(this.coordination), instance, edit, otherOperations, MAX_ATTEMPTS));
 	}
 
 	/**
@@ -79,7 +79,7 @@ public final class InstanceEditor {
 	 * znode has been deleted or recreated.
 	 */
 	private static CompletableFuture<Instance> edit(Znodes znodes, Instance instance, InstanceEdit edit,
-			List<Op> otherOperations, int tries) {
+			List<Op> otherOperations, int remainingAttempts) {
 		return znodes.read(instance.path()).thenCompose((read) -> {
 			Node node = read.node();
 			Stat stat = node.stat();
@@ -87,15 +87,15 @@ public final class InstanceEditor {
 			if (stat == null || isRecreated) {
 				throw new CompletionException(KeeperException.create(Code.NONODE, instance.path()));
 			}
-			byte[] after = InstanceFormat.edit(Objects.requireNonNullElse(node.data(), new byte[0]), edit);
-			List<Op> all = new ArrayList<>(otherOperations);
-			all.add(Op.setData(instance.path(), after, stat.getVersion()));
-			return znodes.commit(all).thenCompose((reply) -> {
-				if (reply.outcome() == Outcome.BAD_VERSION && tries > 1) {
-					return edit(znodes, instance, edit, otherOperations, tries - 1);
+			byte[] editedData = InstanceFormat.edit(Objects.requireNonNullElse(node.data(), new byte[0]), edit);
+			List<Op> operations = new ArrayList<>(otherOperations);
+			operations.add(Op.setData(instance.path(), editedData, stat.getVersion()));
+			return znodes.commit(operations).thenCompose((reply) -> {
+				if (reply.outcome() == RequestOutcome.BAD_VERSION && remainingAttempts > 1) {
+					return edit(znodes, instance, edit, otherOperations, remainingAttempts - 1);
 				}
-				reply.required();
-				return CompletableFuture.completedFuture(instance.withData(InstanceFormat.read(after)));
+				reply.requireSuccess();
+				return CompletableFuture.completedFuture(instance.withData(InstanceFormat.read(editedData)));
 			});
 		});
 	}

@@ -90,7 +90,7 @@ public final class InstanceFormat {
 		for (UriSpec.Part part : uriSpec.parts()) {
 			parts.addObject().put("value", part.value()).put("variable", part.variable());
 		}
-		byte[] bytes = bytes(root);
+		byte[] bytes = serialize(root);
 		if (bytes.length > LARGEST) {
 			throw new InstanceTooLargeException("the data of an instance of " + service + " takes " + bytes.length
 					+ " bytes, and at most " + LARGEST + " are allowed: shorten its metadata");
@@ -107,9 +107,9 @@ public final class InstanceFormat {
 	 * if the result is larger than {@link #LARGEST}
 	 */
 	static byte[] edit(byte[] bytes, InstanceEdit edit) {
-		ObjectNode root = json(bytes).orElseThrow(
+		ObjectNode root = parseJsonObject(bytes).orElseThrow(
 				() -> new IllegalArgumentException("its data is in another program's format, without a status"));
-		ObjectNode metadata = object(object(root, "payload"), "metadata");
+		ObjectNode metadata = getOrCreateObject(getOrCreateObject(root, "payload"), "metadata");
 		edit.metadata().forEach((key, value) -> {
 			if (value != null) {
 				metadata.put(key, value);
@@ -124,12 +124,12 @@ public final class InstanceFormat {
 			metadata.put(InstanceData.STATUS_KEY, edit.status().name());
 			metadata.put(InstanceData.STATUS_SET_KEY, "true");
 		}
-		byte[] after = bytes(root);
-		if (after.length > LARGEST) {
-			throw new InstanceTooLargeException("its data would take " + after.length + " bytes, and at most " + LARGEST
-					+ " are allowed: shorten the metadata");
+		byte[] editedData = serialize(root);
+		if (editedData.length > LARGEST) {
+			throw new InstanceTooLargeException("its data would take " + editedData.length + " bytes, and at most "
+					+ LARGEST + " are allowed: shorten the metadata");
 		}
-		return after;
+		return editedData;
 	}
 
 	/**
@@ -137,7 +137,7 @@ public final class InstanceFormat {
 	 * or null.
 	 * @throws IllegalArgumentException if the field has another type
 	 */
-	private static ObjectNode object(ObjectNode parent, String name) {
+	private static ObjectNode getOrCreateObject(ObjectNode parent, String name) {
 		JsonNode child = parent.path(name);
 		if (child.isObject()) {
 			return (ObjectNode) child;
@@ -148,7 +148,7 @@ public final class InstanceFormat {
 		throw new IllegalArgumentException("its data has a " + name + " in another program's format");
 	}
 
-	private static byte[] bytes(JsonNode node) {
+	private static byte[] serialize(JsonNode node) {
 		try {
 			return MAPPER.writeValueAsBytes(node);
 		}
@@ -164,7 +164,7 @@ public final class InstanceFormat {
 	 * @return the values that could be parsed, with defaults for the rest
 	 */
 	public static InstanceData read(byte[] bytes) {
-		return content(bytes).data();
+		return readContent(bytes).data();
 	}
 
 	/**
@@ -174,15 +174,15 @@ public final class InstanceFormat {
 	 * @param bytes the data of the znode, or {@code null} if there is none
 	 * @return the values that could be parsed, with defaults for the rest
 	 */
-	static Content content(byte @Nullable [] bytes) {
+	static Content readContent(byte @Nullable [] bytes) {
 		if (bytes == null) {
 			return Content.NONE;
 		}
-		ObjectNode root = json(bytes).orElse(null);
+		ObjectNode root = parseJsonObject(bytes).orElse(null);
 		if (root != null) {
-			return new Content(fromJson(root), id(root), time(root));
+			return new Content(fromJson(root), readId(root), readRegistrationTime(root));
 		}
-		Endpoint endpoint = endpoint(bytes).orElse(null);
+		Endpoint endpoint = parseEndpoint(bytes).orElse(null);
 		if (endpoint != null) {
 			return new Content(InstanceData.at(endpoint.address(), endpoint.port()), null, null);
 		}
@@ -192,7 +192,7 @@ public final class InstanceFormat {
 	/**
 	 * Returns the registration id, or {@code null} if it is missing or blank.
 	 */
-	private static @Nullable String id(JsonNode root) {
+	private static @Nullable String readId(JsonNode root) {
 		String id = root.path("id").textValue();
 		return (id != null && !id.isBlank()) ? id : null;
 	}
@@ -200,7 +200,7 @@ public final class InstanceFormat {
 	/**
 	 * Returns the registration time, or {@code null} if it is missing or invalid.
 	 */
-	private static @Nullable Instant time(JsonNode root) {
+	private static @Nullable Instant readRegistrationTime(JsonNode root) {
 		JsonNode time = root.path(REGISTRATION_TIME);
 		if (time.isIntegralNumber() && time.canConvertToLong()) {
 			return Instant.ofEpochMilli(time.longValue());
@@ -215,7 +215,7 @@ public final class InstanceFormat {
 	 * none
 	 */
 	public static Optional<String> registrationId(byte[] bytes) {
-		return json(bytes).map(InstanceFormat::id);
+		return parseJsonObject(bytes).map(InstanceFormat::readId);
 	}
 
 	/**
@@ -225,14 +225,14 @@ public final class InstanceFormat {
 	 * @return {@code true} from the edit until the application writes its own data again
 	 */
 	public static boolean isStatusSet(byte[] bytes) {
-		ObjectNode root = json(bytes).orElse(null);
+		ObjectNode root = parseJsonObject(bytes).orElse(null);
 		return root != null && root.path("payload").path("metadata").has(InstanceData.STATUS_SET_KEY);
 	}
 
 	/**
 	 * Parses the data as a JSON object. Returns empty for any other content.
 	 */
-	private static Optional<ObjectNode> json(byte[] bytes) {
+	private static Optional<ObjectNode> parseJsonObject(byte[] bytes) {
 		if (!startsAsObject(bytes)) {
 			return Optional.empty();
 		}
@@ -266,8 +266,8 @@ public final class InstanceFormat {
 	 * endpoint. Invalid UTF-8 is decoded as U+FFFD, which is never part of a valid
 	 * endpoint.
 	 */
-	private static Optional<Endpoint> endpoint(byte[] bytes) {
-		if (bytes.length > Endpoint.LONGEST) {
+	private static Optional<Endpoint> parseEndpoint(byte[] bytes) {
+		if (bytes.length > Endpoint.MAX_LENGTH) {
 			return Optional.empty();
 		}
 		return Endpoint.parse(new String(bytes, StandardCharsets.UTF_8).strip());
@@ -279,7 +279,7 @@ public final class InstanceFormat {
 	 * invalid endpoint is omitted.
 	 */
 	private static InstanceData fromJson(JsonNode root) {
-		Map<String, String> metadata = metadata(root.path("payload").path("metadata"));
+		Map<String, String> metadata = readMetadata(root.path("payload").path("metadata"));
 		boolean enabled = root.path("enabled").asBoolean(true);
 		InstanceStatus status = InstanceStatus.OUT_OF_SERVICE;
 		if (enabled) {
@@ -287,7 +287,7 @@ public final class InstanceFormat {
 		}
 		boolean secure = root.hasNonNull("sslPort");
 		JsonNode port = secure ? root.path("sslPort") : root.path("port");
-		Endpoint endpoint = Endpoint.of(root.path("address").textValue(), number(port)).orElse(null);
+		Endpoint endpoint = Endpoint.of(root.path("address").textValue(), readPort(port)).orElse(null);
 		if (endpoint == null) {
 			return new InstanceData(null, null, secure, status, metadata);
 		}
@@ -298,7 +298,7 @@ public final class InstanceFormat {
 	 * Returns the port number in the given JSON node, or the invalid port 0 if the node
 	 * is not an integer.
 	 */
-	private static int number(JsonNode node) {
+	private static int readPort(JsonNode node) {
 		boolean isInt = node.isIntegralNumber() && node.canConvertToInt();
 		return isInt ? node.intValue() : 0;
 	}
@@ -307,7 +307,7 @@ public final class InstanceFormat {
 	 * Converts a JSON object to a map of strings. Null values are skipped, and nested
 	 * values are kept as JSON text.
 	 */
-	private static Map<String, String> metadata(JsonNode node) {
+	private static Map<String, String> readMetadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
 		for (Map.Entry<String, JsonNode> entry : node.properties()) {
 			JsonNode value = entry.getValue();

@@ -25,7 +25,7 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 * The owner of a container znode ({@code EphemeralType.CONTAINER_EPHEMERAL_OWNER}),
 	 * which is not a session id.
 	 */
-	private static final long CONTAINER = Long.MIN_VALUE;
+	private static final long CONTAINER_OWNER = Long.MIN_VALUE;
 
 	/**
 	 * Converts a znode to an instance.
@@ -48,7 +48,7 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		if (place == null) {
 			return null;
 		}
-		InstanceFormat.Content content = InstanceFormat.content(node.data());
+		InstanceFormat.Content content = InstanceFormat.readContent(node.data());
 		InstanceData data = content.data();
 		boolean isFolder = data.address() == null && mayBeFolder(place) && belongsToNoSession(node);
 		if (isFolder) {
@@ -71,19 +71,19 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		if (isRootOrAncestorOfRoot(path)) {
 			return null;
 		}
-		int below = below(this.root, path);
-		boolean isBelowSequentialRoot = below >= 0;
-		if (isBelowSequentialRoot && path.indexOf('/', below) < 0) {
-			NodeName name = NodeName.parse(path.substring(below));
+		int nameStart = relativePathStart(this.root, path);
+		boolean isBelowSequentialRoot = nameStart >= 0;
+		if (isBelowSequentialRoot && path.indexOf('/', nameStart) < 0) {
+			NodeName name = NodeName.parse(path.substring(nameStart));
 			return new Place(Layout.SEQUENTIAL, name.service(), name.sequence());
 		}
 		if (this.curatorRoot == null) {
 			return null;
 		}
-		if (isBelowSequentialRoot && !leadsTo(this.root, this.curatorRoot)) {
+		if (isBelowSequentialRoot && !isSameOrAncestor(this.root, this.curatorRoot)) {
 			return null;
 		}
-		return curatorPlace(this.curatorRoot, path);
+		return parseCuratorPath(this.curatorRoot, path);
 	}
 
 	/**
@@ -96,18 +96,19 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		if (isRootOrAncestorOfRoot(path)) {
 			return null;
 		}
-		int name = path.lastIndexOf('/') + 1;
-		if (below(this.root, path) == name) {
-			return NodeName.parse(path.substring(name)).service();
+		int nameStart = path.lastIndexOf('/') + 1;
+		if (relativePathStart(this.root, path) == nameStart) {
+			return NodeName.parse(path.substring(nameStart)).service();
 		}
-		if (this.curatorRoot != null && below(this.curatorRoot, path) == name) {
-			return path.substring(name);
+		if (this.curatorRoot != null && relativePathStart(this.curatorRoot, path) == nameStart) {
+			return path.substring(nameStart);
 		}
 		return null;
 	}
 
 	private boolean isRootOrAncestorOfRoot(String path) {
-		return leadsTo(path, this.root) || (this.curatorRoot != null && leadsTo(path, this.curatorRoot));
+		return isSameOrAncestor(path, this.root)
+				|| (this.curatorRoot != null && isSameOrAncestor(path, this.curatorRoot));
 	}
 
 	/**
@@ -115,17 +116,17 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 * {@code null} for any other path, and for the child of a sequential instance if both
 	 * layouts share a root.
 	 */
-	private @Nullable Place curatorPlace(String curatorRoot, String path) {
-		int service = below(curatorRoot, path);
-		if (service < 0) {
+	private @Nullable Place parseCuratorPath(String curatorRoot, String path) {
+		int serviceStart = relativePathStart(curatorRoot, path);
+		if (serviceStart < 0) {
 			return null;
 		}
-		int id = path.indexOf('/', service) + 1;
-		if (id == 0 || path.indexOf('/', id) >= 0) {
+		int idStart = path.indexOf('/', serviceStart) + 1;
+		if (idStart == 0 || path.indexOf('/', idStart) >= 0) {
 			return null;
 		}
-		String name = path.substring(service, id - 1);
-		boolean parentIsSequentialInstance = sameRoot() && NodeName.parse(name).sequence() != null;
+		String name = path.substring(serviceStart, idStart - 1);
+		boolean parentIsSequentialInstance = layoutsShareRoot() && NodeName.parse(name).sequence() != null;
 		if (parentIsSequentialInstance) {
 			return null;
 		}
@@ -135,15 +136,15 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	/**
 	 * Returns whether the path is the given root or one of its ancestors.
 	 */
-	private static boolean leadsTo(String path, String root) {
-		return root.equals(path) || below(path, root) >= 0;
+	private static boolean isSameOrAncestor(String path, String root) {
+		return root.equals(path) || relativePathStart(path, root) >= 0;
 	}
 
 	/**
 	 * Returns the index at which the part of the path below the given ancestor starts, or
 	 * -1 if the path is not a descendant of that ancestor.
 	 */
-	private static int below(String ancestor, String path) {
+	private static int relativePathStart(String ancestor, String path) {
 		int start = ancestor.equals("/") ? 1 : ancestor.length() + 1;
 		boolean isDescendant = path.length() > start && path.startsWith(ancestor) && path.charAt(start - 1) == '/';
 		return isDescendant ? start : -1;
@@ -156,10 +157,10 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 * folders of all services are siblings of the sequential instances.
 	 */
 	private boolean mayBeFolder(Place place) {
-		return place.layout() == Layout.CURATOR || (sameRoot() && place.sequence() == null);
+		return place.layout() == Layout.CURATOR || (layoutsShareRoot() && place.sequence() == null);
 	}
 
-	private boolean sameRoot() {
+	private boolean layoutsShareRoot() {
 		return this.root.equals(this.curatorRoot);
 	}
 
@@ -168,7 +169,7 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 */
 	private static boolean belongsToNoSession(Node node) {
 		Stat stat = node.stat();
-		return stat != null && (stat.getEphemeralOwner() == 0 || stat.getEphemeralOwner() == CONTAINER);
+		return stat != null && (stat.getEphemeralOwner() == 0 || stat.getEphemeralOwner() == CONTAINER_OWNER);
 	}
 
 	/**

@@ -24,12 +24,12 @@ public record InstanceVersion(Instance instance, long revision) {
 	 * The suffix for keys in Curator's layout. A key with this suffix sorts directly
 	 * after the same id without the suffix.
 	 */
-	private static final char CURATOR_MARK = '\0';
+	private static final char CURATOR_KEY_SUFFIX = '\0';
 
 	/**
 	 * An arbitrary value that is mixed into the revision of a suspect.
 	 */
-	private static final long SUSPECT = 0x5bd1e995L;
+	private static final long SUSPECT_SALT = 0x5bd1e995L;
 
 	/**
 	 * Computes a hash that identifies the state of a znode, without reading its data.
@@ -51,7 +51,7 @@ public record InstanceVersion(Instance instance, long revision) {
 	 */
 	public InstanceVersion asSuspect() {
 		return new InstanceVersion(this.instance.asSuspect(),
-				Revision.of(this.instance.path(), this.instance.czxid(), this.revision, SUSPECT));
+				Revision.of(this.instance.path(), this.instance.czxid(), this.revision, SUSPECT_SALT));
 	}
 
 	public String service() {
@@ -92,7 +92,7 @@ public record InstanceVersion(Instance instance, long revision) {
 	 */
 	public String key() {
 		if (this.instance.layout() == Layout.CURATOR) {
-			return this.instance.id() + CURATOR_MARK;
+			return this.instance.id() + CURATOR_KEY_SUFFIX;
 		}
 		return this.instance.id();
 	}

@@ -28,18 +28,19 @@ public record NodeName(String service, @Nullable Integer sequence) {
 	 * @return the parsed name
 	 */
 	public static NodeName parse(String node) {
-		int digits = node.length() - DIGITS;
-		if (digits < 1 || !endsWithDigits(node, digits)) {
+		int digitsStart = node.length() - DIGITS;
+		if (digitsStart < 1 || !endsWithDigits(node, digitsStart)) {
 			return new NodeName(node, null);
 		}
-		boolean negative = digits > 1 && node.charAt(digits - 1) == '-' && "12".indexOf(node.charAt(digits)) >= 0;
-		int suffix = negative ? digits - 1 : digits;
-		long number = Long.parseLong(node, suffix, node.length(), 10);
+		boolean negative = digitsStart > 1 && node.charAt(digitsStart - 1) == '-'
+				&& "12".indexOf(node.charAt(digitsStart)) >= 0;
+		int suffixStart = negative ? digitsStart - 1 : digitsStart;
+		long number = Long.parseLong(node, suffixStart, node.length(), 10);
 		boolean fitsInInt = number == (int) number;
 		if (!fitsInInt) {
 			return new NodeName(node, null);
 		}
-		return new NodeName(node.substring(0, suffix), (int) number);
+		return new NodeName(node.substring(0, suffixStart), (int) number);
 	}
 
 	private static boolean endsWithDigits(String node, int from) {

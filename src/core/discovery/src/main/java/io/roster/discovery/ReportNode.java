@@ -54,12 +54,12 @@ public final class ReportNode {
 
 	private final @Nullable String fallback;
 
-	private final Watcher parentWatcher = (event) -> restartIf(event.getType() == EventType.NodeCreated);
+	private final Watcher parentWatcher = (event) -> republishIf(event.getType() == EventType.NodeCreated);
 
 	private String parent = this.bucket;
 
 	/** The path of the znode, once it is created. */
-	private @Nullable String created;
+	private @Nullable String createdPath;
 
 	private @Nullable Object state;
 
@@ -69,7 +69,7 @@ public final class ReportNode {
 
 	private long session;
 
-	private boolean owed;
+	private boolean writePending;
 
 	private boolean writing;
 
@@ -83,7 +83,7 @@ public final class ReportNode {
 		this.client = client.usingNamespace(null);
 		this.fallback = fallback;
 		client.getConnectionStateListenable()
-			.addListener((source, now) -> restartIf(now == ConnectionState.RECONNECTED));
+			.addListener((source, now) -> republishIf(now == ConnectionState.RECONNECTED));
 	}
 
 	/**
@@ -106,7 +106,7 @@ public final class ReportNode {
 	 */
 	public synchronized void publish(Object now, Supplier<String> text, long readIn) {
 		if (!now.equals(this.state) || readIn != this.session) {
-			this.owed = true;
+			this.writePending = true;
 		}
 		this.state = now;
 		this.report = text;
@@ -118,10 +118,10 @@ public final class ReportNode {
 	 * Switches back to the regular bucket and writes the report again, if the given
 	 * condition is true.
 	 */
-	private synchronized void restartIf(boolean due) {
-		if (due) {
+	private synchronized void republishIf(boolean condition) {
+		if (condition) {
 			this.parent = this.bucket;
-			this.owed = true;
+			this.writePending = true;
 			write();
 		}
 	}
@@ -131,25 +131,30 @@ public final class ReportNode {
 	 * while another write is in progress, or if the state was read in another session.
 	 */
 	private void write() {
-		if (this.writing || !this.owed) {
+		if (this.writing || !this.writePending) {
 			return;
 		}
 		if (this.state == null || this.session != session()) {
 			return;
 		}
-		String below = this.parent;
+		String parentPath = this.parent;
 		// Include the session, because the znode of an earlier session may still exist.
-		String path = below + "/" + this.name + "-" + this.session;
-		BackgroundCallback done = (source, event) -> written(below, path, Code.get(event.getResultCode()));
+		String path = parentPath + "/" + this.name + "-" + this.session;
+		BackgroundCallback callback = (source, event) -> onWriteResult(parentPath, path,
+				Code.get(event.getResultCode()));
 		try {
 			byte[] data = this.report.get().getBytes(UTF_8);
-			if (path.equals(this.created)) {
-				this.client.setData().inBackground(done).forPath(path, data);
+			if (path.equals(this.createdPath)) {
+				this.client.setData().inBackground(callback).forPath(path, data);
 			}
 			else {
-				this.client.create().orSetData().withMode(CreateMode.EPHEMERAL).inBackground(done).forPath(path, data);
+				this.client.create()
+					.orSetData()
+					.withMode(CreateMode.EPHEMERAL)
+					.inBackground(callback)
+					.forPath(path, data);
 			}
-			this.owed = false;
+			this.writePending = false;
 			this.writing = true;
 		}
 		catch (Exception ex) {
@@ -163,28 +168,29 @@ public final class ReportNode {
 	 * parent, schedules a retry after an ACL or quota error, and deletes an outdated
 	 * report.
 	 */
-	private synchronized void written(String below, String path, Code result) {
+	private synchronized void onWriteResult(String parentPath, String path, Code result) {
 		log.debug("{}: {}", path, result);
 		this.writing = false;
 		if (result == Code.NOAUTH || result == Code.QUOTAEXCEEDED) {
 			retryLater();
 		}
 		boolean isParentUnusable = result == Code.NONODE || result == Code.NOAUTH;
-		if (isParentUnusable && this.fallback != null && below.equals(this.bucket)) {
+		if (isParentUnusable && this.fallback != null && parentPath.equals(this.bucket)) {
 			this.parent = this.fallback;
-			this.owed = true;
+			this.writePending = true;
 		}
 		try {
 			if (result == Code.NONODE) {
-				if (path.equals(this.created)) {
-					this.created = null;
+				if (path.equals(this.createdPath)) {
+					this.createdPath = null;
 				}
-				awaitParent(below);
+				watchParent(parentPath);
 			}
 			else if (result == Code.NOAUTH) {
 				// An older registry-server makes unknown znodes private.
 				this.client.delete()
-					.inBackground((source, gone) -> restartIf(gone.getResultCode() == Code.OK.intValue()))
+					.inBackground(
+							(source, deleteEvent) -> republishIf(deleteEvent.getResultCode() == Code.OK.intValue()))
 					.forPath(path);
 			}
 			else if (result == Code.OK) {
@@ -207,20 +213,20 @@ public final class ReportNode {
 	 * @param path the znode to keep, or {@code null} to keep none
 	 */
 	private void keepOnly(@Nullable String path) throws Exception {
-		if (this.created != null && !this.created.equals(path)) {
-			this.client.delete().inBackground().forPath(this.created);
+		if (this.createdPath != null && !this.createdPath.equals(path)) {
+			this.client.delete().inBackground().forPath(this.createdPath);
 		}
-		this.created = path;
+		this.createdPath = path;
 	}
 
 	/**
 	 * Watches a missing parent znode, and writes the report again as soon as the parent
 	 * exists.
 	 */
-	private void awaitParent(String missing) throws Exception {
+	private void watchParent(String missing) throws Exception {
 		this.client.checkExists()
 			.usingWatcher(this.parentWatcher)
-			.inBackground((source, found) -> restartIf(found.getResultCode() == Code.OK.intValue()))
+			.inBackground((source, existsEvent) -> republishIf(existsEvent.getResultCode() == Code.OK.intValue()))
 			.forPath(missing);
 	}
 
@@ -231,7 +237,7 @@ public final class ReportNode {
 	private void retryLater() {
 		if (this.retry.isDone()) {
 			this.retry = new CompletableFuture<Boolean>().completeOnTimeout(true, RETRY_MINUTES, TimeUnit.MINUTES);
-			CompletableFuture<Void> unused = this.retry.thenAccept(this::restartIf);
+			CompletableFuture<Void> unused = this.retry.thenAccept(this::republishIf);
 		}
 	}
 

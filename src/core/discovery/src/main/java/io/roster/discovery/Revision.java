@@ -24,12 +24,12 @@ public final class Revision {
 	 * @param path the path of the znode
 	 * @param created the czxid, or any other value that identifies the znode
 	 * @param modified the mzxid
-	 * @param at the mtime in milliseconds, which differs after the ensemble has been
-	 * rebuilt
+	 * @param modifiedAt the mtime in milliseconds, which differs after the ensemble has
+	 * been rebuilt
 	 * @return a well-distributed 64-bit hash
 	 */
-	static long of(String path, long created, long modified, long at) {
-		return mix(mix(mix(mix(path.hashCode()) + created) + modified) + at);
+	static long of(String path, long created, long modified, long modifiedAt) {
+		return mix(mix(mix(mix(path.hashCode()) + created) + modified) + modifiedAt);
 	}
 
 	/**

@@ -9,7 +9,7 @@ import org.apache.zookeeper.common.PathUtils;
  */
 public final class ServiceName {
 
-	private static final int LONGEST = 200;
+	private static final int MAX_LENGTH = 200;
 
 	private ServiceName() {
 	}
@@ -53,9 +53,9 @@ public final class ServiceName {
 		if (name.isBlank()) {
 			throw new IllegalArgumentException(what + " must not be blank");
 		}
-		if (name.length() > LONGEST) {
+		if (name.length() > MAX_LENGTH) {
 			throw new IllegalArgumentException(
-					what + " must have at most " + LONGEST + " characters, and this one has " + name.length());
+					what + " must have at most " + MAX_LENGTH + " characters, and this one has " + name.length());
 		}
 		ReadableNames.check(what, name);
 		requirePossible(what, name);

@@ -41,13 +41,13 @@ public record UriSpec(List<Part> parts) {
 					+ "', and these do not: '" + text + "'");
 		}
 		List<Part> parts = new ArrayList<>();
-		boolean inside = false;
+		boolean insideBraces = false;
 		for (String piece : text.split("[{}]", -1)) {
 			if (!piece.isEmpty()) {
-				String value = inside ? piece.strip() : piece;
-				parts.add(new Part(value, inside));
+				String value = insideBraces ? piece.strip() : piece;
+				parts.add(new Part(value, insideBraces));
 			}
-			inside = !inside;
+			insideBraces = !insideBraces;
 		}
 		return new UriSpec(List.copyOf(parts));
 	}

@@ -26,7 +26,7 @@ class InstanceFormatFuzzTests {
 	@MethodSource("seeds")
 	@FuzzTest
 	void isReadAndCanBeWritten(byte[] data) {
-		InstanceFormat.Content content = InstanceFormat.content(data);
+		InstanceFormat.Content content = InstanceFormat.readContent(data);
 		InstanceData read = content.data();
 		assertThat(InstanceFormat.read(data)).isEqualTo(read);
 		assertThat(InstanceFormat.registrationId(data).orElse(null)).isEqualTo(content.registrationId());

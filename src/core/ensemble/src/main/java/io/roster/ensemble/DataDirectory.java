@@ -32,7 +32,7 @@ final class DataDirectory implements AutoCloseable {
 	 * a file releases all of the process's locks on that file, so the lock files of these
 	 * directories must not be opened again.
 	 */
-	private static final Set<Path> held = new HashSet<>();
+	private static final Set<Path> lockedDirectories = new HashSet<>();
 
 	private final Path directory;
 
@@ -78,7 +78,7 @@ final class DataDirectory implements AutoCloseable {
 			return lock(directory.toRealPath());
 		}
 		catch (IOException ex) {
-			throw unusable(directory, ex);
+			throw unusableException(directory, ex);
 		}
 	}
 
@@ -93,14 +93,14 @@ final class DataDirectory implements AutoCloseable {
 			return;
 		}
 		try {
-			checkId(this.directory.resolve(ID_FILE), config.id());
+			verifyOrWriteId(this.directory.resolve(ID_FILE), config.id());
 		}
 		catch (IOException ex) {
-			throw unusable(this.directory, ex);
+			throw unusableException(this.directory, ex);
 		}
 	}
 
-	private static MemberStartException unusable(Path directory, IOException cause) {
+	private static MemberStartException unusableException(Path directory, IOException cause) {
 		return new MemberStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE,
 				"The data directory " + directory + " cannot be used (" + cause
 						+ "): give the user that runs the member the right to write there, or name another dataDir",
@@ -121,15 +121,16 @@ final class DataDirectory implements AutoCloseable {
 	 * @throws MemberStartException if this or another process already holds the lock
 	 */
 	private static DataDirectory lock(Path directory) throws IOException {
-		synchronized (held) {
-			if (held.contains(directory)) {
-				throw inUse(directory, "by another member in this process (pid " + ProcessHandle.current().pid() + ")");
+		synchronized (lockedDirectories) {
+			if (lockedDirectories.contains(directory)) {
+				throw inUseException(directory,
+						"by another member in this process (pid " + ProcessHandle.current().pid() + ")");
 			}
 			FileChannel channel = FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.CREATE,
 					StandardOpenOption.READ, StandardOpenOption.WRITE);
 			try {
 				if (channel.tryLock() == null) {
-					throw inUse(directory, "by the process with pid " + read(channel));
+					throw inUseException(directory, "by the process with pid " + readHolderPid(channel));
 				}
 				channel.truncate(0).write(StandardCharsets.UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
 			}
@@ -137,17 +138,17 @@ final class DataDirectory implements AutoCloseable {
 				channel.close();
 				throw ex;
 			}
-			held.add(directory);
+			lockedDirectories.add(directory);
 			return new DataDirectory(directory, channel);
 		}
 	}
 
-	private static MemberStartException inUse(Path directory, String holder) {
+	private static MemberStartException inUseException(Path directory, String holder) {
 		return new MemberStartException(Reason.DATA_DIRECTORY_IN_USE, "The data directory " + directory + " is in use "
 				+ holder + ": stop that member, or give this one a dataDir of its own", null);
 	}
 
-	private static String read(FileChannel channel) throws IOException {
+	private static String readHolderPid(FileChannel channel) throws IOException {
 		ByteBuffer bytes = ByteBuffer.allocate(32);
 		channel.read(bytes, 0);
 		return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).strip();
@@ -157,7 +158,7 @@ final class DataDirectory implements AutoCloseable {
 	 * Writes the id to the file if the file is missing or empty.
 	 * @throws MemberStartException if the file contains a different id
 	 */
-	private static void checkId(Path file, int id) throws IOException {
+	private static void verifyOrWriteId(Path file, int id) throws IOException {
 		// A power cut or a full disk may have left an empty file.
 		String found = "";
 		if (!Files.notExists(file)) {
@@ -180,11 +181,11 @@ final class DataDirectory implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		synchronized (held) {
+		synchronized (lockedDirectories) {
 			if (!this.channel.isOpen()) {
 				return;
 			}
-			held.remove(this.directory);
+			lockedDirectories.remove(this.directory);
 			try {
 				this.channel.close();
 			}

@@ -35,7 +35,7 @@ public final class ElectionRules {
 	 * two candidates have the same id
 	 */
 	public static Result decide(int members, List<Candidate> candidates) {
-		requirePossible(members, candidates);
+		validateCandidates(members, candidates);
 		int majority = members / 2 + 1;
 		if (candidates.size() < majority) {
 			return new Result(null, false, "%d of %d members take part, and a strict majority is %d: nobody leads."
@@ -43,14 +43,14 @@ public final class ElectionRules {
 		}
 		Candidate winner = candidates.stream().max(ORDER).orElseThrow();
 		return new Result(winner.id(), true, "Member %d leads, because %s; %d of %d members are a strict majority."
-			.formatted(winner.id(), why(winner, candidates), candidates.size(), members));
+			.formatted(winner.id(), explainWin(winner, candidates), candidates.size(), members));
 	}
 
 	/**
 	 * Checks that the ids are unique, that there is at least one member, and that the
 	 * candidates do not outnumber the members.
 	 */
-	private static void requirePossible(int members, List<Candidate> candidates) {
+	private static void validateCandidates(int members, List<Candidate> candidates) {
 		Set<Integer> ids = new HashSet<>();
 		for (Candidate candidate : candidates) {
 			if (!ids.add(candidate.id())) {
@@ -67,14 +67,14 @@ public final class ElectionRules {
 	 * Returns a phrase that names the deciding criterion: the epoch, the zxid, the id, or
 	 * the lack of other candidates.
 	 */
-	private static String why(Candidate winner, List<Candidate> candidates) {
+	private static String explainWin(Candidate winner, List<Candidate> candidates) {
 		if (candidates.size() == 1) {
 			return "nobody else takes part";
 		}
-		if (count(winner, candidates, BY_EPOCH) == 1) {
+		if (countTiedWith(winner, candidates, BY_EPOCH) == 1) {
 			return "its epoch %d is the greatest".formatted(winner.epoch());
 		}
-		if (count(winner, candidates, BY_EPOCH.thenComparing(BY_ZXID)) == 1) {
+		if (countTiedWith(winner, candidates, BY_EPOCH.thenComparing(BY_ZXID)) == 1) {
 			return "its zxid %s is the greatest of those with the greatest epoch, %d"
 				.formatted(Long.toUnsignedString(winner.zxid()), winner.epoch());
 		}
@@ -85,7 +85,7 @@ public final class ElectionRules {
 	/**
 	 * Counts the candidates that rank equal to the winner, including the winner itself.
 	 */
-	private static long count(Candidate winner, List<Candidate> candidates, Comparator<Candidate> order) {
+	private static long countTiedWith(Candidate winner, List<Candidate> candidates, Comparator<Candidate> order) {
 		return candidates.stream().filter((candidate) -> order.compare(candidate, winner) == 0).count();
 	}
 

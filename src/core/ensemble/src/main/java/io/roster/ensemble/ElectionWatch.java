@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 import io.roster.ensemble.ElectionRules.Result;
-import io.roster.ensemble.SeenElection.Before;
-import io.roster.ensemble.SeenElection.Stand;
+import io.roster.ensemble.SeenElection.LeaderTerm;
+import io.roster.ensemble.SeenElection.CandidateState;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
 import io.roster.ensemble.status.MemberStatus.Role;
@@ -31,14 +31,14 @@ public final class ElectionWatch {
 	/**
 	 * The last reported state of each member, by id.
 	 */
-	private final Map<Integer, Stand> last = new HashMap<>();
+	private final Map<Integer, CandidateState> lastStates = new HashMap<>();
 
 	/**
 	 * The members that did not respond while there was no leader.
 	 */
 	private List<MemberStatus> absent = List.of();
 
-	private @Nullable Before leading;
+	private @Nullable LeaderTerm lastLeader;
 
 	/**
 	 * Records the result of a status poll and checks it for a new election.
@@ -47,22 +47,22 @@ public final class ElectionWatch {
 	 * @return the election that has taken place since the previous poll, if any
 	 */
 	public Optional<SeenElection> observe(EnsembleStatus status, Instant at) {
-		Before now = leading(status);
-		if (now == null) {
+		LeaderTerm current = findLeader(status);
+		if (current == null) {
 			this.absent = status.members().stream().filter((member) -> !member.answers()).toList();
 			return Optional.empty();
 		}
-		Before before = this.leading;
+		LeaderTerm previous = this.lastLeader;
 		Optional<SeenElection> election = Optional.empty();
-		if (before != null && now.epoch() > before.epoch()) {
-			election = Optional.of(seen(status, now, before, at));
+		if (previous != null && current.epoch() > previous.epoch()) {
+			election = Optional.of(reconstructElection(status, current, previous, at));
 		}
-		if (before != null && now.epoch() < before.epoch()) {
-			this.last.clear();
+		if (previous != null && current.epoch() < previous.epoch()) {
+			this.lastStates.clear();
 		}
-		this.leading = now;
+		this.lastLeader = current;
 		this.absent = List.of();
-		status.members().forEach((member) -> remember(member, at));
+		status.members().forEach((member) -> recordState(member, at));
 		return election;
 	}
 
@@ -70,8 +70,8 @@ public final class ElectionWatch {
 	 * Returns the leader with the highest epoch, or {@code null} if there is no quorum or
 	 * no leader with a known id and epoch.
 	 */
-	private static @Nullable Before leading(EnsembleStatus status) {
-		Before leading = null;
+	private static @Nullable LeaderTerm findLeader(EnsembleStatus status) {
+		LeaderTerm leading = null;
 		for (MemberStatus member : status.members()) {
 			Integer id = member.id();
 			Long epoch = member.epoch();
@@ -80,7 +80,7 @@ public final class ElectionWatch {
 				continue;
 			}
 			if (leading == null || epoch > leading.epoch()) {
-				leading = new Before(epoch, id);
+				leading = new LeaderTerm(epoch, id);
 			}
 		}
 		return leading;
@@ -89,9 +89,9 @@ public final class ElectionWatch {
 	/**
 	 * Stores the member's state if its id, epoch and zxid are all known.
 	 */
-	private void remember(MemberStatus member, Instant at) {
+	private void recordState(MemberStatus member, Instant at) {
 		if (member.id() != null && member.epoch() != null && member.zxid() != null) {
-			this.last.put(member.id(), new Stand(member.id(), member.epoch(), member.zxid(), at));
+			this.lastStates.put(member.id(), new CandidateState(member.id(), member.epoch(), member.zxid(), at));
 		}
 	}
 
@@ -99,37 +99,39 @@ public final class ElectionWatch {
 	 * Reconstructs an election from the members' last reported states, and checks whether
 	 * the {@link ElectionRules} explain the actual winner.
 	 */
-	private SeenElection seen(EnsembleStatus status, Before now, Before before, Instant at) {
-		List<Stand> candidates = candidates(status, now.leader());
+	private SeenElection reconstructElection(EnsembleStatus status, LeaderTerm current, LeaderTerm previous,
+			Instant at) {
+		List<CandidateState> candidates = inferCandidates(status, current.leader());
 		List<ElectionRules.Candidate> known = candidates.stream()
-			.flatMap((stand) -> stand.candidate().stream())
+			.flatMap((state) -> state.toCandidate().stream())
 			.toList();
 		if (known.size() < candidates.size()) {
 			String unknown = "Member %d leads epoch %d. The candidates' epochs and zxids are not known in full, because some members had not been polled before."
-				.formatted(now.leader(), now.epoch());
-			return new SeenElection(now.epoch(), at, now.leader(), status.voters(), before, candidates, false, unknown);
+				.formatted(current.leader(), current.epoch());
+			return new SeenElection(current.epoch(), at, current.leader(), status.voters(), previous, candidates, false,
+					unknown);
 		}
 		Result result = ElectionRules.decide(Math.max(status.voters(), known.size()), known);
-		boolean explained = Integer.valueOf(now.leader()).equals(result.winner());
+		boolean explained = Integer.valueOf(current.leader()).equals(result.winner());
 		String explanation = result.why();
 		if (!explained) {
-			explanation = unexplained(now, result);
+			explanation = describeUnexpectedWinner(current, result);
 		}
-		return new SeenElection(now.epoch(), at, now.leader(), status.voters(), before, candidates, explained,
+		return new SeenElection(current.epoch(), at, current.leader(), status.voters(), previous, candidates, explained,
 				explanation);
 	}
 
 	/**
 	 * Returns the explanation for a leader that the rules would not have elected.
 	 */
-	private static String unexplained(Before now, Result result) {
+	private static String describeUnexpectedWinner(LeaderTerm current, Result result) {
 		String expected = "there was no majority";
 		if (result.winner() != null) {
 			expected = "member " + result.winner() + " was ahead";
 		}
 		return ("Member %d leads epoch %d, although according to the members' last reports %s: there were writes since then, "
 				+ "or not all of these members took part.")
-			.formatted(now.leader(), now.epoch(), expected);
+			.formatted(current.leader(), current.epoch(), expected);
 	}
 
 	/**
@@ -138,7 +140,7 @@ public final class ElectionWatch {
 	 * unreachable while there was no leader and so must have joined later. No member is
 	 * excluded if the remainder would lack the winner or a majority.
 	 */
-	private List<Stand> candidates(EnsembleStatus status, int winner) {
+	private List<CandidateState> inferCandidates(EnsembleStatus status, int winner) {
 		List<Integer> serving = status.members()
 			.stream()
 			.filter((member) -> member.role() == Role.LEADER || member.role() == Role.FOLLOWER)
@@ -146,11 +148,13 @@ public final class ElectionWatch {
 			.filter((id) -> id != null)
 			.sorted()
 			.toList();
-		List<Integer> late = this.absent.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
-		List<Integer> stood = serving.stream().filter((id) -> !late.contains(id)).toList();
-		boolean plausible = stood.contains(winner) && stood.size() * 2 > status.voters();
-		List<Integer> candidateIds = plausible ? stood : serving;
-		return candidateIds.stream().map((id) -> this.last.getOrDefault(id, new Stand(id, null, null, null))).toList();
+		List<Integer> lateJoiners = this.absent.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
+		List<Integer> participants = serving.stream().filter((id) -> !lateJoiners.contains(id)).toList();
+		boolean plausible = participants.contains(winner) && participants.size() * 2 > status.voters();
+		List<Integer> candidateIds = plausible ? participants : serving;
+		return candidateIds.stream()
+			.map((id) -> this.lastStates.getOrDefault(id, new CandidateState(id, null, null, null)))
+			.toList();
 	}
 
 }

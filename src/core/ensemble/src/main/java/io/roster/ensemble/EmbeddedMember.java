@@ -113,7 +113,7 @@ public final class EmbeddedMember implements AutoCloseable {
 		}
 		catch (IOException | ConfigException | IllegalArgumentException ex) {
 			directory.close();
-			throw explain(ex);
+			throw toStartException(ex);
 		}
 		catch (RuntimeException ex) {
 			directory.close();
@@ -125,7 +125,7 @@ public final class EmbeddedMember implements AutoCloseable {
 		}
 		catch (CompletionException ex) {
 			launched.stop();
-			throw explain(Objects.requireNonNullElse(ex.getCause(), ex));
+			throw toStartException(Objects.requireNonNullElse(ex.getCause(), ex));
 		}
 	}
 
@@ -139,23 +139,23 @@ public final class EmbeddedMember implements AutoCloseable {
 		return this.tls.applyTo(this.config);
 	}
 
-	private MemberStartException explain(Throwable cause) {
+	private MemberStartException toStartException(Throwable cause) {
 		if (cause instanceof BindException bind) {
-			return MemberPorts.bindFailed("client port (clientPort)", this.config.client(), bind);
+			return MemberPorts.translateBindFailure("client port (clientPort)", this.config.client(), bind);
 		}
 		return new MemberStartException(Reason.REFUSED,
 				"ZooKeeper could not start member " + this.config.id() + " on " + this.config.storage().dataDir() + " ("
-						+ rootOf(cause) + "). Correct what this names. If the data is damaged, "
+						+ findRootCause(cause) + "). Correct what this names. If the data is damaged, "
 						+ "follow \"Replace a member\" in the manual.",
 				cause);
 	}
 
-	private static Throwable rootOf(Throwable failure) {
+	private static Throwable findRootCause(Throwable failure) {
 		Throwable cause = failure.getCause();
 		if (cause == null) {
 			return failure;
 		}
-		return rootOf(cause);
+		return findRootCause(cause);
 	}
 
 	/**
@@ -170,13 +170,13 @@ public final class EmbeddedMember implements AutoCloseable {
 	/**
 	 * Waits until the ensemble has a quorum that agrees on a leader, and this member
 	 * serves clients.
-	 * @param bound the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 * @throws QuorumTimeoutException if the wait times out; the message describes what is
 	 * missing
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public void awaitQuorum(Duration bound) throws InterruptedException {
-		quorumWait().await(bound);
+	public void awaitQuorum(Duration timeout) throws InterruptedException {
+		quorumWait().await(timeout);
 	}
 
 	/** Returns the state of this member while it leads or follows. */

@@ -52,19 +52,19 @@ final class EpochMigration {
 		if (files.isEmpty()) {
 			return;
 		}
-		long remembered = files.lastKey();
+		long recordedEpoch = files.lastKey();
 		if (Files.exists(this.currentEpoch) && Files.exists(this.acceptedEpoch)) {
-			if (hasRunAloneSinceLastElection(remembered)) {
+			if (hasRunAloneSinceLastElection(recordedEpoch)) {
 				if (this.config.servers().size() > 1) {
 					// With its greater epoch, this member would replace the others' data.
 					// ZooKeeper refuses the directory as it is.
 					return;
 				}
-				write(this.acceptedEpoch, remembered);
-				write(this.currentEpoch, remembered);
+				writeEpoch(this.acceptedEpoch, recordedEpoch);
+				writeEpoch(this.currentEpoch, recordedEpoch);
 			}
-			else if (hasAcceptedEpochOfNoLeader(remembered)) {
-				write(this.acceptedEpoch, remembered);
+			else if (hasInflatedAcceptedEpoch(recordedEpoch)) {
+				writeEpoch(this.acceptedEpoch, recordedEpoch);
 			}
 		}
 		for (Path file : files.values()) {
@@ -77,10 +77,10 @@ final class EpochMigration {
 	 * affected releases, a standalone member began a new epoch at each start, which
 	 * appears in its transaction log but not in ZooKeeper's epoch files.
 	 */
-	private boolean hasRunAloneSinceLastElection(long remembered) throws IOException {
+	private boolean hasRunAloneSinceLastElection(long recordedEpoch) throws IOException {
 		try (FileTxnLog transactions = new FileTxnLog(this.config.storage().logs().toFile())) {
 			long logged = ZxidUtils.getEpochFromZxid(transactions.getLastLoggedZxid());
-			return logged > read(this.currentEpoch) && logged <= remembered;
+			return logged > readEpoch(this.currentEpoch) && logged <= recordedEpoch;
 		}
 	}
 
@@ -91,8 +91,8 @@ final class EpochMigration {
 	 * above the recorded one, another program has used the data since, and the files are
 	 * correct.
 	 */
-	private boolean hasAcceptedEpochOfNoLeader(long remembered) throws IOException {
-		return read(this.currentEpoch) <= remembered && remembered < read(this.acceptedEpoch);
+	private boolean hasInflatedAcceptedEpoch(long recordedEpoch) throws IOException {
+		return readEpoch(this.currentEpoch) <= recordedEpoch && recordedEpoch < readEpoch(this.acceptedEpoch);
 	}
 
 	/**
@@ -111,7 +111,7 @@ final class EpochMigration {
 		return epochs;
 	}
 
-	private static long read(Path file) throws IOException {
+	private static long readEpoch(Path file) throws IOException {
 		String text = Files.readString(file).strip();
 		try {
 			return Long.parseLong(text);
@@ -121,7 +121,7 @@ final class EpochMigration {
 		}
 	}
 
-	private static void write(Path file, long epoch) throws IOException {
+	private static void writeEpoch(Path file, long epoch) throws IOException {
 		log.info("Setting {} to {}, because an earlier release of Roster has changed the epochs", file, epoch);
 		new AtomicFileWritingIdiom(file.toFile(), (WriterStatement) (writer) -> writer.write(Long.toString(epoch)));
 	}

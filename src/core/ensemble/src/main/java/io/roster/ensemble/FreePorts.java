@@ -34,11 +34,11 @@ final class FreePorts implements AutoCloseable {
 	 * The channel of the reservation file. Stays open for the life of the JVM, because
 	 * closing any channel of the file would release all locks.
 	 */
-	private static final FileChannel reservations = open();
+	private static final FileChannel reservations = openReservationFile();
 
 	private final List<FileLock> locks = new ArrayList<>();
 
-	private static FileChannel open() {
+	private static FileChannel openReservationFile() {
 		Path file = Path.of(System.getProperty("java.io.tmpdir"),
 				"roster-ports-" + System.getProperty("user.name") + ".lock");
 		try {
@@ -57,7 +57,7 @@ final class FreePorts implements AutoCloseable {
 	int next() {
 		for (int tries = 0; tries < TRIES; tries++) {
 			int port = ThreadLocalRandom.current().nextInt(FIRST, LAST);
-			if (reserve(port)) {
+			if (tryReserve(port)) {
 				return port;
 			}
 		}
@@ -69,7 +69,7 @@ final class FreePorts implements AutoCloseable {
 	 * Tries to reserve the port. Returns {@code false} if it is already reserved or in
 	 * use.
 	 */
-	private boolean reserve(int port) {
+	private boolean tryReserve(int port) {
 		try {
 			FileLock lock = reservations.tryLock(port, 1, false);
 			if (lock == null) {

@@ -44,7 +44,7 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 			return super.append(request);
 		}
 		catch (IOException ex) {
-			throw failed(ex);
+			throw recordFailure(ex);
 		}
 	}
 
@@ -55,7 +55,7 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 			super.commit();
 		}
 		catch (IOException ex) {
-			throw failed(ex);
+			throw recordFailure(ex);
 		}
 	}
 
@@ -66,7 +66,7 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 			super.rollLog();
 		}
 		catch (IOException ex) {
-			throw failed(ex);
+			throw recordFailure(ex);
 		}
 	}
 
@@ -83,7 +83,7 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 		catch (IOException ex) {
 			if (isFromLeader) {
-				throw failed(ex);
+				throw recordFailure(ex);
 			}
 			throw ex;
 		}
@@ -115,7 +115,7 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 	 * Records the error and invokes the callback if this is the first write error.
 	 * @return the given error, for the caller to throw
 	 */
-	private IOException failed(IOException error) {
+	private IOException recordFailure(IOException error) {
 		if (this.failure.compareAndSet(null, error)) {
 			this.onWriteError.accept(error);
 		}

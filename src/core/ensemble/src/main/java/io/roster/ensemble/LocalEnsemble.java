@@ -40,9 +40,9 @@ public final class LocalEnsemble implements AutoCloseable {
 	public static final MemberTiming FAST = new MemberTiming(Duration.ofMillis(200), 50, 25, Duration.ofMillis(400),
 			Duration.ofMinutes(2));
 
-	private static final Duration QUORUM_BOUND = Duration.ofSeconds(30);
+	private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(30);
 
-	private static final Duration STATUS_BOUND = Duration.ofSeconds(2);
+	private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final int PORT_TRIES = 5;
 
@@ -148,7 +148,7 @@ public final class LocalEnsemble implements AutoCloseable {
 	private synchronized void startAll(int count, MemberTiming timing, @Nullable MemberTls tls) {
 		List<ServerEntry> servers = List.of();
 		if (count != 1) {
-			servers = servers(count);
+			servers = createServerEntries(count);
 		}
 		for (int id = 1; id <= count; id++) {
 			Path data = this.directory.resolve("member-" + id);
@@ -162,7 +162,7 @@ public final class LocalEnsemble implements AutoCloseable {
 			this.members.put(id, new EmbeddedMember(configure(config, timing), tls));
 		}
 		this.members.values().forEach(EmbeddedMember::start);
-		this.members.values().forEach((member) -> await(member.quorumWait(), QUORUM_BOUND));
+		this.members.values().forEach((member) -> await(member.quorumWait(), QUORUM_TIMEOUT));
 	}
 
 	/**
@@ -176,14 +176,14 @@ public final class LocalEnsemble implements AutoCloseable {
 	/**
 	 * Creates the server entries of the voting members, on newly reserved ports.
 	 */
-	private List<ServerEntry> servers(int count) {
-		return IntStream.rangeClosed(1, count).mapToObj((id) -> server(id, false)).toList();
+	private List<ServerEntry> createServerEntries(int count) {
+		return IntStream.rangeClosed(1, count).mapToObj((id) -> createServerEntry(id, false)).toList();
 	}
 
 	/**
 	 * Creates a server entry on three newly reserved loopback ports.
 	 */
-	private ServerEntry server(int id, boolean observer) {
+	private ServerEntry createServerEntry(int id, boolean observer) {
 		return new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.next(), this.ports.next(), observer,
 				new MemberAddress(MemberAddress.LOOPBACK, this.ports.next()));
 	}
@@ -197,7 +197,7 @@ public final class LocalEnsemble implements AutoCloseable {
 	public int addObserver() {
 		EmbeddedMember observer = newObserver();
 		observer.start();
-		await(observer.quorumWait(), QUORUM_BOUND);
+		await(observer.quorumWait(), QUORUM_TIMEOUT);
 		return observer.config().id();
 	}
 
@@ -210,9 +210,9 @@ public final class LocalEnsemble implements AutoCloseable {
 		if (!voter.isDistributed()) {
 			throw new IllegalStateException("An observer needs an ensemble of 2 members or more, but there is 1");
 		}
-		int id = FIRST_OBSERVER + observers().size();
+		int id = FIRST_OBSERVER + observerAddresses().size();
 		List<ServerEntry> servers = new ArrayList<>(voter.servers());
-		servers.add(server(id, true));
+		servers.add(createServerEntry(id, true));
 		MemberConfig config = configure(MemberConfig.member(id, this.directory.resolve("member-" + id), servers),
 				voter.timing());
 		// Limits the time spent connecting to the previous leader, which the other
@@ -227,7 +227,7 @@ public final class LocalEnsemble implements AutoCloseable {
 	 * @return {@code 127.0.0.1:port} for each voting member, separated by commas
 	 */
 	public String connectString() {
-		return voters().stream().map(MemberAddress::toString).collect(Collectors.joining(","));
+		return voterAddresses().stream().map(MemberAddress::toString).collect(Collectors.joining(","));
 	}
 
 	/**
@@ -276,22 +276,22 @@ public final class LocalEnsemble implements AutoCloseable {
 	 * @return the status of the ensemble
 	 */
 	public EnsembleStatus status() {
-		return EnsembleStatus.of(voters(), observers(), STATUS_BOUND, statusTls());
+		return EnsembleStatus.of(voterAddresses(), observerAddresses(), STATUS_TIMEOUT, statusTls());
 	}
 
 	/**
 	 * Waits until a majority of the members serve clients and one of them is the leader.
-	 * @param bound the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 * @throws QuorumTimeoutException if the wait times out; the message describes what is
 	 * missing
 	 */
-	public void awaitQuorum(Duration bound) {
-		await(new QuorumWait(voters(), null, statusTls()), bound);
+	public void awaitQuorum(Duration timeout) {
+		await(new QuorumWait(voterAddresses(), null, statusTls()), timeout);
 	}
 
-	private static void await(QuorumWait wait, Duration bound) {
+	private static void await(QuorumWait wait, Duration timeout) {
 		try {
-			wait.await(bound);
+			wait.await(timeout);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -313,21 +313,21 @@ public final class LocalEnsemble implements AutoCloseable {
 	 * running, waits until the member serves clients. Otherwise returns immediately, so
 	 * that the members can be started one after another.
 	 * @param id the member's id, starting at 1
-	 * @param emptied whether to delete the member's data first. The member then copies
+	 * @param deleteData whether to delete the member's data first. The member then copies
 	 * the data from the leader. Stopping all members and starting each without its data
 	 * creates a new ensemble
 	 */
-	public void start(int id, boolean emptied) {
+	public void start(int id, boolean deleteData) {
 		EmbeddedMember member = member(id);
-		if (emptied) {
+		if (deleteData) {
 			if (member.isRunning()) {
 				throw new IllegalStateException("Member " + id + " runs: stop it before its data is wiped");
 			}
-			delete(member.config().storage().dataDir());
+			deleteRecursively(member.config().storage().dataDir());
 		}
 		member.start();
 		if (isMajorityRunning()) {
-			await(member.quorumWait(), QUORUM_BOUND);
+			await(member.quorumWait(), QUORUM_TIMEOUT);
 		}
 	}
 
@@ -361,7 +361,7 @@ public final class LocalEnsemble implements AutoCloseable {
 
 	private synchronized boolean isMajorityRunning() {
 		long running = this.members.headMap(FIRST_OBSERVER).values().stream().filter(EmbeddedMember::isRunning).count();
-		return running * 2 > voters().size();
+		return running * 2 > voterAddresses().size();
 	}
 
 	/**
@@ -390,15 +390,15 @@ public final class LocalEnsemble implements AutoCloseable {
 		return member;
 	}
 
-	private synchronized List<MemberAddress> voters() {
-		return addresses(this.members.headMap(FIRST_OBSERVER));
+	private synchronized List<MemberAddress> voterAddresses() {
+		return clientAddresses(this.members.headMap(FIRST_OBSERVER));
 	}
 
-	private synchronized List<MemberAddress> observers() {
-		return addresses(this.members.tailMap(FIRST_OBSERVER));
+	private synchronized List<MemberAddress> observerAddresses() {
+		return clientAddresses(this.members.tailMap(FIRST_OBSERVER));
 	}
 
-	private static List<MemberAddress> addresses(Map<Integer, EmbeddedMember> members) {
+	private static List<MemberAddress> clientAddresses(Map<Integer, EmbeddedMember> members) {
 		return members.values().stream().map((member) -> member.config().client()).toList();
 	}
 
@@ -411,11 +411,11 @@ public final class LocalEnsemble implements AutoCloseable {
 		this.members.values().forEach(EmbeddedMember::close);
 		this.ports.close();
 		if (this.temporary) {
-			delete(this.directory);
+			deleteRecursively(this.directory);
 		}
 	}
 
-	private static void delete(Path directory) {
+	private static void deleteRecursively(Path directory) {
 		if (!Files.exists(directory)) {
 			return;
 		}

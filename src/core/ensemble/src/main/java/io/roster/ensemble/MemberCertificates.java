@@ -22,14 +22,14 @@ public final class MemberCertificates extends X509AuthenticationProvider {
 	 * cannot be used to open a port.
 	 */
 	public MemberCertificates() {
-		super(new Handshaken(), null);
+		super(new PostHandshakeTrustManager(), null);
 	}
 
 	/**
 	 * A trust manager that accepts every client certificate. ZooKeeper calls it only
 	 * after the TLS handshake, which has already rejected untrusted certificates.
 	 */
-	private static final class Handshaken implements X509TrustManager {
+	private static final class PostHandshakeTrustManager implements X509TrustManager {
 
 		@Override
 		public void checkClientTrusted(X509Certificate[] chain, String authType) {

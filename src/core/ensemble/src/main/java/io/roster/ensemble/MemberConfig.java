@@ -49,14 +49,14 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 		long ids = servers.stream().mapToInt(ServerEntry::id).distinct().count();
 		if (ids != servers.size()) {
 			throw new IllegalArgumentException(
-					"Each server.N must appear in the list once, but the ids are " + ids(servers));
+					"Each server.N must appear in the list once, but the ids are " + formatIds(servers));
 		}
 		if (!servers.isEmpty() && servers.stream().allMatch(ServerEntry::observer)) {
-			throw new IllegalArgumentException(
-					"An ensemble needs a member that votes, but all of server." + ids(servers) + " are observers");
+			throw new IllegalArgumentException("An ensemble needs a member that votes, but all of server."
+					+ formatIds(servers) + " are observers");
 		}
 		if (!servers.isEmpty() && servers.stream().noneMatch((server) -> server.id() == id)) {
-			throw new IllegalArgumentException("The member's id must be one of the server list, " + ids(servers)
+			throw new IllegalArgumentException("The member's id must be one of the server list, " + formatIds(servers)
 					+ ", but is " + id + ": add a line server." + id + " or correct the id");
 		}
 	}
@@ -186,7 +186,7 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 		return this.client;
 	}
 
-	private static String ids(List<ServerEntry> servers) {
+	private static String formatIds(List<ServerEntry> servers) {
 		return servers.stream().map((server) -> String.valueOf(server.id())).collect(Collectors.joining(", "));
 	}
 

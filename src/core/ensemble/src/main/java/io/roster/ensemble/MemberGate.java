@@ -65,21 +65,21 @@ final class MemberGate implements AutoCloseable {
 	 * @throws MemberStartException if the data does not match the configuration
 	 * @throws IOException if the data cannot be read, or the quorum port cannot be opened
 	 */
-	void enter() throws IOException {
+	void beginAdmission() throws IOException {
 		DataDirectory locked = DataDirectory.lock(this.config.storage());
 		this.directory = locked;
-		if (isAlone()) {
+		if (isOnlyConfiguredMember()) {
 			requireNoDataOfEnsemble();
 			locked.requireId(this.config);
 			return;
 		}
-		this.data = inspect();
+		this.data = inspectData();
 		locked.requireId(this.config);
 		announce(Activity.WAITS, null);
 		this.greeter.listen(quorumAddress());
 	}
 
-	private boolean isAlone() {
+	private boolean isOnlyConfiguredMember() {
 		return this.config.servers().size() <= 1;
 	}
 
@@ -103,7 +103,7 @@ final class MemberGate implements AutoCloseable {
 	 * @throws MemberStartException if such data has been used and this is not the first
 	 * member
 	 */
-	private MemberData inspect() throws IOException {
+	private MemberData inspectData() throws IOException {
 		MemberData found = this.folder.read();
 		if (found.content() != Content.SINGLE) {
 			return found;
@@ -140,15 +140,15 @@ final class MemberGate implements AutoCloseable {
 	 * Decides whether the waiting member may start now, and whether it may vote.
 	 */
 	Admission decide() {
-		if (isAlone()) {
+		if (isOnlyConfiguredMember()) {
 			return new Admission.WithVote();
 		}
 		return this.rules.decide(this.data, this.greeter.peers(), Files.exists(this.folder.confirmationFile()));
 	}
 
 	/** Records the admission, and frees the directory and the port for ZooKeeper. */
-	void pass(Admission admission) throws IOException {
-		if (!isAlone()) {
+	void completeAdmission(Admission admission) throws IOException {
+		if (!isOnlyConfiguredMember()) {
 			admitData(admission);
 		}
 		this.folder.recordMembers();
@@ -177,14 +177,14 @@ final class MemberGate implements AutoCloseable {
 
 	/** Returns whether the running member has neither data nor a vote. */
 	boolean lacksVote() {
-		return !isAlone() && this.data.content() == Content.NONE;
+		return !isOnlyConfiguredMember() && this.data.content() == Content.NONE;
 	}
 
 	/**
 	 * Updates the greeting of the running member from its quorum state. Once the member
 	 * is part of a quorum, its data counts as ensemble data.
 	 */
-	void observe(Optional<InQuorum> quorum) {
+	void updateGreeting(Optional<InQuorum> quorum) {
 		if (quorum.isEmpty()) {
 			announce(Activity.RUNS, null);
 			return;
@@ -207,8 +207,8 @@ final class MemberGate implements AutoCloseable {
 	 * Stops exchanging greetings and unlocks the data directory. Called when the member
 	 * stops or fails.
 	 */
-	void leave() {
-		this.greeter.fallSilent();
+	void withdraw() {
+		this.greeter.suspend();
 		unlock();
 	}
 

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberPorts {
 
-	private static final Duration CLOSING = Duration.ofSeconds(10);
+	private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final Duration PAUSE = Duration.ofMillis(10);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
 	private MemberPorts() {
 	}
@@ -45,7 +45,7 @@ final class MemberPorts {
 	 * once a member in a JVM has used TLS, all later members use Netty.
 	 */
 	static void awaitFree(MemberConfig config) {
-		long deadline = System.nanoTime() + CLOSING.toNanos();
+		long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
 		while (System.nanoTime() - deadline < 0) {
 			try {
 				requireFree(config);
@@ -55,25 +55,25 @@ final class MemberPorts {
 				if (ex.reason() != Reason.PORT_IN_USE) {
 					return;
 				}
-				LockSupport.parkNanos(PAUSE.toNanos());
+				LockSupport.parkNanos(POLL_INTERVAL.toNanos());
 			}
 		}
 	}
 
-	private static void requireFree(String what, MemberAddress address) {
+	private static void requireFree(String portDescription, MemberAddress address) {
 		InetSocketAddress socketAddress = address.resolve();
 		if (socketAddress.isUnresolved()) {
-			throw unusable(what, address, "its name is not known", null);
+			throw unusableAddressException(portDescription, address, "its name is not known", null);
 		}
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.setReuseAddress(true);
 			socket.bind(socketAddress);
 		}
 		catch (BindException ex) {
-			throw bindFailed(what, address, ex);
+			throw translateBindFailure(portDescription, address, ex);
 		}
 		catch (IOException ex) {
-			throw unusable(what, address, ex.toString(), ex);
+			throw unusableAddressException(portDescription, address, ex.toString(), ex);
 		}
 	}
 
@@ -82,24 +82,26 @@ final class MemberPorts {
 	 * belongs to another host or the port is privileged, the port is reported as in use,
 	 * along with the process that holds it, if known.
 	 */
-	static MemberStartException bindFailed(String what, MemberAddress address, BindException ex) {
+	static MemberStartException translateBindFailure(String portDescription, MemberAddress address, BindException ex) {
 		String message = String.valueOf(ex.getMessage());
 		if (message.contains("assign requested address")) {
-			return unusable(what, address, "it is not an address of this host", ex);
+			return unusableAddressException(portDescription, address, "it is not an address of this host", ex);
 		}
 		if (message.contains("ermission denied")) {
-			return unusable(what, address, "ports below 1024 need a privilege that this user lacks", ex);
+			return unusableAddressException(portDescription, address,
+					"ports below 1024 need a privilege that this user lacks", ex);
 		}
 		String holder = PortHolder.of(address.port()).map((process) -> " by " + process).orElse("");
-		return new MemberStartException(Reason.PORT_IN_USE, "Port " + address.port() + ", the " + what + " at "
-				+ address + ", is in use" + holder + ": stop what listens there, or give this member another port", ex);
+		return new MemberStartException(Reason.PORT_IN_USE,
+				"Port " + address.port() + ", the " + portDescription + " at " + address + ", is in use" + holder
+						+ ": stop what listens there, or give this member another port",
+				ex);
 	}
 
-	private static MemberStartException unusable(String what, MemberAddress address, String why,
-			@Nullable Throwable cause) {
-		return new MemberStartException(Reason.ADDRESS_UNUSABLE,
-				"The member cannot listen on " + address + ", its " + what + " (" + why + "): correct the address",
-				cause);
+	private static MemberStartException unusableAddressException(String portDescription, MemberAddress address,
+			String detail, @Nullable Throwable cause) {
+		return new MemberStartException(Reason.ADDRESS_UNUSABLE, "The member cannot listen on " + address + ", its "
+				+ portDescription + " (" + detail + "): correct the address", cause);
 	}
 
 }

@@ -57,7 +57,7 @@ public final class MemberProcess {
 		try {
 			Integer id = null;
 			if (args.length == 2) {
-				id = ZooCfg.parse("The member's id", args[1]);
+				id = ZooCfg.parseInt("The member's id", args[1]);
 			}
 			return run(MemberConfig.read(Path.of(args[0]), id));
 		}

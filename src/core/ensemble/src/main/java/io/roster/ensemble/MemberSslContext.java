@@ -19,16 +19,16 @@ public final class MemberSslContext implements Supplier<SSLContext> {
 	/**
 	 * Sets the source of SSL contexts for all members in this JVM.
 	 */
-	static void use(Supplier<SSLContext> newContexts) {
+	static void setContextSupplier(Supplier<SSLContext> newContexts) {
 		contexts = newContexts;
 	}
 
 	@Override
 	public SSLContext get() {
-		return newest();
+		return currentContext();
 	}
 
-	private static SSLContext newest() {
+	private static SSLContext currentContext() {
 		return Objects.requireNonNull(contexts, "Use MemberTls for a member with TLS").get();
 	}
 
@@ -40,7 +40,7 @@ public final class MemberSslContext implements Supplier<SSLContext> {
 
 		@Override
 		public SSLContext get() {
-			return new PeerSslContext(MemberSslContext::newest);
+			return new PeerSslContext(MemberSslContext::currentContext);
 		}
 
 	}

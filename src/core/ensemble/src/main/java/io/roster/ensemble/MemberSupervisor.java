@@ -34,19 +34,19 @@ public final class MemberSupervisor implements AutoCloseable {
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-	private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+	private static final Duration INITIAL_RESTART_DELAY = Duration.ofSeconds(1);
 
 	/**
 	 * The maximum delay before a restart. The backoff is reset once the member has run
 	 * for this long.
 	 */
-	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+	private static final Duration MAX_RESTART_DELAY = Duration.ofSeconds(30);
 
 	/** An ordinary wait for the other members is logged only if it lasts this long. */
 	private static final Duration USUAL_WAIT = Duration.ofSeconds(3);
 
 	/** How long a member without a vote looks for the leader that has admitted it. */
-	private static final Duration LEADER_SEARCH = Duration.ofSeconds(5);
+	private static final Duration LEADER_SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final String COULD_NOT_START = "This member could not start. "
 			+ "The log of its machine has the cause and the remedy. Roster tries again.";
@@ -61,7 +61,7 @@ public final class MemberSupervisor implements AutoCloseable {
 
 	private final MemberGate gate;
 
-	private final ScheduledExecutorService checks;
+	private final ScheduledExecutorService scheduler;
 
 	private volatile @Nullable String problem;
 
@@ -72,9 +72,9 @@ public final class MemberSupervisor implements AutoCloseable {
 	private State state = State.NEW;
 
 	/** The ticker's time of the last change of state. */
-	private long since;
+	private long stateChangedAt;
 
-	private Duration pause = Duration.ZERO;
+	private Duration restartDelay = Duration.ZERO;
 
 	/**
 	 * Creates a supervisor. Closing the supervisor also stops the member.
@@ -92,7 +92,7 @@ public final class MemberSupervisor implements AutoCloseable {
 		SharedJvm.initialize();
 		this.ticker = ticker;
 		this.gate = new MemberGate(this.config, marks, ticker);
-		this.checks = Executors.newSingleThreadScheduledExecutor((work) -> {
+		this.scheduler = Executors.newSingleThreadScheduledExecutor((work) -> {
 			Thread thread = new Thread(work, "zookeeper-supervisor-" + this.config.id());
 			thread.setDaemon(true);
 			return thread;
@@ -117,9 +117,9 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 		catch (IOException | RuntimeException ex) {
 			close();
-			throw explain(ex);
+			throw toStartException(ex);
 		}
-		var unused = this.checks.scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(),
+		var unused = this.scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(),
 				CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
@@ -142,7 +142,7 @@ public final class MemberSupervisor implements AutoCloseable {
 				case RUNNING -> checkRunningMember();
 				case WAITING -> startIfAdmitted();
 				case STOPPED -> {
-					if (hasLasted(this.pause)) {
+					if (hasLasted(this.restartDelay)) {
 						tryToStart();
 					}
 				}
@@ -154,9 +154,9 @@ public final class MemberSupervisor implements AutoCloseable {
 			// Publish only a generic problem: anyone can read it on the client port, and
 			// the exception's message may contain secrets.
 			if (!COULD_NOT_START.equals(this.loggedProblem)) {
-				log.error(explain(ex).getMessage(), ex);
+				log.error(toStartException(ex).getMessage(), ex);
 			}
-			stopAfter(COULD_NOT_START);
+			stopAndRetryLater(COULD_NOT_START);
 		}
 	}
 
@@ -169,10 +169,10 @@ public final class MemberSupervisor implements AutoCloseable {
 			this.config.storage().purge();
 		}
 		if (isDiskFull()) {
-			stopAfter(diskIsFull());
+			stopAndRetryLater(diskFullMessage());
 			return;
 		}
-		this.gate.enter();
+		this.gate.beginAdmission();
 		changeTo(State.WAITING);
 		startIfAdmitted();
 	}
@@ -184,14 +184,14 @@ public final class MemberSupervisor implements AutoCloseable {
 	private void startIfAdmitted() throws IOException {
 		Admission admission = this.gate.decide();
 		if (admission instanceof Admission.Wait wait) {
-			show(wait.reason());
+			publishProblem(wait.reason());
 			if (hasLasted(USUAL_WAIT)) {
 				Level level = wait.needsOperator() ? Level.ERROR : Level.WARN;
 				logOnce(level, wait.reason());
 			}
 			return;
 		}
-		this.gate.pass(admission);
+		this.gate.completeAdmission(admission);
 		closeNotice();
 		if (admission instanceof Admission.WithoutVote) {
 			log.info("Member {} has no data. It copies the data of the leader before it votes", this.config.id());
@@ -212,15 +212,15 @@ public final class MemberSupervisor implements AutoCloseable {
 	 * member without a vote cannot find its leader.
 	 */
 	private void checkRunningMember() throws IOException {
-		if (hasLasted(LONGEST_PAUSE)) {
-			this.pause = Duration.ZERO;
+		if (hasLasted(MAX_RESTART_DELAY)) {
+			this.restartDelay = Duration.ZERO;
 		}
 		if (!this.member.isRunning()) {
 			if (isDiskFull()) {
-				stopAfter(diskIsFull());
+				stopAndRetryLater(diskFullMessage());
 			}
 			else {
-				stopAfter(hasFailed());
+				stopAndRetryLater(failureMessage());
 			}
 			return;
 		}
@@ -230,14 +230,14 @@ public final class MemberSupervisor implements AutoCloseable {
 		Optional<InQuorum> quorum = this.member.inQuorum();
 		if (quorum.isEmpty() && isDiskFull()) {
 			// ZooKeeper cannot store a new epoch, and would try again without a pause.
-			stopAfter(diskIsFull());
+			stopAndRetryLater(diskFullMessage());
 			return;
 		}
-		this.gate.observe(quorum);
-		boolean hasLostLeader = this.gate.lacksVote() && this.member.isLooking() && hasLasted(LEADER_SEARCH);
+		this.gate.updateGreeting(quorum);
+		boolean hasLostLeader = this.gate.lacksVote() && this.member.isLooking() && hasLasted(LEADER_SEARCH_TIMEOUT);
 		if (hasLostLeader) {
 			// Only a new admission can determine whether the member may vote now.
-			this.gate.leave();
+			this.gate.withdraw();
 			this.member.stop();
 			tryToStart();
 		}
@@ -247,20 +247,20 @@ public final class MemberSupervisor implements AutoCloseable {
 	 * Stops the member, sets the delay before the next start, and logs and publishes the
 	 * problem.
 	 */
-	private void stopAfter(String problem) {
-		this.gate.leave();
+	private void stopAndRetryLater(String problem) {
+		this.gate.withdraw();
 		this.member.stop();
 		if (isDiskFull()) {
 			// Checking the disk is cheap, and the member should return soon.
-			this.pause = FIRST_PAUSE;
+			this.restartDelay = INITIAL_RESTART_DELAY;
 		}
 		else {
-			this.pause = longer(this.pause);
+			this.restartDelay = nextRestartDelay(this.restartDelay);
 		}
 		changeTo(State.STOPPED);
 		logOnce(Level.ERROR, problem);
 		try {
-			show(problem);
+			publishProblem(problem);
 		}
 		catch (IOException ex) {
 			log.debug("The client port of member {} cannot show the problem", this.config.id(), ex);
@@ -271,12 +271,12 @@ public final class MemberSupervisor implements AutoCloseable {
 	 * Returns twice the given delay, up to the maximum, or the initial delay if the given
 	 * delay is zero.
 	 */
-	private static Duration longer(Duration pause) {
+	private static Duration nextRestartDelay(Duration pause) {
 		if (pause.isZero()) {
-			return FIRST_PAUSE;
+			return INITIAL_RESTART_DELAY;
 		}
 		Duration doubled = pause.multipliedBy(2);
-		return (doubled.compareTo(LONGEST_PAUSE) < 0) ? doubled : LONGEST_PAUSE;
+		return (doubled.compareTo(MAX_RESTART_DELAY) < 0) ? doubled : MAX_RESTART_DELAY;
 	}
 
 	private boolean isDiskFull() {
@@ -285,12 +285,12 @@ public final class MemberSupervisor implements AutoCloseable {
 		return directory.getTotalSpace() > 0 && directory.getUsableSpace() < MIN_FREE_BYTES;
 	}
 
-	private String diskIsFull() {
+	private String diskFullMessage() {
 		return "The disk of " + this.config.storage().dataDir() + " is full, so this member has stopped. "
 				+ "Free some space, but delete none of ZooKeeper's files. The member then starts by itself.";
 	}
 
-	private String hasFailed() {
+	private String failureMessage() {
 		String cause = "ZooKeeper has failed. Read the log of its machine";
 		Optional<IOException> writeError = this.member.writeError();
 		if (writeError.isPresent()) {
@@ -300,7 +300,7 @@ public final class MemberSupervisor implements AutoCloseable {
 		return "This member has stopped, because " + cause + ". Roster tries again.";
 	}
 
-	private MemberStartException explain(Exception failure) {
+	private MemberStartException toStartException(Exception failure) {
 		if (failure instanceof MemberStartException explained) {
 			return explained;
 		}
@@ -314,7 +314,7 @@ public final class MemberSupervisor implements AutoCloseable {
 	 * Stores the problem and reports it on the client port, opening a
 	 * {@link WaitingNotice} if necessary.
 	 */
-	private void show(String problem) throws IOException {
+	private void publishProblem(String problem) throws IOException {
 		this.problem = problem;
 		if (this.notice == null) {
 			this.notice = new WaitingNotice(this.config.client().resolve(), noticeTls(), () -> problem().orElse(""));
@@ -348,21 +348,21 @@ public final class MemberSupervisor implements AutoCloseable {
 
 	private void changeTo(State state) {
 		this.state = state;
-		this.since = this.ticker.getAsLong();
+		this.stateChangedAt = this.ticker.getAsLong();
 	}
 
 	/**
 	 * Returns whether the current state has lasted for at least the given time.
 	 */
 	private boolean hasLasted(Duration time) {
-		return this.ticker.getAsLong() - this.since >= time.toNanos();
+		return this.ticker.getAsLong() - this.stateChangedAt >= time.toNanos();
 	}
 
 	/** Ends the supervision, and stops the member. Closing again does nothing. */
 	@Override
 	public synchronized void close() {
 		changeTo(State.CLOSED);
-		this.checks.shutdown();
+		this.scheduler.shutdown();
 		this.gate.close();
 		closeNotice();
 		this.member.stop();

@@ -43,7 +43,7 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 	 * only for ZooKeeper.
 	 */
 	Properties applyTo(MemberConfig config) {
-		MemberSslContext.use(this.contexts);
+		MemberSslContext.setContextSupplier(this.contexts);
 		System.setProperty(PROVIDER, MemberCertificates.class.getName());
 		// Register explicitly, because a member that started earlier in this JVM has
 		// already loaded the providers.
@@ -51,13 +51,14 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 		Properties properties = config.toProperties();
 		properties.setProperty("serverCnxnFactory", NettyServerCnxnFactory.class.getName());
 		try (X509Util clients = new ClientX509Util(); X509Util members = new QuorumX509Util()) {
-			set(properties, clients.getSslContextSupplierClassProperty(), MemberSslContext.class.getName());
+			setAsParameter(properties, clients.getSslContextSupplierClassProperty(), MemberSslContext.class.getName());
 			String clientAuth = this.clientCertificates ? "need" : "want";
-			set(properties, clients.getSslClientAuthProperty(), clientAuth);
-			set(properties, members.getSslContextSupplierClassProperty(), MemberSslContext.OfPeers.class.getName());
+			setAsParameter(properties, clients.getSslClientAuthProperty(), clientAuth);
+			setAsParameter(properties, members.getSslContextSupplierClassProperty(),
+					MemberSslContext.OfPeers.class.getName());
 			// A connecting member is known only by its IP address, but certificates
 			// contain host names.
-			set(properties, members.getSslClientHostnameVerificationEnabledProperty(), "false");
+			setAsParameter(properties, members.getSslClientHostnameVerificationEnabledProperty(), "false");
 		}
 		boolean onlyTls = this.mode == Mode.REQUIRED;
 		properties.setProperty("client.portUnification", String.valueOf(!onlyTls));
@@ -67,7 +68,7 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 		properties.setProperty("learner.closeSocketAsync", "true");
 		properties.setProperty("sslQuorum", String.valueOf(this.mode != Mode.OFFERED));
 		if (onlyTls) {
-			closePlainPort(config, properties);
+			requireTlsOnClientPort(config, properties);
 		}
 		return properties;
 	}
@@ -77,14 +78,14 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 	 * removing the {@code zookeeper.} prefix. ZooKeeper turns unknown parameters back
 	 * into system properties.
 	 */
-	private static void set(Properties properties, String systemProperty, String value) {
+	private static void setAsParameter(Properties properties, String systemProperty, String value) {
 		properties.setProperty(systemProperty.substring(SYSTEM_PREFIX.length()), value);
 	}
 
 	/**
 	 * Changes the properties so that the client port accepts only TLS connections.
 	 */
-	private static void closePlainPort(MemberConfig config, Properties properties) {
+	private static void requireTlsOnClientPort(MemberConfig config, Properties properties) {
 		properties.remove("clientPort");
 		properties.remove("clientPortAddress");
 		properties.setProperty("secureClientPort", String.valueOf(config.client().port()));

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 final class PeerSslContext extends SSLContext {
 
 	PeerSslContext(Supplier<SSLContext> newest) {
-		super(new Newest(newest), newest.get().getProvider(), "TLS");
+		super(new DelegatingSpi(newest), newest.get().getProvider(), "TLS");
 	}
 
-	private static final class Newest extends SSLContextSpi {
+	private static final class DelegatingSpi extends SSLContextSpi {
 
 		private final Supplier<SSLContext> newest;
 
-		Newest(Supplier<SSLContext> newest) {
+		DelegatingSpi(Supplier<SSLContext> newest) {
 			this.newest = newest;
 		}
 
@@ -47,7 +47,7 @@ final class PeerSslContext extends SSLContext {
 
 		@Override
 		protected SSLSocketFactory engineGetSocketFactory() {
-			return new Sockets();
+			return new DelegatingSocketFactory();
 		}
 
 		@Override
@@ -85,10 +85,10 @@ final class PeerSslContext extends SSLContext {
 			return this.newest.get().getSupportedSSLParameters();
 		}
 
-		private final class Sockets extends SSLSocketFactory {
+		private final class DelegatingSocketFactory extends SSLSocketFactory {
 
 			private SSLSocketFactory factory() {
-				return Newest.this.newest.get().getSocketFactory();
+				return DelegatingSpi.this.newest.get().getSocketFactory();
 			}
 
 			/**

@@ -57,7 +57,7 @@ public record PortHolder(long pid, String command) {
 		if (sockets.isEmpty()) {
 			return Optional.empty();
 		}
-		return find(sockets);
+		return findSocketOwner(sockets);
 	}
 
 	/**
@@ -76,20 +76,20 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	private static Optional<PortHolder> find(Set<String> sockets) {
+	private static Optional<PortHolder> findSocketOwner(Set<String> sockets) {
 		return ProcessHandle.allProcesses()
-			.filter((process) -> holds(process, sockets))
+			.filter((process) -> ownsAnySocket(process, sockets))
 			.findFirst()
-			.map((process) -> new PortHolder(process.pid(), command(process)));
+			.map((process) -> new PortHolder(process.pid(), abbreviateCommandLine(process)));
 	}
 
 	/**
 	 * Returns whether the process has a file descriptor for any of the sockets, or
 	 * {@code false} if the process cannot be inspected.
 	 */
-	private static boolean holds(ProcessHandle process, Set<String> sockets) {
+	private static boolean ownsAnySocket(ProcessHandle process, Set<String> sockets) {
 		try (Stream<Path> files = Files.list(PROC.resolve(process.pid() + "/fd"))) {
-			return files.map(PortHolder::target).anyMatch(sockets::contains);
+			return files.map(PortHolder::readLinkTarget).anyMatch(sockets::contains);
 		}
 		catch (IOException | UncheckedIOException ex) {
 			// Another user's process, or one that has just ended.
@@ -100,7 +100,7 @@ public record PortHolder(long pid, String command) {
 	/**
 	 * Returns the target of a symbolic link, or an empty string if it cannot be read.
 	 */
-	private static String target(Path file) {
+	private static String readLinkTarget(Path file) {
 		try {
 			return Files.readSymbolicLink(file).toString();
 		}
@@ -123,7 +123,7 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	private static String command(ProcessHandle process) {
+	private static String abbreviateCommandLine(ProcessHandle process) {
 		String command = process.info().commandLine().orElse("");
 		if (command.length() <= MAX_COMMAND) {
 			return command;

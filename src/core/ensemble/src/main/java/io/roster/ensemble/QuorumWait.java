@@ -17,20 +17,21 @@ import org.jspecify.annotations.Nullable;
  * exceeds the overall timeout by at most one poll.
  *
  * @param members the client addresses of the members to poll
- * @param serving a member that must be serving clients, or {@code null} if any majority
- * is sufficient
+ * @param requiredMember a member that must be serving clients, or {@code null} if any
+ * majority is sufficient
  * @param tls the SSL context supplier if the members require TLS, otherwise {@code null}
  */
-record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, @Nullable Supplier<SSLContext> tls) {
+record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress requiredMember,
+		@Nullable Supplier<SSLContext> tls) {
 
-	private static final Duration LOOK = Duration.ofSeconds(1);
+	private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
 	 * The poll timeout with TLS, which allows for many handshakes on a busy machine.
 	 */
-	private static final Duration LOOK_BY_TLS = Duration.ofSeconds(15);
+	private static final Duration TLS_POLL_TIMEOUT = Duration.ofSeconds(15);
 
-	private static final Duration PAUSE = Duration.ofMillis(25);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
 	/**
 	 * Creates a wait that ends when the member's ensemble has a quorum and the member
@@ -59,22 +60,22 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 	 * Blocks until there is a quorum and the required member, if any, serves clients.
 	 * @throws QuorumTimeoutException if the wait times out
 	 */
-	void await(Duration bound) throws InterruptedException {
-		long deadline = System.nanoTime() + bound.toNanos();
-		for (EnsembleStatus status = look(); !isReached(status); status = look()) {
+	void await(Duration timeout) throws InterruptedException {
+		long deadline = System.nanoTime() + timeout.toNanos();
+		for (EnsembleStatus status = pollStatus(); !isReached(status); status = pollStatus()) {
 			if (System.nanoTime() - deadline >= 0) {
 				String prefix = "No quorum after ";
 				if (status.quorum()) {
-					prefix = this.serving + " has not joined the quorum after ";
+					prefix = this.requiredMember + " has not joined the quorum after ";
 				}
-				throw new QuorumTimeoutException(prefix + readable(bound) + ": " + status.describe());
+				throw new QuorumTimeoutException(prefix + formatDuration(timeout) + ": " + status.describe());
 			}
-			Thread.sleep(PAUSE.toMillis());
+			Thread.sleep(POLL_INTERVAL.toMillis());
 		}
 	}
 
-	private EnsembleStatus look() {
-		Duration pollTimeout = (this.tls != null) ? LOOK_BY_TLS : LOOK;
+	private EnsembleStatus pollStatus() {
+		Duration pollTimeout = (this.tls != null) ? TLS_POLL_TIMEOUT : POLL_TIMEOUT;
 		return EnsembleStatus.of(this.members, List.of(), pollTimeout, this.tls);
 	}
 
@@ -85,19 +86,19 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress serving, 
 		if (!status.quorum()) {
 			return false;
 		}
-		if (this.serving == null) {
+		if (this.requiredMember == null) {
 			return true;
 		}
 		return status.members()
 			.stream()
-			.anyMatch((member) -> member.isServing() && member.address().equals(this.serving));
+			.anyMatch((member) -> member.isServing() && member.address().equals(this.requiredMember));
 	}
 
-	private static String readable(Duration bound) {
-		if (bound.toMillis() % 1000 == 0) {
-			return bound.toSeconds() + " s";
+	private static String formatDuration(Duration timeout) {
+		if (timeout.toMillis() % 1000 == 0) {
+			return timeout.toSeconds() + " s";
 		}
-		return bound.toMillis() + " ms";
+		return timeout.toMillis() + " ms";
 	}
 
 }

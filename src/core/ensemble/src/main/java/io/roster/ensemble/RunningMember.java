@@ -24,9 +24,9 @@ final class RunningMember {
 
 	private static final Logger log = LoggerFactory.getLogger(RunningMember.class);
 
-	private static final Duration STOP_BOUND = Duration.ofSeconds(20);
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
-	private static final Set<RunningMember> all = ConcurrentHashMap.newKeySet();
+	private static final Set<RunningMember> runningMembers = ConcurrentHashMap.newKeySet();
 
 	private final CompletableFuture<Void> started = new CompletableFuture<>();
 
@@ -48,7 +48,7 @@ final class RunningMember {
 	 * Deletes old snapshots and logs. ZooKeeper has its own timer for this, but its
 	 * versions disagree whether the interval is in hours or in milliseconds.
 	 */
-	private final Timer purges;
+	private final Timer purgeTimer;
 
 	private final Thread thread;
 
@@ -60,14 +60,14 @@ final class RunningMember {
 		this.id = config.id();
 		this.directory = directory;
 		if (config.isDistributed()) {
-			this.run = new MemberRun.Peer(parsed, hasLostData, this.started, this::endAfter);
+			this.run = new MemberRun.Peer(parsed, hasLostData, this.started, this::handleWriteError);
 		}
 		else {
 			this.run = new MemberRun.Standalone(parsed, this.started);
 		}
 		this.storage = config.storage();
-		this.purges = new Timer("zookeeper-purge-" + this.id, true);
-		this.thread = new Thread(this::work, "zookeeper-member-" + this.id);
+		this.purgeTimer = new Timer("zookeeper-purge-" + this.id, true);
+		this.thread = new Thread(this::runZooKeeper, "zookeeper-member-" + this.id);
 	}
 
 	/**
@@ -76,9 +76,9 @@ final class RunningMember {
 	 * @throws java.util.concurrent.CompletionException if ZooKeeper fails to start
 	 */
 	void start() {
-		all.add(this);
+		runningMembers.add(this);
 		if (this.storage.purgeIntervalHours() > 0) {
-			this.purges.schedule(new TimerTask() {
+			this.purgeTimer.schedule(new TimerTask() {
 				@Override
 				public void run() {
 					RunningMember.this.storage.purge();
@@ -93,7 +93,7 @@ final class RunningMember {
 	 * Runs ZooKeeper on the member's thread until it terminates. A failure during startup
 	 * is passed to the caller of {@link #start}, and a later failure is logged.
 	 */
-	private void work() {
+	private void runZooKeeper() {
 		try {
 			this.run.run();
 			boolean endedDuringStartup = this.started
@@ -110,7 +110,7 @@ final class RunningMember {
 			}
 		}
 		finally {
-			all.remove(this);
+			runningMembers.remove(this);
 			this.ended.complete(true);
 		}
 	}
@@ -118,15 +118,15 @@ final class RunningMember {
 	/**
 	 * Records and logs a write error, and shuts down ZooKeeper asynchronously.
 	 */
-	private void endAfter(IOException writeError) {
+	private void handleWriteError(IOException writeError) {
 		this.writeError = writeError;
 		log.error("Member {} ends, because it could not write to {}: {}", this.id, this.storage.dataLogDir(),
 				writeError.toString());
-		end();
+		closeAsync();
 	}
 
 	/** Ends the run on a new thread, because closing may wait for the current thread. */
-	private void end() {
+	private void closeAsync() {
 		new Thread(this.run::close, "zookeeper-member-end").start();
 	}
 
@@ -166,11 +166,11 @@ final class RunningMember {
 	 */
 	void stop() {
 		this.stopping = true;
-		this.purges.cancel();
+		this.purgeTimer.cancel();
 		this.run.close();
-		boolean endedInTime = this.ended.completeOnTimeout(false, STOP_BOUND.toSeconds(), TimeUnit.SECONDS).join();
+		boolean endedInTime = this.ended.completeOnTimeout(false, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
 		if (!endedInTime) {
-			log.warn("Member {} has not ended within {} s of its stop", this.id, STOP_BOUND.toSeconds());
+			log.warn("Member {} has not ended within {} s of its stop", this.id, STOP_TIMEOUT.toSeconds());
 		}
 		this.directory.close();
 	}
@@ -181,13 +181,13 @@ final class RunningMember {
 	 * down only if it is the only one running in this JVM.
 	 * @param code ZooKeeper's exit code
 	 */
-	static void exitRequested(int code) {
-		Set<RunningMember> members = Set.copyOf(all);
+	static void handleExitRequest(int code) {
+		Set<RunningMember> members = Set.copyOf(runningMembers);
 		if (members.size() == 1) {
 			log.error(
 					"ZooKeeper requested a process exit with exit code {}: the member is stopping and must be restarted",
 					code);
-			members.forEach(RunningMember::end);
+			members.forEach(RunningMember::closeAsync);
 		}
 		else {
 			log.error("ZooKeeper requested a process exit with exit code {}: one of the {} members in this JVM "

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * the actual winner
  * @param why a sentence that explains the result, or why the result cannot be explained
  */
-public record SeenElection(long epoch, Instant at, int winner, int voters, Before before, List<Stand> candidates,
-		boolean explained, String why) {
+public record SeenElection(long epoch, Instant at, int winner, int voters, LeaderTerm before,
+		List<CandidateState> candidates, boolean explained, String why) {
 
 	public SeenElection {
 		candidates = List.copyOf(candidates);
@@ -34,7 +34,7 @@ public record SeenElection(long epoch, Instant at, int winner, int voters, Befor
 	 * @param epoch the epoch
 	 * @param leader the leader's id
 	 */
-	public record Before(long epoch, int leader) {
+	public record LeaderTerm(long epoch, int leader) {
 	}
 
 	/**
@@ -46,13 +46,13 @@ public record SeenElection(long epoch, Instant at, int winner, int voters, Befor
 	 * @param zxid the id of the member's last transaction
 	 * @param surveyedAt the time of the report
 	 */
-	public record Stand(int id, @Nullable Long epoch, @Nullable Long zxid, @Nullable Instant surveyedAt) {
+	public record CandidateState(int id, @Nullable Long epoch, @Nullable Long zxid, @Nullable Instant surveyedAt) {
 
 		/**
 		 * Converts this state to a candidate, or returns empty if the epoch or the zxid
 		 * is unknown.
 		 */
-		Optional<ElectionRules.Candidate> candidate() {
+		Optional<ElectionRules.Candidate> toCandidate() {
 			if (this.epoch == null || this.zxid == null) {
 				return Optional.empty();
 			}

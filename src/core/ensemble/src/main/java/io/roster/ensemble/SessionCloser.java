@@ -31,16 +31,16 @@ final class SessionCloser {
 
 	private static final int PASSWORD_BYTES = 16;
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private SessionCloser() {
 	}
 
 	static void close(String connectString, long sessionId) throws InterruptedException {
 		CompletableFuture<KeeperState> connected = new CompletableFuture<>();
-		try (ZooKeeper intruder = new ZooKeeper(connectString, (int) BOUND.toMillis(),
-				(WatchedEvent event) -> onEvent(event, connected), sessionId, password(sessionId))) {
-			KeeperState state = connected.get(BOUND.toMillis(), TimeUnit.MILLISECONDS);
+		try (ZooKeeper client = new ZooKeeper(connectString, (int) TIMEOUT.toMillis(),
+				(WatchedEvent event) -> onEvent(event, connected), sessionId, derivePassword(sessionId))) {
+			KeeperState state = connected.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 			if (state == KeeperState.Expired) {
 				throw new IllegalArgumentException(
 						"The ensemble knows no session 0x" + Long.toHexString(sessionId) + ": it has ended before");
@@ -51,7 +51,7 @@ final class SessionCloser {
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			throw new IllegalStateException("The session 0x" + Long.toHexString(sessionId) + " could not be joined at "
-					+ connectString + " within " + BOUND.toSeconds() + " s: is there a quorum?", ex);
+					+ connectString + " within " + TIMEOUT.toSeconds() + " s: is there a quorum?", ex);
 		}
 	}
 
@@ -64,7 +64,7 @@ final class SessionCloser {
 		}
 	}
 
-	private static byte[] password(long sessionId) {
+	private static byte[] derivePassword(long sessionId) {
 		byte[] password = new byte[PASSWORD_BYTES];
 		new Random(sessionId ^ SECRET).nextBytes(password);
 		return password;

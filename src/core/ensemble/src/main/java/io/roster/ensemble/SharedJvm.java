@@ -38,7 +38,7 @@ final class SharedJvm {
 	static {
 		// The default procedure exits the JVM, including the application that embeds the
 		// member.
-		ServiceUtils.setSystemExitProcedure(RunningMember::exitRequested);
+		ServiceUtils.setSystemExitProcedure(RunningMember::handleExitRequest);
 		raiseJuteMaxbuffer();
 		Properties system = System.getProperties();
 		// ZooKeeper 3.10 deletes containers that never had a child, which 3.9 has kept.

@@ -26,7 +26,7 @@ final class ZooCfg {
 	 * Additional four-letter commands that the user has enabled. The system property is
 	 * read only once, because each member overwrites it on startup.
 	 */
-	private static final String MORE_WORDS = System.getProperty("zookeeper.4lw.commands.whitelist", "");
+	private static final String ADDITIONAL_COMMANDS = System.getProperty("zookeeper.4lw.commands.whitelist", "");
 
 	/**
 	 * The highest allowed member id. Session ids are unique only if the members' ids
@@ -34,11 +34,11 @@ final class ZooCfg {
 	 */
 	private static final int HIGHEST_ID = 255;
 
-	private final Map<String, String> rest = new TreeMap<>();
+	private final Map<String, String> remaining = new TreeMap<>();
 
 	ZooCfg(Properties properties) {
 		properties.stringPropertyNames()
-			.forEach((name) -> this.rest.put(name.strip(), properties.getProperty(name).strip()));
+			.forEach((name) -> this.remaining.put(name.strip(), properties.getProperty(name).strip()));
 	}
 
 	/**
@@ -47,69 +47,69 @@ final class ZooCfg {
 	 * 1 for a standalone member)
 	 */
 	MemberConfig read(@Nullable Integer id) {
-		if (this.rest.containsKey("dynamicConfigFile")) {
+		if (this.remaining.containsKey("dynamicConfigFile")) {
 			throw new IllegalArgumentException("dynamicConfigFile is not read here, but names "
-					+ this.rest.get("dynamicConfigFile") + ": put its server.N lines in its place");
+					+ this.remaining.get("dynamicConfigFile") + ": put its server.N lines in its place");
 		}
-		MemberStorage storage = storage();
-		MemberTiming timing = timing();
-		List<ServerEntry> servers = servers();
-		int known;
+		MemberStorage storage = consumeStorage();
+		MemberTiming timing = consumeTiming();
+		List<ServerEntry> servers = consumeServers();
+		int memberId;
 		if (id != null) {
-			known = id;
+			memberId = id;
 		}
 		else if (servers.isEmpty()) {
-			known = 1;
+			memberId = 1;
 		}
 		else {
-			known = readId(storage.dataDir());
+			memberId = readId(storage.dataDir());
 		}
-		MemberAddress client = client(known, servers);
+		MemberAddress client = consumeClientAddress(memberId, servers);
 		// Both parameters follow from the server list, and write() adds them again.
-		this.rest.remove("standaloneEnabled");
-		this.rest.remove("peerType");
-		return new MemberConfig(known, client, storage, timing, servers, this.rest);
+		this.remaining.remove("standaloneEnabled");
+		this.remaining.remove("peerType");
+		return new MemberConfig(memberId, client, storage, timing, servers, this.remaining);
 	}
 
-	private MemberStorage storage() {
-		String dataDir = this.rest.remove("dataDir");
+	private MemberStorage consumeStorage() {
+		String dataDir = this.remaining.remove("dataDir");
 		if (dataDir == null || dataDir.isBlank()) {
 			throw new IllegalArgumentException("dataDir must name the directory of the member's data, but is missing");
 		}
-		String dataLogDir = this.rest.remove("dataLogDir");
+		String dataLogDir = this.remaining.remove("dataLogDir");
 		if (dataLogDir == null) {
 			dataLogDir = dataDir;
 		}
 		return new MemberStorage(Path.of(dataDir), Path.of(dataLogDir),
-				number("autopurge.snapRetainCount", MemberStorage.DEFAULT_SNAP_RETAIN_COUNT),
-				number("autopurge.purgeInterval", MemberStorage.DEFAULT_PURGE_INTERVAL_HOURS));
+				consumeInt("autopurge.snapRetainCount", MemberStorage.DEFAULT_SNAP_RETAIN_COUNT),
+				consumeInt("autopurge.purgeInterval", MemberStorage.DEFAULT_PURGE_INTERVAL_HOURS));
 	}
 
-	private MemberTiming timing() {
+	private MemberTiming consumeTiming() {
 		MemberTiming defaults = MemberTiming.DEFAULTS;
-		Duration tickTime = millis("tickTime", defaults.tickTime());
-		MemberTiming ticks = MemberTiming.ofTicks(tickTime, number("initLimit", defaults.initLimit()),
-				number("syncLimit", defaults.syncLimit()));
+		Duration tickTime = consumeMillis("tickTime", defaults.tickTime());
+		MemberTiming ticks = MemberTiming.ofTicks(tickTime, consumeInt("initLimit", defaults.initLimit()),
+				consumeInt("syncLimit", defaults.syncLimit()));
 		return new MemberTiming(tickTime, ticks.initLimit(), ticks.syncLimit(),
-				millis("minSessionTimeout", ticks.minSessionTimeout()),
-				millis("maxSessionTimeout", ticks.maxSessionTimeout()));
+				consumeMillis("minSessionTimeout", ticks.minSessionTimeout()),
+				consumeMillis("maxSessionTimeout", ticks.maxSessionTimeout()));
 	}
 
 	/**
 	 * Consumes the {@code server.N} parameters and returns their entries, sorted by id.
 	 */
-	private List<ServerEntry> servers() {
+	private List<ServerEntry> consumeServers() {
 		List<ServerEntry> servers = new ArrayList<>();
-		this.rest.forEach((name, value) -> {
+		this.remaining.forEach((name, value) -> {
 			if (name.startsWith("server.")) {
-				int id = parse(name, name.substring("server.".length()));
+				int id = parseInt(name, name.substring("server.".length()));
 				if (id < 1 || id > HIGHEST_ID) {
 					throw new IllegalArgumentException("A member's id must be from 1 to 255, but is " + id);
 				}
 				servers.add(ServerEntry.parse(id, value));
 			}
 		});
-		this.rest.keySet().removeIf((name) -> name.startsWith("server."));
+		this.remaining.keySet().removeIf((name) -> name.startsWith("server."));
 		servers.sort(Comparator.comparingInt(ServerEntry::id));
 		return servers;
 	}
@@ -118,9 +118,9 @@ final class ZooCfg {
 	 * Consumes {@code clientPortAddress} and {@code clientPort}. A missing value is taken
 	 * from the member's server entry, or else defaults to {@code 127.0.0.1:2181}.
 	 */
-	private MemberAddress client(int id, List<ServerEntry> servers) {
-		String host = this.rest.remove("clientPortAddress");
-		String port = this.rest.remove("clientPort");
+	private MemberAddress consumeClientAddress(int id, List<ServerEntry> servers) {
+		String host = this.remaining.remove("clientPortAddress");
+		String port = this.remaining.remove("clientPort");
 		MemberAddress listed = servers.stream()
 			.filter((server) -> server.id() == id)
 			.findFirst()
@@ -132,28 +132,28 @@ final class ZooCfg {
 		}
 		int clientPort = listed.port();
 		if (port != null) {
-			clientPort = parse("clientPort", port);
+			clientPort = parseInt("clientPort", port);
 		}
 		return new MemberAddress(clientHost, clientPort);
 	}
 
-	private int number(String name, int otherwise) {
-		String value = this.rest.remove(name);
+	private int consumeInt(String name, int defaultValue) {
+		String value = this.remaining.remove(name);
 		if (value == null) {
-			return otherwise;
+			return defaultValue;
 		}
-		return parse(name, value);
+		return parseInt(name, value);
 	}
 
-	private Duration millis(String name, Duration otherwise) {
-		String value = this.rest.remove(name);
+	private Duration consumeMillis(String name, Duration defaultValue) {
+		String value = this.remaining.remove(name);
 		if (value == null) {
-			return otherwise;
+			return defaultValue;
 		}
-		return Duration.ofMillis(parse(name, value));
+		return Duration.ofMillis(parseInt(name, value));
 	}
 
-	static int parse(String name, String value) {
+	static int parseInt(String name, String value) {
 		try {
 			return Integer.parseInt(value);
 		}
@@ -165,7 +165,7 @@ final class ZooCfg {
 	private static int readId(Path dataDir) {
 		Path file = dataDir.resolve(DataDirectory.ID_FILE);
 		try {
-			return parse(file.toString(), Files.readString(file).strip());
+			return parseInt(file.toString(), Files.readString(file).strip());
 		}
 		catch (IOException ex) {
 			throw new IllegalArgumentException("The member's id is not known: write it into " + file
@@ -180,8 +180,8 @@ final class ZooCfg {
 	static Properties write(MemberConfig config) {
 		Properties properties = new Properties();
 		String enabledCommands = MemberConfig.FOUR_LETTER_WORDS;
-		if (!MORE_WORDS.isBlank()) {
-			enabledCommands += "," + MORE_WORDS;
+		if (!ADDITIONAL_COMMANDS.isBlank()) {
+			enabledCommands += "," + ADDITIONAL_COMMANDS;
 		}
 		properties.setProperty("4lw.commands.whitelist", enabledCommands);
 		// The admin server would listen on all interfaces, and needs Jetty, which is not

@@ -34,9 +34,9 @@ class ElectionWatchTests {
 			.orElseThrow();
 		assertThat(election.epoch()).isEqualTo(2);
 		assertThat(election.winner()).isOne();
-		assertThat(election.before()).isEqualTo(new SeenElection.Before(1, 3));
-		assertThat(election.candidates()).containsExactly(new SeenElection.Stand(1, 1L, 9L, THEN),
-				new SeenElection.Stand(2, 1L, 8L, THEN));
+		assertThat(election.before()).isEqualTo(new SeenElection.LeaderTerm(1, 3));
+		assertThat(election.candidates()).containsExactly(new SeenElection.CandidateState(1, 1L, 9L, THEN),
+				new SeenElection.CandidateState(2, 1L, 8L, THEN));
 		assertThat(election.explained()).isTrue();
 		assertThat(election.why()).contains("zxid 9 is the greatest").contains("2 of 3");
 	}
@@ -47,7 +47,7 @@ class ElectionWatchTests {
 		this.watch.observe(status(gone(3), looking(1), looking(2)), NOW);
 		SeenElection election = this.watch.observe(status(follower(3, 2, 0), follower(1, 2, 0), leader(2, 2, 0)), NOW)
 			.orElseThrow();
-		assertThat(election.candidates()).extracting(SeenElection.Stand::id).containsExactly(1, 2);
+		assertThat(election.candidates()).extracting(SeenElection.CandidateState::id).containsExactly(1, 2);
 		assertThat(election.why()).contains("id is the greatest");
 	}
 
@@ -65,7 +65,7 @@ class ElectionWatchTests {
 		this.watch.observe(status(leader(3, 1, 8), gone(1), follower(2, 1, 8)), THEN);
 		SeenElection election = this.watch.observe(status(gone(3), follower(1, 2, 0), leader(2, 2, 0)), NOW)
 			.orElseThrow();
-		assertThat(election.candidates().get(0)).isEqualTo(new SeenElection.Stand(1, null, null, null));
+		assertThat(election.candidates().get(0)).isEqualTo(new SeenElection.CandidateState(1, null, null, null));
 		assertThat(election.explained()).isFalse();
 		assertThat(election.why()).contains("not known in full");
 	}
@@ -79,7 +79,7 @@ class ElectionWatchTests {
 
 	private static EnsembleStatus status(MemberStatus... members) {
 		List<MemberStatus> all = Arrays.asList(members);
-		return EnsembleStatus.judge(all, all.size());
+		return EnsembleStatus.evaluate(all, all.size());
 	}
 
 	private static MemberStatus leader(int id, long epoch, long zxid) {

@@ -41,7 +41,7 @@ public final class Durations {
 			if (lower.contains("p")) {
 				return Optional.of(Duration.parse(lower));
 			}
-			return sumOfParts(lower);
+			return parseParts(lower);
 		}
 		catch (DateTimeException | ArithmeticException | NumberFormatException ex) {
 			return Optional.empty();
@@ -53,7 +53,7 @@ public final class Durations {
 	 * leading sign applies to all amounts.
 	 * @return the sum, or empty if the text has a different format
 	 */
-	private static Optional<Duration> sumOfParts(String text) {
+	private static Optional<Duration> parseParts(String text) {
 		boolean signed = text.startsWith("-") || text.startsWith("+");
 		String sign = signed ? text.substring(0, 1) : "";
 		Matcher part = PART.matcher(text);

@@ -20,9 +20,9 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	 * The maximum number of items per list in a description, which has to fit into a log
 	 * line.
 	 */
-	private static final int DESCRIBED = 10;
+	private static final int MAX_DESCRIBED_ITEMS = 10;
 
-	private static final int NAME_CHARS = 100;
+	private static final int MAX_NAME_LENGTH = 100;
 
 	public Deadlock {
 		owners = List.copyOf(owners);
@@ -36,24 +36,25 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	 * @return the description
 	 */
 	public String describe() {
-		return abridged(this.waits, Deadlock::clause, ", ", ", and ");
+		return joinAbridged(this.waits, Deadlock::describeWait, ", ", ", and ");
 	}
 
 	/**
 	 * Formats a wait in the form "a waits for lock x behind b and c".
 	 */
-	private static String clause(Wait wait) {
-		return name(wait.owner()) + " waits for lock " + name(wait.lock()) + " behind "
-				+ abridged(wait.waitsFor(), Deadlock::name, " and ", " and ");
+	private static String describeWait(Wait wait) {
+		return sanitizeName(wait.owner()) + " waits for lock " + sanitizeName(wait.lock()) + " behind "
+				+ joinAbridged(wait.waitsFor(), Deadlock::sanitizeName, " and ", " and ");
 	}
 
 	/**
 	 * Formats and joins the first ten items. If there are further items, appends their
 	 * number, as in "and 3 more".
 	 */
-	private static <T> String abridged(List<T> items, Function<T, String> form, String separator, String beforeRest) {
-		String text = items.stream().limit(DESCRIBED).map(form).collect(Collectors.joining(separator));
-		int more = items.size() - DESCRIBED;
+	private static <T> String joinAbridged(List<T> items, Function<T, String> formatter, String separator,
+			String beforeRest) {
+		String text = items.stream().limit(MAX_DESCRIBED_ITEMS).map(formatter).collect(Collectors.joining(separator));
+		int more = items.size() - MAX_DESCRIBED_ITEMS;
 		if (more > 0) {
 			return text + beforeRest + more + " more";
 		}
@@ -64,10 +65,10 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	 * Replaces the control characters in a name with question marks, and truncates a long
 	 * name with an ellipsis.
 	 */
-	private static String name(String text) {
+	private static String sanitizeName(String text) {
 		String line = text.replaceAll("\\p{Cntrl}", "?");
-		if (line.length() > NAME_CHARS) {
-			return line.substring(0, NAME_CHARS) + "…";
+		if (line.length() > MAX_NAME_LENGTH) {
+			return line.substring(0, MAX_NAME_LENGTH) + "…";
 		}
 		return line;
 	}

@@ -19,7 +19,7 @@ public final class LockNames {
 	/**
 	 * A template that gives the length of a lease id and the positions of its hyphens.
 	 */
-	private static final String LEASE = "00000000-0000-0000-0000-000000000000";
+	private static final String LEASE_ID_TEMPLATE = "00000000-0000-0000-0000-000000000000";
 
 	/** The start of Unicode's block "Specials". */
 	private static final int FIRST_SPECIAL = 0xFFF0;
@@ -130,12 +130,12 @@ public final class LockNames {
 	 * @return {@code true} if the text is a UUID in its 36-character form
 	 */
 	public static boolean isLease(String text) {
-		if (text.length() != LEASE.length()) {
+		if (text.length() != LEASE_ID_TEMPLATE.length()) {
 			return false;
 		}
-		for (int i = 0; i < LEASE.length(); i++) {
+		for (int i = 0; i < LEASE_ID_TEMPLATE.length(); i++) {
 			char character = text.charAt(i);
-			if (LEASE.charAt(i) == '-') {
+			if (LEASE_ID_TEMPLATE.charAt(i) == '-') {
 				if (character != '-') {
 					return false;
 				}

@@ -50,7 +50,7 @@ public final class KeyVerificationAutoConfiguration {
 			String property = "spring.ssl.bundle.pem." + name + ".keystore.verify-keys";
 			boolean hasKey = StringUtils.hasText(bundle.getKeystore().getPrivateKey());
 			if (hasKey && isSelected(name, environment) && !isSet(property, environment)) {
-				verify(name, bundle, property);
+				enableVerification(name, bundle, property);
 			}
 		});
 	}
@@ -74,7 +74,7 @@ public final class KeyVerificationAutoConfiguration {
 	 * Enables key verification and loads the bundle as a test. If that fails, disables
 	 * verification again and logs a warning.
 	 */
-	private static void verify(String name, PemSslBundleProperties bundle, String property) {
+	private static void enableVerification(String name, PemSslBundleProperties bundle, String property) {
 		bundle.getKeystore().setVerifyKeys(true);
 		try {
 			PropertiesSslBundle.get(bundle);

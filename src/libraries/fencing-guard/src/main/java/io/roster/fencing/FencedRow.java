@@ -43,11 +43,11 @@ import io.roster.fencing.spring.JpaTransactions;
  */
 public record FencedRow(String table, String keyColumn, String tokenColumn) {
 
-	private static final int ATTEMPTS = 5;
+	private static final int MAX_ATTEMPTS = 5;
 
 	private static final String SERIALIZATION_FAILURE = "40001";
 
-	private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)?");
+	private static final Pattern SQL_NAME = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)?");
 
 	private static final boolean HAS_SPRING_JPA = JpaDetector.isPresent();
 
@@ -56,14 +56,14 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * @throws IllegalArgumentException if a name is not a plain SQL name
 	 */
 	public FencedRow {
-		requireName("table", table);
-		requireName("keyColumn", keyColumn);
-		requireName("tokenColumn", tokenColumn);
+		requireSqlName("table", table);
+		requireSqlName("keyColumn", keyColumn);
+		requireSqlName("tokenColumn", tokenColumn);
 	}
 
-	private static void requireName(String what, String name) {
-		if (!NAME.matcher(name).matches()) {
-			throw new IllegalArgumentException(what + " must be a plain SQL name, not '" + name + "'");
+	private static void requireSqlName(String parameterName, String name) {
+		if (!SQL_NAME.matcher(name).matches()) {
+			throw new IllegalArgumentException(parameterName + " must be a plain SQL name, not '" + name + "'");
 		}
 	}
 
@@ -92,7 +92,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	public boolean check(Connection connection, Object key, long token) throws SQLException {
 		boolean exists = check(connection, key, token, this.table + " " + key);
 		if (exists && HAS_SPRING_JPA) {
-			JpaTransactions.afterLastFlush(() -> raiseAgain(connection, key, token));
+			JpaTransactions.afterLastFlush(() -> restoreToken(connection, key, token));
 		}
 		return exists;
 	}
@@ -102,10 +102,10 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * still open and in a transaction. The row is locked, so no other transaction has
 	 * seen the old token that JPA may have written back.
 	 */
-	private void raiseAgain(Connection connection, Object key, long token) {
+	private void restoreToken(Connection connection, Object key, long token) {
 		try {
 			if (!connection.isClosed() && !connection.getAutoCommit()) {
-				raise(connection, key, token);
+				raiseToken(connection, key, token);
 			}
 		}
 		catch (SQLException ex) {
@@ -116,15 +116,15 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	/**
 	 * Checks and raises the token like {@link #check(Connection, Object, long)}, but does
 	 * not raise it again after JPA's last flush.
-	 * @param shownAs the name of the resource in exception messages
+	 * @param resourceName the name of the resource in exception messages
 	 * @return {@code true} if the token was accepted, {@code false} if the row does not
 	 * exist
 	 */
-	boolean check(Connection connection, Object key, long token, String shownAs) throws SQLException {
-		FencingTokens.check(token);
+	boolean check(Connection connection, Object key, long token, String resourceName) throws SQLException {
+		FencingTokens.requireNonNegative(token);
 		requireTransaction(connection);
-		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-			if (raise(connection, key, token)) {
+		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+			if (raiseToken(connection, key, token)) {
 				return true;
 			}
 			// Without the lock, MySQL would read the snapshot of the transaction.
@@ -133,7 +133,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 				return false;
 			}
 			if (last.getAsLong() > token) {
-				throw new StaleTokenException(shownAs, token, last.getAsLong());
+				throw new StaleTokenException(resourceName, token, last.getAsLong());
 			}
 			if (last.getAsLong() == token) {
 				// MySQL's driver can be set to count only the rows that have changed.
@@ -142,8 +142,8 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 			// Between the two statements, the row was inserted or rolled back to a lower
 			// token. Try again.
 		}
-		throw new SQLTransactionRollbackException("the token of " + shownAs + " keeps changing: repeat the transaction",
-				SERIALIZATION_FAILURE);
+		throw new SQLTransactionRollbackException(
+				"the token of " + resourceName + " keeps changing: repeat the transaction", SERIALIZATION_FAILURE);
 	}
 
 	/**
@@ -159,12 +159,12 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 
 	/**
 	 * Reads the token of a row, optionally locking the row.
-	 * @param lock the SQL locking clause to append to the query, or an empty string
+	 * @param lockClause the SQL locking clause to append to the query, or an empty string
 	 * @return the token, or empty if the row does not exist
 	 */
-	OptionalLong lastToken(Connection connection, Object key, String lock) throws SQLException {
-		try (PreparedStatement select = connection.prepareStatement(
-				"select " + this.tokenColumn + " from " + this.table + " where " + this.keyColumn + " = ?" + lock)) {
+	OptionalLong lastToken(Connection connection, Object key, String lockClause) throws SQLException {
+		try (PreparedStatement select = connection.prepareStatement("select " + this.tokenColumn + " from " + this.table
+				+ " where " + this.keyColumn + " = ?" + lockClause)) {
 			select.setObject(1, key);
 			try (ResultSet rows = select.executeQuery()) {
 				if (!rows.next()) {
@@ -179,7 +179,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * Stores the given token in the row, unless the row has a greater token.
 	 * @return whether the database reported an updated row
 	 */
-	private boolean raise(Connection connection, Object key, long token) throws SQLException {
+	private boolean raiseToken(Connection connection, Object key, long token) throws SQLException {
 		try (PreparedStatement update = connection.prepareStatement("update " + this.table + " set " + this.tokenColumn
 				+ " = ? where " + this.keyColumn + " = ? and " + this.tokenColumn + " <= ?")) {
 			update.setLong(1, token);

@@ -45,15 +45,15 @@ public final class FencingGuard {
 	 * The SQLSTATE class of integrity constraint violations, which here means that
 	 * another transaction has inserted the row.
 	 */
-	private static final String CONSTRAINT = "23";
+	private static final String CONSTRAINT_VIOLATION = "23";
 
-	private static final int ATTEMPTS = 5;
+	private static final int MAX_ATTEMPTS = 5;
 
 	/**
 	 * The key of the row that stores the floor, which is the lowest token with which a
 	 * new row may be created.
 	 */
-	private static final String FLOOR = "";
+	private static final String FLOOR_KEY = "";
 
 	private static final String SHARE_LOCK = " lock in share mode";
 
@@ -82,7 +82,7 @@ public final class FencingGuard {
 	 * @return SQL for H2 and PostgreSQL
 	 */
 	public static String ddl() {
-		return script("schema.sql");
+		return readScript("schema.sql");
 	}
 
 	/**
@@ -95,7 +95,7 @@ public final class FencingGuard {
 	 */
 	public static String ddl(Connection connection) throws SQLException {
 		if (isMySql(connection)) {
-			return script("schema-mysql.sql");
+			return readScript("schema-mysql.sql");
 		}
 		return ddl();
 	}
@@ -111,7 +111,7 @@ public final class FencingGuard {
 	/**
 	 * Reads an SQL script from this package on the class path.
 	 */
-	private static String script(String name) {
+	private static String readScript(String name) {
 		try (InputStream script = Objects.requireNonNull(FencingGuard.class.getResourceAsStream(name))) {
 			return new String(script.readAllBytes(), StandardCharsets.UTF_8);
 		}
@@ -143,15 +143,15 @@ public final class FencingGuard {
 	public void check(Connection connection, String resource, long token) throws SQLException {
 		if (isMySql(connection)) {
 			raiseInMySql(connection, resource, token);
-			requireGreatest(connection, resource, token, SHARE_LOCK);
+			rejectStaleToken(connection, resource, token, SHARE_LOCK);
 			return;
 		}
-		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
 			if (this.row.check(connection, resource, token, resource)) {
 				return;
 			}
-			if (insert(connection, resource, token)) {
-				requireGreatest(connection, resource, token, "");
+			if (tryInsert(connection, resource, token)) {
+				rejectStaleToken(connection, resource, token, "");
 				return;
 			}
 		}
@@ -168,7 +168,7 @@ public final class FencingGuard {
 	 * same gap would deadlock. An insert locks only its own row.
 	 */
 	private void raiseInMySql(Connection connection, String resource, long token) throws SQLException {
-		FencingTokens.check(token);
+		FencingTokens.requireNonNegative(token);
 		FencedRow.requireTransaction(connection);
 		try (PreparedStatement raise = connection.prepareStatement("insert into " + this.row.table()
 				+ " (resource, last_token) values (?, ?) on duplicate key update last_token = greatest(last_token, ?)")) {
@@ -206,13 +206,15 @@ public final class FencingGuard {
 	/**
 	 * Throws a {@link StaleTokenException} if the given token is lower than the stored
 	 * token of the resource or lower than the floor.
-	 * @param lock the SQL locking clause to append to the queries, or an empty string
+	 * @param lockClause the SQL locking clause to append to the queries, or an empty
+	 * string
 	 */
-	private void requireGreatest(Connection connection, String resource, long token, String lock) throws SQLException {
+	private void rejectStaleToken(Connection connection, String resource, long token, String lockClause)
+			throws SQLException {
 		// With a single query for both keys, MySQL would scan a small table and lock all
 		// of its rows.
-		for (String key : List.of(resource, FLOOR)) {
-			long last = this.row.lastToken(connection, key, lock).orElse(0);
+		for (String key : List.of(resource, FLOOR_KEY)) {
+			long last = this.row.lastToken(connection, key, lockClause).orElse(0);
 			if (last > token) {
 				throw new StaleTokenException(resource, token, last);
 			}
@@ -240,7 +242,7 @@ public final class FencingGuard {
 							"no resource has accepted the token " + token + " or a greater one");
 				}
 			}
-			check(connection, FLOOR, token);
+			check(connection, FLOOR_KEY, token);
 			return statement.executeUpdate("delete from " + this.row.table() + " where last_token < " + token);
 		}
 	}
@@ -262,7 +264,7 @@ public final class FencingGuard {
 	 * that the caller's transaction remains usable.
 	 * @return {@code false} if another transaction has already inserted the row
 	 */
-	private boolean insert(Connection connection, String resource, long token) throws SQLException {
+	private boolean tryInsert(Connection connection, String resource, long token) throws SQLException {
 		// The insert may fail, and PostgreSQL would then end the whole transaction.
 		Savepoint before = connection.setSavepoint();
 		try (PreparedStatement insert = connection
@@ -273,7 +275,7 @@ public final class FencingGuard {
 		}
 		catch (SQLException ex) {
 			connection.rollback(before);
-			if (ex.getSQLState() != null && ex.getSQLState().startsWith(CONSTRAINT)) {
+			if (ex.getSQLState() != null && ex.getSQLState().startsWith(CONSTRAINT_VIOLATION)) {
 				return false;
 			}
 			throw ex;

@@ -32,7 +32,7 @@ public final class FencingTokens {
 	 * Returns the given token, or throws an {@link IllegalArgumentException} if it is
 	 * negative.
 	 */
-	static long check(long token) {
+	static long requireNonNegative(long token) {
 		if (token < 0) {
 			throw new IllegalArgumentException("a fencing token is not negative, but this one is " + token);
 		}

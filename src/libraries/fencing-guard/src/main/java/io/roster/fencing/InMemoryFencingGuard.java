@@ -28,7 +28,7 @@ public final class InMemoryFencingGuard {
 	 * @throws IllegalArgumentException if the token is negative
 	 */
 	public <T extends @Nullable Object> T write(String resource, long token, Supplier<T> write) {
-		FencingTokens.check(token);
+		FencingTokens.requireNonNegative(token);
 		return this.resources.computeIfAbsent(resource, Resource::new).write(token, write);
 	}
 

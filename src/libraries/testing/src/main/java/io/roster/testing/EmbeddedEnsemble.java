@@ -22,7 +22,7 @@ final class EmbeddedEnsemble {
 
 	private static final LocalEnsemble ensemble = start();
 
-	private static final AtomicInteger roots = new AtomicInteger();
+	private static final AtomicInteger rootCounter = new AtomicInteger();
 
 	private EmbeddedEnsemble() {
 	}
@@ -42,8 +42,8 @@ final class EmbeddedEnsemble {
 	 * Creates a new, unused root znode.
 	 * @return a connect string that has the new znode as its chroot path
 	 */
-	static String newRoot() {
-		String root = "/test-" + roots.incrementAndGet();
+	static String createRoot() {
+		String root = "/test-" + rootCounter.incrementAndGet();
 		try (ZooKeeper client = new ZooKeeper(ensemble.connectString(), SESSION_TIMEOUT_MS, (event) -> {
 		})) {
 			client.create(root, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

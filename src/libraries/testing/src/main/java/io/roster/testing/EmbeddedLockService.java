@@ -33,9 +33,9 @@ final class EmbeddedLockService {
 	 */
 	static String start(String connectString) {
 		Coordination coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
-		ZooKeeperLocks queues = ZooKeeperLocks.over(coordination, LockOptions.defaults());
+		ZooKeeperLocks queues = ZooKeeperLocks.create(coordination, LockOptions.defaults());
 		ExecutorService threads = Executors.newCachedThreadPool();
-		HttpServer server = listen();
+		HttpServer server = bindServer();
 		server.setExecutor(threads);
 		server.createContext("/api/v1/", new LockHandler(queues));
 		queues.started().join();
@@ -52,7 +52,7 @@ final class EmbeddedLockService {
 	/**
 	 * Creates an HTTP server that is bound to a free loopback port, without starting it.
 	 */
-	private static HttpServer listen() {
+	private static HttpServer bindServer() {
 		try {
 			return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		}

@@ -40,7 +40,7 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 		boolean isEnabled = environment.getProperty(ENABLED, boolean.class, false);
 		if (isEnabled && !sources.contains(LazyProperties.NAME)) {
 			sources.addAfter(TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME,
-					new LazyProperties(properties()));
+					new LazyProperties(createProperties()));
 		}
 	}
 
@@ -48,8 +48,8 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 	 * Returns the value suppliers of the test properties, by property name. The suppliers
 	 * of the ZooKeeper and lock service addresses start their servers on first use.
 	 */
-	private static Map<String, Supplier<String>> properties() {
-		Supplier<String> ensemble = SingletonSupplier.of(EmbeddedEnsemble::newRoot);
+	private static Map<String, Supplier<String>> createProperties() {
+		Supplier<String> ensemble = SingletonSupplier.of(EmbeddedEnsemble::createRoot);
 		return Map.of("spring.cloud.zookeeper.connect-string", ensemble,
 				"spring.cloud.zookeeper.discovery.instance-host", () -> "127.0.0.1",
 				// No drain is needed, because an application receives no calls after its

@@ -17,8 +17,8 @@ import io.roster.locks.Claim;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LockNames;
 import io.roster.locks.api.AcquireFields;
-import io.roster.locks.api.Answer;
-import io.roster.locks.api.LeaseAnswers;
+import io.roster.locks.api.LockApiResponse;
+import io.roster.locks.api.LeaseResultMapper;
 import io.roster.locks.api.LeaseRoute;
 import io.roster.locks.api.LockProblem;
 import io.roster.locks.api.MultiAcquireFields;
@@ -49,12 +49,12 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	@Override
 	public void handle(HttpExchange exchange) throws IOException {
 		try (exchange) {
-			Answer answer = answer(exchange);
-			if (answer instanceof Answer.Success success) {
+			LockApiResponse answer = processRequest(exchange);
+			if (answer instanceof LockApiResponse.Success success) {
 				send(exchange, success.status(), "application/json", success.body());
 			}
 			else {
-				refuse(exchange, (Answer.Refusal) answer);
+				sendProblem(exchange, (LockApiResponse.Refusal) answer);
 			}
 		}
 	}
@@ -63,7 +63,7 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 * Parses and executes a request, and returns the response to send. An unknown route,
 	 * malformed JSON or any other failure results in an error response.
 	 */
-	private Answer answer(HttpExchange exchange) {
+	private LockApiResponse processRequest(HttpExchange exchange) {
 		String method = exchange.getRequestMethod();
 		String path = exchange.getRequestURI().getRawPath();
 		LeaseRoute route = LeaseRoute.parse(method, path);
@@ -73,16 +73,16 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 					.formatted(method, path));
 		}
 		try {
-			return call(route, json.readTree(exchange.getRequestBody()));
+			return dispatch(route, json.readTree(exchange.getRequestBody()));
 		}
 		catch (JacksonException ex) {
 			return LockProblem.MALFORMED_JSON.because(ex.getOriginalMessage());
 		}
 		catch (CompletionException ex) {
-			return failed(Objects.requireNonNullElse(ex.getCause(), ex));
+			return toErrorResponse(Objects.requireNonNullElse(ex.getCause(), ex));
 		}
 		catch (RuntimeException ex) {
-			return failed(ex);
+			return toErrorResponse(ex);
 		}
 	}
 
@@ -90,10 +90,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 * Maps an exception to an error response, falling back to an internal error for an
 	 * unexpected exception.
 	 */
-	private static Answer failed(Throwable cause) {
-		Answer known = LeaseAnswers.failed(cause);
-		if (known != null) {
-			return known;
+	private static LockApiResponse toErrorResponse(Throwable cause) {
+		LockApiResponse response = LeaseResultMapper.forException(cause);
+		if (response != null) {
+			return response;
 		}
 		return LockProblem.INTERNAL_ERROR.because(cause.toString());
 	}
@@ -102,18 +102,19 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 * Performs the acquisition, renewal or release that the route specifies, and waits
 	 * for its result.
 	 */
-	private Answer call(LeaseRoute route, JsonNode body) {
-		Answer answer = switch (route.type()) {
-			case ACQUIRE -> acquireOne(route, read(body, AcquireFields.class));
+	private LockApiResponse dispatch(LeaseRoute route, JsonNode body) {
+		LockApiResponse answer = switch (route.type()) {
+			case ACQUIRE -> acquireOne(route, readBody(body, AcquireFields.class));
 			case ACQUIRE_SEVERAL -> acquireSeveral(body);
-			case RENEW, RENEW_SEVERAL -> renew(claim(route), read(body, RenewFields.class));
-			case RELEASE, RELEASE_SEVERAL -> LeaseAnswers.released(this.locks.release(claim(route)).join());
+			case RENEW, RENEW_SEVERAL -> renew(createClaim(route), readBody(body, RenewFields.class));
+			case RELEASE, RELEASE_SEVERAL ->
+				LeaseResultMapper.forRelease(this.locks.release(createClaim(route)).join());
 		};
-		return MultiLease.ifSeveral(route.lock() == null, answer);
+		return MultiLease.convertIfMultiLock(route.lock() == null, answer);
 	}
 
-	private Answer acquireOne(LeaseRoute route, AcquireFields fields) {
-		List<String> names = List.of(Objects.requireNonNull(route.name()));
+	private LockApiResponse acquireOne(LeaseRoute route, AcquireFields fields) {
+		List<String> names = List.of(Objects.requireNonNull(route.decodeLockName()));
 		return acquire(fields.toRequest(names, LockNames.parseLease(route.lease()), null, null, DEFAULT_TTL));
 	}
 
@@ -121,39 +122,40 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 * Acquires all locks named in the request body under one lease. Returns an error
 	 * response if the body is missing.
 	 */
-	private Answer acquireSeveral(JsonNode body) {
+	private LockApiResponse acquireSeveral(JsonNode body) {
 		if (isMissing(body)) {
-			return LeaseAnswers.invalid("body", "The body is missing.");
+			return LeaseResultMapper.invalid("body", "The body is missing.");
 		}
 		try {
-			return acquire(read(body, MultiAcquireFields.class).toRequest(null, null, DEFAULT_TTL));
+			return acquire(readBody(body, MultiAcquireFields.class).toRequest(null, null, DEFAULT_TTL));
 		}
 		catch (InvalidLockRequestException ex) {
 			throw MultiAcquireFields.renameField(ex);
 		}
 	}
 
-	private Answer acquire(AcquireRequest request) {
-		return LeaseAnswers.acquired(this.locks.acquire(request).join(), UnaryOperator.identity());
+	private LockApiResponse acquire(AcquireRequest request) {
+		return LeaseResultMapper.forAcquire(this.locks.acquire(request).join(), UnaryOperator.identity());
 	}
 
-	private Answer renew(Claim claim, RenewFields fields) {
-		return LeaseAnswers.renewed(this.locks.renew(claim, fields.fencingToken(), fields.parseEndAfter()).join());
+	private LockApiResponse renew(Claim claim, RenewFields fields) {
+		return LeaseResultMapper
+			.forRenew(this.locks.renew(claim, fields.fencingToken(), fields.parseEndAfter()).join());
 	}
 
 	/**
 	 * Creates a reference to an existing lease from the lock name and the lease id in the
 	 * route.
 	 */
-	private static Claim claim(LeaseRoute route) {
-		return new Claim(route.name(), LockNames.parseLease(route.lease()), null);
+	private static Claim createClaim(LeaseRoute route) {
+		return new Claim(route.decodeLockName(), LockNames.parseLease(route.lease()), null);
 	}
 
 	/**
 	 * Converts the request body to the given type, treating a missing body as an empty
 	 * JSON object.
 	 */
-	private static <T> T read(JsonNode body, Class<T> type) {
+	private static <T> T readBody(JsonNode body, Class<T> type) {
 		if (isMissing(body)) {
 			return json.treeToValue(json.createObjectNode(), type);
 		}
@@ -168,9 +170,9 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	 * Sends an error as an {@code application/problem+json} response, with a
 	 * {@code Retry-After} header if the error specifies a delay.
 	 */
-	private static void refuse(HttpExchange exchange, Answer.Refusal refusal) throws IOException {
+	private static void sendProblem(HttpExchange exchange, LockApiResponse.Refusal refusal) throws IOException {
 		LockProblem problem = refusal.problem();
-		String fact = refusal.fact();
+		String fact = refusal.description();
 		Map<String, Object> body = new LinkedHashMap<>();
 		body.put("type", "urn:roster:problem:" + problem.name().toLowerCase(Locale.ROOT).replace('_', '-'));
 		body.put("title", problem.title());

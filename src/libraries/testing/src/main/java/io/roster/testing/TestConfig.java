@@ -26,20 +26,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestConfig {
 
-	private static final Duration BOUND = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	private final CuratorFramework client;
 
 	/**
 	 * The path of the znode that contains the application's configuration.
 	 */
-	private final String context;
+	private final String contextPath;
 
 	private final Optional<ImportedConfig> imported;
 
-	TestConfig(CuratorFramework client, String context, Optional<ImportedConfig> imported) {
+	TestConfig(CuratorFramework client, String contextPath, Optional<ImportedConfig> imported) {
 		this.client = client;
-		this.context = context;
+		this.contextPath = contextPath;
 		this.imported = imported;
 	}
 
@@ -71,8 +71,8 @@ public final class TestConfig {
 	 * application does not apply the change
 	 */
 	private void push(String property, @Nullable String value) {
-		String path = this.context + "/" + property;
-		Optional<String> objection;
+		String path = this.contextPath + "/" + property;
+		Optional<String> rejectionReason;
 		try {
 			for (String bucket : ReportNode.BUCKETS) {
 				ZKPaths.mkdirs(this.client.getZookeeperClient().getZooKeeper(), bucket);
@@ -86,19 +86,19 @@ public final class TestConfig {
 			else {
 				this.client.delete().quietly().forPath(path);
 			}
-			String changedPath = (value != null) ? path : this.context;
+			String changedPath = (value != null) ? path : this.contextPath;
 			Stat stat = Objects.requireNonNullElseGet(this.client.checkExists().forPath(changedPath), Stat::new);
 			long revision = Math.max(stat.getMzxid(), stat.getPzxid());
-			objection = objection(awaitReport(revision), path);
+			rejectionReason = findRejectionReason(awaitReport(revision), path);
 		}
 		catch (Exception ex) {
 			ThreadUtils.checkInterrupted(ex);
 			throw new IllegalStateException(path + " was not pushed: " + ex.getMessage(), ex);
 		}
-		if (objection.isPresent()) {
+		if (rejectionReason.isPresent()) {
 			Optional<String> loggedReason = this.imported
-				.flatMap((config) -> config.loggedReason(this.context, property));
-			String reason = loggedReason.orElse(objection.get());
+				.flatMap((config) -> config.loggedReason(this.contextPath, property));
+			String reason = loggedReason.orElse(rejectionReason.get());
 			throw new IllegalStateException("The application did not apply " + property + ": " + reason);
 		}
 	}
@@ -108,15 +108,15 @@ public final class TestConfig {
 	 * the value was rejected, is overridden or requires a restart. Returns empty if the
 	 * report contains no such reason.
 	 */
-	private static Optional<String> objection(ReportOnConfig report, String path) {
+	private static Optional<String> findRejectionReason(ReportOnConfig report, String path) {
 		for (Refused refused : report.refused()) {
 			if (path.equals(refused.context() + "/" + refused.property())) {
 				return Optional.of(Objects.toString(refused.reason(), ""));
 			}
 		}
 		for (Note note : report.notes()) {
-			boolean usesAnother = note.kind() == Kind.RESTART || note.kind() == Kind.OVERRIDDEN;
-			if (usesAnother && path.equals(note.context() + "/" + note.property())) {
+			boolean usesDifferentValue = note.kind() == Kind.RESTART || note.kind() == Kind.OVERRIDDEN;
+			if (usesDifferentValue && path.equals(note.context() + "/" + note.property())) {
 				return Optional.of(Objects.toString(note.reason(), ""));
 			}
 		}
@@ -128,14 +128,14 @@ public final class TestConfig {
 	 * the given revision or later, and returns that report.
 	 * @throws IllegalStateException if no such report appears within 30 seconds
 	 */
-	private ReportOnConfig awaitReport(long version) throws Exception {
+	private ReportOnConfig awaitReport(long revision) throws Exception {
 		long start = System.nanoTime();
-		while (System.nanoTime() - start < BOUND.toNanos()) {
+		while (System.nanoTime() - start < TIMEOUT.toNanos()) {
 			for (String bucket : ReportNode.BUCKETS) {
 				for (String name : this.client.getChildren().forPath(bucket)) {
 					byte[] data = this.client.getData().forPath(bucket + "/" + name);
 					if (InstanceReport.parse(data) instanceof ReportOnConfig report
-							&& report.contexts().contains(this.context) && report.revision() >= version) {
+							&& report.contexts().contains(this.contextPath) && report.revision() >= revision) {
 						return report;
 					}
 				}

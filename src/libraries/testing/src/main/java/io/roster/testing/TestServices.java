@@ -17,7 +17,7 @@ import io.roster.discovery.registration.Registration;
  */
 public final class TestServices {
 
-	private static final int BOUND_SECONDS = 10;
+	private static final int TIMEOUT_SECONDS = 10;
 
 	private final Registrar registrar;
 
@@ -41,14 +41,14 @@ public final class TestServices {
 	 */
 	public Registration register(String service, int port) {
 		Registration registration = this.registrar.register(service, InstanceData.at("127.0.0.1", port));
-		String id = registration.registered().orTimeout(BOUND_SECONDS, TimeUnit.SECONDS).join();
+		String id = registration.registered().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
 		CompletableFuture<Void> found = new CompletableFuture<>();
 		try (Subscription unused = this.directory.subscribe(service, (event) -> {
 			if (isDiscovered(service, id)) {
 				found.complete(null);
 			}
 		})) {
-			found.orTimeout(BOUND_SECONDS, TimeUnit.SECONDS).join();
+			found.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
 		}
 		return registration;
 	}

@@ -51,10 +51,10 @@ class EmbeddedContractTests {
 
 	@BeforeAll
 	static void start() {
-		String connectString = EmbeddedEnsemble.newRoot();
+		String connectString = EmbeddedEnsemble.createRoot();
 		url = EmbeddedLockService.start(connectString);
 		coordination = Coordination.connect(connectString, Duration.ofSeconds(30));
-		ZooKeeperLocks second = ZooKeeperLocks.over(coordination, LockOptions.defaults());
+		ZooKeeperLocks second = ZooKeeperLocks.create(coordination, LockOptions.defaults());
 		second.started().join();
 		embedded = new SplitLocks(new HttpLocks((principal, method, path, body) -> send(method, path, body)), second);
 	}

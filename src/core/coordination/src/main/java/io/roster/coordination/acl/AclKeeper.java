@@ -34,7 +34,7 @@ public final class AclKeeper {
 
 	private final AclPlan plan;
 
-	private final AclLog changes = new AclLog();
+	private final AclLog aclLog = new AclLog();
 
 	private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
 
@@ -42,13 +42,13 @@ public final class AclKeeper {
 	 * The watcher that starts a full scan when the chroot is created. A single instance,
 	 * so that ZooKeeper's client keeps only one watch across scans.
 	 */
-	private final Watcher chroot = (event) -> convergeIf(event.getType() == Watcher.Event.EventType.NodeCreated);
+	private final Watcher chrootWatcher = (event) -> convergeIf(event.getType() == Watcher.Event.EventType.NodeCreated);
 
 	/**
 	 * Whether a full scan is still needed, for example because a lost connection
 	 * interrupted a scan.
 	 */
-	private volatile boolean owed = true;
+	private volatile boolean fullScanNeeded = true;
 
 	/**
 	 * Creates a keeper without starting a scan.
@@ -69,9 +69,9 @@ public final class AclKeeper {
 	 * completes on the handle's event thread, which must not be blocked
 	 */
 	public CompletableFuture<Summary> converge() {
-		this.owed = true;
-		return look(this.plan.roots(), true).thenApply((summary) -> {
-			this.owed = false;
+		this.fullScanNeeded = true;
+		return scan(this.plan.roots(), true).thenApply((summary) -> {
+			this.fullScanNeeded = false;
 			this.afterRound.forEach(Runnable::run);
 			return summary;
 		});
@@ -90,21 +90,21 @@ public final class AclKeeper {
 	 * Checks and corrects the ACLs of the given paths, and optionally of their
 	 * descendants. If the scan fails after starting, marks a full scan as needed.
 	 */
-	private CompletableFuture<Summary> look(List<String> paths, boolean below) {
+	private CompletableFuture<Summary> scan(List<String> paths, boolean recursive) {
 		ZooKeeper handle = this.coordination.currentHandle();
 		if (handle == null) {
 			return CompletableFuture.failedFuture(KeeperException.create(Code.CONNECTIONLOSS));
 		}
-		if (below) {
-			awaitMissingChroot(handle);
+		if (recursive) {
+			watchMissingChroot(handle);
 		}
-		AclScan look = new AclScan(handle, this.plan, this.changes, below);
-		return look.at(paths).whenComplete((summary, failure) -> {
+		AclScan scan = new AclScan(handle, this.plan, this.aclLog, recursive);
+		return scan.start(paths).whenComplete((summary, failure) -> {
 			if (failure != null) {
-				this.owed = true;
+				this.fullScanNeeded = true;
 				log.debug("The ACLs of {} could not be checked", paths, failure);
 			}
-			else if (below && summary.changed() > 0) {
+			else if (recursive && summary.changed() > 0) {
 				log.info("ACLs: {} of {} znodes were changed", summary.changed(), summary.seen());
 			}
 		});
@@ -115,10 +115,11 @@ public final class AclKeeper {
 	 * is created, for example by a restore. No root can be created until then. Does not
 	 * block.
 	 */
-	private void awaitMissingChroot(ZooKeeper handle) {
+	private void watchMissingChroot(ZooKeeper handle) {
 		handle.exists("/", false, (rc, path, context, stat) -> {
 			if (Code.get(rc) == Code.NONODE) {
-				handle.exists("/", this.chroot, (code, at, unused, now) -> convergeIf(now != null), null);
+				handle.exists("/", this.chrootWatcher,
+						(code, at, unused, currentStat) -> convergeIf(currentStat != null), null);
 			}
 		}, null);
 	}
@@ -132,29 +133,29 @@ public final class AclKeeper {
 	/**
 	 * Checks and corrects the ACLs of znodes as they appear in the given mirror.
 	 * @param mirror the mirror to follow
-	 * @param which the filter for the paths to check. Each check costs one request
+	 * @param pathFilter the filter for the paths to check. Each check costs one request
 	 * @return a subscription that stops following the mirror when closed
 	 */
-	public Subscription follow(Mirror mirror, Predicate<String> which) {
-		return mirror.subscribe(listener(which));
+	public Subscription follow(Mirror mirror, Predicate<String> pathFilter) {
+		return mirror.subscribe(listener(pathFilter));
 	}
 
 	/**
 	 * Returns the listener that {@link #follow} would subscribe, for callers without
 	 * direct access to the mirror.
-	 * @param which the filter for the paths to check. Each check costs one request
+	 * @param pathFilter the filter for the paths to check. Each check costs one request
 	 * @return a listener to subscribe to a mirror
 	 */
-	public MirrorListener listener(Predicate<String> which) {
-		return (event) -> onEvent(event, which);
+	public MirrorListener listener(Predicate<String> pathFilter) {
+		return (event) -> onEvent(event, pathFilter);
 	}
 
 	/**
 	 * Starts a full scan after a sync if one is needed or the ensemble was rebuilt.
 	 * Otherwise, checks the newly created znodes that match the filter.
 	 */
-	private void onEvent(MirrorEvent event, Predicate<String> which) {
-		if (event instanceof MirrorEvent.Synced synced && (this.owed || synced.rebuilt())) {
+	private void onEvent(MirrorEvent event, Predicate<String> pathFilter) {
+		if (event instanceof MirrorEvent.Synced synced && (this.fullScanNeeded || synced.rebuilt())) {
 			CompletableFuture<Summary> unused = converge();
 			return;
 		}
@@ -162,10 +163,10 @@ public final class AclKeeper {
 			.stream()
 			.filter(NodeChange.Created.class::isInstance)
 			.map((change) -> change.node().path())
-			.filter(which)
+			.filter(pathFilter)
 			.toList();
 		if (!created.isEmpty()) {
-			CompletableFuture<Summary> unused = look(created, false);
+			CompletableFuture<Summary> unused = scan(created, false);
 		}
 	}
 

@@ -19,30 +19,30 @@ final class AclLog {
 	 * The maximum number of inaccessible paths to log. Further paths are only counted in
 	 * the scan's summary.
 	 */
-	private static final int MOST_REFUSED = 1_000;
+	private static final int MAX_REFUSED_PATHS = 1_000;
 
 	private static final Logger log = LoggerFactory.getLogger(AclKeeper.class);
 
-	private final Set<String> refused = ConcurrentHashMap.newKeySet();
+	private final Set<String> warnedPaths = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Logs an ACL change, and allows new warnings for the path.
 	 */
-	void changed(String path, List<ACL> before, List<ACL> after) {
-		log.info("The ACL of {} is now {}; it was {}", path, text(after), text(before));
-		this.refused.remove(path);
+	void logChange(String path, List<ACL> before, List<ACL> after) {
+		log.info("The ACL of {} is now {}; it was {}", path, format(after), format(before));
+		this.warnedPaths.remove(path);
 	}
 
-	void made(String path, List<ACL> acl) {
-		log.info("{} was made, with the ACL {}", path, text(acl));
+	void logCreation(String path, List<ACL> acl) {
+		log.info("{} was made, with the ACL {}", path, format(acl));
 	}
 
 	/**
 	 * Warns that access to a znode is denied, once per path and for at most
-	 * {@link #MOST_REFUSED} paths.
+	 * {@link #MAX_REFUSED_PATHS} paths.
 	 */
-	void refused(String path) {
-		if (this.refused.size() < MOST_REFUSED && this.refused.add(path)) {
+	void warnRefused(String path) {
+		if (this.warnedPaths.size() < MAX_REFUSED_PATHS && this.warnedPaths.add(path)) {
 			log.warn("The ACL of {} cannot be read or changed: the znode belongs to a user that this process "
 					+ "does not authenticate as", path);
 		}
@@ -52,8 +52,8 @@ final class AclLog {
 	 * Warns, once per path, that a znode's children are skipped because there are too
 	 * many to list.
 	 */
-	void tooMany(String path, int children) {
-		if (this.refused.add(path)) {
+	void warnTooManyChildren(String path, int children) {
+		if (this.warnedPaths.add(path)) {
 			log.warn("The ACLs of the {} children of {} are not checked: their names may not fit into this "
 					+ "client's jute.maxbuffer", children, path);
 		}
@@ -62,7 +62,7 @@ final class AclLog {
 	/**
 	 * Formats an ACL for the log, omitting password hashes.
 	 */
-	private static String text(List<ACL> acl) {
+	private static String format(List<ACL> acl) {
 		return acl.stream().map(AclLog::formatEntry).collect(Collectors.joining(", "));
 	}
 

@@ -113,7 +113,7 @@ public final class AclPlan {
 	/**
 	 * Returns whether the given znode should be created if it is missing.
 	 */
-	boolean isMade(String path) {
+	boolean shouldCreate(String path) {
 		return this.rules.stream()
 			.anyMatch((rule) -> (rule.tree() || rule.owner() != null) && rule.root().equals(path));
 	}
@@ -121,27 +121,27 @@ public final class AclPlan {
 	/**
 	 * Returns whether the plan also covers the children of the given path.
 	 */
-	boolean descends(String path) {
-		return rule(path).filter(Rule::tree).isPresent();
+	boolean coversChildren(String path) {
+		return findRule(path).filter(Rule::tree).isPresent();
 	}
 
 	/**
 	 * Returns the ACL that should replace the current ACL of a znode.
 	 * @param path the path of the znode
-	 * @param now the current ACL
+	 * @param current the current ACL
 	 * @return the new ACL, or {@code null} if no change is needed
 	 */
-	@Nullable List<ACL> correction(String path, List<ACL> now) {
-		Rule rule = rule(path).orElse(null);
+	@Nullable List<ACL> correction(String path, List<ACL> current) {
+		Rule rule = findRule(path).orElse(null);
 		if (rule == null) {
 			return null;
 		}
 		List<ACL> planned = acl(rule);
 		List<ACL> wanted = planned;
 		if (rule.depth(path) > rule.exactDepth()) {
-			wanted = ofCreator(withoutForeignIdentities(now, planned), planned);
+			wanted = aclByCreator(withoutForeignIdentities(current, planned), planned);
 		}
-		boolean alreadyCorrect = byId(now).equals(byId(wanted));
+		boolean alreadyCorrect = permissionsById(current).equals(permissionsById(wanted));
 		return alreadyCorrect ? null : wanted;
 	}
 
@@ -153,13 +153,13 @@ public final class AclPlan {
 	 * identities of the creator's session. Other teams may share the creator's
 	 * certificate, Kerberos principal or address, but not its password.
 	 */
-	private List<ACL> withoutForeignIdentities(List<ACL> now, List<ACL> planned) {
-		List<ACL> kept = now.stream().filter((entry) -> !isForeign(entry)).toList();
-		if (kept.size() == now.size()) {
-			return now;
+	private List<ACL> withoutForeignIdentities(List<ACL> current, List<ACL> planned) {
+		List<ACL> kept = current.stream().filter((entry) -> !isForeign(entry)).toList();
+		if (kept.size() == current.size()) {
+			return current;
 		}
 		// The creator must not lose access to its znode.
-		boolean hasConfiguredUser = kept.stream().anyMatch(this::isOfUser);
+		boolean hasConfiguredUser = kept.stream().anyMatch(this::belongsToConfiguredUser);
 		return hasConfiguredUser ? kept : planned;
 	}
 
@@ -172,7 +172,7 @@ public final class AclPlan {
 		if (id.getScheme().equals("digest") || id.equals(Ids.ANYONE_ID_UNSAFE)) {
 			return false;
 		}
-		return !isOfUser(entry) && !isAdditionalIdentity(id);
+		return !belongsToConfiguredUser(entry) && !isAdditionalIdentity(id);
 	}
 
 	/** Returns whether the identity occurs in {@link ZnodeAccess#others()}. */
@@ -183,8 +183,8 @@ public final class AclPlan {
 	/**
 	 * Returns whether the entry names a user of this process or an application user.
 	 */
-	private boolean isOfUser(ACL entry) {
-		return isOf(this.access.own(), entry) || isOf(this.access.clients(), entry);
+	private boolean belongsToConfiguredUser(ACL entry) {
+		return belongsToAny(this.access.own(), entry) || belongsToAny(this.access.clients(), entry);
 	}
 
 	/**
@@ -192,23 +192,23 @@ public final class AclPlan {
 	 * rules in the class description. Infers from the current ACL whether Roster, an
 	 * application or an unknown user created the znode.
 	 */
-	private List<ACL> ofCreator(List<ACL> now, List<ACL> planned) {
-		if (isOpenerThan(now, planned)) {
+	private List<ACL> aclByCreator(List<ACL> current, List<ACL> planned) {
+		if (isMoreOpenThan(current, planned)) {
 			return planned;
 		}
 		// Roster never grants the admin permission to applications.
-		boolean createdByApplication = now.stream()
-			.anyMatch((entry) -> isOf(this.access.clients(), entry) && isAdmin(entry));
+		boolean createdByApplication = current.stream()
+			.anyMatch((entry) -> belongsToAny(this.access.clients(), entry) && isAdmin(entry));
 		if (createdByApplication) {
-			return withAllClients(now);
+			return withAllClients(current);
 		}
-		boolean createdByRoster = now.stream().anyMatch((entry) -> isOf(this.access.own(), entry));
+		boolean createdByRoster = current.stream().anyMatch((entry) -> belongsToAny(this.access.own(), entry));
 		if (createdByRoster) {
-			boolean shared = now.stream().anyMatch(this::letsAnotherWrite);
+			boolean shared = current.stream().anyMatch(this::letsApplicationWrite);
 			ZnodeGrant grant = shared ? ZnodeGrant.SHARED : ZnodeGrant.READABLE;
 			return this.access.acl(grant);
 		}
-		return withAllClients(now);
+		return withAllClients(current);
 	}
 
 	/**
@@ -216,7 +216,7 @@ public final class AclPlan {
 	 * additional entries do not count. Neither does an entry with the admin permission,
 	 * which belongs to a current or former user of Roster.
 	 */
-	private boolean letsAnotherWrite(ACL entry) {
+	private boolean letsApplicationWrite(ACL entry) {
 		boolean mayWrite = (entry.getPerms() & Perms.WRITE) != 0;
 		return !isAdditionalIdentity(entry.getId()) && mayWrite && !isAdmin(entry);
 	}
@@ -229,24 +229,27 @@ public final class AclPlan {
 	 * Returns the ACL extended so that every application user has the permissions that
 	 * any of them has. The old and the new user thus have equal access during a rotation.
 	 */
-	private List<ACL> withAllClients(List<ACL> now) {
+	private List<ACL> withAllClients(List<ACL> current) {
 		int perms = 0;
-		for (ACL entry : now) {
-			if (isOf(this.access.clients(), entry)) {
+		for (ACL entry : current) {
+			if (belongsToAny(this.access.clients(), entry)) {
 				perms |= entry.getPerms();
 			}
 		}
 		if (perms == 0) {
-			return now;
+			return current;
 		}
-		List<ACL> more = new ArrayList<>(now);
+		List<ACL> extended = new ArrayList<>(current);
 		for (DigestCredentials client : this.access.clients()) {
-			more.add(new ACL(perms, client.id()));
+			extended.add(new ACL(perms, client.id()));
 		}
-		return byId(more).entrySet().stream().map((entry) -> new ACL(entry.getValue(), entry.getKey())).toList();
+		return permissionsById(extended).entrySet()
+			.stream()
+			.map((entry) -> new ACL(entry.getValue(), entry.getKey()))
+			.toList();
 	}
 
-	private static boolean isOf(List<DigestCredentials> users, ACL entry) {
+	private static boolean belongsToAny(List<DigestCredentials> users, ACL entry) {
 		return users.stream().anyMatch((each) -> each.id().equals(entry.getId()));
 	}
 
@@ -255,7 +258,7 @@ public final class AclPlan {
 	 * rule is {@link ZnodeGrant#READABLE}.
 	 */
 	List<ACL> aclOf(String root) {
-		return rule(root).map(this::acl).orElseGet(() -> this.access.acl(ZnodeGrant.READABLE));
+		return findRule(root).map(this::acl).orElseGet(() -> this.access.acl(ZnodeGrant.READABLE));
 	}
 
 	/**
@@ -276,7 +279,7 @@ public final class AclPlan {
 	 * Returns the rule with the longest root among those that cover the path. For equal
 	 * roots, the greater exact depth wins.
 	 */
-	private Optional<Rule> rule(String path) {
+	private Optional<Rule> findRule(String path) {
 		return this.rules.stream()
 			.filter((rule) -> rule.covers(path))
 			.max(Comparator.comparingInt((Rule rule) -> rule.root().length()).thenComparingInt(Rule::exactDepth));
@@ -286,13 +289,13 @@ public final class AclPlan {
 	 * Returns whether the current ACL grants {@code world:anyone} a permission that the
 	 * wanted ACL does not.
 	 */
-	private static boolean isOpenerThan(List<ACL> now, List<ACL> wanted) {
-		int open = byId(now).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
-		int mayBeOpen = byId(wanted).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
+	private static boolean isMoreOpenThan(List<ACL> current, List<ACL> wanted) {
+		int open = permissionsById(current).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
+		int mayBeOpen = permissionsById(wanted).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
 		return (open & ~mayBeOpen) != 0;
 	}
 
-	private static Map<Id, Integer> byId(List<ACL> acl) {
+	private static Map<Id, Integer> permissionsById(List<ACL> acl) {
 		Map<Id, Integer> perms = new HashMap<>();
 		for (ACL entry : acl) {
 			perms.merge(entry.getId(), entry.getPerms(), (existing, added) -> existing | added);

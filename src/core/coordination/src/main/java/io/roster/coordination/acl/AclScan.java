@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class AclScan {
 
-	private static final int MOST_IN_FLIGHT = 32;
+	private static final int MAX_IN_FLIGHT = 32;
 
 	/**
 	 * The estimated bytes of a child's name, used when only the number of children is
 	 * known.
 	 */
-	private static final int NAME = 64;
+	private static final int ESTIMATED_NAME_BYTES = 64;
 
 	private final ZooKeeper handle;
 
@@ -38,9 +38,9 @@ final class AclScan {
 
 	private final AclLog log;
 
-	private final boolean below;
+	private final boolean recursive;
 
-	private final int buffer;
+	private final int maxResponseBytes;
 
 	private final CompletableFuture<AclKeeper.Summary> done = new CompletableFuture<>();
 
@@ -54,19 +54,19 @@ final class AclScan {
 
 	private final AtomicInteger refused = new AtomicInteger();
 
-	AclScan(ZooKeeper handle, AclPlan plan, AclLog log, boolean below) {
+	AclScan(ZooKeeper handle, AclPlan plan, AclLog log, boolean recursive) {
 		this.handle = handle;
 		this.plan = plan;
 		this.log = log;
-		this.below = below;
-		this.buffer = handle.getClientConfig()
+		this.recursive = recursive;
+		this.maxResponseBytes = handle.getClientConfig()
 			.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
 	}
 
 	/**
 	 * Starts the scan at the given paths and returns a future for its summary.
 	 */
-	CompletableFuture<AclKeeper.Summary> at(List<String> paths) {
+	CompletableFuture<AclKeeper.Summary> start(List<String> paths) {
 		this.waiting.addAll(paths);
 		proceed();
 		return this.done;
@@ -77,16 +77,16 @@ final class AclScan {
 	 * when no work remains.
 	 */
 	private void proceed() {
-		boolean over;
+		boolean finished;
 		synchronized (this) {
-			while (this.inFlight < MOST_IN_FLIGHT && !this.waiting.isEmpty() && !this.done.isDone()) {
+			while (this.inFlight < MAX_IN_FLIGHT && !this.waiting.isEmpty() && !this.done.isDone()) {
 				this.inFlight++;
 				this.seen++;
 				check(this.waiting.remove());
 			}
-			over = this.inFlight == 0 && this.waiting.isEmpty();
+			finished = this.inFlight == 0 && this.waiting.isEmpty();
 		}
-		if (over) {
+		if (finished) {
 			this.done.complete(new AclKeeper.Summary(this.seen, this.changed.get(), this.refused.get()));
 		}
 	}
@@ -94,7 +94,7 @@ final class AclScan {
 	/**
 	 * Releases the in-flight slot of a finished znode and continues the scan.
 	 */
-	private void next() {
+	private void releaseSlot() {
 		synchronized (this) {
 			this.inFlight--;
 		}
@@ -112,8 +112,8 @@ final class AclScan {
 			if (correction != null) {
 				correct(path, acl, correction, stat);
 			}
-			else if (code == Code.NONODE && this.plan.isMade(path)) {
-				make(path, path);
+			else if (code == Code.NONODE && this.plan.shouldCreate(path)) {
+				create(path, path);
 			}
 			else {
 				finish(path, code, stat);
@@ -126,7 +126,7 @@ final class AclScan {
 	 * was read.
 	 */
 	private void correct(String path, List<ACL> before, List<ACL> after, Stat stat) {
-		this.handle.setACL(path, after, stat.getAversion(), (rc, at, context, now) -> {
+		this.handle.setACL(path, after, stat.getAversion(), (rc, at, context, newStat) -> {
 			Code code = Code.get(rc);
 			if (code == Code.BADVERSION) {
 				// Another replica changed the ACL first.
@@ -134,7 +134,7 @@ final class AclScan {
 				return;
 			}
 			if (code == Code.OK) {
-				this.log.changed(path, before, after);
+				this.log.logChange(path, before, after);
 				this.changed.incrementAndGet();
 			}
 			finish(path, code, stat);
@@ -145,17 +145,17 @@ final class AclScan {
 	 * Creates the given path, which is a planned root or one of its ancestors, and then
 	 * checks the root again. If the path's parent is missing, creates the parent first.
 	 */
-	private void make(String root, String path) {
+	private void create(String root, String path) {
 		List<ACL> acl = this.plan.aclOf(path);
 		this.handle.create(path, new byte[0], acl, CreateMode.PERSISTENT, (rc, at, context, name) -> {
 			Code code = Code.get(rc);
 			String parent = ZKPaths.getPathAndNode(path).getPath();
 			if (code == Code.NONODE && !parent.equals("/")) {
-				make(root, parent);
+				create(root, parent);
 			}
 			else if (code == Code.OK || code == Code.NODEEXISTS) {
 				if (code == Code.OK) {
-					this.log.made(path, acl);
+					this.log.logCreation(path, acl);
 					this.changed.incrementAndGet();
 				}
 				check(root);
@@ -174,7 +174,7 @@ final class AclScan {
 	private void finish(String path, Code code, @Nullable Stat stat) {
 		switch (code) {
 			case OK -> {
-				if (this.below && stat != null && stat.getNumChildren() > 0 && this.plan.descends(path)) {
+				if (this.recursive && stat != null && stat.getNumChildren() > 0 && this.plan.coversChildren(path)) {
 					list(path, stat);
 					return;
 				}
@@ -182,12 +182,12 @@ final class AclScan {
 			case NONODE -> {
 			}
 			case NOAUTH -> {
-				this.log.refused(path);
+				this.log.warnRefused(path);
 				this.refused.incrementAndGet();
 			}
 			default -> this.done.completeExceptionally(KeeperException.create(code, path));
 		}
-		next();
+		releaseSlot();
 	}
 
 	/**
@@ -195,9 +195,9 @@ final class AclScan {
 	 * the response might exceed the client's buffer, which would break the connection.
 	 */
 	private void list(String path, Stat stat) {
-		if (stat.getNumChildren() * NAME > this.buffer) {
-			this.log.tooMany(path, stat.getNumChildren());
-			next();
+		if (stat.getNumChildren() * ESTIMATED_NAME_BYTES > this.maxResponseBytes) {
+			this.log.warnTooManyChildren(path, stat.getNumChildren());
+			releaseSlot();
 			return;
 		}
 		this.handle.getChildren(path, false, (int rc, String at, Object context, List<String> names) -> {

@@ -32,18 +32,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubtreeRemoval implements AutoCloseable {
 
-	private static final int BOUND_MS = (int) Duration.ofSeconds(30).toMillis();
+	private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(30).toMillis();
 
 	/**
 	 * The maximum number of znodes with requests in flight.
 	 */
-	private static final int AT_ONCE = 200;
+	private static final int BATCH_SIZE = 200;
 
 	/**
 	 * The maximum response size in bytes. A list of children may exceed ZooKeeper's
 	 * default of 1 MB.
 	 */
-	private static final int LARGEST_LIST = 64 << 20;
+	private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
 	private final SeparateSession session;
 
@@ -52,13 +52,13 @@ public final class SubtreeRemoval implements AutoCloseable {
 	/**
 	 * The ACL that locks out everyone except the users of this process.
 	 */
-	private final List<ACL> closed;
+	private final List<ACL> lockOutAcl;
 
 	private SubtreeRemoval(SeparateSession session, ZnodeAccess access) {
 		this.session = session;
 		this.handle = session.handle();
 		// ZooKeeper's client calls contains(null), so the list must allow that.
-		this.closed = access.own()
+		this.lockOutAcl = access.own()
 			.stream()
 			.map((user) -> new ACL(Perms.ALL, user.id()))
 			.collect(Collectors.toCollection(ArrayList::new));
@@ -75,7 +75,8 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 */
 	public static SubtreeRemoval open(Coordination coordination, List<DigestCredentials> owners)
 			throws KeeperException, InterruptedException {
-		return new SubtreeRemoval(SeparateSession.open(coordination, owners, LARGEST_LIST), coordination.access());
+		return new SubtreeRemoval(SeparateSession.open(coordination, owners, MAX_RESPONSE_BYTES),
+				coordination.access());
 	}
 
 	/**
@@ -117,7 +118,7 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public List<String> ephemerals(String root) throws KeeperException, TimeoutException, InterruptedException {
-		return walk(root, false).stream().filter(Listed::isEphemeral).map(Listed::path).toList();
+		return walk(root, false).stream().filter(ListedZnode::isEphemeral).map(ListedZnode::path).toList();
 	}
 
 	/**
@@ -132,12 +133,12 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public void delete(String root, Op condition) throws KeeperException, TimeoutException, InterruptedException {
-		List<Listed> znodes = walk(root, true);
+		List<ListedZnode> znodes = walk(root, true);
 		Collections.reverse(znodes);
-		for (int from = 0; from < znodes.size(); from += AT_ONCE) {
-			int to = Math.min(znodes.size(), from + AT_ONCE);
+		for (int from = 0; from < znodes.size(); from += BATCH_SIZE) {
+			int to = Math.min(znodes.size(), from + BATCH_SIZE);
 			List<CompletableFuture<String>> deletes = new ArrayList<>();
-			for (Listed znode : znodes.subList(from, to)) {
+			for (ListedZnode znode : znodes.subList(from, to)) {
 				deletes.add(deleteOne(znode.path(), condition));
 			}
 			for (CompletableFuture<String> each : deletes) {
@@ -150,18 +151,18 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 * Returns all znodes of a subtree, parents before their children. Optionally locks
 	 * the owners out of each znode before listing it.
 	 */
-	private List<Listed> walk(String root, boolean closes)
+	private List<ListedZnode> walk(String root, boolean lockOutOwners)
 			throws KeeperException, TimeoutException, InterruptedException {
 		List<String> paths = new ArrayList<>(List.of(root));
-		List<Listed> found = new ArrayList<>();
+		List<ListedZnode> found = new ArrayList<>();
 		while (found.size() < paths.size()) {
-			int to = Math.min(paths.size(), found.size() + AT_ONCE);
-			List<CompletableFuture<Listed>> lists = new ArrayList<>();
+			int to = Math.min(paths.size(), found.size() + BATCH_SIZE);
+			List<CompletableFuture<ListedZnode>> lists = new ArrayList<>();
 			for (String path : paths.subList(found.size(), to)) {
-				lists.add(list(path, closes));
+				lists.add(list(path, lockOutOwners));
 			}
-			for (CompletableFuture<Listed> list : lists) {
-				Listed listed = await(list);
+			for (CompletableFuture<ListedZnode> list : lists) {
+				ListedZnode listed = await(list);
 				found.add(listed);
 				listed.names().forEach((name) -> paths.add(listed.path() + "/" + name));
 			}
@@ -173,20 +174,20 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 * Lists a znode's children asynchronously, optionally after replacing its ACL to lock
 	 * out the owners. A missing znode is reported as having no children.
 	 */
-	private CompletableFuture<Listed> list(String path, boolean closes) {
-		if (closes) {
+	private CompletableFuture<ListedZnode> list(String path, boolean lockOutOwners) {
+		if (lockOutOwners) {
 			// Ignore the result. If a failure matters, the listing or a delete fails too.
-			this.handle.setACL(path, this.closed, -1, (rc, at, context, stat) -> {
+			this.handle.setACL(path, this.lockOutAcl, -1, (rc, at, context, stat) -> {
 			}, null);
 		}
-		CompletableFuture<Listed> listed = new CompletableFuture<>();
+		CompletableFuture<ListedZnode> listed = new CompletableFuture<>();
 		this.handle.getChildren(path, false, (int rc, String at, Object context, List<String> names, Stat stat) -> {
 			if (rc == Code.OK.intValue()) {
 				boolean isEphemeral = stat.getEphemeralOwner() != 0;
-				complete(listed, rc, path, new Listed(path, isEphemeral, names));
+				complete(listed, rc, path, new ListedZnode(path, isEphemeral, names));
 			}
 			else {
-				complete(listed, rc, path, new Listed(path, false, List.of()));
+				complete(listed, rc, path, new ListedZnode(path, false, List.of()));
 			}
 		}, null);
 		return listed;
@@ -221,7 +222,7 @@ public final class SubtreeRemoval implements AutoCloseable {
 	private static <T> T await(CompletableFuture<T> answer)
 			throws KeeperException, TimeoutException, InterruptedException {
 		try {
-			return answer.get(BOUND_MS, TimeUnit.MILLISECONDS);
+			return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof KeeperException refusal) {
@@ -248,7 +249,7 @@ public final class SubtreeRemoval implements AutoCloseable {
 	/**
 	 * A znode and the names of its children.
 	 */
-	private record Listed(String path, boolean isEphemeral, List<String> names) {
+	private record ListedZnode(String path, boolean isEphemeral, List<String> names) {
 	}
 
 }

@@ -22,45 +22,45 @@ public final class ConnectionCheck {
 	 * The delay before the first diagnosis, in nanoseconds. A client needs less time than
 	 * this to fail over to another server.
 	 */
-	private static final long PATIENCE = Duration.ofMillis(1_500).toNanos();
+	private static final long INITIAL_DELAY_NANOS = Duration.ofMillis(1_500).toNanos();
 
-	private static final long PAUSE = Duration.ofSeconds(20).toNanos();
+	private static final long INTERVAL_NANOS = Duration.ofSeconds(20).toNanos();
 
 	private final LongSupplier ticker;
 
-	private final Supplier<@Nullable String> search;
+	private final Supplier<@Nullable String> diagnosis;
 
 	private boolean connected;
 
 	private boolean running;
 
-	private long next;
+	private long nextCheckAt;
 
-	private volatile @Nullable String found;
+	private volatile @Nullable String problem;
 
-	public ConnectionCheck(LongSupplier ticker, Supplier<@Nullable String> search) {
+	public ConnectionCheck(LongSupplier ticker, Supplier<@Nullable String> diagnosis) {
 		this.ticker = ticker;
-		this.search = search;
-		this.next = ticker.getAsLong() + PATIENCE;
+		this.diagnosis = diagnosis;
+		this.nextCheckAt = ticker.getAsLong() + INITIAL_DELAY_NANOS;
 	}
 
 	/**
 	 * Returns the cause found by the last diagnosis, or {@code null} if none was found or
 	 * the client is connected.
 	 */
-	public @Nullable String found() {
-		return this.found;
+	public @Nullable String problem() {
+		return this.problem;
 	}
 
 	/**
 	 * Records the connection state and restarts the delay before a diagnosis. Clears the
 	 * cause once connected.
 	 */
-	public synchronized void changed(boolean nowConnected) {
+	public synchronized void onConnectionChanged(boolean nowConnected) {
 		this.connected = nowConnected;
-		this.next = this.ticker.getAsLong() + PATIENCE;
+		this.nextCheckAt = this.ticker.getAsLong() + INITIAL_DELAY_NANOS;
 		if (nowConnected) {
-			this.found = null;
+			this.problem = null;
 		}
 	}
 
@@ -69,30 +69,30 @@ public final class ConnectionCheck {
 	 * due, and none is running.
 	 */
 	public synchronized void tick() {
-		if (this.connected || this.running || this.ticker.getAsLong() - this.next < 0) {
+		if (this.connected || this.running || this.ticker.getAsLong() - this.nextCheckAt < 0) {
 			return;
 		}
-		Thread thread = new DaemonThreads("roster-connection-check").newThread(this::check);
+		Thread thread = new DaemonThreads("roster-connection-check").newThread(this::diagnose);
 		this.running = true;
 		try {
 			thread.start();
 		}
 		catch (OutOfMemoryError ex) {
 			// No thread can be started now. This must not stop the caller's ticks.
-			end(null);
+			finishDiagnosis(null);
 		}
 	}
 
-	private void check() {
+	private void diagnose() {
 		String problem = null;
 		try {
-			problem = this.search.get();
+			problem = this.diagnosis.get();
 		}
 		catch (RuntimeException ex) {
 			logger.debug("The connection problem could not be diagnosed", ex);
 		}
 		finally {
-			end(problem);
+			finishDiagnosis(problem);
 		}
 	}
 
@@ -100,14 +100,14 @@ public final class ConnectionCheck {
 	 * Ends a diagnosis and sets the time of the next one. If the client is still
 	 * disconnected, stores the problem and logs it if it is new.
 	 */
-	private synchronized void end(@Nullable String problem) {
+	private synchronized void finishDiagnosis(@Nullable String problem) {
 		this.running = false;
-		this.next = this.ticker.getAsLong() + PAUSE;
+		this.nextCheckAt = this.ticker.getAsLong() + INTERVAL_NANOS;
 		if (!this.connected) {
-			if (problem != null && !Objects.equals(problem, this.found)) {
+			if (problem != null && !Objects.equals(problem, this.problem)) {
 				logger.warn("{}", problem);
 			}
-			this.found = problem;
+			this.problem = problem;
 		}
 	}
 

@@ -45,7 +45,7 @@ public final class ConnectionLog {
 	 * Records the initial state without logging. Does not override a connection that has
 	 * already been reported.
 	 */
-	public synchronized void started(boolean connected) {
+	public synchronized void recordInitialState(boolean connected) {
 		this.connected = this.connected || connected;
 	}
 
@@ -58,7 +58,7 @@ public final class ConnectionLog {
 	 * Updates the counters for a new connection state, and logs if the client has become
 	 * connected or disconnected.
 	 */
-	public synchronized void changed(ConnectionState state) {
+	public synchronized void onStateChanged(ConnectionState state) {
 		if (state == ConnectionState.LOST) {
 			this.sessionsLost++;
 		}

@@ -57,24 +57,24 @@ public final class Elections {
 	 * Records the zxid of an event or stat, and detects an election if the zxid has a
 	 * higher epoch.
 	 */
-	public void saw(long zxid) {
+	public void recordZxid(long zxid) {
 		if (zxid > 0 && epochOf(zxid) > this.epoch) {
-			sawGreater(epochOf(zxid));
+			advanceEpoch(epochOf(zxid));
 		}
 	}
 
 	/**
 	 * Records the zxid of the last response on the given handle.
 	 */
-	public void answered(ZooKeeper handle) {
-		saw(lastZxid(handle));
+	public void recordLastResponse(ZooKeeper handle) {
+		recordZxid(lastZxid(handle));
 	}
 
 	/**
 	 * Advances to the given epoch if it is higher. Counts and logs an election unless
 	 * this is the first epoch seen.
 	 */
-	private synchronized void sawGreater(long seen) {
+	private synchronized void advanceEpoch(long seen) {
 		long before = this.epoch;
 		this.epoch = Math.max(before, seen);
 		if (seen > before && before != NONE) {
@@ -89,7 +89,7 @@ public final class Elections {
 	 * call per session has an effect. Once per session is enough, because a server
 	 * rejects a session that has seen a newer zxid than its own.
 	 */
-	public synchronized void rebuilt(ZooKeeper handle, long newest, long before) {
+	public synchronized void recordRebuild(ZooKeeper handle, long newest, long before) {
 		if (this.rebuiltSession != handle.getSessionId()) {
 			this.rebuiltSession = handle.getSessionId();
 			this.epoch = epochOf(Math.max(newest, lastZxid(handle)));

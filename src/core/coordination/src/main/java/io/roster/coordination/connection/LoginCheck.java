@@ -15,16 +15,16 @@ public final class LoginCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(ConnectionLog.LOGGER_NAME);
 
-	private boolean looked;
+	private boolean checked;
 
-	private volatile @Nullable String found;
+	private volatile @Nullable String problem;
 
 	/**
 	 * Returns a description of the failed login that stopped the client, or {@code null}
 	 * if there is none.
 	 */
-	public @Nullable String found() {
-		return this.found;
+	public @Nullable String problem() {
+		return this.problem;
 	}
 
 	/**
@@ -32,27 +32,27 @@ public final class LoginCheck {
 	 * records and logs a failed login once, and clears the failure when it no longer
 	 * applies. Must always be called on the same thread.
 	 */
-	public void look(@Nullable ZooKeeper handle) {
+	public void check(@Nullable ZooKeeper handle) {
 		if (handle == null) {
 			return;
 		}
 		ZKClientConfig config = handle.getClientConfig();
-		if (!this.looked && !config.isSaslClientEnabled() && JaasLogin.isUnusable(new ZKClientConfig())) {
+		if (!this.checked && !config.isSaslClientEnabled() && JaasLogin.isUnusable(new ZKClientConfig())) {
 			logger.warn("Connects to ZooKeeper without the JAAS section 'Client': ZooKeeper's client cannot log in "
 					+ "with a password in its FIPS mode. If the section is for another system, such as Kafka, add "
 					+ "-Dzookeeper.sasl.client=false to the options of the JVM. To log in with it, add "
 					+ "-Dzookeeper.fips-mode=false");
 		}
-		this.looked = true;
+		this.checked = true;
 		if (handle.getState() != ZooKeeper.States.AUTH_FAILED) {
-			this.found = null;
+			this.problem = null;
 		}
-		else if (this.found == null && config.isSaslClientEnabled() && !JaasLogin.modules(config).isEmpty()) {
+		else if (this.problem == null && config.isSaslClientEnabled() && !JaasLogin.modules(config).isEmpty()) {
 			String failure = "The login at ZooKeeper with the JAAS section '" + JaasLogin.section(config)
 					+ "' has failed, and this process does not connect again. If the section is for another system, "
 					+ "such as Kafka, add -Dzookeeper.sasl.client=false to the options of the JVM. Otherwise correct "
 					+ "the section. A login with a password also needs -Dzookeeper.fips-mode=false";
-			this.found = failure;
+			this.problem = failure;
 			logger.error("{}", failure);
 		}
 	}

@@ -28,7 +28,7 @@ public record HandleFactory(BiFunction<String, ZKClientConfig, HostProvider> hos
 	@Override
 	public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly,
 			@Nullable ZKClientConfig given) throws IOException {
-		ZKClientConfig config = JaasLogin.usable(given);
+		ZKClientConfig config = JaasLogin.disableUnusableLogin(given);
 		return new ZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly,
 				this.hosts.apply(connectString, config), config);
 	}

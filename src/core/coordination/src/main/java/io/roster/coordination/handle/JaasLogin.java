@@ -42,7 +42,7 @@ public final class JaasLogin {
 	 */
 	public static void applyTo(CuratorFrameworkFactory.Builder builder) {
 		if (builder.getZookeeperFactory().getClass() == DefaultZookeeperFactory.class) {
-			builder.zookeeperFactory(new Handles());
+			builder.zookeeperFactory(new LoginCheckingFactory());
 		}
 	}
 
@@ -50,7 +50,7 @@ public final class JaasLogin {
 	 * Returns the given configuration, or a new one for {@code null}, after disabling
 	 * SASL in it if the login cannot work.
 	 */
-	static ZKClientConfig usable(@Nullable ZKClientConfig given) {
+	static ZKClientConfig disableUnusableLogin(@Nullable ZKClientConfig given) {
 		ZKClientConfig config = (given != null) ? given : new ZKClientConfig();
 		if (isUnusable(config)) {
 			config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
@@ -121,7 +121,7 @@ public final class JaasLogin {
 	 * A factory that disables an unusable login for each new handle. By then, all
 	 * customizers have configured the client.
 	 */
-	private static final class Handles extends DefaultZookeeperFactory {
+	private static final class LoginCheckingFactory extends DefaultZookeeperFactory {
 
 		@Override
 		public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
@@ -132,7 +132,8 @@ public final class JaasLogin {
 		@Override
 		public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly,
 				@Nullable ZKClientConfig given) throws Exception {
-			return super.newZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, usable(given));
+			return super.newZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly,
+					disableUnusableLogin(given));
 		}
 
 	}

@@ -97,8 +97,8 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 		List<String> subjects = new ArrayList<>();
 		try {
 			for (String alias : Collections.list(keys.aliases())) {
-				if (keys.isKeyEntry(alias) && keys.getCertificate(alias) instanceof X509Certificate own) {
-					subjects.add(own.getSubjectX500Principal().getName());
+				if (keys.isKeyEntry(alias) && keys.getCertificate(alias) instanceof X509Certificate certificate) {
+					subjects.add(certificate.getSubjectX500Principal().getName());
 				}
 			}
 			return subjects;
@@ -109,11 +109,11 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 	}
 
 	ClientTls toClientTls() {
-		return new ClientTls(this.contexts, list(this.contexts.options().getEnabledProtocols()),
-				list(this.contexts.options().getCiphers()), "the SSL bundle '" + this.name + "' (" + PROPERTY + ")");
+		return new ClientTls(this.contexts, toList(this.contexts.options().getEnabledProtocols()),
+				toList(this.contexts.options().getCiphers()), "the SSL bundle '" + this.name + "' (" + PROPERTY + ")");
 	}
 
-	private static List<String> list(String @Nullable [] values) {
+	private static List<String> toList(String @Nullable [] values) {
 		return (values != null) ? Arrays.asList(values) : List.of();
 	}
 

@@ -52,7 +52,8 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		List<DigestCredentials> own = new ArrayList<>();
 		own.add(credentials("password", this.username, this.password));
 		own.addAll(users("additional", this.additional));
-		return new ZnodeAccess(own, users("clients", this.clients), this.acl.stream().map(this::entry).toList());
+		return new ZnodeAccess(own, users("clients", this.clients),
+				this.acl.stream().map(this::parseAclEntry).toList());
 	}
 
 	/**
@@ -95,7 +96,7 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
-	private ACL entry(String text) {
+	private ACL parseAclEntry(String text) {
 		try {
 			return ZnodeAccess.parse(text);
 		}

@@ -83,13 +83,13 @@ public final class TaskThread implements Executor, AutoCloseable {
 
 	/**
 	 * Stops accepting tasks and waits for the submitted tasks to finish.
-	 * @param bound the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 * @return whether the tasks finished in time
 	 */
-	public boolean finish(Duration bound) {
+	public boolean finish(Duration timeout) {
 		this.thread.shutdown();
 		try {
-			return this.thread.awaitTermination(bound.toNanos(), TimeUnit.NANOSECONDS);
+			return this.thread.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

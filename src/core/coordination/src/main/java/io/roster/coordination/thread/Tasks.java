@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Tasks {
 
-	private static final Duration BOUND = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private Tasks() {
 	}
@@ -24,8 +24,8 @@ public final class Tasks {
 	 * @return a future that fails with a {@link java.util.concurrent.TimeoutException} if
 	 * the task does not complete in time
 	 */
-	public static <T> CompletableFuture<T> bounded(CompletableFuture<T> task) {
-		return withCause(task).orTimeout(BOUND.toMillis(), TimeUnit.MILLISECONDS);
+	public static <T> CompletableFuture<T> withTimeout(CompletableFuture<T> task) {
+		return withCause(task).orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -36,19 +36,19 @@ public final class Tasks {
 	 * @return a future for the task's result or its unwrapped failure
 	 */
 	public static <T> CompletableFuture<T> withCause(CompletableFuture<T> task) {
-		CompletableFuture<T> shown = new CompletableFuture<>();
+		CompletableFuture<T> unwrapped = new CompletableFuture<>();
 		CompletableFuture<T> unused = task.whenComplete((result, failure) -> {
 			if (failure == null) {
-				shown.complete(result);
+				unwrapped.complete(result);
 			}
 			else if (failure instanceof CompletionException && failure.getCause() != null) {
-				shown.completeExceptionally(failure.getCause());
+				unwrapped.completeExceptionally(failure.getCause());
 			}
 			else {
-				shown.completeExceptionally(failure);
+				unwrapped.completeExceptionally(failure);
 			}
 		});
-		return shown;
+		return unwrapped;
 	}
 
 }

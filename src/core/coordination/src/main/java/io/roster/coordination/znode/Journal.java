@@ -87,12 +87,12 @@ public final class Journal implements AutoCloseable {
 	 * @return the create operation
 	 */
 	public Op append(String prefix, byte[] data) {
-		Znodes present = this.znodes.get();
+		Znodes session = this.znodes.get();
 		if (this.mirror.snapshot().node(this.mirror.root()).isEmpty()) {
 			// ZooKeeper processes this request before the caller's transaction.
-			CompletableFuture<Reply> unused = present.ensure(this.mirror.root(), ZnodeGrant.PRIVATE);
+			CompletableFuture<Reply> unused = session.ensure(this.mirror.root(), ZnodeGrant.PRIVATE);
 		}
-		return present.creation(this.mirror.child(prefix), data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL);
+		return session.createOp(this.mirror.child(prefix), data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL);
 	}
 
 	/**
@@ -100,26 +100,26 @@ public final class Journal implements AutoCloseable {
 	 * processes write the same record, the first one wins.
 	 * @param name the name of the record, which must be the same in all processes
 	 * @param data the content of the record
-	 * @return the reply, with {@link Outcome#EXISTS} if another process was first
+	 * @return the reply, with {@link RequestOutcome#EXISTS} if another process was first
 	 */
 	public CompletableFuture<Reply> write(String name, byte[] data) {
-		Znodes present = this.znodes.get();
-		return present.commit(
-				List.of(present.creation(this.mirror.child(name), data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT)),
+		Znodes session = this.znodes.get();
+		return session.commit(
+				List.of(session.createOp(this.mirror.child(name), data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT)),
 				Map.of(this.mirror.root(), ZnodeGrant.PRIVATE));
 	}
 
 	/**
 	 * Deletes the oldest records beyond the given limit, without waiting for the results.
 	 * Should be called periodically.
-	 * @param most the number of records to keep
+	 * @param maxRecords the number of records to keep
 	 */
-	public void trim(int most) {
-		if (records().size() > most) {
-			Znodes present = this.znodes.get();
-			List<Node> excess = latest().stream().skip(most).toList();
+	public void trim(int maxRecords) {
+		if (records().size() > maxRecords) {
+			Znodes session = this.znodes.get();
+			List<Node> excess = latest().stream().skip(maxRecords).toList();
 			for (Node node : excess) {
-				CompletableFuture<Reply> unused = present.delete(node.path());
+				CompletableFuture<Reply> unused = session.delete(node.path());
 			}
 		}
 	}
@@ -127,24 +127,24 @@ public final class Journal implements AutoCloseable {
 	/**
 	 * Subscribes to the journal. Both callbacks run on ZooKeeper's event thread and must
 	 * not block.
-	 * @param read the callback to run once all records have been read, or immediately if
-	 * they already have been. Runs again if the ensemble loses its data
-	 * @param added the callback that receives each record added afterwards
+	 * @param onLoaded the callback to run once all records have been read, or immediately
+	 * if they already have been. Runs again if the ensemble loses its data
+	 * @param onAdded the callback that receives each record added afterwards
 	 * @return a subscription that removes the callbacks when closed
 	 */
-	public Subscription follow(Runnable read, Consumer<Node> added) {
+	public Subscription follow(Runnable onLoaded, Consumer<Node> onAdded) {
 		AtomicBoolean isRead = new AtomicBoolean();
 		return this.mirror.subscribe((event) -> {
 			if (event instanceof MirrorEvent.Synced synced) {
 				boolean isFirstSync = !isRead.getAndSet(true);
 				if (isFirstSync || synced.rebuilt()) {
-					read.run();
+					onLoaded.run();
 					return;
 				}
 			}
 			for (NodeChange change : event.changes()) {
 				if (change instanceof NodeChange.Created && !change.node().path().equals(this.mirror.root())) {
-					added.accept(change.node());
+					onAdded.accept(change.node());
 				}
 			}
 		});

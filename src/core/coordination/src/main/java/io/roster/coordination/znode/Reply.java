@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the error, with the path of the znode that caused it, or {@code null} on
  * success
  */
-public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException failure) {
+public record Reply(RequestOutcome outcome, List<Node> nodes, @Nullable KeeperException failure) {
 
 	/**
 	 * Creates the reply for a successful request.
@@ -25,7 +25,7 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * @return the reply
 	 */
 	public static Reply done(List<Node> nodes) {
-		return new Reply(Outcome.DONE, nodes, null);
+		return new Reply(RequestOutcome.DONE, nodes, null);
 	}
 
 	/**
@@ -34,7 +34,7 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * @return the reply
 	 */
 	public static Reply failed(KeeperException failure) {
-		return new Reply(Outcome.of(failure.code()), List.of(), failure);
+		return new Reply(RequestOutcome.of(failure.code()), List.of(), failure);
 	}
 
 	/**
@@ -60,7 +60,7 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * failed
 	 */
 	public Node node() {
-		return required().nodes.get(0);
+		return requireSuccess().nodes.get(0);
 	}
 
 	/**
@@ -69,7 +69,7 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * @throws CompletionException wrapping the {@link KeeperException} if the request
 	 * failed
 	 */
-	public Reply required() {
+	public Reply requireSuccess() {
 		if (this.failure != null) {
 			throw new CompletionException(this.failure);
 		}
@@ -81,29 +81,29 @@ public record Reply(Outcome outcome, List<Node> nodes, @Nullable KeeperException
 	 * a znode is missing, already exists, has children, or has a different version.
 	 * @return this reply
 	 * @throws CompletionException wrapping the {@link KeeperException} if the outcome is
-	 * {@link Outcome#LOST} or {@link Outcome#REFUSED}
+	 * {@link RequestOutcome#LOST} or {@link RequestOutcome#REFUSED}
 	 */
-	public Reply decided() {
-		if (this.outcome == Outcome.LOST || this.outcome == Outcome.REFUSED) {
-			return required();
+	public Reply requireDecided() {
+		if (this.outcome == RequestOutcome.LOST || this.outcome == RequestOutcome.REFUSED) {
+			return requireSuccess();
 		}
 		return this;
 	}
 
 	/**
-	 * Returns the root cause of a {@link Outcome#NO_NODE} failure. A znode cannot be
-	 * created if the creation of an ancestor was refused.
-	 * @param before the replies to earlier requests, which have already arrived
+	 * Returns the root cause of a {@link RequestOutcome#NO_NODE} failure. A znode cannot
+	 * be created if the creation of an ancestor was refused.
+	 * @param earlierReplies the replies to earlier requests, which have already arrived
 	 * @return the first refused earlier reply, or this reply if there is none or this
 	 * reply has another outcome
 	 */
-	public Reply becauseOf(List<CompletableFuture<Reply>> before) {
-		if (this.outcome != Outcome.NO_NODE) {
+	public Reply orRootCause(List<CompletableFuture<Reply>> earlierReplies) {
+		if (this.outcome != RequestOutcome.NO_NODE) {
 			return this;
 		}
-		for (CompletableFuture<Reply> future : before) {
+		for (CompletableFuture<Reply> future : earlierReplies) {
 			Reply earlier = future.getNow(this);
-			if (earlier.outcome == Outcome.REFUSED) {
+			if (earlier.outcome == RequestOutcome.REFUSED) {
 				return earlier;
 			}
 		}

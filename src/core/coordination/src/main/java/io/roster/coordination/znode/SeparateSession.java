@@ -26,7 +26,7 @@ import org.apache.zookeeper.data.ACL;
  */
 public final class SeparateSession implements AutoCloseable {
 
-	private static final int BOUND_MS = 30_000;
+	private static final int TIMEOUT_MILLIS = 30_000;
 
 	private final CuratorFramework client;
 
@@ -46,15 +46,15 @@ public final class SeparateSession implements AutoCloseable {
 	 * @param coordination the source of the ensemble's address and this process's users.
 	 * It remains open
 	 * @param others additional users whose permissions the session gets
-	 * @param largestAnswer the session's {@code jute.maxbuffer} in bytes
+	 * @param maxResponseBytes the session's {@code jute.maxbuffer} in bytes
 	 * @return the session, which the caller must close
 	 * @throws KeeperException if no connection can be established
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public static SeparateSession open(Coordination coordination, List<DigestCredentials> others, int largestAnswer)
+	public static SeparateSession open(Coordination coordination, List<DigestCredentials> others, int maxResponseBytes)
 			throws KeeperException, InterruptedException {
 		ZnodeAccess users = new ZnodeAccess(coordination.access().own(), others, List.of());
-		return start(client(coordination, "", users, largestAnswer), coordination.access());
+		return start(buildClient(coordination, "", users, maxResponseBytes), coordination.access());
 	}
 
 	/**
@@ -63,14 +63,14 @@ public final class SeparateSession implements AutoCloseable {
 	 * @param coordination the source of the ensemble's address and the TLS settings
 	 * @param chroot the znode that serves as the session's root
 	 * @param access the users to authenticate as, instead of this process's users
-	 * @param largestAnswer the session's {@code jute.maxbuffer} in bytes
+	 * @param maxResponseBytes the session's {@code jute.maxbuffer} in bytes
 	 * @return the session, which the caller must close
 	 * @throws KeeperException if no connection can be established
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static SeparateSession openBelow(Coordination coordination, String chroot, ZnodeAccess access,
-			int largestAnswer) throws KeeperException, InterruptedException {
-		return start(client(coordination, chroot, access, largestAnswer), access);
+			int maxResponseBytes) throws KeeperException, InterruptedException {
+		return start(buildClient(coordination, chroot, access, maxResponseBytes), access);
 	}
 
 	/**
@@ -81,7 +81,7 @@ public final class SeparateSession implements AutoCloseable {
 			throws KeeperException, InterruptedException {
 		try {
 			client.start();
-			if (client.blockUntilConnected(BOUND_MS, TimeUnit.MILLISECONDS)) {
+			if (client.blockUntilConnected(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
 				return new SeparateSession(client, client.getZookeeperClient().getZooKeeper(), access);
 			}
 		}
@@ -97,14 +97,14 @@ public final class SeparateSession implements AutoCloseable {
 		throw new KeeperException.ConnectionLossException();
 	}
 
-	private static CuratorFramework client(Coordination coordination, String chroot, ZnodeAccess users,
-			int largestAnswer) {
+	private static CuratorFramework buildClient(Coordination coordination, String chroot, ZnodeAccess users,
+			int maxResponseBytes) {
 		String address = coordination.client().getZookeeperClient().getCurrentConnectionString();
 		ZKClientConfig config = new ZKClientConfig();
-		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(largestAnswer));
+		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(maxResponseBytes));
 		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
 			.connectString(address.replaceFirst("/$", "") + chroot)
-			.sessionTimeoutMs(BOUND_MS)
+			.sessionTimeoutMs(TIMEOUT_MILLIS)
 			.retryPolicy(new RetryNTimes(0, 0))
 			.ensembleTracker(false)
 			.zkClientConfig(config);
@@ -167,7 +167,7 @@ public final class SeparateSession implements AutoCloseable {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public void setAcl(String path, List<ACL> acl) throws KeeperException, InterruptedException {
-		this.handle.setACL(path, acl, Znodes.ANY);
+		this.handle.setACL(path, acl, Znodes.ANY_VERSION);
 	}
 
 	@Override

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Znodes} implementation that sends requests through one ZooKeeper handle.
- * Without a handle, every request has the outcome {@link Outcome#LOST}.
+ * Without a handle, every request has the outcome {@link RequestOutcome#LOST}.
  */
 final class SessionZnodes implements Znodes {
 
@@ -56,10 +56,10 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<Reply> read(String path) {
-		return ask((zk, reply) -> {
+		return execute((zk, reply) -> {
 			DataCallback callback = (rc, at, context, data, stat) -> {
 				Supplier<List<Node>> nodes = () -> List.of(node(path, stat, data));
-				reply.accept(reply(rc, path, nodes));
+				reply.accept(toReply(rc, path, nodes));
 			};
 			zk.getData(path, false, callback, null);
 		});
@@ -67,24 +67,24 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<Reply> readAcl(String path, Consumer<List<ACL>> acl) {
-		return ask((zk, reply) -> zk.getACL(path, new Stat(),
+		return execute((zk, reply) -> zk.getACL(path, new Stat(),
 				(int rc, String at, Object context, List<ACL> found, Stat stat) -> {
 					if (found != null) {
 						acl.accept(found);
 					}
-					reply.accept(reply(rc, path, List::of));
+					reply.accept(toReply(rc, path, List::of));
 				}, null));
 	}
 
 	@Override
 	public CompletableFuture<Reply> list(String path) {
 		String parent = path.equals("/") ? path : path + "/";
-		return ask((zk, reply) -> {
+		return execute((zk, reply) -> {
 			ChildrenCallback callback = (rc, at, context, names) -> {
 				Supplier<List<Node>> children = () -> names.stream()
 					.map((name) -> node(parent + name, null, null))
 					.toList();
-				reply.accept(reply(rc, path, children));
+				reply.accept(toReply(rc, path, children));
 			};
 			zk.getChildren(path, false, callback, null);
 		});
@@ -92,15 +92,16 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<Reply> sync() {
-		return ask((zk, reply) -> zk.sync("/", (rc, at, context) -> reply.accept(reply(rc, "/", List::of)), null));
+		return execute(
+				(zk, reply) -> zk.sync("/", (rc, at, context) -> reply.accept(toReply(rc, "/", List::of)), null));
 	}
 
 	@Override
 	public CompletableFuture<Void> awaitChange(String path) {
 		CompletableFuture<Void> change = new CompletableFuture<>();
 		Request<Reply> setWatch = (zk, reply) -> zk.exists(path, (event) -> change.complete(null),
-				(rc, at, context, stat) -> reply.accept(reply(rc, path, List::of)), null);
-		CompletableFuture<Void> unused = ask(setWatch).thenAccept((reply) -> {
+				(rc, at, context, stat) -> reply.accept(toReply(rc, path, List::of)), null);
+		CompletableFuture<Void> unused = execute(setWatch).thenAccept((reply) -> {
 			if (!reply.isDone()) {
 				change.complete(null);
 			}
@@ -112,9 +113,9 @@ final class SessionZnodes implements Znodes {
 	public CompletableFuture<List<Reply>> readAll(List<String> paths) {
 		Request<List<Reply>> request = (zk, replies) -> {
 			List<Op> reads = paths.stream().map(Op::getData).toList();
-			zk.multi(reads, (rc, at, context, results) -> replies.accept(read(paths, rc, results)), null);
+			zk.multi(reads, (rc, at, context, results) -> replies.accept(toReplies(paths, rc, results)), null);
 		};
-		return ask(request, (failure) -> Collections.nCopies(paths.size(), Reply.failed(failure)));
+		return execute(request, (failure) -> Collections.nCopies(paths.size(), Reply.failed(failure)));
 	}
 
 	/**
@@ -123,7 +124,7 @@ final class SessionZnodes implements Znodes {
 	 * caused by the number or size of the znodes, and does not prove that a znode is
 	 * missing.
 	 */
-	private static List<Reply> read(List<String> paths, int rc, @Nullable List<OpResult> results) {
+	private static List<Reply> toReplies(List<String> paths, int rc, @Nullable List<OpResult> results) {
 		if (results == null || results.size() != paths.size()) {
 			Code code = Code.get(rc);
 			if (code == Code.NONODE || code == Code.OK) {
@@ -132,13 +133,13 @@ final class SessionZnodes implements Znodes {
 			Reply failed = Reply.failed(KeeperException.create(code));
 			return Collections.nCopies(paths.size(), failed);
 		}
-		return IntStream.range(0, paths.size()).mapToObj((i) -> read(paths.get(i), results.get(i))).toList();
+		return IntStream.range(0, paths.size()).mapToObj((i) -> toReadReply(paths.get(i), results.get(i))).toList();
 	}
 
 	/**
 	 * Converts one result of a batch read into a reply.
 	 */
-	private static Reply read(String path, OpResult result) {
+	private static Reply toReadReply(String path, OpResult result) {
 		if (result instanceof OpResult.GetDataResult read) {
 			return Reply.done(List.of(node(path, read.getStat(), read.getData())));
 		}
@@ -149,7 +150,7 @@ final class SessionZnodes implements Znodes {
 	@Override
 	public CompletableFuture<Reply> commit(List<Op> changes) {
 		if (changes.size() == 1) {
-			return send(changes.get(0));
+			return sendSingle(changes.get(0));
 		}
 		return transact(changes);
 	}
@@ -159,35 +160,35 @@ final class SessionZnodes implements Znodes {
 	 * as a transaction. A plain request is cheaper for the ensemble, and its response
 	 * includes the stat of a created znode.
 	 */
-	private CompletableFuture<Reply> send(Op change) {
+	private CompletableFuture<Reply> sendSingle(Op change) {
 		String path = change.getPath();
 		Record request = change.toRequestRecord();
 		if (request instanceof CreateRequest create) {
-			return ask((zk, reply) -> {
+			return execute((zk, reply) -> {
 				CreateMode mode = CreateMode.fromFlag(create.getFlags(), CreateMode.PERSISTENT);
 				Create2Callback callback = (rc, at, context, name, stat) -> {
 					Supplier<List<Node>> nodes = () -> List.of(node(name, stat, create.getData()));
-					reply.accept(reply(rc, path, nodes));
+					reply.accept(toReply(rc, path, nodes));
 				};
 				zk.create(path, create.getData(), create.getAcl(), mode, callback, null);
 			});
 		}
 		if (request instanceof SetDataRequest write) {
-			return ask((zk, reply) -> zk.setData(path, write.getData(), write.getVersion(),
-					(rc, at, context, stat) -> reply.accept(reply(rc, path, () -> List.of(node(path, stat, null)))),
+			return execute((zk, reply) -> zk.setData(path, write.getData(), write.getVersion(),
+					(rc, at, context, stat) -> reply.accept(toReply(rc, path, () -> List.of(node(path, stat, null)))),
 					null));
 		}
 		if (request instanceof DeleteRequest delete) {
-			return ask((zk, reply) -> zk.delete(path, delete.getVersion(),
-					(rc, at, context) -> reply.accept(reply(rc, path, () -> List.of(node(path, null, null)))), null));
+			return execute((zk, reply) -> zk.delete(path, delete.getVersion(),
+					(rc, at, context) -> reply.accept(toReply(rc, path, () -> List.of(node(path, null, null)))), null));
 		}
 		return transact(List.of(change));
 	}
 
 	private CompletableFuture<Reply> transact(List<Op> changes) {
-		return ask((zk, reply) -> zk.multi(changes, (rc, at, context, results) -> {
+		return execute((zk, reply) -> zk.multi(changes, (rc, at, context, results) -> {
 			if (rc == Code.OK.intValue()) {
-				reply.accept(Reply.done(changed(changes, results)));
+				reply.accept(Reply.done(changedNodes(changes, results)));
 			}
 			else {
 				reply.accept(Reply.failed(TransactionFailure.of(changes, rc, results)));
@@ -199,7 +200,7 @@ final class SessionZnodes implements Znodes {
 	 * Returns one node per operation of a successful transaction. A created node has the
 	 * name that ZooKeeper assigned, and only a written node has a stat.
 	 */
-	private static List<Node> changed(List<Op> changes, List<OpResult> results) {
+	private static List<Node> changedNodes(List<Op> changes, List<OpResult> results) {
 		List<Node> nodes = new ArrayList<>();
 		for (int i = 0; i < changes.size(); i++) {
 			String path = changes.get(i).getPath();
@@ -225,15 +226,15 @@ final class SessionZnodes implements Znodes {
 	/**
 	 * Creates the reply for a result code. Calls the supplier of nodes only on success.
 	 */
-	private static Reply reply(int rc, String path, Supplier<List<Node>> nodes) {
+	private static Reply toReply(int rc, String path, Supplier<List<Node>> nodes) {
 		if (rc == Code.OK.intValue()) {
 			return Reply.done(nodes.get());
 		}
 		return Reply.failed(KeeperException.create(Code.get(rc), path));
 	}
 
-	private CompletableFuture<Reply> ask(Request<Reply> request) {
-		return ask(request, Reply::failed);
+	private CompletableFuture<Reply> execute(Request<Reply> request) {
+		return execute(request, Reply::failed);
 	}
 
 	/**
@@ -241,7 +242,7 @@ final class SessionZnodes implements Znodes {
 	 * sending throws an exception, the future completes normally with the value that the
 	 * given function creates for the failure.
 	 */
-	private <T> CompletableFuture<T> ask(Request<T> request, Function<KeeperException, T> failed) {
+	private <T> CompletableFuture<T> execute(Request<T> request, Function<KeeperException, T> failed) {
 		CompletableFuture<T> reply = new CompletableFuture<>();
 		if (this.handle == null) {
 			reply.complete(failed.apply(new KeeperException.ConnectionLossException()));

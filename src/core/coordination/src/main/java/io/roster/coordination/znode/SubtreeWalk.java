@@ -20,7 +20,7 @@ public final class SubtreeWalk {
 	/**
 	 * The maximum number of requests in flight.
 	 */
-	private static final int AT_ONCE = 200;
+	private static final int BATCH_SIZE = 200;
 
 	private final Znodes znodes;
 
@@ -28,15 +28,15 @@ public final class SubtreeWalk {
 
 	private final Predicate<String> visitor;
 
-	private final BooleanSupplier isEnough;
+	private final BooleanSupplier shouldStop;
 
-	private final Queue<String> unread = new ArrayDeque<>();
+	private final Queue<String> pathsToList = new ArrayDeque<>();
 
-	private SubtreeWalk(Znodes znodes, Executor executor, Predicate<String> visitor, BooleanSupplier isEnough) {
+	private SubtreeWalk(Znodes znodes, Executor executor, Predicate<String> visitor, BooleanSupplier shouldStop) {
 		this.znodes = znodes;
 		this.executor = executor;
 		this.visitor = visitor;
-		this.isEnough = isEnough;
+		this.shouldStop = shouldStop;
 	}
 
 	/**
@@ -47,16 +47,16 @@ public final class SubtreeWalk {
 	 * time
 	 * @param visitor the callback that receives each path and returns whether to descend
 	 * into it
-	 * @param isEnough the condition for stopping early, checked before each batch
+	 * @param shouldStop the condition for stopping early, checked before each batch
 	 * @return a future for whether the traversal was complete. It fails if the starting
 	 * znode cannot be listed or the connection is lost
 	 */
-	public static CompletableFuture<Boolean> below(Znodes znodes, String top, Executor executor,
-			Predicate<String> visitor, BooleanSupplier isEnough) {
-		SubtreeWalk walk = new SubtreeWalk(znodes, executor, visitor, isEnough);
+	public static CompletableFuture<Boolean> walkBelow(Znodes znodes, String top, Executor executor,
+			Predicate<String> visitor, BooleanSupplier shouldStop) {
+		SubtreeWalk walk = new SubtreeWalk(znodes, executor, visitor, shouldStop);
 		return znodes.list(top).thenComposeAsync((reply) -> {
-			walk.visit(reply.required().nodes());
-			return walk.next();
+			walk.visit(reply.requireSuccess().nodes());
+			return walk.walkRemaining();
 		}, executor);
 	}
 
@@ -64,25 +64,25 @@ public final class SubtreeWalk {
 	 * Lists the queued paths batch by batch and visits their children. Completes with
 	 * {@code true} when the queue is empty, or with {@code false} if stopped early.
 	 */
-	private CompletableFuture<Boolean> next() {
-		if (this.unread.isEmpty() || this.isEnough.getAsBoolean()) {
-			return CompletableFuture.completedFuture(this.unread.isEmpty());
+	private CompletableFuture<Boolean> walkRemaining() {
+		if (this.pathsToList.isEmpty() || this.shouldStop.getAsBoolean()) {
+			return CompletableFuture.completedFuture(this.pathsToList.isEmpty());
 		}
-		int batchSize = Math.min(AT_ONCE, this.unread.size());
+		int batchSize = Math.min(BATCH_SIZE, this.pathsToList.size());
 		List<CompletableFuture<Reply>> replies = new ArrayList<>();
 		for (int i = 0; i < batchSize; i++) {
-			replies.add(this.znodes.list(this.unread.remove()));
+			replies.add(this.znodes.list(this.pathsToList.remove()));
 		}
 		return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)).thenComposeAsync((done) -> {
 			for (CompletableFuture<Reply> reply : replies) {
 				Reply listed = reply.join();
-				if (listed.outcome() == Outcome.LOST) {
+				if (listed.outcome() == RequestOutcome.LOST) {
 					// Throws the failure. Other errors only skip the znode's children.
-					listed.required();
+					listed.requireSuccess();
 				}
 				visit(listed.nodes());
 			}
-			return next();
+			return walkRemaining();
 		}, this.executor);
 	}
 
@@ -94,7 +94,7 @@ public final class SubtreeWalk {
 		List<String> paths = nodes.stream().map(Node::path).sorted().toList();
 		for (String path : paths) {
 			if (this.visitor.test(path)) {
-				this.unread.add(path);
+				this.pathsToList.add(path);
 			}
 		}
 	}

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * sent. Replies arrive on the thread that updates the mirrors, which must not be blocked.
  * <p>
  * Obtain a new instance for each task. An instance is bound to its session, and once that
- * session has ended, every outcome is {@link Outcome#LOST}. Thread-safe.
+ * session has ended, every outcome is {@link RequestOutcome#LOST}. Thread-safe.
  */
 public interface Znodes {
 
 	/**
 	 * The version number that matches any version of a znode.
 	 */
-	int ANY = -1;
+	int ANY_VERSION = -1;
 
 	/**
 	 * Returns the operations for the current session. Do not call this method on a thread
@@ -50,13 +50,13 @@ public interface Znodes {
 	 * mirror with data must read those znodes first, and so lags a few replies behind.
 	 * @param mirror a mirror
 	 * @param others additional mirrors
-	 * @return the znode operations. All requests are {@link Outcome#LOST} if any mirror
-	 * is disconnected or uses a different handle
+	 * @return the znode operations. All requests are {@link RequestOutcome#LOST} if any
+	 * mirror is disconnected or uses a different handle
 	 */
 	static Znodes inStepWith(Mirror mirror, Mirror... others) {
 		ZooKeeper handle = mirror.handle();
-		boolean together = Stream.of(others).allMatch((other) -> other.handle() == handle);
-		ZooKeeper sharedHandle = together ? handle : null;
+		boolean sameHandle = Stream.of(others).allMatch((other) -> other.handle() == handle);
+		ZooKeeper sharedHandle = sameHandle ? handle : null;
 		return new SessionZnodes(sharedHandle, mirror.access());
 	}
 
@@ -65,7 +65,7 @@ public interface Znodes {
 	 * @param mirror the mirror
 	 * @return the size in bytes, or {@code null} while the mirror has no handle
 	 */
-	static @Nullable Integer largestAnswer(Mirror mirror) {
+	static @Nullable Integer maxResponseBytes(Mirror mirror) {
 		ZooKeeper handle = mirror.handle();
 		if (handle == null) {
 			return null;
@@ -144,7 +144,7 @@ public interface Znodes {
 	 * @return the reply, containing the znode with its stat
 	 */
 	default CompletableFuture<Reply> create(String path, byte[] data, ZnodeGrant grant, CreateMode mode) {
-		return commit(List.of(creation(path, data, grant, mode)));
+		return commit(List.of(createOp(path, data, grant, mode)));
 	}
 
 	/**
@@ -153,12 +153,12 @@ public interface Znodes {
 	 * @return the reply
 	 */
 	default CompletableFuture<Reply> delete(String path) {
-		return commit(List.of(Op.delete(path, ANY)));
+		return commit(List.of(Op.delete(path, ANY_VERSION)));
 	}
 
 	/**
 	 * Applies the given operations atomically.
-	 * @param changes the operations. Use {@link #creation} for a new znode
+	 * @param changes the operations. Use {@link #createOp} for a new znode
 	 * @return the reply, with one znode per operation. A znode that is created together
 	 * with other operations has no stat
 	 */
@@ -169,20 +169,20 @@ public interface Znodes {
 	 * znode is missing, creates the given parents as empty persistent znodes and retries
 	 * once.
 	 * @param changes the operations
-	 * @param above the paths of the parents, each with the permissions of applications on
-	 * that parent and its missing ancestors
+	 * @param parents the paths of the parents, each with the permissions of applications
+	 * on that parent and its missing ancestors
 	 * @return the reply to the last attempt
 	 */
-	default CompletableFuture<Reply> commit(List<Op> changes, Map<String, ZnodeGrant> above) {
+	default CompletableFuture<Reply> commit(List<Op> changes, Map<String, ZnodeGrant> parents) {
 		return commit(changes).thenCompose((reply) -> {
-			if (reply.outcome() != Outcome.NO_NODE) {
+			if (reply.outcome() != RequestOutcome.NO_NODE) {
 				return CompletableFuture.completedFuture(reply);
 			}
-			List<CompletableFuture<Reply>> made = new ArrayList<>();
-			for (Map.Entry<String, ZnodeGrant> parent : above.entrySet()) {
-				made.add(ensure(parent.getKey(), parent.getValue()));
+			List<CompletableFuture<Reply>> parentReplies = new ArrayList<>();
+			for (Map.Entry<String, ZnodeGrant> parent : parents.entrySet()) {
+				parentReplies.add(ensure(parent.getKey(), parent.getValue()));
 			}
-			return commit(changes).thenApply((again) -> again.becauseOf(made));
+			return commit(changes).thenApply((retried) -> retried.orRootCause(parentReplies));
 		});
 	}
 
@@ -224,15 +224,15 @@ public interface Znodes {
 	 * @return the reply, containing the znode if it was created
 	 */
 	default CompletableFuture<Reply> ensure(String path, byte[] data, ZnodeGrant grant) {
-		List<CompletableFuture<Reply>> above = new ArrayList<>();
+		List<CompletableFuture<Reply>> parents = new ArrayList<>();
 		for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
-			above.add(create(path.substring(0, slash), new byte[0], grant, CreateMode.PERSISTENT));
+			parents.add(create(path.substring(0, slash), new byte[0], grant, CreateMode.PERSISTENT));
 		}
 		return create(path, data, grant, CreateMode.PERSISTENT).thenApply((reply) -> {
-			if (reply.outcome() == Outcome.EXISTS) {
+			if (reply.outcome() == RequestOutcome.EXISTS) {
 				return Reply.done(List.of());
 			}
-			return reply.becauseOf(above);
+			return reply.orRootCause(parents);
 		});
 	}
 
@@ -245,7 +245,7 @@ public interface Znodes {
 	 * @param mode the mode, which determines whether the znode is ephemeral or sequential
 	 * @return the operation to pass to {@link #commit}
 	 */
-	default Op creation(String path, byte[] data, ZnodeGrant grant, CreateMode mode) {
+	default Op createOp(String path, byte[] data, ZnodeGrant grant, CreateMode mode) {
 		return Op.create(path, data, access().acl(grant), mode);
 	}
 

@@ -80,7 +80,7 @@ class SessionZnodesTests extends ZnodesContract {
 			others.firstSnapshot().get(30, TimeUnit.SECONDS);
 			assertThat(Znodes.inStepWith(mirror).sync().get(30, TimeUnit.SECONDS).isDone()).isTrue();
 			assertThat(Znodes.inStepWith(mirror, others).sync().get(30, TimeUnit.SECONDS).outcome())
-				.isEqualTo(Outcome.LOST);
+				.isEqualTo(RequestOutcome.LOST);
 		}
 	}
 
@@ -93,10 +93,10 @@ class SessionZnodesTests extends ZnodesContract {
 		}
 		String path = this.root + "/refused/below";
 		Reply reply = znodes()
-			.commit(List.of(znodes().creation(path, new byte[0], ZnodeGrant.SHARED, CreateMode.PERSISTENT)),
+			.commit(List.of(znodes().createOp(path, new byte[0], ZnodeGrant.SHARED, CreateMode.PERSISTENT)),
 					java.util.Map.of(this.root + "/refused", ZnodeGrant.SHARED))
 			.get(30, TimeUnit.SECONDS);
-		assertThat(reply.outcome()).isEqualTo(Outcome.REFUSED);
+		assertThat(reply.outcome()).isEqualTo(RequestOutcome.REFUSED);
 		assertThat(reply.failure()).isInstanceOf(KeeperException.NoAuthException.class);
 	}
 

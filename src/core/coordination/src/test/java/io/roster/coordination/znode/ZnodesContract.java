@@ -34,22 +34,23 @@ abstract class ZnodesContract {
 	@Test
 	void aZnodeIsCreatedWrittenReadAndDeleted() throws Exception {
 		String path = root() + "/a/b";
-		assertThat(get(znodes().read(path)).outcome()).isEqualTo(Outcome.NO_NODE);
+		assertThat(get(znodes().read(path)).outcome()).isEqualTo(RequestOutcome.NO_NODE);
 		assertThat(get(znodes().ensure(root() + "/a", ZnodeGrant.SHARED)).isDone()).isTrue();
 		assertThat(get(znodes().ensure(root() + "/a", ZnodeGrant.SHARED)).isDone()).isTrue();
 		Node made = get(znodes().create(path, bytes("one"), ZnodeGrant.SHARED, CreateMode.PERSISTENT)).node();
 		assertThat(made.path()).isEqualTo(path);
 		assertThat(get(znodes().create(path, bytes("one"), ZnodeGrant.SHARED, CreateMode.PERSISTENT)).outcome())
-			.isEqualTo(Outcome.EXISTS);
-		Reply written = get(znodes().commit(List.of(Op.check(root(), Znodes.ANY), Op.setData(path, bytes("two"), 0))));
+			.isEqualTo(RequestOutcome.EXISTS);
+		Reply written = get(
+				znodes().commit(List.of(Op.check(root(), Znodes.ANY_VERSION), Op.setData(path, bytes("two"), 0))));
 		assertThat(written.nodes().get(1).stat()).extracting(Stat::getVersion).isEqualTo(1);
 		Node read = get(znodes().read(path)).node();
 		assertThat(read.data()).isEqualTo(bytes("two"));
 		assertThat(read.czxid()).isEqualTo(made.czxid());
 		assertThat(get(znodes().list(root() + "/a")).nodes()).extracting(Node::path).containsExactly(path);
-		assertThat(get(znodes().commit(List.of(Op.delete(root() + "/a", Znodes.ANY)))).outcome())
-			.isEqualTo(Outcome.NOT_EMPTY);
-		assertThat(get(znodes().commit(List.of(Op.delete(path, Znodes.ANY)))).isDone()).isTrue();
+		assertThat(get(znodes().commit(List.of(Op.delete(root() + "/a", Znodes.ANY_VERSION)))).outcome())
+			.isEqualTo(RequestOutcome.NOT_EMPTY);
+		assertThat(get(znodes().commit(List.of(Op.delete(path, Znodes.ANY_VERSION)))).isDone()).isTrue();
 		assertThat(get(znodes().sync()).isDone()).isTrue();
 		assertThat(get(znodes().list(root() + "/a")).nodes()).isEmpty();
 	}
@@ -59,7 +60,7 @@ abstract class ZnodesContract {
 		String path = root() + "/together";
 		get(znodes().ensure(path, bytes("data"), ZnodeGrant.SHARED));
 		List<Reply> replies = znodes().readAll(List.of(path + "/missing", path)).get(30, TimeUnit.SECONDS);
-		assertThat(replies).extracting(Reply::outcome).containsExactly(Outcome.NO_NODE, Outcome.DONE);
+		assertThat(replies).extracting(Reply::outcome).containsExactly(RequestOutcome.NO_NODE, RequestOutcome.DONE);
 		assertThat(replies.get(1).node().data()).isEqualTo(bytes("data"));
 	}
 
@@ -68,13 +69,13 @@ abstract class ZnodesContract {
 		String path = root() + "/whole";
 		get(znodes().ensure(path, ZnodeGrant.SHARED));
 		Reply reply = get(znodes().commit(List.of(
-				znodes().creation(path + "/n", bytes("x"), ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL),
+				znodes().createOp(path + "/n", bytes("x"), ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL),
 				Op.setData(path, bytes("x"), 7))));
-		assertThat(reply.outcome()).isEqualTo(Outcome.BAD_VERSION);
+		assertThat(reply.outcome()).isEqualTo(RequestOutcome.BAD_VERSION);
 		assertThat(reply.failure()).extracting(KeeperException::getPath).isEqualTo(path);
 		assertThat(get(znodes().list(path)).nodes()).isEmpty();
 		Reply made = get(znodes().commit(List.of(
-				znodes().creation(path + "/n", bytes("x"), ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL),
+				znodes().createOp(path + "/n", bytes("x"), ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL),
 				Op.setData(path, bytes("x"), 0), Op.delete(path + "/n0000000000", 0))));
 		assertThat(made.nodes()).extracting(Node::path)
 			.containsExactly(path + "/n0000000000", path, path + "/n0000000000");
@@ -86,11 +87,11 @@ abstract class ZnodesContract {
 		String path = root() + "/deep/deeper";
 		Map<String, ZnodeGrant> above = Map.of(path, ZnodeGrant.PRIVATE);
 		Reply made = get(znodes().commit(List
-			.of(znodes().creation(path + "/n", bytes("x"), ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL)),
+			.of(znodes().createOp(path + "/n", bytes("x"), ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL)),
 				above));
 		assertThat(made.node().path()).isEqualTo(path + "/n0000000000");
-		Reply missing = get(znodes().commit(List.of(Op.delete(path + "/other", Znodes.ANY)), above));
-		assertThat(missing.outcome()).isEqualTo(Outcome.NO_NODE);
+		Reply missing = get(znodes().commit(List.of(Op.delete(path + "/other", Znodes.ANY_VERSION)), above));
+		assertThat(missing.outcome()).isEqualTo(RequestOutcome.NO_NODE);
 		assertThat(missing.failure()).extracting(KeeperException::getPath).isEqualTo(path + "/other");
 	}
 

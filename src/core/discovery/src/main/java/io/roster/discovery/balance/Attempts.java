@@ -18,14 +18,14 @@ public final class Attempts {
 	 * The maximum number of immediately refused connections that do not count as
 	 * attempts.
 	 */
-	private static final int FREE_REFUSALS = 32;
+	private static final int MAX_UNCOUNTED_REFUSALS = 32;
 
 	/**
 	 * The number of failures in one zone or place that suggests a common cause.
 	 */
-	private static final int COMMON_CAUSE = 2;
+	private static final int COMMON_CAUSE_THRESHOLD = 2;
 
-	private final int most;
+	private final int maxAttempts;
 
 	private final boolean idempotent;
 
@@ -39,19 +39,19 @@ public final class Attempts {
 	/** The target of the running attempt, unless another load balancer has chosen it. */
 	private @Nullable Target current;
 
-	private int counted;
+	private int countedAttempts;
 
-	private int uploads;
+	private int droppedUploads;
 
 	private int retryableAnswers;
 
 	/**
 	 * Creates the tracker for a new request.
-	 * @param most the maximum number of instances to which the request is sent
+	 * @param maxAttempts the maximum number of instances to which the request is sent
 	 * @param idempotent whether the request may safely be processed more than once
 	 */
-	public Attempts(int most, boolean idempotent) {
-		this.most = most;
+	public Attempts(int maxAttempts, boolean idempotent) {
+		this.maxAttempts = maxAttempts;
 		this.idempotent = idempotent;
 	}
 
@@ -73,7 +73,7 @@ public final class Attempts {
 		if (!inLane) {
 			places = List.of(all.get(1), all.get(2));
 		}
-		boolean isLastRetry = this.counted > 0 && this.counted + 1 == this.most;
+		boolean isLastRetry = this.countedAttempts > 0 && this.countedAttempts + 1 == this.maxAttempts;
 		if (isLastRetry) {
 			places = new ArrayList<>(places);
 			places.sort(Comparator.comparing(this::hasFailedRepeatedlyIn));
@@ -82,7 +82,7 @@ public final class Attempts {
 	}
 
 	private boolean hasFailedRepeatedlyIn(Place place) {
-		return failures((target) -> target.place() == place) >= COMMON_CAUSE;
+		return countFailures((target) -> target.place() == place) >= COMMON_CAUSE_THRESHOLD;
 	}
 
 	/**
@@ -91,12 +91,12 @@ public final class Attempts {
 	 * @param nanos the duration of the attempt, in nanoseconds
 	 * @return whether the request should be retried on another instance
 	 */
-	public boolean repeatAfter(Outcome outcome, long nanos) {
-		count(outcome, nanos);
-		if (this.counted >= this.most) {
+	public boolean retryAfter(AttemptOutcome outcome, long nanos) {
+		recordFailure(outcome, nanos);
+		if (this.countedAttempts >= this.maxAttempts) {
 			return false;
 		}
-		return switch (outcome.repeat) {
+		return switch (outcome.retryRule) {
 			case ALWAYS -> true;
 			case IF_IDEMPOTENT -> this.idempotent;
 			case ONCE_IF_IDEMPOTENT -> retryAfterDroppedUpload();
@@ -112,8 +112,8 @@ public final class Attempts {
 		if (!this.idempotent) {
 			return false;
 		}
-		this.uploads++;
-		return this.uploads == 1;
+		this.droppedUploads++;
+		return this.droppedUploads == 1;
 	}
 
 	/**
@@ -122,10 +122,10 @@ public final class Attempts {
 	 * @param maxRetries the maximum number of retries because of a response status
 	 * @return whether the request should be retried on another instance
 	 */
-	public boolean repeatAfterRetryableStatus(int maxRetries) {
-		count(Outcome.FAILED, 0);
+	public boolean retryAfterRetryableStatus(int maxRetries) {
+		recordFailure(AttemptOutcome.FAILED, 0);
 		this.retryableAnswers++;
-		return this.idempotent && this.counted < this.most && this.retryableAnswers <= maxRetries;
+		return this.idempotent && this.countedAttempts < this.maxAttempts && this.retryableAnswers <= maxRetries;
 	}
 
 	/**
@@ -133,15 +133,16 @@ public final class Attempts {
 	 * retries are enabled, a limited number of immediately refused connections are not
 	 * counted, unless the target was a last resort.
 	 */
-	private void count(Outcome outcome, long nanos) {
-		boolean atOnce = outcome == Outcome.REFUSED && nanos < Pause.SHORTEST;
+	private void recordFailure(AttemptOutcome outcome, long nanos) {
+		boolean refusedImmediately = outcome == AttemptOutcome.REFUSED && nanos < EjectionState.MIN_PAUSE;
 		boolean isLastResort = this.current == null || this.current.place() == null;
-		boolean isFree = atOnce && !isLastResort && this.most > 1 && this.refused.size() < FREE_REFUSALS;
-		if (!isFree) {
-			this.counted++;
+		boolean isUncounted = refusedImmediately && !isLastResort && this.maxAttempts > 1
+				&& this.refused.size() < MAX_UNCOUNTED_REFUSALS;
+		if (!isUncounted) {
+			this.countedAttempts++;
 		}
 		if (this.current != null) {
-			List<Target> targets = isFree ? this.refused : this.failed;
+			List<Target> targets = isUncounted ? this.refused : this.failed;
 			targets.add(this.current);
 		}
 		this.current = null;
@@ -153,7 +154,7 @@ public final class Attempts {
 	 * @param instance the chosen instance
 	 * @param probe whether the instance is currently ejected
 	 */
-	void chosen(@Nullable Place place, Candidate instance, boolean probe) {
+	void recordChoice(@Nullable Place place, Candidate instance, boolean probe) {
 		this.current = new Target(place, instance, probe);
 	}
 
@@ -162,7 +163,7 @@ public final class Attempts {
 	 * request spends at most one attempt per place on a failed probe.
 	 */
 	boolean mayProbe(@Nullable Place place) {
-		return this.failed.isEmpty() || failures((each) -> each.probe() && each.place() == place) == 0;
+		return this.failed.isEmpty() || countFailures((each) -> each.probe() && each.place() == place) == 0;
 	}
 
 	boolean hasTried(Candidate instance) {
@@ -180,11 +181,12 @@ public final class Attempts {
 
 	/** Returns whether several attempts have failed in the zone of an instance. */
 	boolean avoidsZoneOf(Candidate instance) {
-		return !this.failed.isEmpty() && failures((each) -> each.instance().isIn(instance.zone())) >= COMMON_CAUSE;
+		return !this.failed.isEmpty()
+				&& countFailures((each) -> each.instance().isInZone(instance.zone())) >= COMMON_CAUSE_THRESHOLD;
 	}
 
-	private long failures(Predicate<Target> kind) {
-		return this.failed.stream().filter(kind).count();
+	private long countFailures(Predicate<Target> filter) {
+		return this.failed.stream().filter(filter).count();
 	}
 
 	/**

@@ -10,7 +10,7 @@ public interface Call {
 	 * has an effect, so every exit path of a request may call this method.
 	 * @param outcome the outcome of the request
 	 */
-	default void end(Outcome outcome) {
+	default void end(AttemptOutcome outcome) {
 		end(outcome, 0);
 	}
 
@@ -20,6 +20,6 @@ public interface Call {
 	 * @param outcome the outcome of the request
 	 * @param status the HTTP status code, or 0 if there was no response
 	 */
-	void end(Outcome outcome, int status);
+	void end(AttemptOutcome outcome, int status);
 
 }

@@ -48,7 +48,7 @@ public record Candidate(Object identity, @Nullable String zone, int weight, bool
 	 * Returns whether the instance is in the given zone, ignoring case. A {@code null}
 	 * zone never matches.
 	 */
-	boolean isIn(@Nullable String zone) {
+	boolean isInZone(@Nullable String zone) {
 		return zone != null && zone.equalsIgnoreCase(this.zone);
 	}
 

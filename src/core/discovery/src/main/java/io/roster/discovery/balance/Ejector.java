@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.roster.discovery.balance.Ejection.Cause;
-import io.roster.discovery.balance.Outcome.Verdict;
+import io.roster.discovery.balance.AttemptOutcome.Verdict;
 
 /**
  * Decides which instances of one service are ejected. Guarded by the lock of its
@@ -17,7 +17,7 @@ import io.roster.discovery.balance.Outcome.Verdict;
 final class Ejector<T> {
 
 	/** An attempt that is cancelled after this time counts as a timeout. */
-	private static final long SHORTEST_TIMEOUT = Duration.ofMillis(500).toNanos();
+	private static final long MIN_TIMEOUT = Duration.ofMillis(500).toNanos();
 
 	/**
 	 * The number of consecutive dropped connections that make an instance unreachable.
@@ -35,7 +35,7 @@ final class Ejector<T> {
 
 	private final List<Runnable> notifications = new ArrayList<>();
 
-	private List<Entry<T>> listed = List.of();
+	private List<Entry<T>> entries = List.of();
 
 	private boolean countsFailures = true;
 
@@ -52,8 +52,8 @@ final class Ejector<T> {
 		this.succeededAt = now;
 	}
 
-	void listed(List<Entry<T>> entries) {
-		this.listed = entries;
+	void setEntries(List<Entry<T>> entries) {
+		this.entries = entries;
 	}
 
 	/**
@@ -68,37 +68,37 @@ final class Ejector<T> {
 	 * necessary. Ignores attempts that began before the current pause of the instance,
 	 * and outcomes that reveal nothing about its health.
 	 */
-	void ended(Exchange<T> exchange, Outcome outcome, int status, long now) {
+	void recordOutcome(Exchange<T> exchange, AttemptOutcome outcome, int status, long now) {
 		InstanceLoad load = exchange.load();
-		if (load.pause().beganAfter(exchange.begunAt())) {
+		if (load.ejectionState().beganAfter(exchange.begunAt())) {
 			// A server that shuts down still answers the requests that it has accepted.
 			return;
 		}
-		load.pause().requestEnded(now);
-		boolean isEarly = outcome.verdict == Verdict.FAILURE_IF_LATE && now - exchange.begunAt() < SHORTEST_TIMEOUT;
+		load.ejectionState().onRequestEnd(now);
+		boolean isCancelledEarly = outcome.verdict == Verdict.FAILURE_IF_LATE && now - exchange.begunAt() < MIN_TIMEOUT;
 		// A request that repeatedly loses its connection may itself be the cause.
-		boolean isDroppedAgain = exchange.routing() == Routing.REPEATED && outcome.isOfConnection()
+		boolean isDroppedAgain = exchange.routing() == Routing.REPEATED && outcome.isConnectionFailure()
 				&& outcome.verdict == Verdict.FAILURE && !load.isEjected();
-		if (outcome.verdict == Verdict.NONE || isEarly || isDroppedAgain) {
+		if (outcome.verdict == Verdict.NONE || isCancelledEarly || isDroppedAgain) {
 			return;
 		}
-		boolean isIgnoredFailure = outcome == Outcome.FAILED && !this.countsFailures;
+		boolean isIgnoredFailure = outcome == AttemptOutcome.FAILED && !this.countsFailures;
 		if (outcome.verdict == Verdict.ALIVE || isIgnoredFailure) {
-			succeeded(exchange, now);
+			recordSuccess(exchange, now);
 			return;
 		}
 		if (status > 0) {
-			load.reached(exchange.begunAt());
+			load.recordResponse(exchange.begunAt());
 		}
-		load.streak().failed(status, load.isEjected(), now);
-		if (load.pause().lasts(now)) {
+		load.streak().recordFailure(status, load.isEjected(), now);
+		if (load.ejectionState().isPaused(now)) {
 			return;
 		}
 		if (isUnreachable(exchange, outcome)) {
 			ejectAsUnreachable(exchange, now);
 		}
 		else if (outcome.verdict != Verdict.UNREACHABLE && this.countsFailures) {
-			failed(exchange, now);
+			recordFailure(exchange, now);
 		}
 	}
 
@@ -106,16 +106,16 @@ final class Ejector<T> {
 	 * Records a successful attempt, and readmits the instance if it is ejected. If the
 	 * instance was unreachable, the other unreachable instances become due for a probe.
 	 */
-	private void succeeded(Exchange<T> exchange, long now) {
+	private void recordSuccess(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
-		load.reached(exchange.begunAt());
-		load.streak().answered();
+		load.recordResponse(exchange.begunAt());
+		load.streak().recordSuccess();
 		if (exchange.begunAt() - this.succeededAt > 0) {
 			this.succeededAt = exchange.begunAt();
 		}
 		this.failuresInARow = 0;
 		if (exchange.routing() != Routing.STICKY) {
-			load.failures().add(false, now);
+			load.failures().recordResult(false, now);
 		}
 		if (load.isEjectedFor(Cause.CONNECTION)) {
 			probeUnreachable(now);
@@ -130,9 +130,9 @@ final class Ejector<T> {
 	 * recover from an outage does not receive the entire load.
 	 */
 	private void probeUnreachable(long now) {
-		for (Entry<T> entry : this.listed) {
+		for (Entry<T> entry : this.entries) {
 			if (entry.load().isEjectedFor(Cause.CONNECTION)) {
-				entry.load().pause().expire(now);
+				entry.load().ejectionState().expirePause(now);
 			}
 		}
 	}
@@ -142,15 +142,15 @@ final class Ejector<T> {
 	 * never the case if a later attempt got a response. Counts a dropped connection as a
 	 * side effect.
 	 */
-	private boolean isUnreachable(Exchange<T> exchange, Outcome outcome) {
+	private boolean isUnreachable(Exchange<T> exchange, AttemptOutcome outcome) {
 		InstanceLoad load = exchange.load();
-		if (outcome == Outcome.FAILED || load.wasReachedAfter(exchange.begunAt())) {
+		if (outcome == AttemptOutcome.FAILED || load.wasReachedAfter(exchange.begunAt())) {
 			return false;
 		}
 		if (outcome.verdict == Verdict.UNREACHABLE || load.isEjectedFor(Cause.CONNECTION)) {
 			return true;
 		}
-		return outcome == Outcome.DROPPED && load.countDrop() >= DROPS_IN_A_ROW;
+		return outcome == AttemptOutcome.DROPPED && load.countDrop() >= DROPS_IN_A_ROW;
 	}
 
 	/**
@@ -159,13 +159,13 @@ final class Ejector<T> {
 	 * otherwise be the cause.
 	 */
 	private void ejectAsUnreachable(Exchange<T> exchange, long now) {
-		Pause pause = exchange.load().pause();
+		EjectionState pause = exchange.load().ejectionState();
 		long failingSince = exchange.load().isEjected() ? pause.begunAt() : exchange.begunAt();
-		long length = Pause.SHORTEST;
+		long length = EjectionState.MIN_PAUSE;
 		boolean hasSucceededSince = this.succeededAt - failingSince > 0;
 		if (hasSucceededSince) {
-			boolean hasWaited = now - exchange.begunAt() >= Pause.SHORTEST;
-			long minLength = hasWaited ? Pause.AFTER_HARM : Pause.SHORTEST;
+			boolean hasWaited = now - exchange.begunAt() >= EjectionState.MIN_PAUSE;
+			long minLength = hasWaited ? EjectionState.MIN_PAUSE_FOR_COSTLY_PROBE : EjectionState.MIN_PAUSE;
 			length = pause.nextLength(minLength, now);
 		}
 		eject(exchange, Cause.CONNECTION, "it refused a connection, or dropped it without an answer", length, now);
@@ -177,7 +177,7 @@ final class Ejector<T> {
 	 * for connection failures. After many consecutive failures across the service,
 	 * readmits the instances that were ejected for failures.
 	 */
-	private void failed(Exchange<T> exchange, long now) {
+	private void recordFailure(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
 		if (load.isEjectedFor(Cause.FAILURES)) {
 			ejectForFailures(exchange, "it still fails", now);
@@ -196,11 +196,11 @@ final class Ejector<T> {
 			return;
 		}
 		RecentFailures failures = load.failures();
-		failures.add(true, now);
-		if (failures.isOutlier(load.pause().isOnProbation(now))) {
+		failures.recordResult(true, now);
+		if (failures.isOutlier(load.ejectionState().isOnProbation(now))) {
 			ejectForFailures(exchange, failures.describeComparison(), now);
 		}
-		else if (failures.failsMost() && hasCleanAlternatives(load, now)) {
+		else if (failures.failsMostRequests() && hasHealthyAlternatives(load, now)) {
 			ejectForFailures(exchange, failures.describeLastRequests(), now);
 		}
 	}
@@ -211,20 +211,20 @@ final class Ejector<T> {
 	 * receive no requests. Instances with a much lower weight are not counted, because
 	 * their few requests prove little.
 	 */
-	private boolean hasCleanAlternatives(InstanceLoad failing, long now) {
+	private boolean hasHealthyAlternatives(InstanceLoad failing, long now) {
 		long since = failing.failures().failingSince();
-		int clean = 0;
-		for (Entry<T> entry : this.listed) {
+		int healthy = 0;
+		for (Entry<T> entry : this.entries) {
 			InstanceLoad other = entry.load();
-			boolean isLight = other.weight() < failing.weight() / 2.0;
+			boolean hasLowWeight = other.weight() < failing.weight() / 2.0;
 			// Errors often arrive faster than successful responses, so requests in flight
 			// prove nothing yet.
-			boolean isUndecided = other.requests().all() > 0 && !other.wasReachedAfter(since);
-			if (!isLight && !isUndecided && !other.isEjected() && other.failures().isCleanSince(since, now)) {
-				clean++;
+			boolean isUndecided = other.requests().total() > 0 && !other.wasReachedAfter(since);
+			if (!hasLowWeight && !isUndecided && !other.isEjected() && other.failures().isCleanSince(since, now)) {
+				healthy++;
 			}
 		}
-		return 5 * clean >= this.listed.size();
+		return 5 * healthy >= this.entries.size();
 	}
 
 	/**
@@ -234,10 +234,11 @@ final class Ejector<T> {
 	 */
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {
 		InstanceLoad load = exchange.load();
-		if (staysHalfInUseWithout(load)) {
+		if (leavesHalfInUse(load)) {
 			this.failuresInARow = 0;
 			load.failures().reset();
-			eject(exchange, Cause.FAILURES, reason, load.pause().nextLength(Pause.AFTER_HARM, now), now);
+			eject(exchange, Cause.FAILURES, reason,
+					load.ejectionState().nextLength(EjectionState.MIN_PAUSE_FOR_COSTLY_PROBE, now), now);
 		}
 		else if (load.isEjected()) {
 			readmit(exchange.instance(), load, "too few other instances are left", now);
@@ -248,10 +249,10 @@ final class Ejector<T> {
 	 * Returns whether at least half of the reachable instances would remain in use if the
 	 * given instance were ejected.
 	 */
-	private boolean staysHalfInUseWithout(InstanceLoad load) {
+	private boolean leavesHalfInUse(InstanceLoad load) {
 		int failing = 0;
 		int inUse = 0;
-		for (Entry<T> entry : this.listed) {
+		for (Entry<T> entry : this.entries) {
 			if (entry.load() == load || entry.load().isEjectedFor(Cause.FAILURES)) {
 				failing++;
 			}
@@ -266,7 +267,7 @@ final class Ejector<T> {
 	 * Readmits all instances that are ejected for failed requests.
 	 */
 	private void readmitFailing(long now) {
-		for (Entry<T> entry : this.listed) {
+		for (Entry<T> entry : this.entries) {
 			if (entry.load().isEjectedFor(Cause.FAILURES)) {
 				readmit(entry.instance(), entry.load(), "the other instances fail requests, too", now);
 			}
@@ -278,8 +279,8 @@ final class Ejector<T> {
 	 * the listener.
 	 */
 	private void eject(Exchange<T> exchange, Cause cause, String reason, long length, long now) {
-		Pause pause = exchange.load().pause();
-		pause.begin(cause, reason, length, now);
+		EjectionState pause = exchange.load().ejectionState();
+		pause.beginPause(cause, reason, length, now);
 		Ejection ejection = Objects.requireNonNull(pause.describe(now));
 		this.notifications.add(() -> this.listener.ejected(exchange.instance(), ejection));
 	}
@@ -288,7 +289,7 @@ final class Ejector<T> {
 	 * Ends the ejection of the instance, and queues a notification for the listener.
 	 */
 	private void readmit(T instance, InstanceLoad load, String reason, long now) {
-		load.pause().end(now);
+		load.ejectionState().readmit(now);
 		this.notifications.add(() -> this.listener.readmitted(instance, reason));
 	}
 

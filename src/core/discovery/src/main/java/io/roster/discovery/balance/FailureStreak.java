@@ -17,63 +17,63 @@ final class FailureStreak {
 	 * The time after which a symptom expires. Twice the longest pause, so that a symptom
 	 * lasts from one probe to the next.
 	 */
-	private static final long LAPSE = Duration.ofMinutes(1).toNanos();
+	private static final long EXPIRY = Duration.ofMinutes(1).toNanos();
 
 	/**
 	 * The number of consecutive failures that are reported even if the instance is not
 	 * ejected.
 	 */
-	private static final int MANY = 10;
+	private static final int MIN_FAILURES = 10;
 
 	/**
 	 * The minimum time that the failures must span to be reported. A shorter burst may
 	 * stem from a single event.
 	 */
-	private static final long SHORTEST_SPAN = Duration.ofSeconds(1).toNanos();
+	private static final long MIN_SPAN = Duration.ofSeconds(1).toNanos();
 
 	private long failures;
 
 	private int status;
 
-	private long since;
+	private long streakStartedAt;
 
-	private long lapsesAt;
+	private long expiresAt;
 
-	private long failedAt;
+	private long lastFailureAt;
 
 	/**
 	 * The time of the first failure after a minute without failures. Not reset by
 	 * successful responses.
 	 */
-	private @Nullable Long troubledSince;
+	private @Nullable Long unstableSince;
 
 	/**
 	 * Records a failure. Starts a new streak if there is none, or if the previous streak
 	 * has expired and the instance is not ejected.
-	 * @param answer the HTTP status code, or 0 if there was no response
+	 * @param responseStatus the HTTP status code, or 0 if there was no response
 	 * @param ejected whether the instance is currently ejected
 	 * @param now the current time
 	 */
-	void failed(int answer, boolean ejected, long now) {
-		boolean hasExpired = !ejected && !isCurrent(now);
+	void recordFailure(int responseStatus, boolean ejected, long now) {
+		boolean hasExpired = !ejected && !isActive(now);
 		if (this.failures == 0 || hasExpired) {
 			this.failures = 0;
-			this.since = now;
+			this.streakStartedAt = now;
 		}
-		boolean followsQuietPeriod = !ejected && now - this.failedAt >= LAPSE;
-		if (this.troubledSince == null || followsQuietPeriod) {
-			this.troubledSince = now;
+		boolean followsQuietPeriod = !ejected && now - this.lastFailureAt >= EXPIRY;
+		if (this.unstableSince == null || followsQuietPeriod) {
+			this.unstableSince = now;
 		}
-		this.failedAt = now;
+		this.lastFailureAt = now;
 		this.failures++;
-		this.status = answer;
-		this.lapsesAt = now + LAPSE;
+		this.status = responseStatus;
+		this.expiresAt = now + EXPIRY;
 	}
 
 	/**
 	 * Ends the streak after a successful response.
 	 */
-	void answered() {
+	void recordSuccess() {
 		this.failures = 0;
 	}
 
@@ -81,17 +81,17 @@ final class FailureStreak {
 	 * Postpones the expiry of an active streak when a request starts, because a probe may
 	 * have to wait for a long read timeout.
 	 */
-	void requestBegun(long now) {
-		if (isCurrent(now)) {
-			this.lapsesAt = now + 2 * LAPSE;
+	void onRequestStart(long now) {
+		if (isActive(now)) {
+			this.expiresAt = now + 2 * EXPIRY;
 		}
 	}
 
 	/**
 	 * Returns whether there is a streak that has not expired.
 	 */
-	private boolean isCurrent(long now) {
-		return this.failures > 0 && this.lapsesAt - now > 0;
+	private boolean isActive(long now) {
+		return this.failures > 0 && this.expiresAt - now > 0;
 	}
 
 	/**
@@ -101,29 +101,29 @@ final class FailureStreak {
 	 * instance is in use
 	 * @param now the current time
 	 */
-	@Nullable Symptom describe(@Nullable Cause ejectedFor, long now) {
-		if (!isCurrent(now) || !isLasting(ejectedFor)) {
+	@Nullable Symptom toSymptom(@Nullable Cause ejectedFor, long now) {
+		if (!isActive(now) || !hasLastedLongEnough(ejectedFor)) {
 			return null;
 		}
 		if (ejectedFor != null) {
-			return new Symptom(true, ejectedFor, this.status, this.since);
+			return new Symptom(true, ejectedFor, this.status, this.streakStartedAt);
 		}
-		if (this.failures < MANY) {
+		if (this.failures < MIN_FAILURES) {
 			return null;
 		}
-		return new Symptom(false, Cause.FAILURES, this.status, this.since);
+		return new Symptom(false, Cause.FAILURES, this.status, this.streakStartedAt);
 	}
 
 	/**
-	 * Returns whether the failures span at least {@link #SHORTEST_SPAN}.
+	 * Returns whether the failures span at least {@link #MIN_SPAN}.
 	 */
-	private boolean isLasting(@Nullable Cause ejectedFor) {
+	private boolean hasLastedLongEnough(@Nullable Cause ejectedFor) {
 		// An instance that is ejected for failing some of its requests has successful
 		// responses between the failures.
-		if (ejectedFor == Cause.FAILURES && this.troubledSince != null) {
-			return this.failedAt - this.troubledSince >= SHORTEST_SPAN;
+		if (ejectedFor == Cause.FAILURES && this.unstableSince != null) {
+			return this.lastFailureAt - this.unstableSince >= MIN_SPAN;
 		}
-		return this.failedAt - this.since >= SHORTEST_SPAN;
+		return this.lastFailureAt - this.streakStartedAt >= MIN_SPAN;
 	}
 
 }

@@ -32,14 +32,14 @@ final class InstanceGroups<T> {
 		this.entries = entries;
 		List<Entry<T>> registered = entries.stream().filter((entry) -> !entry.candidate().suspect()).toList();
 		this.hasRegistered = !registered.isEmpty();
-		List<Entry<T>> first = this.hasRegistered ? registered : entries;
-		List<Entry<T>> weighted = first.stream().filter((entry) -> entry.load().weight() > 0).toList();
-		List<Entry<T>> near = weighted.stream().filter(Entry::inOwnZone).toList();
-		int size = 0;
-		for (List<Entry<T>> group : List.of(near, weighted, first, entries)) {
-			if (group.size() > size) {
+		List<Entry<T>> preferred = this.hasRegistered ? registered : entries;
+		List<Entry<T>> weighted = preferred.stream().filter((entry) -> entry.load().weight() > 0).toList();
+		List<Entry<T>> inOwnZone = weighted.stream().filter(Entry::inOwnZone).toList();
+		int previousSize = 0;
+		for (List<Entry<T>> group : List.of(inOwnZone, weighted, preferred, entries)) {
+			if (group.size() > previousSize) {
 				this.groups.add(new Rotation<>(group));
-				size = group.size();
+				previousSize = group.size();
 			}
 		}
 	}
@@ -55,7 +55,7 @@ final class InstanceGroups<T> {
 	 * Returns whether the given list contains the identical objects, in the same order,
 	 * as the list from which these groups were built.
 	 */
-	boolean areOf(List<T> others) {
+	boolean isBuiltFrom(List<T> others) {
 		if (this.instances == others) {
 			return true;
 		}

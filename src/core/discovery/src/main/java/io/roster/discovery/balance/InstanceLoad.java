@@ -15,17 +15,17 @@ final class InstanceLoad {
 	 * The fraction of its turns that an instance takes at the start of its warm-up, as in
 	 * Envoy.
 	 */
-	private static final double COLDEST = 0.1;
+	private static final double MIN_WARM_UP_FRACTION = 0.1;
 
-	private static final Duration LONGEST_WARM_UP = Duration.ofDays(1);
+	private static final Duration MAX_WARM_UP = Duration.ofDays(1);
 
 	private static final long STALLED_AFTER = Duration.ofSeconds(3).toNanos();
 
-	private final Turns.Turn turn;
+	private final RoundRobinSchedule.Turn turn;
 
 	private final RecentFailures failures;
 
-	private final Pause pause;
+	private final EjectionState ejectionState;
 
 	private final FailureStreak streak = new FailureStreak();
 
@@ -56,12 +56,12 @@ final class InstanceLoad {
 
 	private int dropsInARow;
 
-	private Outcome lastOutcome = Outcome.ANSWERED;
+	private AttemptOutcome lastOutcome = AttemptOutcome.ANSWERED;
 
-	InstanceLoad(Duration age, Turns.Turn turn, RecentFailures failures, long now) {
+	InstanceLoad(Duration age, RoundRobinSchedule.Turn turn, RecentFailures failures, long now) {
 		this.turn = turn;
 		this.failures = failures;
-		this.pause = new Pause(now);
+		this.ejectionState = new EjectionState(now);
 		this.requests = new RequestsInProgress(now);
 		this.registeredAt = now - boundedNanos(age);
 		this.chosenAt = now;
@@ -69,15 +69,14 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Converts a duration to nanoseconds, clamped between zero and
-	 * {@link #LONGEST_WARM_UP}.
+	 * Converts a duration to nanoseconds, clamped between zero and {@link #MAX_WARM_UP}.
 	 */
 	private static long boundedNanos(Duration time) {
 		if (time.isNegative()) {
 			return 0;
 		}
-		if (time.compareTo(LONGEST_WARM_UP) >= 0) {
-			return LONGEST_WARM_UP.toNanos();
+		if (time.compareTo(MAX_WARM_UP) >= 0) {
+			return MAX_WARM_UP.toNanos();
 		}
 		return time.toNanos();
 	}
@@ -86,11 +85,11 @@ final class InstanceLoad {
 	 * Updates the warm-up period and the weight from the current instance list.
 	 * Reschedules the next turn if the weight has changed.
 	 */
-	void listed(Candidate candidate, int listedWeight) {
+	void updateSettings(Candidate candidate, int listedWeight) {
 		this.warmUp = boundedNanos(candidate.warmUp());
 		if (listedWeight != this.weight) {
 			this.weight = listedWeight;
-			this.turn.join(turnsPerRound());
+			this.turn.reschedule(turnsPerRound());
 		}
 	}
 
@@ -104,7 +103,7 @@ final class InstanceLoad {
 		if (age >= this.warmUp) {
 			return true;
 		}
-		this.warmUpCredit += Math.max(COLDEST, age / (double) this.warmUp);
+		this.warmUpCredit += Math.max(MIN_WARM_UP_FRACTION, age / (double) this.warmUp);
 		if (this.warmUpCredit < 1) {
 			return false;
 		}
@@ -116,31 +115,31 @@ final class InstanceLoad {
 	 * Records that the instance was chosen for a request, which briefly delays further
 	 * probes.
 	 */
-	void chosen(long now) {
+	void recordChoice(long now) {
 		this.chosenAt = now;
-		this.pause.requestChosen(now);
+		this.ejectionState.onInstanceChosen(now);
 	}
 
 	/**
 	 * Records the start of a request.
 	 */
-	void begun(long now) {
+	void recordRequestStart(long now) {
 		if (!this.awaitsAnswer) {
 			this.awaitsAnswer = true;
 			this.awaitsAnswerSince = now;
 		}
-		this.requests.begun(now);
-		this.pause.requestBegun(now);
-		this.streak.requestBegun(now);
+		this.requests.recordStart(now);
+		this.ejectionState.onRequestStart(now);
+		this.streak.onRequestStart(now);
 	}
 
 	/**
 	 * Records the end of a request, and remembers its outcome unless the outcome is
 	 * unknown.
 	 */
-	void ended(long begunAt, Outcome outcome) {
-		this.requests.ended(begunAt);
-		if (outcome != Outcome.UNKNOWN) {
+	void recordRequestEnd(long begunAt, AttemptOutcome outcome) {
+		this.requests.recordEnd(begunAt);
+		if (outcome != AttemptOutcome.UNKNOWN) {
 			this.lastOutcome = outcome;
 		}
 	}
@@ -151,14 +150,14 @@ final class InstanceLoad {
 	 * errors would make an instance look idle.
 	 */
 	boolean hasComparableLoad(long now) {
-		return !isEjected() && this.lastOutcome == Outcome.ANSWERED && !isStalled(now);
+		return !isEjected() && this.lastOutcome == AttemptOutcome.ANSWERED && !isStalled(now);
 	}
 
 	/**
 	 * Records that the attempt with the given start time received a response, with any
 	 * status. Resets the stall detection and the count of dropped connections.
 	 */
-	void reached(long begunAt) {
+	void recordResponse(long begunAt) {
 		this.awaitsAnswer = false;
 		this.dropsInARow = 0;
 		if (begunAt - this.reachedAt > 0) {
@@ -191,11 +190,11 @@ final class InstanceLoad {
 	}
 
 	boolean isEjected() {
-		return this.pause.cause() != null;
+		return this.ejectionState.cause() != null;
 	}
 
 	boolean isEjectedFor(Cause cause) {
-		return this.pause.cause() == cause;
+		return this.ejectionState.cause() == cause;
 	}
 
 	/**
@@ -203,7 +202,7 @@ final class InstanceLoad {
 	 * the given time.
 	 */
 	boolean isIdleSince(long time) {
-		return this.requests.all() == 0 && this.chosenAt - time < 0;
+		return this.requests.total() == 0 && this.chosenAt - time < 0;
 	}
 
 	int weight() {
@@ -215,7 +214,7 @@ final class InstanceLoad {
 		return Math.max(this.weight, 1);
 	}
 
-	Turns.Turn turn() {
+	RoundRobinSchedule.Turn turn() {
 		return this.turn;
 	}
 
@@ -231,8 +230,8 @@ final class InstanceLoad {
 		return this.streak;
 	}
 
-	Pause pause() {
-		return this.pause;
+	EjectionState ejectionState() {
+		return this.ejectionState;
 	}
 
 }

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeastRequests<T> {
 
-	private static final long FORGET_AFTER = Duration.ofMinutes(1).toNanos();
+	private static final long EVICT_AFTER = Duration.ofMinutes(1).toNanos();
 
-	private final Function<? super T, Candidate> candidate;
+	private final Function<? super T, Candidate> candidateMapper;
 
 	private final @Nullable String zone;
 
@@ -46,7 +46,7 @@ public final class LeastRequests<T> {
 
 	private final RecentFailures.Totals totals = new RecentFailures.Totals();
 
-	private final Turns turns;
+	private final RoundRobinSchedule turns;
 
 	private final Ejector<T> ejector;
 
@@ -56,38 +56,38 @@ public final class LeastRequests<T> {
 
 	/**
 	 * Creates a balancer that uses the system's monotonic clock.
-	 * @param candidate the function that describes an instance to the balancer
+	 * @param candidateMapper the function that describes an instance to the balancer
 	 * @param zone the caller's zone, or {@code null} to prefer no zone
 	 * @param listener the listener to notify of ejections
 	 */
-	public LeastRequests(Function<? super T, Candidate> candidate, @Nullable String zone,
+	public LeastRequests(Function<? super T, Candidate> candidateMapper, @Nullable String zone,
 			EjectionListener<? super T> listener) {
-		this(candidate, zone, listener, System::nanoTime, (bound) -> ThreadLocalRandom.current().nextLong(bound));
+		this(candidateMapper, zone, listener, System::nanoTime, (bound) -> ThreadLocalRandom.current().nextLong(bound));
 	}
 
 	/**
 	 * Creates a balancer with the given clock and source of randomness.
-	 * @param candidate the function that describes an instance to the balancer
+	 * @param candidateMapper the function that describes an instance to the balancer
 	 * @param zone the caller's zone, or {@code null} to prefer no zone
 	 * @param listener the listener to notify of ejections
 	 * @param ticker the monotonic clock, in nanoseconds
 	 * @param random a function that returns a random number from 0 (inclusive) to its
 	 * argument (exclusive)
 	 */
-	public LeastRequests(Function<? super T, Candidate> candidate, @Nullable String zone,
+	public LeastRequests(Function<? super T, Candidate> candidateMapper, @Nullable String zone,
 			EjectionListener<? super T> listener, LongSupplier ticker, LongUnaryOperator random) {
-		this.candidate = candidate;
+		this.candidateMapper = candidateMapper;
 		this.zone = zone;
 		this.ticker = ticker;
-		this.turns = new Turns(random);
+		this.turns = new RoundRobinSchedule(random);
 		this.ejector = new Ejector<>(listener, ticker.getAsLong());
 		this.sweptAt = ticker.getAsLong();
 		this.groups = new InstanceGroups<>(List.of(), List.of());
 	}
 
 	/**
-	 * Disables ejection for failed requests, so that {@link Outcome#FAILED} counts as a
-	 * normal response.
+	 * Disables ejection for failed requests, so that {@link AttemptOutcome#FAILED} counts
+	 * as a normal response.
 	 */
 	public synchronized void ignoreFailures() {
 		this.ejector.ignoreFailures();
@@ -110,25 +110,25 @@ public final class LeastRequests<T> {
 	public synchronized Optional<T> choose(List<T> instances, List<T> preferred, Attempts attempts,
 			@Nullable Place place) {
 		long now = this.ticker.getAsLong();
-		if (!this.groups.areOf(instances)) {
+		if (!this.groups.isBuiltFrom(instances)) {
 			this.groups = group(List.copyOf(instances), now);
-			this.ejector.listed(this.groups.entries());
+			this.ejector.setEntries(this.groups.entries());
 		}
-		forgetTheGone(now);
-		InstanceGroups<T> first = null;
+		evictUnlistedInstances(now);
+		InstanceGroups<T> preferredGroups = null;
 		if (preferred.size() < instances.size()) {
-			first = known(preferred);
+			preferredGroups = groupSubset(preferred);
 		}
 		boolean mayProbe = attempts.mayProbe(place);
-		Entry<T> chosen = nextUntried(first, (entry) -> isUsable(entry.load(), mayProbe, now), attempts, now);
+		Entry<T> chosen = nextUntried(preferredGroups, (entry) -> isUsable(entry.load(), mayProbe, now), attempts, now);
 		if (chosen == null && place == null) {
-			chosen = nextOfAll(first, attempts, now);
+			chosen = nextIgnoringEjections(preferredGroups, attempts, now);
 		}
 		if (chosen == null) {
 			return Optional.empty();
 		}
-		chosen.load().chosen(now);
-		attempts.chosen(place, chosen.candidate(), chosen.load().isEjected());
+		chosen.load().recordChoice(now);
+		attempts.recordChoice(place, chosen.candidate(), chosen.load().isEjected());
 		return Optional.of(chosen.instance());
 	}
 
@@ -137,14 +137,15 @@ public final class LeastRequests<T> {
 	 * request may send.
 	 */
 	private static boolean isUsable(InstanceLoad load, boolean mayProbe, long now) {
-		return !load.isEjected() || (mayProbe && !load.pause().lasts(now));
+		return !load.isEjected() || (mayProbe && !load.ejectionState().isPaused(now));
 	}
 
 	/**
 	 * Chooses an instance regardless of ejections, preferring those that the request has
 	 * not tried yet.
 	 */
-	private @Nullable Entry<T> nextOfAll(@Nullable InstanceGroups<T> preferred, Attempts attempts, long now) {
+	private @Nullable Entry<T> nextIgnoringEjections(@Nullable InstanceGroups<T> preferred, Attempts attempts,
+			long now) {
 		Entry<T> untried = nextUntried(preferred, (entry) -> true, attempts, now);
 		if (untried != null) {
 			return untried;
@@ -186,26 +187,26 @@ public final class LeastRequests<T> {
 	 * duplicates, and updates the weights.
 	 */
 	private InstanceGroups<T> group(List<T> instances, long now) {
-		Map<Object, Integer> times = new HashMap<>();
+		Map<Object, Integer> occurrences = new HashMap<>();
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
 		for (T instance : instances) {
-			Candidate known = this.candidate.apply(instance);
-			int count = times.merge(known.identity(), 1, Integer::sum);
+			Candidate candidate = this.candidateMapper.apply(instance);
+			int count = occurrences.merge(candidate.identity(), 1, Integer::sum);
 			if (count == 1) {
-				InstanceLoad load = this.loads.computeIfAbsent(known.identity(),
-						(identity) -> new InstanceLoad(known.age(), this.turns.new Turn(),
+				InstanceLoad load = this.loads.computeIfAbsent(candidate.identity(),
+						(identity) -> new InstanceLoad(candidate.age(), this.turns.new Turn(),
 								new RecentFailures(this.totals), now));
-				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
+				entries.add(new Entry<>(instance, load, candidate, candidate.isInZone(this.zone)));
 			}
 		}
 		boolean hasDuplicates = entries.size() < instances.size();
 		for (Entry<T> entry : entries) {
-			Candidate known = entry.candidate();
-			int weight = known.weight();
+			Candidate candidate = entry.candidate();
+			int weight = candidate.weight();
 			if (hasDuplicates && weight > 0) {
-				weight = times.getOrDefault(known.identity(), 1);
+				weight = occurrences.getOrDefault(candidate.identity(), 1);
 			}
-			entry.load().listed(known, weight);
+			entry.load().updateSettings(candidate, weight);
 		}
 		return new InstanceGroups<>(instances, entries);
 	}
@@ -214,14 +215,14 @@ public final class LeastRequests<T> {
 	 * Groups a subset of the current list. Omits unknown instances, and omits suspects
 	 * unless the current list contains only suspects.
 	 */
-	private InstanceGroups<T> known(List<T> instances) {
+	private InstanceGroups<T> groupSubset(List<T> instances) {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
 		for (T instance : instances) {
-			Candidate known = this.candidate.apply(instance);
-			InstanceLoad load = this.loads.get(known.identity());
-			boolean isAvoidableSuspect = known.suspect() && this.groups.hasRegistered();
+			Candidate candidate = this.candidateMapper.apply(instance);
+			InstanceLoad load = this.loads.get(candidate.identity());
+			boolean isAvoidableSuspect = candidate.suspect() && this.groups.hasRegistered();
 			if (load != null && !isAvoidableSuspect) {
-				entries.add(new Entry<>(instance, load, known, known.isIn(this.zone)));
+				entries.add(new Entry<>(instance, load, candidate, candidate.isInZone(this.zone)));
 			}
 		}
 		return new InstanceGroups<>(instances, entries);
@@ -232,14 +233,14 @@ public final class LeastRequests<T> {
 	 * The current list may have been filtered, so an instance is only discarded if it has
 	 * also been idle for a minute.
 	 */
-	private void forgetTheGone(long now) {
-		if (this.loads.size() <= this.groups.entries().size() || now - this.sweptAt < FORGET_AFTER) {
+	private void evictUnlistedInstances(long now) {
+		if (this.loads.size() <= this.groups.entries().size() || now - this.sweptAt < EVICT_AFTER) {
 			return;
 		}
 		this.sweptAt = now;
-		Set<InstanceLoad> there = new HashSet<>();
-		this.groups.entries().forEach((entry) -> there.add(entry.load()));
-		this.loads.values().removeIf((load) -> !there.contains(load) && load.isIdleSince(now - FORGET_AFTER));
+		Set<InstanceLoad> listedLoads = new HashSet<>();
+		this.groups.entries().forEach((entry) -> listedLoads.add(entry.load()));
+		this.loads.values().removeIf((load) -> !listedLoads.contains(load) && load.isIdleSince(now - EVICT_AFTER));
 	}
 
 	/**
@@ -256,7 +257,7 @@ public final class LeastRequests<T> {
 			};
 		}
 		long begunAt = this.ticker.getAsLong();
-		load.begun(begunAt);
+		load.recordRequestStart(begunAt);
 		Exchange<T> exchange = new Exchange<>(instance, load, begunAt, routing);
 		AtomicBoolean ended = new AtomicBoolean();
 		return (outcome, status) -> {
@@ -270,9 +271,9 @@ public final class LeastRequests<T> {
 	 * Records the outcome of an attempt, and returns the listener notifications to run
 	 * outside of the lock.
 	 */
-	private synchronized List<Runnable> finish(Exchange<T> exchange, Outcome outcome, int status) {
-		exchange.load().ended(exchange.begunAt(), outcome);
-		this.ejector.ended(exchange, outcome, status, this.ticker.getAsLong());
+	private synchronized List<Runnable> finish(Exchange<T> exchange, AttemptOutcome outcome, int status) {
+		exchange.load().recordRequestEnd(exchange.begunAt(), outcome);
+		this.ejector.recordOutcome(exchange, outcome, status, this.ticker.getAsLong());
 		return this.ejector.takeNotifications();
 	}
 
@@ -283,7 +284,7 @@ public final class LeastRequests<T> {
 	 */
 	public synchronized int inFlight(T instance) {
 		InstanceLoad load = loadOf(instance);
-		return (load != null) ? load.requests().all() : 0;
+		return (load != null) ? load.requests().total() : 0;
 	}
 
 	/**
@@ -296,7 +297,7 @@ public final class LeastRequests<T> {
 		if (load == null) {
 			return Optional.empty();
 		}
-		return Optional.ofNullable(load.pause().describe(this.ticker.getAsLong()));
+		return Optional.ofNullable(load.ejectionState().describe(this.ticker.getAsLong()));
 	}
 
 	/**
@@ -310,11 +311,11 @@ public final class LeastRequests<T> {
 		if (load == null) {
 			return Optional.empty();
 		}
-		return Optional.ofNullable(load.streak().describe(load.pause().cause(), this.ticker.getAsLong()));
+		return Optional.ofNullable(load.streak().toSymptom(load.ejectionState().cause(), this.ticker.getAsLong()));
 	}
 
 	private @Nullable InstanceLoad loadOf(T instance) {
-		return this.loads.get(this.candidate.apply(instance).identity());
+		return this.loads.get(this.candidateMapper.apply(instance).identity());
 	}
 
 	/**

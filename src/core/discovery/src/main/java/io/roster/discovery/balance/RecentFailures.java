@@ -19,21 +19,21 @@ final class RecentFailures {
 	 * The log-likelihood ratio at which an instance is an outlier. About one in 100,000
 	 * failures reaches this value by chance.
 	 */
-	private static final double PROOF = 12;
+	private static final double EVIDENCE_THRESHOLD = 12;
 
-	private static final int LEAST_FAILURES = 3;
+	private static final int MIN_FAILURES = 3;
 
 	/**
 	 * The amount by which the failure rate of an instance may exceed that of the other
 	 * instances.
 	 */
-	private static final double TOLERATED = 0.05;
+	private static final double TOLERATED_EXCESS_RATE = 0.05;
 
 	/**
 	 * The number of requests above which all counts are halved, so that older requests
 	 * weigh less.
 	 */
-	private static final int MOST_REQUESTS = 512;
+	private static final int MAX_REQUESTS = 512;
 
 	private static final int LAST_REQUESTS = 20;
 
@@ -41,7 +41,7 @@ final class RecentFailures {
 
 	private static final long CLEAN_AFTER = Duration.ofMinutes(1).toNanos();
 
-	private final Totals service;
+	private final Totals serviceTotals;
 
 	/** The service's totals at the last request of this instance. */
 	private long seenRequests;
@@ -65,8 +65,8 @@ final class RecentFailures {
 	/** The times of the last twelve failures, the oldest first. */
 	private final Deque<Long> failureTimes = new ArrayDeque<>();
 
-	RecentFailures(Totals service) {
-		this.service = service;
+	RecentFailures(Totals serviceTotals) {
+		this.serviceTotals = serviceTotals;
 	}
 
 	/**
@@ -74,16 +74,16 @@ final class RecentFailures {
 	 * service. Restarts the comparison if the instance is no worse than the others, or
 	 * has had 64 consecutive successes.
 	 */
-	void add(boolean failed, long now) {
+	void recordResult(boolean failed, long now) {
 		if (this.failures > 0) {
-			this.otherRequests += this.service.requests - this.seenRequests;
-			this.otherFailures += this.service.failures - this.seenFailures;
+			this.otherRequests += this.serviceTotals.requests - this.seenRequests;
+			this.otherFailures += this.serviceTotals.failures - this.seenFailures;
 		}
-		this.service.requests++;
+		this.serviceTotals.requests++;
 		this.requests++;
 		this.history <<= 1;
 		if (failed) {
-			this.service.failures++;
+			this.serviceTotals.failures++;
 			this.failures++;
 			this.history |= 1;
 			this.failureTimes.addLast(now);
@@ -91,14 +91,14 @@ final class RecentFailures {
 				this.failureTimes.removeFirst();
 			}
 		}
-		this.seenRequests = this.service.requests;
-		this.seenFailures = this.service.failures;
-		boolean isNoWorse = this.failures == 0 || (this.otherRequests > 0 && excess() <= 0);
+		this.seenRequests = this.serviceTotals.requests;
+		this.seenFailures = this.serviceTotals.failures;
+		boolean isNoWorse = this.failures == 0 || (this.otherRequests > 0 && excessFailureRate() <= 0);
 		if (isNoWorse || this.history == 0) {
-			scale(0);
+			scaleCounts(0);
 		}
-		else if (this.requests > MOST_REQUESTS) {
-			scale(0.5);
+		else if (this.requests > MAX_REQUESTS) {
+			scaleCounts(0.5);
 		}
 	}
 
@@ -107,7 +107,7 @@ final class RecentFailures {
 	 * retained.
 	 */
 	void reset() {
-		scale(0);
+		scaleCounts(0);
 		this.history = 0;
 	}
 
@@ -118,14 +118,15 @@ final class RecentFailures {
 	 * required evidence
 	 */
 	boolean isOutlier(boolean onProbation) {
-		double needed = onProbation ? PROOF / 2 : PROOF;
-		boolean hasEnoughSamples = this.failures >= LEAST_FAILURES && this.otherRequests > 0;
-		return hasEnoughSamples && excess() > TOLERATED && evidence() >= needed;
+		double requiredEvidence = onProbation ? EVIDENCE_THRESHOLD / 2 : EVIDENCE_THRESHOLD;
+		boolean hasEnoughSamples = this.failures >= MIN_FAILURES && this.otherRequests > 0;
+		return hasEnoughSamples && excessFailureRate() > TOLERATED_EXCESS_RATE
+				&& logLikelihoodRatio() >= requiredEvidence;
 	}
 
 	/** Returns whether the instance has failed at least 12 of its last 20 requests. */
-	boolean failsMost() {
-		return lastFailures() >= MANY_FAILURES;
+	boolean failsMostRequests() {
+		return countLastFailures() >= MANY_FAILURES;
 	}
 
 	/**
@@ -155,21 +156,21 @@ final class RecentFailures {
 	}
 
 	/**
-	 * Returns the human-readable ejection reason for {@link #failsMost}.
+	 * Returns the human-readable ejection reason for {@link #failsMostRequests}.
 	 */
 	String describeLastRequests() {
-		return "it failed " + lastFailures()
+		return "it failed " + countLastFailures()
 				+ " of its last requests with 5xx or without an answer, and another instance none";
 	}
 
 	/**
 	 * Returns the number of failures among the last {@link #LAST_REQUESTS} requests.
 	 */
-	private int lastFailures() {
+	private int countLastFailures() {
 		return Long.bitCount(this.history & ((1L << LAST_REQUESTS) - 1));
 	}
 
-	private void scale(double factor) {
+	private void scaleCounts(double factor) {
 		this.requests *= factor;
 		this.failures *= factor;
 		this.otherRequests *= factor;
@@ -179,7 +180,7 @@ final class RecentFailures {
 	/**
 	 * Returns the failure rate of this instance minus that of the other instances.
 	 */
-	private double excess() {
+	private double excessFailureRate() {
 		return this.failures / this.requests - this.otherFailures / this.otherRequests;
 	}
 
@@ -188,7 +189,7 @@ final class RecentFailures {
 	 * all instances fail at the same rate, the probability of reaching a value {@code x}
 	 * by chance is about {@code exp(-x)}.
 	 */
-	private double evidence() {
+	private double logLikelihoodRatio() {
 		return logLikelihood(this.failures, this.requests) + logLikelihood(this.otherFailures, this.otherRequests)
 				- logLikelihood(this.failures + this.otherFailures, this.requests + this.otherRequests);
 	}

@@ -13,57 +13,57 @@ final class RequestsInProgress {
 
 	private long periodBegunAt;
 
-	private int all;
+	private int total;
 
-	private int ofThisPeriod;
+	private int startedInCurrentPeriod;
 
-	private int ofLastPeriod;
+	private int startedInPreviousPeriod;
 
 	RequestsInProgress(long now) {
 		this.periodBegunAt = now;
 	}
 
-	void begun(long now) {
-		advance(now);
-		this.all++;
-		this.ofThisPeriod++;
+	void recordStart(long now) {
+		advancePeriod(now);
+		this.total++;
+		this.startedInCurrentPeriod++;
 	}
 
-	void ended(long begunAt) {
-		this.all--;
+	void recordEnd(long begunAt) {
+		this.total--;
 		if (begunAt - this.periodBegunAt >= 0) {
-			this.ofThisPeriod--;
+			this.startedInCurrentPeriod--;
 		}
 		else if (begunAt - this.periodBegunAt >= -PERIOD) {
-			this.ofLastPeriod--;
+			this.startedInPreviousPeriod--;
 		}
 	}
 
 	/**
 	 * Returns the number of requests in progress, regardless of their age.
 	 */
-	int all() {
-		return this.all;
+	int total() {
+		return this.total;
 	}
 
 	/**
 	 * Returns the number of requests in progress that began in the current or the
 	 * previous period.
 	 */
-	int recent(long now) {
-		advance(now);
-		return this.ofThisPeriod + this.ofLastPeriod;
+	int countRecent(long now) {
+		advancePeriod(now);
+		return this.startedInCurrentPeriod + this.startedInPreviousPeriod;
 	}
 
 	/**
 	 * Moves on to the period that contains the given time, and shifts the per-period
 	 * counts accordingly.
 	 */
-	private void advance(long now) {
+	private void advancePeriod(long now) {
 		if (now - this.periodBegunAt >= PERIOD) {
 			long periods = (now - this.periodBegunAt) / PERIOD;
-			this.ofLastPeriod = (periods == 1) ? this.ofThisPeriod : 0;
-			this.ofThisPeriod = 0;
+			this.startedInPreviousPeriod = (periods == 1) ? this.startedInCurrentPeriod : 0;
+			this.startedInCurrentPeriod = 0;
 			this.periodBegunAt += periods * PERIOD;
 		}
 	}

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Rotation<T> {
 
 	/** The number of other instances with which the load of an instance is compared. */
-	private static final int COMPARED = 8;
+	private static final int SAMPLE_SIZE = 8;
 
 	private final List<Entry<T>> entries;
 
@@ -41,24 +41,24 @@ final class Rotation<T> {
 			Entry<T> only = this.entries.get(0);
 			return eligible.test(only) ? only : null;
 		}
-		List<Slot> leftOut = new ArrayList<>();
+		List<Slot> ineligible = new ArrayList<>();
 		Entry<T> chosen = null;
 		while (chosen == null && !this.queue.isEmpty()) {
 			Slot slot = this.queue.remove();
 			Entry<T> entry = this.entries.get(slot.index);
-			entry.load().turn().catchUp();
+			entry.load().turn().dropMissedTurns();
 			if (!eligible.test(entry)) {
-				leftOut.add(slot);
+				ineligible.add(slot);
 				continue;
 			}
 			// An instance can be in several groups, so its turn may have moved.
 			boolean isNext = slot.due == entry.load().turn().due();
-			if (isNext && takesTurn(slot.index, eligible, now)) {
+			if (isNext && tryTakeTurn(slot.index, eligible, now)) {
 				chosen = entry;
 			}
 			enqueue(slot);
 		}
-		leftOut.forEach(this::enqueue);
+		ineligible.forEach(this::enqueue);
 		return chosen;
 	}
 
@@ -67,12 +67,12 @@ final class Rotation<T> {
 	 * instance receives the request. The turn is skipped if the instance is stalled or
 	 * not yet warm enough, or if it is busy and the skip budget allows it.
 	 */
-	private boolean takesTurn(int index, Predicate<Entry<T>> eligible, long now) {
+	private boolean tryTakeTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
 		boolean isBusy = isBusy(index, eligible, now);
 		boolean isStalled = isBusy && load.isStalled(now);
 		if (isStalled || !load.advanceWarmUp(now)) {
-			load.turn().pass();
+			load.turn().scheduleNext();
 			return false;
 		}
 		if (isBusy && load.turn().trySkip()) {
@@ -89,17 +89,17 @@ final class Rotation<T> {
 	 */
 	private boolean isBusy(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
-		int own = load.requests().recent(now);
-		if (own == 0) {
+		int ownRequests = load.requests().countRecent(now);
+		if (ownRequests == 0) {
 			return false;
 		}
 		double requests = 0;
 		double weights = 0;
-		for (int distance = 1; distance <= COMPARED && distance < this.entries.size(); distance++) {
+		for (int distance = 1; distance <= SAMPLE_SIZE && distance < this.entries.size(); distance++) {
 			Entry<T> entry = this.entries.get((index + distance) % this.entries.size());
 			InstanceLoad other = entry.load();
 			if (other.hasComparableLoad(now) && eligible.test(entry)) {
-				requests += other.requests().recent(now);
+				requests += other.requests().countRecent(now);
 				weights += other.turnsPerRound();
 			}
 		}
@@ -109,7 +109,7 @@ final class Rotation<T> {
 		// Instances with a lower weight are often idle by chance.
 		double margin = Math.max(1, load.turnsPerRound() / weights);
 		double busyThreshold = 2 * requests * load.turnsPerRound() / weights + margin;
-		return load.isStalled(now) || own >= busyThreshold;
+		return load.isStalled(now) || ownRequests >= busyThreshold;
 	}
 
 	/**

@@ -68,7 +68,7 @@ public final class Directory implements AutoCloseable {
 
 	private final IndexBuilder indexBuilder;
 
-	private final Staleness staleness;
+	private final StalenessTracker staleness;
 
 	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
 
@@ -77,11 +77,11 @@ public final class Directory implements AutoCloseable {
 	/**
 	 * The futures of the services that are being loaded, by service name.
 	 */
-	private final Map<String, CompletableFuture<Void>> reads = new ConcurrentHashMap<>();
+	private final Map<String, CompletableFuture<Void>> pendingReads = new ConcurrentHashMap<>();
 
 	private final List<Subscription> subscriptions = new ArrayList<>();
 
-	private final @Nullable SnapshotKeeper keeper;
+	private final @Nullable SnapshotKeeper snapshotKeeper;
 
 	private final TaskThread thread = new TaskThread("roster-directory");
 
@@ -95,24 +95,24 @@ public final class Directory implements AutoCloseable {
 
 	private Directory(List<MirroredRoot> roots, InstanceParser instanceParser, DirectoryOptions options) {
 		this.roots = roots;
-		this.indexBuilder = new IndexBuilder(instanceParser, roots, options, this.reads::containsKey);
+		this.indexBuilder = new IndexBuilder(instanceParser, roots, options, this.pendingReads::containsKey);
 		if (options.snapshotFile() != null) {
 			SnapshotFile file = new SnapshotFile(options.snapshotFile(), instanceParser);
-			this.keeper = new SnapshotKeeper(file, options.ticker(), Clock.systemUTC());
+			this.snapshotKeeper = new SnapshotKeeper(file, options.ticker(), Clock.systemUTC());
 		}
 		else {
-			this.keeper = null;
+			this.snapshotKeeper = null;
 		}
-		SnapshotFile.Content stored = (this.keeper != null) ? this.keeper.read() : null;
+		SnapshotFile.Content stored = (this.snapshotKeeper != null) ? this.snapshotKeeper.read() : null;
 		// A negative age means that no lists were restored.
 		Duration age = Duration.ofNanos(-1);
 		if (stored != null) {
 			age = stored.age(Clock.systemUTC().instant());
 		}
-		this.staleness = new Staleness(roots, () -> this.fromEnsemble, options.ticker(), age);
+		this.staleness = new StalenessTracker(roots, () -> this.fromEnsemble, options.ticker(), age);
 		if (stored != null) {
 			publish(() -> this.indexBuilder.restore(stored.instances()));
-			stored.instances().forEach((each) -> follow(each.service()));
+			stored.instances().forEach((each) -> watchService(each.service()));
 		}
 	}
 
@@ -184,8 +184,8 @@ public final class Directory implements AutoCloseable {
 	 * unreachable
 	 */
 	public CompletableFuture<Void> read(String service) {
-		CompletableFuture<Void> read = reading(service);
-		follow(service);
+		CompletableFuture<Void> read = getOrCreatePendingRead(service);
+		watchService(service);
 		completeReads();
 		return read.copy();
 	}
@@ -198,16 +198,16 @@ public final class Directory implements AutoCloseable {
 	 * not been requested yet
 	 */
 	public boolean isLoaded(String service) {
-		ServiceIndex now = this.index;
-		return now.namesLoaded() && now.isLoaded(service);
+		ServiceIndex currentIndex = this.index;
+		return currentIndex.namesLoaded() && currentIndex.isLoaded(service);
 	}
 
 	/**
 	 * Completes and removes the pending futures of all services that are now loaded.
 	 */
 	private void completeReads() {
-		this.reads.forEach((service, read) -> {
-			if (isLoaded(service) && this.reads.remove(service, read)) {
+		this.pendingReads.forEach((service, read) -> {
+			if (isLoaded(service) && this.pendingReads.remove(service, read)) {
 				read.complete(null);
 			}
 		});
@@ -216,13 +216,13 @@ public final class Directory implements AutoCloseable {
 	/**
 	 * Marks a service as being loaded, and asks all mirrors to read and watch it.
 	 */
-	private void follow(String service) {
-		CompletableFuture<Void> unused = reading(service);
+	private void watchService(String service) {
+		CompletableFuture<Void> unused = getOrCreatePendingRead(service);
 		this.roots.forEach((root) -> root.mirror().read(service));
 	}
 
-	private CompletableFuture<Void> reading(String service) {
-		return this.reads.computeIfAbsent(service, (each) -> new CompletableFuture<>());
+	private CompletableFuture<Void> getOrCreatePendingRead(String service) {
+		return this.pendingReads.computeIfAbsent(service, (each) -> new CompletableFuture<>());
 	}
 
 	/**
@@ -237,20 +237,20 @@ public final class Directory implements AutoCloseable {
 	 * @return the last known list
 	 */
 	public ServiceList instances(String service) {
-		ServiceIndex now = this.index;
-		if (now.namesLoaded() && !now.isLoaded(service)) {
-			follow(service);
+		ServiceIndex currentIndex = this.index;
+		if (currentIndex.namesLoaded() && !currentIndex.isLoaded(service)) {
+			watchService(service);
 		}
-		return list(now, service);
+		return createServiceList(currentIndex, service);
 	}
 
 	/**
 	 * Creates the list of a service from the given index, with the current staleness and
 	 * age.
 	 */
-	private ServiceList list(ServiceIndex now, String service) {
-		return new ServiceList(service, now.revisionText(service), now.isLoaded(service), this.staleness.stale(),
-				this.staleness.age(), now.service(service).instances());
+	private ServiceList createServiceList(ServiceIndex currentIndex, String service) {
+		return new ServiceList(service, currentIndex.revisionText(service), currentIndex.isLoaded(service),
+				this.staleness.stale(), this.staleness.age(), currentIndex.service(service).instances());
 	}
 
 	/**
@@ -260,14 +260,14 @@ public final class Directory implements AutoCloseable {
 	 * @return the names of the services and their instance counts
 	 */
 	public ServiceCatalog services() {
-		ServiceIndex now = this.index;
-		List<ServiceCatalog.Entry> entries = now.services()
+		ServiceIndex currentIndex = this.index;
+		List<ServiceCatalog.Entry> entries = currentIndex.services()
 			.entrySet()
 			.stream()
 			.map((entry) -> toCatalogEntry(entry.getKey(), entry.getValue()))
 			.toList();
-		return new ServiceCatalog(now.revisionText(), now.loaded(), this.staleness.stale(), this.staleness.age(),
-				entries);
+		return new ServiceCatalog(currentIndex.revisionText(), currentIndex.loaded(), this.staleness.stale(),
+				this.staleness.age(), entries);
 	}
 
 	private static ServiceCatalog.Entry toCatalogEntry(String name, ServiceIndex.Service service) {
@@ -330,8 +330,8 @@ public final class Directory implements AutoCloseable {
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribe(String service, ServiceListener listener) {
-		follow(service);
-		return add(new Subscriber(service, listener));
+		watchService(service);
+		return addSubscriber(new Subscriber(service, listener));
 	}
 
 	/**
@@ -347,16 +347,16 @@ public final class Directory implements AutoCloseable {
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribe(ServiceListener listener) {
-		return add(new Subscriber(null, listener));
+		return addSubscriber(new Subscriber(null, listener));
 	}
 
 	/**
 	 * Registers a subscriber, delivers its initial snapshots, and returns the
 	 * subscription that removes it.
 	 */
-	private Subscription add(Subscriber subscriber) {
+	private Subscription addSubscriber(Subscriber subscriber) {
 		synchronized (this.lock) {
-			subscriber.begin(this.index, (service) -> snapshot(this.index, service));
+			subscriber.enqueueInitialSnapshots(this.index, (service) -> createSnapshotEvent(this.index, service));
 			this.subscribers.add(subscriber);
 		}
 		subscriber.deliver();
@@ -366,8 +366,8 @@ public final class Directory implements AutoCloseable {
 		};
 	}
 
-	private ServiceEvent snapshot(ServiceIndex now, String service) {
-		return new ServiceEvent.Snapshot(list(now, service));
+	private ServiceEvent createSnapshotEvent(ServiceIndex currentIndex, String service) {
+		return new ServiceEvent.Snapshot(createServiceList(currentIndex, service));
 	}
 
 	/**
@@ -377,7 +377,7 @@ public final class Directory implements AutoCloseable {
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription subscribeToStaleness(StalenessListener listener) {
-		return this.staleness.add(listener);
+		return this.staleness.addListener(listener);
 	}
 
 	/**
@@ -399,8 +399,8 @@ public final class Directory implements AutoCloseable {
 	 * listeners.
 	 */
 	private void onEvent(MirroredRoot root, MirrorEvent event) {
-		publish(() -> this.indexBuilder.take(root, event));
-		this.staleness.look();
+		publish(() -> this.indexBuilder.applyEvent(root, event));
+		this.staleness.notifyIfChanged();
 	}
 
 	/**
@@ -409,17 +409,17 @@ public final class Directory implements AutoCloseable {
 	 */
 	private void tick() {
 		publish(this.indexBuilder::tick);
-		this.staleness.look();
-		keep();
+		this.staleness.notifyIfChanged();
+		saveSnapshot();
 	}
 
 	/**
 	 * Submits the current index for writing to the snapshot file, if a file is configured
 	 * and the index was read from ZooKeeper.
 	 */
-	private void keep() {
-		if (this.keeper != null && this.fromEnsemble) {
-			this.keeper.keep(this.index, this.staleness.age());
+	private void saveSnapshot() {
+		if (this.snapshotKeeper != null && this.fromEnsemble) {
+			this.snapshotKeeper.saveIfDue(this.index, this.staleness.age());
 		}
 	}
 
@@ -433,11 +433,11 @@ public final class Directory implements AutoCloseable {
 			IndexBuilder.Update update = change.get();
 			this.fromEnsemble = this.indexBuilder.isFromEnsemble();
 			ServiceIndex before = this.index;
-			ServiceIndex now = update.index();
-			if (now.loaded() && now.differsFrom(before)) {
-				this.index = now;
+			ServiceIndex currentIndex = update.index();
+			if (currentIndex.loaded() && currentIndex.differsFrom(before)) {
+				this.index = currentIndex;
 				for (Subscriber subscriber : this.subscribers) {
-					subscriber.putChanges(before, update, (service) -> snapshot(now, service));
+					subscriber.enqueueChanges(before, update, (service) -> createSnapshotEvent(currentIndex, service));
 				}
 			}
 		}
@@ -459,10 +459,10 @@ public final class Directory implements AutoCloseable {
 		this.subscriptions.forEach(Subscription::close);
 		this.subscribers.forEach(Subscriber::close);
 		this.subscribers.clear();
-		keep();
+		saveSnapshot();
 		this.staleness.close();
-		if (this.keeper != null) {
-			this.keeper.close();
+		if (this.snapshotKeeper != null) {
+			this.snapshotKeeper.close();
 		}
 	}
 

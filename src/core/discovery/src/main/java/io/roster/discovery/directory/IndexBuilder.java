@@ -60,7 +60,7 @@ final class IndexBuilder {
 	 * The time since which the initial load has been waiting for the remaining root.
 	 * Reset during an outage.
 	 */
-	private long someReadAt;
+	private long waitingForRootSince;
 
 	IndexBuilder(InstanceParser instanceParser, List<MirroredRoot> roots, DirectoryOptions options,
 			Predicate<String> beingRead) {
@@ -93,16 +93,16 @@ final class IndexBuilder {
 	 * Applies a mirror event, and returns the new index with the resulting service
 	 * events.
 	 */
-	Update take(MirroredRoot root, MirrorEvent event) {
+	Update applyEvent(MirroredRoot root, MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced synced) {
-			return synced(root, synced);
+			return onSynced(root, synced);
 		}
 		if (event instanceof MirrorEvent.PartsRead partsRead) {
-			return servicesRead(root, partsRead.parts());
+			return onServicesRead(root, partsRead.parts());
 		}
 		Changes changes = new Changes();
 		if (event instanceof MirrorEvent.Changed changed) {
-			change(root, changed.change(), changes);
+			applyNodeChange(root, changed.change(), changes);
 		}
 		return applyChanges(new Update(this.index), changes, false);
 	}
@@ -111,10 +111,10 @@ final class IndexBuilder {
 	 * Applies the creation, update or deletion of a single znode, and records the effect
 	 * in the given changes.
 	 */
-	private void change(MirroredRoot root, NodeChange change, Changes changes) {
+	private void applyNodeChange(MirroredRoot root, NodeChange change, Changes changes) {
 		this.onDemandServices.countNodes(change);
 		if (change instanceof NodeChange.Deleted deleted) {
-			forgetNode(root, deleted, changes);
+			removeNode(root, deleted, changes);
 		}
 		else {
 			readNode(root, change.node(), servicesReadFrom(root), changes);
@@ -139,14 +139,14 @@ final class IndexBuilder {
 		if (place == null || !services.test(place.service())) {
 			return;
 		}
-		InstanceVersion known = known(root, node);
+		InstanceVersion known = findKnownInstance(root, node);
 		boolean isUnchanged = known != null && known.czxid() == node.czxid()
 				&& known.revision() == InstanceVersion.revision(node);
 		if (isUnchanged) {
 			return;
 		}
 		InstanceVersion instance = this.instanceParser.parseVersion(node);
-		if (instance != null && root.holds(instance.instance().layout())) {
+		if (instance != null && root.hasLayout(instance.instance().layout())) {
 			this.registeredNodes.put(instance, changes);
 		}
 		else if (known != null) {
@@ -159,14 +159,14 @@ final class IndexBuilder {
 	 * deregistration if the znode had a deregistration marker or did not belong to a
 	 * session.
 	 */
-	private void forgetNode(MirroredRoot root, NodeChange.Deleted deleted, Changes changes) {
-		InstanceVersion known = known(root, deleted.node());
+	private void removeNode(MirroredRoot root, NodeChange.Deleted deleted, Changes changes) {
+		InstanceVersion known = findKnownInstance(root, deleted.node());
 		if (known != null && known.czxid() == deleted.node().czxid()) {
 			Stat stat = deleted.node().stat();
 			// A znode without a session has expired by its TTL, or was deleted.
 			boolean hadNoSession = stat != null && stat.getEphemeralOwner() == 0;
 			if (deleted.finalWrite() || hadNoSession) {
-				changes.deregistered(known);
+				changes.recordDeregistered(known);
 			}
 			this.registeredNodes.remove(known, changes);
 		}
@@ -176,9 +176,9 @@ final class IndexBuilder {
 	 * Returns the known instance at the path of the znode, or {@code null} if there is
 	 * none in the layouts of the given root.
 	 */
-	private @Nullable InstanceVersion known(MirroredRoot root, Node node) {
-		InstanceVersion known = this.registeredNodes.at(node.path());
-		if (known == null || !root.holds(known.instance().layout())) {
+	private @Nullable InstanceVersion findKnownInstance(MirroredRoot root, Node node) {
+		InstanceVersion known = this.registeredNodes.findByPath(node.path());
+		if (known == null || !root.hasLayout(known.instance().layout())) {
 			return null;
 		}
 		return known;
@@ -189,17 +189,17 @@ final class IndexBuilder {
 	 * root as loaded. Instances that are missing from the mirror's snapshot are treated
 	 * as deleted.
 	 */
-	private Update synced(MirroredRoot root, MirrorEvent.Synced event) {
+	private Update onSynced(MirroredRoot root, MirrorEvent.Synced event) {
 		boolean firstReading = !root.isLoaded();
 		if (!firstReading || this.restored) {
-			this.selfPreservation.ensembleReturned(this.ticker.getAsLong());
+			this.selfPreservation.recordEnsembleRecovery(this.ticker.getAsLong());
 		}
 		Changes changes = new Changes();
 		event.changes().forEach(this.onDemandServices::countNodes);
-		compare(root, event.snapshot(), servicesReadFrom(root), changes);
+		reconcileWithSnapshot(root, event.snapshot(), servicesReadFrom(root), changes);
 		root.markLoaded();
 		if (!this.fromEnsemble) {
-			this.someReadAt = this.ticker.getAsLong();
+			this.waitingForRootSince = this.ticker.getAsLong();
 			this.fromEnsemble = this.roots.stream().allMatch(MirroredRoot::isLoaded);
 		}
 		return applyChanges(new Update(this.index), changes, firstReading);
@@ -209,14 +209,15 @@ final class IndexBuilder {
 	 * Adds, updates and removes the known instances of the given root and services so
 	 * that they match the snapshot.
 	 */
-	private void compare(MirroredRoot root, Snapshot snapshot, Predicate<String> services, Changes changes) {
+	private void reconcileWithSnapshot(MirroredRoot root, Snapshot snapshot, Predicate<String> services,
+			Changes changes) {
 		for (InstanceVersion instance : this.registeredNodes.all()) {
-			boolean isInScope = root.holds(instance.instance().layout()) && services.test(instance.service());
-			if (isInScope && !stands(instance, snapshot)) {
+			boolean isInScope = root.hasLayout(instance.instance().layout()) && services.test(instance.service());
+			if (isInScope && !existsIn(instance, snapshot)) {
 				this.registeredNodes.remove(instance, changes);
 			}
 		}
-		for (Node node : nodes(root, snapshot)) {
+		for (Node node : findInstanceNodes(root, snapshot)) {
 			readNode(root, node, services, changes);
 		}
 	}
@@ -225,10 +226,10 @@ final class IndexBuilder {
 	 * Records that a mirror has read the given services on demand, and lists those that
 	 * are not waiting for another mirror.
 	 */
-	private Update servicesRead(MirroredRoot root, Set<String> services) {
+	private Update onServicesRead(MirroredRoot root, Set<String> services) {
 		root.markLoaded(services);
 		return listServices(
-				this.onDemandServices.servicesWereRead(services, this.fromEnsemble, this.ticker.getAsLong()));
+				this.onDemandServices.recordServicesRead(services, this.fromEnsemble, this.ticker.getAsLong()));
 	}
 
 	/**
@@ -245,7 +246,7 @@ final class IndexBuilder {
 			for (MirroredRoot root : this.roots) {
 				if (root.isLoaded()) {
 					Predicate<String> serviceFilter = servicesReadFrom(root).and(services::contains);
-					compare(root, root.mirror().snapshot(), serviceFilter, changes);
+					reconcileWithSnapshot(root, root.mirror().snapshot(), serviceFilter, changes);
 				}
 			}
 		}
@@ -256,7 +257,7 @@ final class IndexBuilder {
 	 * Returns whether the snapshot contains the znode of the instance, with the same
 	 * czxid.
 	 */
-	private static boolean stands(InstanceVersion instance, Snapshot snapshot) {
+	private static boolean existsIn(InstanceVersion instance, Snapshot snapshot) {
 		return snapshot.node(instance.path()).filter((node) -> node.czxid() == instance.czxid()).isPresent();
 	}
 
@@ -264,13 +265,13 @@ final class IndexBuilder {
 	 * Returns the znodes of the snapshot that may be instances in the layouts of the
 	 * given root.
 	 */
-	private List<Node> nodes(MirroredRoot root, Snapshot snapshot) {
+	private List<Node> findInstanceNodes(MirroredRoot root, Snapshot snapshot) {
 		List<Node> nodes = new ArrayList<>();
-		if (root.holds(Layout.SEQUENTIAL)) {
+		if (root.hasLayout(Layout.SEQUENTIAL)) {
 			nodes.addAll(snapshot.children(this.instanceParser.root()));
 		}
 		String curatorRoot = this.instanceParser.curatorRoot();
-		if (curatorRoot != null && root.holds(Layout.CURATOR)) {
+		if (curatorRoot != null && root.hasLayout(Layout.CURATOR)) {
 			for (Node service : snapshot.children(curatorRoot)) {
 				nodes.addAll(snapshot.children(service.path()));
 			}
@@ -283,7 +284,7 @@ final class IndexBuilder {
 	 * and stores the new index.
 	 */
 	private Update applyChanges(Update update, Changes changes, boolean firstReading) {
-		SelfPreservation.Verdict verdict = this.selfPreservation.judge(changes, this.registeredNodes,
+		SelfPreservation.SuspectChanges verdict = this.selfPreservation.evaluate(changes, this.registeredNodes,
 				this.ticker.getAsLong(), firstReading);
 		apply(changes, verdict, update);
 		return store(update);
@@ -293,15 +294,15 @@ final class IndexBuilder {
 	 * Applies the changes, and the new and cleared suspects, to the update. A lost
 	 * instance that becomes a suspect is updated in place rather than removed.
 	 */
-	static void apply(Changes changes, SelfPreservation.Verdict verdict, Update update) {
-		for (InstanceVersion instance : changes.gone()) {
+	static void apply(Changes changes, SelfPreservation.SuspectChanges verdict, Update update) {
+		for (InstanceVersion instance : changes.removed()) {
 			if (!verdict.suspects().contains(instance)) {
 				update.remove(instance);
 			}
 		}
 		verdict.cleared().forEach(update::remove);
-		changes.changed().forEach(update::put);
-		changes.came().forEach(update::put);
+		changes.updated().forEach(update::put);
+		changes.added().forEach(update::put);
 		for (InstanceVersion instance : verdict.suspects()) {
 			update.put(instance.asSuspect());
 		}
@@ -324,11 +325,11 @@ final class IndexBuilder {
 	Update tick() {
 		long now = this.ticker.getAsLong();
 		if (this.roots.stream().allMatch((each) -> each.mirror().stale())) {
-			this.someReadAt = now;
-			this.onDemandServices.waitAnew(now);
+			this.waitingForRootSince = now;
+			this.onDemandServices.restartTimeouts(now);
 		}
 		if (this.fromEnsemble) {
-			Set<String> overdue = this.onDemandServices.late(now);
+			Set<String> overdue = this.onDemandServices.findOverdueServices(now);
 			if (!overdue.isEmpty()) {
 				return listServices(overdue);
 			}
@@ -336,7 +337,7 @@ final class IndexBuilder {
 		Update update = new Update(this.index);
 		this.selfPreservation.expire(now).forEach(update::remove);
 		boolean awaitsCuratorRoot = !this.fromEnsemble && this.roots.get(0).isLoaded();
-		if (awaitsCuratorRoot && now - this.someReadAt > this.roots.get(1).patience()) {
+		if (awaitsCuratorRoot && now - this.waitingForRootSince > this.roots.get(1).loadTimeoutNanos()) {
 			log.warn("{} cannot be read yet: going on without the instances that are registered there",
 					this.instanceParser.curatorRoot());
 			this.fromEnsemble = true;
@@ -358,7 +359,7 @@ final class IndexBuilder {
 		 * The services that need a new snapshot event because their name appeared or
 		 * disappeared, or their instances were loaded.
 		 */
-		private final Set<String> renewed = new LinkedHashSet<>();
+		private final Set<String> servicesNeedingSnapshot = new LinkedHashSet<>();
 
 		Update(ServiceIndex index) {
 			this.index = index;
@@ -372,8 +373,8 @@ final class IndexBuilder {
 			return this.events;
 		}
 
-		Set<String> renewed() {
-			return this.renewed;
+		Set<String> servicesNeedingSnapshot() {
+			return this.servicesNeedingSnapshot;
 		}
 
 		/**
@@ -382,7 +383,7 @@ final class IndexBuilder {
 		void putName(String service) {
 			if (!this.index.services().containsKey(service)) {
 				this.index = this.index.withName(service);
-				this.renewed.add(service);
+				this.servicesNeedingSnapshot.add(service);
 			}
 		}
 
@@ -394,7 +395,7 @@ final class IndexBuilder {
 			ServiceIndex.Service known = this.index.services().get(service);
 			if (known != null && !known.loaded()) {
 				this.index = this.index.withoutName(service);
-				this.renewed.add(service);
+				this.servicesNeedingSnapshot.add(service);
 			}
 		}
 
@@ -406,7 +407,7 @@ final class IndexBuilder {
 		void markLoaded(String service) {
 			if (!this.index.isLoaded(service)) {
 				this.index = this.index.withoutName(service);
-				this.renewed.add(service);
+				this.servicesNeedingSnapshot.add(service);
 			}
 		}
 

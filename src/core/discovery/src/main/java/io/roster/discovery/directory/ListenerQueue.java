@@ -27,7 +27,7 @@ class ListenerQueue<E> {
 	 * The number of unprocessed calls to {@link #deliver}. The thread that raises it from
 	 * zero performs the delivery.
 	 */
-	private final AtomicInteger undelivered = new AtomicInteger();
+	private final AtomicInteger deliveryRequests = new AtomicInteger();
 
 	private volatile boolean closed;
 
@@ -35,7 +35,7 @@ class ListenerQueue<E> {
 		this.listener = listener;
 	}
 
-	void put(E event) {
+	void enqueue(E event) {
 		this.events.add(event);
 	}
 
@@ -44,24 +44,24 @@ class ListenerQueue<E> {
 	 * is already in progress, which then also handles the new events.
 	 */
 	void deliver() {
-		if (this.undelivered.getAndIncrement() != 0) {
+		if (this.deliveryRequests.getAndIncrement() != 0) {
 			return;
 		}
-		int seen = 1;
+		int requestsToHandle = 1;
 		do {
 			for (E event = this.events.poll(); event != null; event = this.events.poll()) {
-				tell(event);
+				notifyListener(event);
 			}
-			seen = this.undelivered.addAndGet(-seen);
+			requestsToHandle = this.deliveryRequests.addAndGet(-requestsToHandle);
 		}
-		while (seen != 0);
+		while (requestsToHandle != 0);
 	}
 
 	/**
 	 * Passes an event to the listener unless the queue is closed, and logs anything that
 	 * the listener throws.
 	 */
-	private void tell(E event) {
+	private void notifyListener(E event) {
 		if (this.closed) {
 			return;
 		}

@@ -15,14 +15,14 @@ final class MirroredRoot {
 	/**
 	 * The time to wait for a root to which the ensemble denies access, in nanoseconds.
 	 */
-	private static final long PATIENCE_IF_REFUSED = 2_000_000_000L;
+	private static final long LOAD_TIMEOUT_IF_REFUSED = 2_000_000_000L;
 
 	/**
 	 * The time to wait for a root that cannot be read for any other reason, in
 	 * nanoseconds and excluding outages. No list is published without the root during
 	 * this time, because it would wrongly suggest that the root has no instances.
 	 */
-	private static final long PATIENCE = 30_000_000_000L;
+	private static final long LOAD_TIMEOUT = 30_000_000_000L;
 
 	private final Mirror mirror;
 
@@ -42,7 +42,7 @@ final class MirroredRoot {
 		return this.mirror;
 	}
 
-	boolean holds(Layout layout) {
+	boolean hasLayout(Layout layout) {
 		return this.layouts.contains(layout);
 	}
 
@@ -78,8 +78,8 @@ final class MirroredRoot {
 	 * the list of a service, are published without it. The time is shorter if access is
 	 * denied.
 	 */
-	long patience() {
-		return (this.mirror.refusal() != null) ? PATIENCE_IF_REFUSED : PATIENCE;
+	long loadTimeoutNanos() {
+		return (this.mirror.refusal() != null) ? LOAD_TIMEOUT_IF_REFUSED : LOAD_TIMEOUT;
 	}
 
 }

@@ -37,7 +37,7 @@ final class OnDemandServices {
 	/**
 	 * The number of znodes directly below the roots, for each service that is not listed.
 	 */
-	private final Map<String, Integer> nodes = new HashMap<>();
+	private final Map<String, Integer> nodeCounts = new HashMap<>();
 
 	/**
 	 * The services whose znode count has changed since the last call to
@@ -77,10 +77,10 @@ final class OnDemandServices {
 	 * @param now the current time, in nanoseconds
 	 * @return the services that can now be listed
 	 */
-	Set<String> servicesWereRead(Set<String> services, boolean fromEnsemble, long now) {
+	Set<String> recordServicesRead(Set<String> services, boolean fromEnsemble, long now) {
 		services.forEach((each) -> this.partlyRead.put(each, now));
 		return services.stream()
-			.filter((each) -> isComplete(each, fromEnsemble, 0))
+			.filter((each) -> isReadyToList(each, fromEnsemble, 0))
 			.collect(Collectors.toUnmodifiableSet());
 	}
 
@@ -88,10 +88,10 @@ final class OnDemandServices {
 	 * Returns the partly read services whose wait for the remaining mirrors has timed
 	 * out. Must only be called after the initial load.
 	 */
-	Set<String> late(long now) {
+	Set<String> findOverdueServices(long now) {
 		return this.partlyRead.entrySet()
 			.stream()
-			.filter((each) -> isComplete(each.getKey(), true, now - each.getValue()))
+			.filter((each) -> isReadyToList(each.getKey(), true, now - each.getValue()))
 			.map(Map.Entry::getKey)
 			.collect(Collectors.toUnmodifiableSet());
 	}
@@ -99,7 +99,7 @@ final class OnDemandServices {
 	/**
 	 * Returns whether every mirror has either read the service or is no longer awaited.
 	 */
-	private boolean isComplete(String service, boolean fromEnsemble, long waited) {
+	private boolean isReadyToList(String service, boolean fromEnsemble, long waited) {
 		for (MirroredRoot root : this.roots) {
 			if (!root.isLoaded(service) && shouldWaitFor(root, fromEnsemble, waited)) {
 				return false;
@@ -114,7 +114,7 @@ final class OnDemandServices {
 	 */
 	private static boolean shouldWaitFor(MirroredRoot root, boolean fromEnsemble, long waited) {
 		if (root.isLoaded()) {
-			return waited <= root.patience();
+			return waited <= root.loadTimeoutNanos();
 		}
 		return !fromEnsemble;
 	}
@@ -123,7 +123,7 @@ final class OnDemandServices {
 	 * Restarts the timeouts of all partly read services, so that an outage does not count
 	 * as waiting time.
 	 */
-	void waitAnew(long now) {
+	void restartTimeouts(long now) {
 		this.partlyRead.replaceAll((service, since) -> now);
 	}
 
@@ -138,9 +138,9 @@ final class OnDemandServices {
 		String service = this.instanceParser.service(change.node().path());
 		if (service != null && !isListed(service)) {
 			int difference = (change instanceof NodeChange.Created) ? 1 : -1;
-			int count = this.nodes.merge(service, difference, Integer::sum);
+			int count = this.nodeCounts.merge(service, difference, Integer::sum);
 			if (count <= 0) {
-				this.nodes.remove(service);
+				this.nodeCounts.remove(service);
 			}
 			this.changed.add(service);
 		}
@@ -156,7 +156,7 @@ final class OnDemandServices {
 			if (isListed(service)) {
 				continue;
 			}
-			if (this.nodes.containsKey(service)) {
+			if (this.nodeCounts.containsKey(service)) {
 				update.putName(service);
 			}
 			else if (!this.beingRead.test(service)) {

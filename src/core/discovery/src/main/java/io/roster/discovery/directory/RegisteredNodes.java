@@ -54,9 +54,9 @@ final class RegisteredNodes {
 	/**
 	 * The number of listed routable instances, by service.
 	 */
-	private final Map<String, Integer> routable = new HashMap<>();
+	private final Map<String, Integer> routableCounts = new HashMap<>();
 
-	@Nullable InstanceVersion at(String path) {
+	@Nullable InstanceVersion findByPath(String path) {
 		return this.byPath.get(path);
 	}
 
@@ -64,7 +64,7 @@ final class RegisteredNodes {
 	 * Returns whether the znode of the instance exists with the same czxid, whether or
 	 * not it is listed.
 	 */
-	boolean has(InstanceVersion instance) {
+	boolean contains(InstanceVersion instance) {
 		InstanceVersion known = this.byPath.get(instance.path());
 		return known != null && known.czxid() == instance.czxid();
 	}
@@ -73,15 +73,15 @@ final class RegisteredNodes {
 	 * Returns whether the service has a routable instance at the endpoint of the given
 	 * instance.
 	 */
-	boolean isServed(InstanceVersion instance) {
-		return sameEndpoint(instance).stream().anyMatch(InstanceVersion::routable);
+	boolean isEndpointServed(InstanceVersion instance) {
+		return findAtSameEndpoint(instance).stream().anyMatch(InstanceVersion::routable);
 	}
 
 	/**
 	 * Returns the number of listed routable instances of a service.
 	 */
-	int routable(String service) {
-		return this.routable.getOrDefault(service, 0);
+	int countRoutable(String service) {
+		return this.routableCounts.getOrDefault(service, 0);
 	}
 
 	/**
@@ -98,7 +98,7 @@ final class RegisteredNodes {
 	 */
 	void put(InstanceVersion instance, Changes changes) {
 		remove(instance, changes);
-		change(instance, () -> enter(instance), changes);
+		applyAndRecord(instance, () -> addToIndexes(instance), changes);
 	}
 
 	/**
@@ -108,28 +108,28 @@ final class RegisteredNodes {
 	void remove(InstanceVersion instance, Changes changes) {
 		InstanceVersion known = this.byPath.get(instance.path());
 		if (known != null) {
-			change(known, () -> leave(known), changes);
+			applyAndRecord(known, () -> removeFromIndexes(known), changes);
 		}
 	}
 
 	/**
 	 * Runs an action that adds or removes the given instance, and records which znodes
-	 * become listed or unlisted as a result. Only {@linkplain #related related} znodes
-	 * can be affected.
+	 * become listed or unlisted as a result. Only {@linkplain #findRelated related}
+	 * znodes can be affected.
 	 */
-	private void change(InstanceVersion instance, Runnable change, Changes changes) {
-		List<InstanceVersion> related = related(instance);
-		List<InstanceVersion> before = related.stream().filter(this::listed).toList();
+	private void applyAndRecord(InstanceVersion instance, Runnable change, Changes changes) {
+		List<InstanceVersion> related = findRelated(instance);
+		List<InstanceVersion> listedBefore = related.stream().filter(this::isListed).toList();
 		change.run();
-		for (InstanceVersion node : before) {
-			if (!listed(node)) {
-				unlist(node, changes);
+		for (InstanceVersion node : listedBefore) {
+			if (!isListed(node)) {
+				markUnlisted(node, changes);
 			}
 		}
 		for (InstanceVersion node : related) {
-			boolean isNewlyListed = listed(node) && before.stream().noneMatch(node::sameNode);
+			boolean isNewlyListed = isListed(node) && listedBefore.stream().noneMatch(node::sameNode);
 			if (isNewlyListed) {
-				list(node, changes);
+				markListed(node, changes);
 			}
 		}
 	}
@@ -138,12 +138,13 @@ final class RegisteredNodes {
 	 * Returns the instance and the znodes at its endpoint that it may hide: those of the
 	 * same registration, and those of Eureka or Consul clients.
 	 */
-	private List<InstanceVersion> related(InstanceVersion instance) {
-		List<InstanceVersion> related = sameRegistration(instance).collect(Collectors.toCollection(ArrayList::new));
+	private List<InstanceVersion> findRelated(InstanceVersion instance) {
+		List<InstanceVersion> related = findWithSameRegistration(instance)
+			.collect(Collectors.toCollection(ArrayList::new));
 		related.removeIf(instance::sameNode);
 		related.add(instance);
 		if (!instance.isOfEurekaOrConsul()) {
-			for (InstanceVersion other : sameEndpoint(instance)) {
+			for (InstanceVersion other : findAtSameEndpoint(instance)) {
 				if (other.isOfEurekaOrConsul()) {
 					related.add(other);
 				}
@@ -156,10 +157,10 @@ final class RegisteredNodes {
 	 * Records that an instance has become listed, and updates the count of routable
 	 * instances.
 	 */
-	private void list(InstanceVersion instance, Changes changes) {
-		changes.listed(instance);
+	private void markListed(InstanceVersion instance, Changes changes) {
+		changes.recordListed(instance);
 		if (instance.routable()) {
-			this.routable.merge(instance.service(), 1, Integer::sum);
+			this.routableCounts.merge(instance.service(), 1, Integer::sum);
 		}
 	}
 
@@ -167,20 +168,20 @@ final class RegisteredNodes {
 	 * Records that an instance is no longer listed, and updates the count of routable
 	 * instances.
 	 */
-	private void unlist(InstanceVersion instance, Changes changes) {
-		changes.unlisted(instance);
+	private void markUnlisted(InstanceVersion instance, Changes changes) {
+		changes.recordUnlisted(instance);
 		if (instance.routable()) {
-			int count = routable(instance.service());
+			int count = countRoutable(instance.service());
 			if (count > 1) {
-				this.routable.put(instance.service(), count - 1);
+				this.routableCounts.put(instance.service(), count - 1);
 			}
 			else {
-				this.routable.remove(instance.service());
+				this.routableCounts.remove(instance.service());
 			}
 		}
 	}
 
-	private void enter(InstanceVersion instance) {
+	private void addToIndexes(InstanceVersion instance) {
 		this.byPath.put(instance.path(), instance);
 		if (instance.endpoint() != null) {
 			// Saves memory: an immutable list of one or two elements needs no array.
@@ -191,7 +192,7 @@ final class RegisteredNodes {
 		}
 	}
 
-	private void leave(InstanceVersion instance) {
+	private void removeFromIndexes(InstanceVersion instance) {
 		this.byPath.remove(instance.path());
 		this.byEndpoint.computeIfPresent(ServiceEndpoint.of(instance), (present, all) -> {
 			List<InstanceVersion> others = all.stream()
@@ -205,15 +206,15 @@ final class RegisteredNodes {
 	 * Returns the znodes with the same endpoint and registration id as the instance, or
 	 * none if the instance has no registration id.
 	 */
-	private Stream<InstanceVersion> sameRegistration(InstanceVersion instance) {
+	private Stream<InstanceVersion> findWithSameRegistration(InstanceVersion instance) {
 		String id = instance.registrationId();
 		if (id == null) {
 			return Stream.empty();
 		}
-		return sameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()));
+		return findAtSameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()));
 	}
 
-	private List<InstanceVersion> sameEndpoint(InstanceVersion instance) {
+	private List<InstanceVersion> findAtSameEndpoint(InstanceVersion instance) {
 		return this.byEndpoint.getOrDefault(ServiceEndpoint.of(instance), List.of());
 	}
 
@@ -221,11 +222,11 @@ final class RegisteredNodes {
 	 * Returns whether the znode of the instance exists and is not hidden by another
 	 * znode.
 	 */
-	private boolean listed(InstanceVersion instance) {
-		if (!has(instance) || hasNodeOfItsOwn(instance)) {
+	private boolean isListed(InstanceVersion instance) {
+		if (!contains(instance) || isHiddenByDirectRegistration(instance)) {
 			return false;
 		}
-		InstanceVersion preferred = sameRegistration(instance).findFirst().orElse(null);
+		InstanceVersion preferred = findWithSameRegistration(instance).findFirst().orElse(null);
 		return preferred == null || !hides(preferred, instance);
 	}
 
@@ -233,18 +234,18 @@ final class RegisteredNodes {
 	 * Returns whether the instance is a Eureka or Consul registration whose application
 	 * also maintains its own znode at the same endpoint.
 	 */
-	private boolean hasNodeOfItsOwn(InstanceVersion instance) {
+	private boolean isHiddenByDirectRegistration(InstanceVersion instance) {
 		return instance.isOfEurekaOrConsul()
-				&& sameEndpoint(instance).stream().anyMatch((other) -> !other.isOfEurekaOrConsul());
+				&& findAtSameEndpoint(instance).stream().anyMatch((other) -> !other.isOfEurekaOrConsul());
 	}
 
 	/**
 	 * Returns whether the first znode takes precedence over the second. A sequential
 	 * znode hides znodes in Curator's layout and older sequential znodes.
 	 */
-	private static boolean hides(InstanceVersion rival, InstanceVersion instance) {
-		return rival.instance().layout() == Layout.SEQUENTIAL
-				&& (instance.instance().layout() == Layout.CURATOR || rival.czxid() > instance.czxid());
+	private static boolean hides(InstanceVersion other, InstanceVersion instance) {
+		return other.instance().layout() == Layout.SEQUENTIAL
+				&& (instance.instance().layout() == Layout.CURATOR || other.czxid() > instance.czxid());
 	}
 
 	private record ServiceEndpoint(String service, @Nullable Endpoint endpoint) {
@@ -261,9 +262,9 @@ final class RegisteredNodes {
 	 */
 	static final class Changes {
 
-		private final Map<NodeId, InstanceVersion> gone = new LinkedHashMap<>();
+		private final Map<NodeId, InstanceVersion> unlisted = new LinkedHashMap<>();
 
-		private final Map<NodeId, InstanceVersion> came = new LinkedHashMap<>();
+		private final Map<NodeId, InstanceVersion> listed = new LinkedHashMap<>();
 
 		private final Set<NodeId> deregistered = new HashSet<>();
 
@@ -271,21 +272,21 @@ final class RegisteredNodes {
 		 * Records that an instance is no longer listed, or cancels its addition if that
 		 * is part of these changes.
 		 */
-		private void unlisted(InstanceVersion instance) {
-			if (this.came.remove(NodeId.of(instance)) == null) {
-				this.gone.put(NodeId.of(instance), instance);
+		private void recordUnlisted(InstanceVersion instance) {
+			if (this.listed.remove(NodeId.of(instance)) == null) {
+				this.unlisted.put(NodeId.of(instance), instance);
 			}
 		}
 
-		private void listed(InstanceVersion instance) {
-			this.came.put(NodeId.of(instance), instance);
+		private void recordListed(InstanceVersion instance) {
+			this.listed.put(NodeId.of(instance), instance);
 		}
 
 		/**
 		 * Records that the instance was removed deliberately, for example with a
 		 * {@link DeregistrationMarker}.
 		 */
-		void deregistered(InstanceVersion instance) {
+		void recordDeregistered(InstanceVersion instance) {
 			this.deregistered.add(NodeId.of(instance));
 		}
 
@@ -296,31 +297,31 @@ final class RegisteredNodes {
 		/**
 		 * Returns the instances that were listed before and are no longer listed.
 		 */
-		List<InstanceVersion> gone() {
-			return this.gone.values().stream().filter((each) -> !hasCome(each)).toList();
+		List<InstanceVersion> removed() {
+			return this.unlisted.values().stream().filter((each) -> !wasAddedOrUpdated(each)).toList();
 		}
 
 		/**
 		 * Returns the instances that are listed now and were not listed before.
 		 */
-		List<InstanceVersion> came() {
-			return this.came.values().stream().filter((each) -> !hasGone(each)).toList();
+		List<InstanceVersion> added() {
+			return this.listed.values().stream().filter((each) -> !wasRemovedOrUpdated(each)).toList();
 		}
 
 		/**
 		 * Returns the new versions of the instances that remain listed and whose znode
 		 * has changed.
 		 */
-		List<InstanceVersion> changed() {
-			return this.came.values().stream().filter(this::hasGone).toList();
+		List<InstanceVersion> updated() {
+			return this.listed.values().stream().filter(this::wasRemovedOrUpdated).toList();
 		}
 
-		boolean hasCome(InstanceVersion instance) {
-			return this.came.containsKey(NodeId.of(instance));
+		boolean wasAddedOrUpdated(InstanceVersion instance) {
+			return this.listed.containsKey(NodeId.of(instance));
 		}
 
-		private boolean hasGone(InstanceVersion instance) {
-			return this.gone.containsKey(NodeId.of(instance));
+		private boolean wasRemovedOrUpdated(InstanceVersion instance) {
+			return this.unlisted.containsKey(NodeId.of(instance));
 		}
 
 		private record NodeId(String path, long czxid) {

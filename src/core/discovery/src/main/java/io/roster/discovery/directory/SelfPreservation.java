@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * A <em>loss</em> is a routable instance whose znode disappeared without a
  * {@link DeregistrationMarker}, and whose endpoint is not used by another instance of its
  * service. Normally, the losses within the last {@link #WINDOW} are counted. During the
- * {@link #AFTERMATH} after an outage, all losses since the ensemble recovered are
+ * {@link #RECOVERY_PERIOD} after an outage, all losses since the ensemble recovered are
  * counted. If a service has lost more routable instances than remain (more than half of
  * them, or the only one), all of these losses become suspects.
  * <p>
@@ -56,37 +56,37 @@ final class SelfPreservation {
 	 * The period after an outage during which all losses are counted together. A new
 	 * leader grants every session a full timeout before expiring it.
 	 */
-	static final Duration AFTERMATH = Duration.ofMinutes(1);
+	static final Duration RECOVERY_PERIOD = Duration.ofMinutes(1);
 
-	private final long grace;
+	private final long graceNanos;
 
 	private final Map<String, ServiceLosses> services = new HashMap<>();
 
-	private boolean everReturned;
+	private boolean hasRecovered;
 
-	private long returnedAt;
+	private long recoveredAt;
 
-	SelfPreservation(Duration grace) {
-		this.grace = grace.toNanos();
+	SelfPreservation(Duration graceNanos) {
+		this.graceNanos = graceNanos.toNanos();
 	}
 
 	/**
 	 * Records that the ensemble has recovered from an outage.
 	 */
-	void ensembleReturned(long now) {
-		this.everReturned = true;
-		this.returnedAt = now;
+	void recordEnsembleRecovery(long now) {
+		this.hasRecovered = true;
+		this.recoveredAt = now;
 	}
 
 	/**
 	 * Returns the maximum age, in nanoseconds, of the losses that are counted. The window
 	 * is extended after an outage, but its start never moves backwards.
 	 */
-	private long window(long now) {
-		long sinceReturn = now - this.returnedAt;
-		boolean isRecovering = this.everReturned && sinceReturn <= AFTERMATH.toNanos();
+	private long windowNanos(long now) {
+		long sinceRecovery = now - this.recoveredAt;
+		boolean isRecovering = this.hasRecovered && sinceRecovery <= RECOVERY_PERIOD.toNanos();
 		if (isRecovering) {
-			return Math.max(sinceReturn, WINDOW.toNanos());
+			return Math.max(sinceRecovery, WINDOW.toNanos());
 		}
 		return WINDOW.toNanos();
 	}
@@ -101,23 +101,24 @@ final class SelfPreservation {
 	 * the missing instances were only known from the snapshot file
 	 * @return the new and the cleared suspects
 	 */
-	Verdict judge(RegisteredNodes.Changes changes, RegisteredNodes registeredNodes, long now, boolean firstReading) {
-		Map<String, ServiceLosses> losing = new LinkedHashMap<>();
-		for (InstanceVersion each : changes.gone()) {
-			if (this.grace > 0 && isLoss(each, changes, registeredNodes)) {
+	SuspectChanges evaluate(RegisteredNodes.Changes changes, RegisteredNodes registeredNodes, long now,
+			boolean firstReading) {
+		Map<String, ServiceLosses> servicesWithNewLosses = new LinkedHashMap<>();
+		for (InstanceVersion each : changes.removed()) {
+			if (this.graceNanos > 0 && isLoss(each, changes, registeredNodes)) {
 				ServiceLosses losses = this.services.computeIfAbsent(each.service(), (service) -> new ServiceLosses());
 				losses.add(new Loss(each, now));
-				losing.put(each.service(), losses);
+				servicesWithNewLosses.put(each.service(), losses);
 			}
 		}
-		List<InstanceVersion> cleared = clear(changes);
+		List<InstanceVersion> cleared = clearReplacedLosses(changes);
 		Set<InstanceVersion> suspects = new LinkedHashSet<>();
-		for (Map.Entry<String, ServiceLosses> entry : losing.entrySet()) {
+		for (Map.Entry<String, ServiceLosses> entry : servicesWithNewLosses.entrySet()) {
 			String service = entry.getKey();
-			int remaining = registeredNodes.routable(service);
-			suspects.addAll(judge(service, entry.getValue(), remaining, now, firstReading));
+			int remaining = registeredNodes.countRoutable(service);
+			suspects.addAll(selectSuspects(service, entry.getValue(), remaining, now, firstReading));
 		}
-		return new Verdict(suspects, cleared);
+		return new SuspectChanges(suspects, cleared);
 	}
 
 	/**
@@ -129,7 +130,7 @@ final class SelfPreservation {
 		if (!instance.routable() || changes.wasDeregistered(instance)) {
 			return false;
 		}
-		return !registeredNodes.has(instance) && !registeredNodes.isServed(instance);
+		return !registeredNodes.contains(instance) && !registeredNodes.isEndpointServed(instance);
 	}
 
 	/**
@@ -137,17 +138,17 @@ final class SelfPreservation {
 	 * suspects to remove from the lists. A suspect whose own znode has reappeared is not
 	 * returned, because it is updated in place.
 	 */
-	private List<InstanceVersion> clear(RegisteredNodes.Changes changes) {
+	private List<InstanceVersion> clearReplacedLosses(RegisteredNodes.Changes changes) {
 		List<InstanceVersion> cleared = new ArrayList<>();
-		List<InstanceVersion> addedOrUpdated = new ArrayList<>(changes.came());
-		addedOrUpdated.addAll(changes.changed());
+		List<InstanceVersion> addedOrUpdated = new ArrayList<>(changes.added());
+		addedOrUpdated.addAll(changes.updated());
 		for (InstanceVersion instance : addedOrUpdated) {
 			ServiceLosses losses = this.services.get(instance.service());
 			if (losses != null) {
-				cleared.addAll(losses.clear(instance));
+				cleared.addAll(losses.removeReplacedBy(instance));
 			}
 		}
-		cleared.removeIf(changes::hasCome);
+		cleared.removeIf(changes::wasAddedOrUpdated);
 		return cleared;
 	}
 
@@ -157,27 +158,27 @@ final class SelfPreservation {
 	 * remains, and otherwise discards the losses.
 	 * @return the new suspects
 	 */
-	private List<InstanceVersion> judge(String service, ServiceLosses losses, int left, long now,
+	private List<InstanceVersion> selectSuspects(String service, ServiceLosses losses, int remaining, long now,
 			boolean firstReading) {
-		long window = window(now);
-		int lost = losses.within(window, now);
+		long window = windowNanos(now);
+		int lost = losses.countWithin(window, now);
 		boolean isMassLoss;
 		if (firstReading) {
-			isMassLoss = left == 0;
+			isMassLoss = remaining == 0;
 		}
 		else {
-			isMassLoss = lost > left;
+			isMassLoss = lost > remaining;
 		}
 		if (isMassLoss) {
-			List<InstanceVersion> suspects = losses.suspect(Math.min(window, this.grace), now);
+			List<InstanceVersion> suspects = losses.markAsSuspects(Math.min(window, this.graceNanos), now);
 			if (suspects.size() == lost) {
 				log.warn("{} of {} routable instances of {} are gone at once: they stay as suspects for {} s", lost,
-						lost + left, service, Duration.ofNanos(this.grace).toSeconds());
+						lost + remaining, service, Duration.ofNanos(this.graceNanos).toSeconds());
 			}
 			return suspects;
 		}
 		if (firstReading) {
-			losses.forgetUnsuspected();
+			losses.discardUnsuspected();
 		}
 		return List.of();
 	}
@@ -187,10 +188,10 @@ final class SelfPreservation {
 	 * @return the suspects whose grace period has elapsed
 	 */
 	List<InstanceVersion> expire(long now) {
-		long window = window(now);
+		long window = windowNanos(now);
 		List<InstanceVersion> expired = new ArrayList<>();
 		for (ServiceLosses losses : this.services.values()) {
-			expired.addAll(losses.expire(window, this.grace, now));
+			expired.addAll(losses.expire(window, this.graceNanos, now));
 		}
 		this.services.values().removeIf(ServiceLosses::isEmpty);
 		return expired;
@@ -204,7 +205,7 @@ final class SelfPreservation {
 	 * @param cleared the suspects to remove from the lists, because they have registered
 	 * under another name or another instance has taken their name
 	 */
-	record Verdict(Set<InstanceVersion> suspects, List<InstanceVersion> cleared) {
+	record SuspectChanges(Set<InstanceVersion> suspects, List<InstanceVersion> cleared) {
 	}
 
 	/**
@@ -215,15 +216,15 @@ final class SelfPreservation {
 
 		private final InstanceVersion instance;
 
-		private final long at;
+		private final long lostAt;
 
-		Loss(InstanceVersion instance, long at) {
+		Loss(InstanceVersion instance, long lostAt) {
 			this.instance = instance;
-			this.at = at;
+			this.lostAt = lostAt;
 		}
 
 		long age(long now) {
-			return now - this.at;
+			return now - this.lostAt;
 		}
 
 	}
@@ -247,12 +248,12 @@ final class SelfPreservation {
 		/**
 		 * All losses, indexed by instance name, endpoint and registration id.
 		 */
-		private final Map<Object, List<Loss>> byTrait = new HashMap<>();
+		private final Map<Object, List<Loss>> byLookupKey = new HashMap<>();
 
 		void add(Loss loss) {
 			this.unsuspected.add(loss);
-			for (Object trait : traits(loss.instance)) {
-				this.byTrait.computeIfAbsent(trait, (key) -> new ArrayList<>(1)).add(loss);
+			for (Object lookupKey : lookupKeysOf(loss.instance)) {
+				this.byLookupKey.computeIfAbsent(lookupKey, (key) -> new ArrayList<>(1)).add(loss);
 			}
 		}
 
@@ -260,17 +261,17 @@ final class SelfPreservation {
 		 * Returns the keys by which an instance is matched with a loss: its name and, if
 		 * present, its endpoint and registration id.
 		 */
-		private static List<Object> traits(InstanceVersion instance) {
-			List<Object> traits = new ArrayList<>(List.of(instance.key()));
+		private static List<Object> lookupKeysOf(InstanceVersion instance) {
+			List<Object> lookupKeys = new ArrayList<>(List.of(instance.key()));
 			Endpoint endpoint = instance.endpoint();
 			if (endpoint != null) {
-				traits.add(endpoint);
+				lookupKeys.add(endpoint);
 			}
 			String registrationId = instance.registrationId();
 			if (registrationId != null) {
-				traits.add(new RegistrationId(registrationId));
+				lookupKeys.add(new RegistrationId(registrationId));
 			}
-			return traits;
+			return lookupKeys;
 		}
 
 		/**
@@ -280,10 +281,10 @@ final class SelfPreservation {
 		 * @param arrived an added or updated instance
 		 * @return the removed losses that were suspects
 		 */
-		List<InstanceVersion> clear(InstanceVersion arrived) {
+		List<InstanceVersion> removeReplacedBy(InstanceVersion arrived) {
 			Set<Loss> replaced = new LinkedHashSet<>();
-			for (Object trait : traits(arrived)) {
-				replaced.addAll(with(trait));
+			for (Object lookupKey : lookupKeysOf(arrived)) {
+				replaced.addAll(findByKey(lookupKey));
 			}
 			return remove(List.copyOf(replaced));
 		}
@@ -292,9 +293,9 @@ final class SelfPreservation {
 		 * Returns the losses with the given key. A registration id that several losses
 		 * share matches none of them, because all applications may be using the same id.
 		 */
-		private List<Loss> with(Object trait) {
-			List<Loss> losses = this.byTrait.getOrDefault(trait, List.of());
-			boolean isAmbiguousId = trait instanceof RegistrationId && losses.size() > 1;
+		private List<Loss> findByKey(Object lookupKey) {
+			List<Loss> losses = this.byLookupKey.getOrDefault(lookupKey, List.of());
+			boolean isAmbiguousId = lookupKey instanceof RegistrationId && losses.size() > 1;
 			return isAmbiguousId ? List.of() : losses;
 		}
 
@@ -309,8 +310,8 @@ final class SelfPreservation {
 				if (this.suspects.remove(loss)) {
 					removed.add(loss.instance);
 				}
-				for (Object trait : traits(loss.instance)) {
-					this.byTrait.computeIfPresent(trait, (key, matches) -> {
+				for (Object lookupKey : lookupKeysOf(loss.instance)) {
+					this.byLookupKey.computeIfPresent(lookupKey, (key, matches) -> {
 						matches.remove(loss);
 						return matches.isEmpty() ? null : matches;
 					});
@@ -322,21 +323,22 @@ final class SelfPreservation {
 		/**
 		 * Counts the losses, including suspects, that do not exceed the given age.
 		 */
-		int within(long nanos, long now) {
-			return this.unsuspected.size() + this.suspects.size() - older(this.unsuspected, nanos, now).size()
-					- older(this.suspects, nanos, now).size();
+		int countWithin(long maxAgeNanos, long now) {
+			return this.unsuspected.size() + this.suspects.size()
+					- findOlderThan(this.unsuspected, maxAgeNanos, now).size()
+					- findOlderThan(this.suspects, maxAgeNanos, now).size();
 		}
 
-		private static List<Loss> older(Set<Loss> losses, long nanos, long now) {
-			return losses.stream().takeWhile((each) -> each.age(now) > nanos).toList();
+		private static List<Loss> findOlderThan(Set<Loss> losses, long maxAgeNanos, long now) {
+			return losses.stream().takeWhile((each) -> each.age(now) > maxAgeNanos).toList();
 		}
 
 		/**
 		 * Turns the losses that do not exceed the given age into suspects, and returns
 		 * the new suspects.
 		 */
-		List<InstanceVersion> suspect(long nanos, long now) {
-			List<Loss> suspected = this.unsuspected.stream().filter((each) -> each.age(now) <= nanos).toList();
+		List<InstanceVersion> markAsSuspects(long maxAgeNanos, long now) {
+			List<Loss> suspected = this.unsuspected.stream().filter((each) -> each.age(now) <= maxAgeNanos).toList();
 			suspected.forEach(this.unsuspected::remove);
 			this.suspects.addAll(suspected);
 			return suspected.stream().map((each) -> each.instance).toList();
@@ -346,7 +348,7 @@ final class SelfPreservation {
 		 * Discards the losses that are not suspects. Suspects are retained until their
 		 * grace period has elapsed.
 		 */
-		void forgetUnsuspected() {
+		void discardUnsuspected() {
 			remove(List.copyOf(this.unsuspected));
 		}
 
@@ -355,12 +357,12 @@ final class SelfPreservation {
 		 * are older than the window. Returns the discarded suspects.
 		 */
 		List<InstanceVersion> expire(long window, long grace, long now) {
-			remove(older(this.unsuspected, window, now));
+			remove(findOlderThan(this.unsuspected, window, now));
 			return remove(this.suspects.stream().takeWhile((each) -> each.age(now) >= grace).toList());
 		}
 
 		boolean isEmpty() {
-			return this.byTrait.isEmpty();
+			return this.byLookupKey.isEmpty();
 		}
 
 	}

@@ -80,32 +80,32 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 	}
 
 	ServiceIndex with(InstanceVersion instance) {
-		return replaced(instance.service(), service(instance.service()).with(instance));
+		return withService(instance.service(), service(instance.service()).with(instance));
 	}
 
 	ServiceIndex without(InstanceVersion instance) {
-		return replaced(instance.service(), service(instance.service()).without(instance));
+		return withService(instance.service(), service(instance.service()).without(instance));
 	}
 
 	/**
 	 * Returns a copy with an entry for a service of which only the name is loaded.
 	 */
 	ServiceIndex withName(String name) {
-		return replaced(name, Service.named(name));
+		return withService(name, Service.nameOnly(name));
 	}
 
 	/**
 	 * Returns a copy without the given service.
 	 */
 	ServiceIndex withoutName(String name) {
-		return replaced(name, NO_INSTANCES);
+		return withService(name, NO_INSTANCES);
 	}
 
 	/**
 	 * Returns a copy in which a service is replaced and the revision is adjusted. A
 	 * loaded service without instances is removed.
 	 */
-	private ServiceIndex replaced(String name, Service service) {
+	private ServiceIndex withService(String name, Service service) {
 		long total = this.revision - service(name).revision + service.revision;
 		if (service.loaded && service.size() == 0) {
 			return new ServiceIndex(this.loaded, this.namesLoaded, this.services.minus(name), total);
@@ -137,7 +137,7 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		/**
 		 * Creates a service of which only the name is loaded.
 		 */
-		private static Service named(String name) {
+		private static Service nameOnly(String name) {
 			long revision = InstanceVersion.revision(new Node(name, Node.UNKNOWN, null, null));
 			return new Service(TreePMap.<String, InstanceVersion>empty(), revision, false);
 		}
@@ -163,19 +163,19 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		 * results are equal.
 		 */
 		List<Instance> instances() {
-			List<Instance> made = this.instances;
-			if (made == null) {
-				made = this.byKey.values().stream().map(InstanceVersion::instance).toList();
-				this.instances = made;
+			List<Instance> result = this.instances;
+			if (result == null) {
+				result = this.byKey.values().stream().map(InstanceVersion::instance).toList();
+				this.instances = result;
 			}
-			return made;
+			return result;
 		}
 
 		private Service with(InstanceVersion instance) {
 			InstanceVersion before = this.byKey.get(instance.key());
 			long previousRevision = (before != null) ? before.revision() : 0;
-			long others = this.revision - previousRevision;
-			return new Service(this.byKey.plus(instance.key(), instance), others + instance.revision(), true);
+			long revisionOfOthers = this.revision - previousRevision;
+			return new Service(this.byKey.plus(instance.key(), instance), revisionOfOthers + instance.revision(), true);
 		}
 
 		private Service without(InstanceVersion instance) {

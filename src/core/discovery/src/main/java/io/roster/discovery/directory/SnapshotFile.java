@@ -69,7 +69,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 		try {
 			List<InstanceVersion> instances = stored.instances()
 				.stream()
-				.map(StoredInstance::read)
+				.map(StoredInstance::toInstanceVersion)
 				.filter((each) -> this.instanceParser.place(each.path()) != null)
 				.toList();
 			return new Content(instances, Instant.ofEpochMilli(stored.asOf()));
@@ -99,17 +99,17 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			throw new IOException(this.path + " is not a file");
 		}
 		Files.createDirectories(folder);
-		Path next = Files.createTempFile(folder, this.path.getFileName().toString(), ".tmp");
+		Path tempFile = Files.createTempFile(folder, this.path.getFileName().toString(), ".tmp");
 		try {
-			try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE);
+			try (FileChannel channel = FileChannel.open(tempFile, StandardOpenOption.WRITE);
 					OutputStream out = Channels.newOutputStream(channel)) {
 				out.write(MAPPER.writeValueAsBytes(stored));
 				channel.force(true);
 			}
-			Files.move(next, this.path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+			Files.move(tempFile, this.path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
 		}
 		finally {
-			Files.deleteIfExists(next);
+			Files.deleteIfExists(tempFile);
 		}
 	}
 
@@ -151,10 +151,11 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			@Nullable Long registrationTime, boolean suspect) {
 
 		static StoredInstance of(InstanceVersion instance) {
-			Instance of = instance.instance();
-			return new StoredInstance(of.id(), of.name(), of.sequence(), of.path(), of.address(), of.port(),
-					of.secure(), of.status(), of.metadata(), millis(of.registeredAt()), of.layout(), of.czxid(),
-					instance.revision(), of.registrationId(), millis(of.registrationTime()), of.suspect());
+			Instance source = instance.instance();
+			return new StoredInstance(source.id(), source.name(), source.sequence(), source.path(), source.address(),
+					source.port(), source.secure(), source.status(), source.metadata(), millis(source.registeredAt()),
+					source.layout(), source.czxid(), instance.revision(), source.registrationId(),
+					millis(source.registrationTime()), source.suspect());
 		}
 
 		private static @Nullable Long millis(@Nullable Instant time) {
@@ -169,7 +170,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 		 * Converts the stored fields back to an instance.
 		 * @throws RuntimeException if a required field is missing or a value is invalid
 		 */
-		InstanceVersion read() {
+		InstanceVersion toInstanceVersion() {
 			InstanceData data = new InstanceData(this.address, this.port, this.secure, required(this.status),
 					required(this.metadata));
 			Instance instance = Instance.of(required(this.id), required(this.service), this.sequence,

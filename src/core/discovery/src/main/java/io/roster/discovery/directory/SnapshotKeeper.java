@@ -21,9 +21,9 @@ final class SnapshotKeeper implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(SnapshotKeeper.class);
 
-	private static final Duration PAUSE = Duration.ofSeconds(5);
+	private static final Duration WRITE_INTERVAL = Duration.ofSeconds(5);
 
-	private static final Duration LAST_WRITE = Duration.ofSeconds(2);
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
 	private final SnapshotFile file;
 
@@ -41,18 +41,18 @@ final class SnapshotKeeper implements AutoCloseable {
 	 * The latest index. Set by the directory's thread, and finally by the thread that
 	 * closes the directory.
 	 */
-	private volatile @Nullable ServiceIndex seen;
+	private volatile @Nullable ServiceIndex latestIndex;
 
 	/**
 	 * The revision of the index that was last written, or {@code null} before the first
 	 * write.
 	 */
-	private volatile @Nullable Long written;
+	private volatile @Nullable Long writtenRevision;
 
 	/** The earliest time of the next write, on the ticker. */
 	private volatile long dueAt;
 
-	private volatile Instant seenAt = Instant.EPOCH;
+	private volatile Instant lastContactAt = Instant.EPOCH;
 
 	SnapshotKeeper(SnapshotFile file, LongSupplier ticker, Clock clock) {
 		this.file = file;
@@ -82,11 +82,11 @@ final class SnapshotKeeper implements AutoCloseable {
 	 * @param index the current instance lists
 	 * @param age the time since the last contact with the ensemble
 	 */
-	void keep(ServiceIndex index, Duration age) {
-		this.seen = index;
-		this.seenAt = this.clock.instant().minus(age);
+	void saveIfDue(ServiceIndex index, Duration age) {
+		this.latestIndex = index;
+		this.lastContactAt = this.clock.instant().minus(age);
 		boolean due = this.ticker.getAsLong() - this.dueAt >= 0;
-		if (due && isNews(index) && this.writing.compareAndSet(false, true)) {
+		if (due && hasUnsavedChanges(index) && this.writing.compareAndSet(false, true)) {
 			this.thread.execute(this::write);
 		}
 	}
@@ -95,9 +95,9 @@ final class SnapshotKeeper implements AutoCloseable {
 	 * Returns whether the revision of the index differs from the revision that was last
 	 * written.
 	 */
-	private boolean isNews(ServiceIndex index) {
-		Long known = this.written;
-		return known == null || known != index.revision();
+	private boolean hasUnsavedChanges(ServiceIndex index) {
+		Long savedRevision = this.writtenRevision;
+		return savedRevision == null || savedRevision != index.revision();
 	}
 
 	/**
@@ -105,12 +105,12 @@ final class SnapshotKeeper implements AutoCloseable {
 	 * subsequent recovery instead of throwing.
 	 */
 	private void write() {
-		ServiceIndex index = this.seen;
+		ServiceIndex index = this.latestIndex;
 		try {
-			if (index != null && isNews(index)) {
-				this.dueAt = this.ticker.getAsLong() + PAUSE.toNanos();
-				this.file.write(index, this.seenAt);
-				this.written = index.revision();
+			if (index != null && hasUnsavedChanges(index)) {
+				this.dueAt = this.ticker.getAsLong() + WRITE_INTERVAL.toNanos();
+				this.file.write(index, this.lastContactAt);
+				this.writtenRevision = index.revision();
 				if (this.failing.getAndSet(false)) {
 					log.info("the snapshot {} is written again", this.file.path());
 				}
@@ -133,8 +133,8 @@ final class SnapshotKeeper implements AutoCloseable {
 	@Override
 	public void close() {
 		this.thread.execute(this::write);
-		if (!this.thread.finish(LAST_WRITE)) {
-			log.warn("the snapshot {} was not written in {}", this.file.path(), LAST_WRITE);
+		if (!this.thread.finish(CLOSE_TIMEOUT)) {
+			log.warn("the snapshot {} was not written in {}", this.file.path(), CLOSE_TIMEOUT);
 		}
 	}
 

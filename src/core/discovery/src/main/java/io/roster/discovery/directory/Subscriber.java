@@ -25,14 +25,14 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	 * Queues the initial snapshot event for each subscribed service. A subscription to a
 	 * single service receives no event until that service is loaded.
 	 * @param index the current instance lists
-	 * @param snapshot the function that creates the snapshot event of a service
+	 * @param snapshotFactory the function that creates the snapshot event of a service
 	 */
-	void begin(ServiceIndex index, Function<String, ServiceEvent> snapshot) {
+	void enqueueInitialSnapshots(ServiceIndex index, Function<String, ServiceEvent> snapshotFactory) {
 		if (this.service == null) {
-			index.services().keySet().forEach((each) -> put(snapshot.apply(each)));
+			index.services().keySet().forEach((each) -> enqueue(snapshotFactory.apply(each)));
 		}
 		else if (index.isLoaded(this.service)) {
-			put(snapshot.apply(this.service));
+			enqueue(snapshotFactory.apply(this.service));
 		}
 	}
 
@@ -42,20 +42,21 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	 * instead of individual events.
 	 * @param before the index before the update
 	 * @param update the new index and its events
-	 * @param snapshot the function that creates the snapshot event of a service
+	 * @param snapshotFactory the function that creates the snapshot event of a service
 	 */
-	void putChanges(ServiceIndex before, IndexBuilder.Update update, Function<String, ServiceEvent> snapshot) {
+	void enqueueChanges(ServiceIndex before, IndexBuilder.Update update,
+			Function<String, ServiceEvent> snapshotFactory) {
 		boolean wasLoaded = (this.service != null) ? before.isLoaded(this.service) : before.loaded();
 		if (!wasLoaded) {
-			begin(update.index(), snapshot);
+			enqueueInitialSnapshots(update.index(), snapshotFactory);
 			return;
 		}
 		if (this.service == null) {
-			update.renewed().forEach((each) -> put(snapshot.apply(each)));
+			update.servicesNeedingSnapshot().forEach((each) -> enqueue(snapshotFactory.apply(each)));
 		}
 		for (ServiceEvent event : update.events()) {
 			if (shouldReceive(event, update)) {
-				put(event);
+				enqueue(event);
 			}
 		}
 	}
@@ -68,7 +69,7 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 		if (this.service != null) {
 			return this.service.equals(event.service());
 		}
-		return !update.renewed().contains(event.service());
+		return !update.servicesNeedingSnapshot().contains(event.service());
 	}
 
 }

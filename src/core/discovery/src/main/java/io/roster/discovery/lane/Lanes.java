@@ -68,11 +68,11 @@ public final class Lanes {
 	 * @return the lane, or {@code null} if the name contains no valid lane
 	 */
 	public static @Nullable String laneOf(String registeredName) {
-		int at = registeredName.lastIndexOf('@');
-		if (at <= 0) {
+		int separatorIndex = registeredName.lastIndexOf('@');
+		if (separatorIndex <= 0) {
 			return null;
 		}
-		return parse(registeredName.substring(at + 1));
+		return parse(registeredName.substring(separatorIndex + 1));
 	}
 
 	/**

@@ -35,9 +35,9 @@ public final class Shares {
 	/**
 	 * The value that represents 100%. Shares are stored in hundredths of a percent.
 	 */
-	private static final int WHOLE = 10_000;
+	private static final int HUNDRED_PERCENT = 10_000;
 
-	private static final int MOST_LANES = 100;
+	private static final int MAX_LANES = 100;
 
 	/** 2^64 divided by the golden ratio. */
 	private static final long GOLDEN = 0x9E3779B97F4A7C15L;
@@ -57,12 +57,12 @@ public final class Shares {
 	 */
 	public static Shares parse(byte @Nullable [] data) {
 		try {
-			Shares read = NONE;
+			Shares result = NONE;
 			byte[] json = (data != null) ? data : new byte[0];
 			for (Map.Entry<String, JsonNode> each : JSON.readTree(json).properties()) {
-				read = read.with(each.getKey(), each.getValue().decimalValue());
+				result = result.with(each.getKey(), each.getValue().decimalValue());
 			}
-			return read;
+			return result;
 		}
 		catch (IOException | IllegalArgumentException ex) {
 			// The znode was edited manually. Using the regular instances is the safe
@@ -76,7 +76,7 @@ public final class Shares {
 	 * @param snapshot the snapshot of a mirror that includes data
 	 * @return the shares, or {@link #NONE} if the znode does not exist
 	 */
-	public static Shares in(Snapshot snapshot) {
+	public static Shares fromSnapshot(Snapshot snapshot) {
 		return snapshot.node(PATH).map((node) -> parse(node.data())).orElse(NONE);
 	}
 
@@ -84,7 +84,7 @@ public final class Shares {
 	 * Serializes the shares for storage in the znode.
 	 * @return the JSON, encoded as UTF-8
 	 */
-	public byte[] bytes() {
+	public byte[] toBytes() {
 		ObjectNode json = JSON.createObjectNode();
 		lanes().forEach((lane) -> json.put(lane, percent(lane)));
 		return json.toString().getBytes(StandardCharsets.UTF_8);
@@ -108,12 +108,12 @@ public final class Shares {
 		changed.put(Lanes.require(lane), percent.movePointRight(2).intValue());
 		changed.values().removeIf((share) -> share == 0);
 		int total = changed.values().stream().mapToInt(Integer::intValue).sum();
-		if (total > WHOLE) {
+		if (total > HUNDRED_PERCENT) {
 			throw new IllegalArgumentException(
 					"All shares together would be more than 100%. Lower another share first.");
 		}
-		if (changed.size() > MOST_LANES) {
-			throw new IllegalArgumentException("At most " + MOST_LANES + " lanes can have a share.");
+		if (changed.size() > MAX_LANES) {
+			throw new IllegalArgumentException("At most " + MAX_LANES + " lanes can have a share.");
 		}
 		return new Shares(changed);
 	}
@@ -143,8 +143,8 @@ public final class Shares {
 	 * @param number the sequence number of the request
 	 * @return the lane, or {@code null} for none
 	 */
-	public @Nullable String ofRequest(long number) {
-		double point = fraction(number * GOLDEN) * WHOLE;
+	public @Nullable String chooseLaneForRequest(long number) {
+		double point = fraction(number * GOLDEN) * HUNDRED_PERCENT;
 		for (Map.Entry<String, Integer> share : this.shares.entrySet()) {
 			point -= share.getValue();
 			if (point < 0) {
@@ -161,14 +161,14 @@ public final class Shares {
 	 * @param user any text that identifies the user
 	 * @return the lane, or {@code null} for none
 	 */
-	public @Nullable String ofUser(String user) {
-		int left = WHOLE;
+	public @Nullable String chooseLaneForUser(String user) {
+		int remainingShare = HUNDRED_PERCENT;
 		for (Map.Entry<String, Integer> share : this.shares.entrySet()) {
 			UUID hash = UUID.nameUUIDFromBytes((share.getKey() + ' ' + user).getBytes(StandardCharsets.UTF_8));
-			if (fraction(hash.getMostSignificantBits()) * left < share.getValue()) {
+			if (fraction(hash.getMostSignificantBits()) * remainingShare < share.getValue()) {
 				return share.getKey();
 			}
-			left -= share.getValue();
+			remainingShare -= share.getValue();
 		}
 		return null;
 	}

@@ -22,7 +22,7 @@ final class DesiredData {
 
 	private final List<Runnable> overrideListeners = new ArrayList<>();
 
-	private InstanceData own;
+	private InstanceData applicationData;
 
 	private OperatorOverride override = OperatorOverride.NONE;
 
@@ -30,17 +30,17 @@ final class DesiredData {
 
 	private byte[] bytes;
 
-	DesiredData(InstanceWriter writer, InstanceData own) {
+	DesiredData(InstanceWriter writer, InstanceData applicationData) {
 		this.writer = writer;
-		this.own = own;
-		this.effective = own;
-		this.bytes = writer.write(own);
+		this.applicationData = applicationData;
+		this.effective = applicationData;
+		this.bytes = writer.serialize(applicationData);
 	}
 
 	/**
 	 * Adds a listener that is called whenever the operator's override changes.
 	 */
-	void onOverride(Runnable listener) {
+	void addOverrideListener(Runnable listener) {
 		this.overrideListeners.add(listener);
 	}
 
@@ -54,7 +54,7 @@ final class DesiredData {
 	/**
 	 * Returns whether an operator has overridden the status.
 	 */
-	boolean isStatusSet() {
+	boolean isStatusOverridden() {
 		return this.override.status() != null;
 	}
 
@@ -68,9 +68,9 @@ final class DesiredData {
 	/**
 	 * Replaces the application's own data, and recomputes the effective data.
 	 */
-	void changeOwn(InstanceData data) {
-		this.own = data;
-		write();
+	void setApplicationData(InstanceData data) {
+		this.applicationData = data;
+		recompute();
 	}
 
 	/**
@@ -81,13 +81,14 @@ final class DesiredData {
 	 * @param written the data after the write
 	 * @param statusSet whether the written data marks the status as explicitly set
 	 */
-	void overridden(String path, InstanceData before, InstanceData written, boolean statusSet) {
-		boolean isDownByOwnStatus = before.status() == this.own.status() && this.own.status() != InstanceStatus.UP;
+	void applyExternalWrite(String path, InstanceData before, InstanceData written, boolean statusSet) {
+		boolean isDownByOwnStatus = before.status() == this.applicationData.status()
+				&& this.applicationData.status() != InstanceStatus.UP;
 		if (written.status() == InstanceStatus.UP && isDownByOwnStatus) {
 			log.warn("Somebody else set {} to UP. The instance stays {}, because the application itself says so", path,
-					this.own.status());
+					this.applicationData.status());
 		}
-		OperatorOverride after = this.override.mergeForeignWrite(before, written, statusSet, this.own);
+		OperatorOverride after = this.override.mergeExternalWrite(before, written, statusSet, this.applicationData);
 		if (after.equals(this.override)) {
 			return;
 		}
@@ -101,7 +102,7 @@ final class DesiredData {
 			}
 		}
 		this.override = after;
-		write();
+		recompute();
 		this.overrideListeners.forEach(Runnable::run);
 	}
 
@@ -110,17 +111,17 @@ final class DesiredData {
 	 * metadata if the combined data cannot be serialized, for example because it is too
 	 * large.
 	 */
-	private void write() {
-		InstanceData data = this.override.applyTo(this.own);
+	private void recompute() {
+		InstanceData data = this.override.applyTo(this.applicationData);
 		try {
-			this.bytes = this.writer.write(data);
+			this.bytes = this.writer.serialize(data);
 		}
 		catch (IllegalArgumentException | UncheckedIOException ex) {
 			log.warn("the metadata that somebody else set for {} is dropped, because it cannot be written together "
 					+ "with the application's own", this.writer.service(), ex);
 			this.override = this.override.withoutMetadata();
-			data = this.override.applyTo(this.own);
-			this.bytes = this.writer.write(data);
+			data = this.override.applyTo(this.applicationData);
+			this.bytes = this.writer.serialize(data);
 		}
 		this.effective = data;
 	}

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record InstanceWriter(String service, String registrationId, Instant since, UriSpec uriSpec) {
 
-	byte[] write(InstanceData data) {
+	byte[] serialize(InstanceData data) {
 		return InstanceFormat.write(this.service, this.registrationId, this.since, data, this.uriSpec);
 	}
 
@@ -25,7 +25,7 @@ record InstanceWriter(String service, String registrationId, Instant since, UriS
 	 * Returns whether the data contains the id of this registration, even if another
 	 * client has modified the data since.
 	 */
-	boolean wrote(byte @Nullable [] bytes) {
+	boolean matchesRegistration(byte @Nullable [] bytes) {
 		return bytes != null && InstanceFormat.registrationId(bytes).filter(this.registrationId::equals).isPresent();
 	}
 

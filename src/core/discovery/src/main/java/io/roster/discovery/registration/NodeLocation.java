@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.NodeName;
@@ -44,7 +44,7 @@ sealed interface NodeLocation {
 
 	/**
 	 * Creates the parent of the znode. The parent exists afterwards if the reply is
-	 * successful or {@link Outcome#EXISTS}.
+	 * successful or {@link RequestOutcome#EXISTS}.
 	 */
 	CompletableFuture<Reply> createParent(Znodes znodes);
 
@@ -54,7 +54,7 @@ sealed interface NodeLocation {
 	 * @param session the session that must own the znode
 	 * @return the znode from the mirror, including its stat, or empty if there is none
 	 */
-	Optional<Node> find(long session);
+	Optional<Node> findCreatedNode(long session);
 
 	private static boolean isOwned(Node node, long session) {
 		return node.stat() != null && node.stat().getEphemeralOwner() == session;
@@ -89,13 +89,13 @@ sealed interface NodeLocation {
 		}
 
 		@Override
-		public Optional<Node> find(long session) {
+		public Optional<Node> findCreatedNode(long session) {
 			return this.mirror.snapshot()
 				.children(this.mirror.root())
 				.stream()
 				.filter((node) -> isOwned(node, session))
 				.filter((node) -> NodeName.parse(node.name()).service().equals(this.writer.service()))
-				.filter((node) -> this.writer.wrote(node.data()))
+				.filter((node) -> this.writer.matchesRegistration(node.data()))
 				.findFirst();
 		}
 
@@ -137,11 +137,11 @@ sealed interface NodeLocation {
 		public CompletableFuture<Reply> createParent(Znodes znodes) {
 			List<CompletableFuture<Reply>> root = List.of(znodes.ensure(this.mirror.root(), ZnodeGrant.SHARED));
 			return znodes.create(parent(), new byte[0], ZnodeGrant.SHARED, CreateMode.CONTAINER)
-				.thenApply((made) -> made.becauseOf(root));
+				.thenApply((reply) -> reply.orRootCause(root));
 		}
 
 		@Override
-		public Optional<Node> find(long session) {
+		public Optional<Node> findCreatedNode(long session) {
 			return this.mirror.snapshot().node(path()).filter((node) -> isOwned(node, session));
 		}
 

@@ -28,8 +28,8 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	 * Returns the application's data with this override applied. The operator's status
 	 * takes precedence unless the application's own status is {@code DRAINING}.
 	 */
-	InstanceData applyTo(InstanceData own) {
-		Map<String, String> merged = new LinkedHashMap<>(own.metadata());
+	InstanceData applyTo(InstanceData applicationData) {
+		Map<String, String> merged = new LinkedHashMap<>(applicationData.metadata());
 		this.metadata.forEach((key, value) -> {
 			if (value.isPresent()) {
 				merged.put(key, value.get());
@@ -38,8 +38,8 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 				merged.remove(key);
 			}
 		});
-		InstanceData data = own.withMetadata(merged);
-		if (this.status == null || own.status() == InstanceStatus.DRAINING) {
+		InstanceData data = applicationData.withMetadata(merged);
+		if (this.status == null || applicationData.status() == InstanceStatus.DRAINING) {
 			return data;
 		}
 		return data.withStatus(this.status);
@@ -51,16 +51,17 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	 * @param before the data before the write
 	 * @param written the data after the write
 	 * @param statusSet whether the written data marks the status as explicitly set
-	 * @param own the application's own data
+	 * @param applicationData the application's own data
 	 * @return the new override
 	 */
-	OperatorOverride mergeForeignWrite(InstanceData before, InstanceData written, boolean statusSet, InstanceData own) {
+	OperatorOverride mergeExternalWrite(InstanceData before, InstanceData written, boolean statusSet,
+			InstanceData applicationData) {
 		boolean setsStatus = statusSet || written.status() != before.status();
 		InstanceStatus newStatus = this.status;
 		if (setsStatus) {
 			newStatus = (written.status() != InstanceStatus.UP) ? written.status() : null;
 		}
-		return new OperatorOverride(newStatus, mergeMetadata(before, written, own));
+		return new OperatorOverride(newStatus, mergeMetadata(before, written, applicationData));
 	}
 
 	/**
@@ -68,7 +69,8 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	 * removed. Entries that match the application's own metadata are no longer
 	 * overridden.
 	 */
-	private Map<String, Optional<String>> mergeMetadata(InstanceData before, InstanceData written, InstanceData own) {
+	private Map<String, Optional<String>> mergeMetadata(InstanceData before, InstanceData written,
+			InstanceData applicationData) {
 		Map<String, Optional<String>> result = new LinkedHashMap<>(this.metadata);
 		Set<String> keys = new HashSet<>(before.metadata().keySet());
 		keys.addAll(written.metadata().keySet());
@@ -79,7 +81,7 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 			}
 		}
 		result.entrySet().removeIf((entry) -> {
-			Optional<String> ownValue = Optional.ofNullable(own.metadata().get(entry.getKey()));
+			Optional<String> ownValue = Optional.ofNullable(applicationData.metadata().get(entry.getKey()));
 			return entry.getValue().equals(ownValue);
 		});
 		return Map.copyOf(result);

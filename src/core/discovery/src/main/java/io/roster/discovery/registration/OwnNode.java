@@ -31,7 +31,7 @@ record OwnNode(String path, long czxid, long session, int version, @Nullable Ins
 	/**
 	 * Returns a copy with the given version and data.
 	 */
-	OwnNode at(int version, @Nullable InstanceData data) {
+	OwnNode withVersion(int version, @Nullable InstanceData data) {
 		return new OwnNode(this.path, this.czxid, this.session, version, data);
 	}
 
@@ -55,7 +55,7 @@ record OwnNode(String path, long czxid, long session, int version, @Nullable Ins
 	 * Returns whether the given node is this znode and has at least the given data
 	 * version.
 	 */
-	boolean isShown(Node node, int version) {
+	boolean hasReachedVersion(Node node, int version) {
 		return isSameZnode(node) && node.stat() != null && node.stat().getVersion() >= version;
 	}
 

@@ -9,11 +9,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Node;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.DeregistrationMarker;
-import io.roster.discovery.registration.WrittenData.Written;
+import io.roster.discovery.registration.WriteTracker.SerializedData;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
@@ -58,27 +58,27 @@ final class Reconciler {
 
 	private final CompletableFuture<Void> failureAtEnd = new CompletableFuture<>();
 
-	private final Backoff refusals = new Backoff();
+	private final RegistrationBackoff retryBackoff = new RegistrationBackoff();
 
 	/**
 	 * The backoff after another client has deleted or corrupted the znode. The delay
 	 * allows a client that processes znodes one by one to finish.
 	 */
-	private final Backoff disturbances = new Backoff();
+	private final RegistrationBackoff interferenceBackoff = new RegistrationBackoff();
 
-	private final WrittenData writtenData;
+	private final WriteTracker writeTracker;
 
 	/**
 	 * The watch on a conflicting znode of another process, shared by all attempts.
 	 * Completes when that znode changes.
 	 */
-	private CompletableFuture<Void> otherChange = CompletableFuture.completedFuture(null);
+	private CompletableFuture<Void> conflictingNodeWatch = CompletableFuture.completedFuture(null);
 
 	private boolean closing;
 
 	private boolean pausing;
 
-	private @Nullable OwnNode own;
+	private @Nullable OwnNode ownNode;
 
 	/**
 	 * Whether the znode may still be missing from the mirror because the mirror lags
@@ -89,21 +89,21 @@ final class Reconciler {
 	/**
 	 * The action that cancels the scheduled call to {@link #endMirrorLag}.
 	 */
-	private Runnable lagTimer = () -> {
+	private Runnable cancelLagTimer = () -> {
 	};
 
 	/**
 	 * Creates a reconciler. The {@link Registrar} notifies it of changes to the paths
 	 * that it adds to {@code ownPaths}.
 	 */
-	Reconciler(NodeLocation nodeLocation, RegistrarTasks tasks, OwnPaths ownPaths, WrittenData writtenData,
+	Reconciler(NodeLocation nodeLocation, RegistrarTasks tasks, OwnPaths ownPaths, WriteTracker writeTracker,
 			RegisteredId identity) {
 		this.nodeLocation = nodeLocation;
 		this.mirror = nodeLocation.mirror();
 		this.tasks = tasks;
 		this.ownPaths = ownPaths;
 		this.service = nodeLocation.writer().service();
-		this.writtenData = writtenData;
+		this.writeTracker = writeTracker;
 		this.identity = identity;
 		this.calls = new ZnodeCalls(tasks, this::reconcile);
 	}
@@ -143,15 +143,16 @@ final class Reconciler {
 	 * Triggers a reconciliation, and completes the given future once the znode contains
 	 * the latest desired data. Does not block.
 	 */
-	void awaitWritten(CompletableFuture<Void> waiter) {
+	void completeWhenWritten(CompletableFuture<Void> waiter) {
 		this.waiters.add(waiter);
 		reconcile();
 	}
 
 	/**
-	 * Starts to delete the znode and end the registration. {@link #step} sends the delete
-	 * request, and {@link #afterDelete} clears the state of the znode. {@link ZnodeCalls}
-	 * then calls {@link #reconcile} again, which calls {@link #completeDeregistration}.
+	 * Starts to delete the znode and end the registration. {@link #sendNextRequest} sends
+	 * the delete request, and {@link #onDeleteReply} clears the state of the znode.
+	 * {@link ZnodeCalls} then calls {@link #reconcile} again, which calls
+	 * {@link #completeDeregistration}.
 	 */
 	void close() {
 		this.closing = true;
@@ -163,8 +164,8 @@ final class Reconciler {
 	 * Reconciles after the registration's znode, or a conflicting znode at its path, may
 	 * have been deleted. In the latter case, ends the current backoff early.
 	 */
-	void nodeGone(String path) {
-		if (this.own == null && path.equals(this.nodeLocation.path())) {
+	void onNodeDeleted(String path) {
+		if (this.ownNode == null && path.equals(this.nodeLocation.path())) {
 			this.pausing = false;
 		}
 		reconcile();
@@ -174,15 +175,16 @@ final class Reconciler {
 	 * Reconciles after the mirror has been read again. If the reply to a create request
 	 * was lost, first looks for the created znode in the mirror.
 	 */
-	void synced() {
+	void onMirrorSynced() {
 		long session = Znodes.inStepWith(this.mirror).session();
 		if (session == 0) {
 			// The connection was lost again. Wait for the next synchronization.
 			return;
 		}
-		boolean replyWasLost = this.calls.resynced(session);
-		if (replyWasLost && this.own == null) {
-			this.nodeLocation.find(session).ifPresent((node) -> remember(this.writtenData.found(node)));
+		boolean replyWasLost = this.calls.resolveLostReply(session);
+		if (replyWasLost && this.ownNode == null) {
+			this.nodeLocation.findCreatedNode(session)
+				.ifPresent((node) -> setOwnNode(this.writeTracker.adoptCreatedNode(node)));
 		}
 		reconcile();
 	}
@@ -200,14 +202,14 @@ final class Reconciler {
 		if (znodes.session() != 0) {
 			forgetOtherSessions(znodes.session());
 		}
-		if (!this.calls.idle()) {
+		if (!this.calls.isIdle()) {
 			return;
 		}
-		if (this.own == null && this.closing) {
+		if (this.ownNode == null && this.closing) {
 			completeDeregistration();
 		}
 		else if (znodes.session() != 0 && !this.pausing) {
-			step(znodes);
+			sendNextRequest(znodes);
 		}
 	}
 
@@ -217,11 +219,11 @@ final class Reconciler {
 	 */
 	private void forgetOtherSessions(long session) {
 		this.calls.forgetOtherSessions(session);
-		if (this.own != null && this.own.session() != session) {
+		if (this.ownNode != null && this.ownNode.session() != session) {
 			if (!this.closing) {
 				log.warn("session lost: registering {} again {}", this.service, this.nodeLocation);
 			}
-			forget();
+			clearOwnNode();
 		}
 	}
 
@@ -229,33 +231,33 @@ final class Reconciler {
 	 * Sends the request that is needed next, to create, verify, delete or update the
 	 * znode. Completes the waiting futures instead if the znode is up to date.
 	 */
-	private void step(Znodes znodes) {
-		OwnNode node = this.own;
+	private void sendNextRequest(Znodes znodes) {
+		OwnNode node = this.ownNode;
 		if (node == null) {
 			create(znodes);
 			return;
 		}
-		Optional<Node> shown = this.mirror.snapshot().node(node.path());
-		if (shown.isPresent()) {
+		Optional<Node> mirrored = this.mirror.snapshot().node(node.path());
+		if (mirrored.isPresent()) {
 			this.mirrorLags = false;
 		}
-		if (mirrorContradicts(node, shown)) {
+		if (mirrorContradicts(node, mirrored)) {
 			checkOwnNode(znodes, node);
 			return;
 		}
 		// A write or a delete needs the node's version, which others may have changed.
-		OwnNode current = shown.map((each) -> this.writtenData.readForeignWrite(node, each)).orElse(node);
-		this.own = current;
+		OwnNode current = mirrored.map((each) -> this.writeTracker.readExternalWrite(node, each)).orElse(node);
+		this.ownNode = current;
 		if (this.closing) {
 			// Otherwise, the Registrar would report this deletion back to this
 			// reconciler.
-			unfollow();
+			untrackSequentialPath();
 			List<Op> markedDelete = DeregistrationMarker.andDelete(current.path(), current.version());
 			List<Op> plainDelete = List.of(Op.delete(current.path(), current.version()));
-			this.calls.await(znodes, znodes.commitOrDelete(markedDelete, plainDelete),
-					(reply) -> afterDelete(znodes, current, reply));
+			this.calls.track(znodes, znodes.commitOrDelete(markedDelete, plainDelete),
+					(reply) -> onDeleteReply(znodes, current, reply));
 		}
-		else if (this.writtenData.isWritten(current)) {
+		else if (this.writeTracker.isUpToDate(current)) {
 			this.waiters.forEach((each) -> each.complete(null));
 			this.waiters.clear();
 		}
@@ -268,9 +270,9 @@ final class Reconciler {
 	 * Returns whether the mirror contains a different znode at the path, or contains none
 	 * although it should have caught up.
 	 */
-	private boolean mirrorContradicts(OwnNode node, Optional<Node> shown) {
-		if (shown.isPresent()) {
-			return !node.isSameZnode(shown.get());
+	private boolean mirrorContradicts(OwnNode node, Optional<Node> mirrored) {
+		if (mirrored.isPresent()) {
+			return !node.isSameZnode(mirrored.get());
 		}
 		return !this.mirrorLags;
 	}
@@ -285,21 +287,21 @@ final class Reconciler {
 			// Track the path now, because another znode may occupy it.
 			this.ownPaths.add(path, this);
 		}
-		Written data = this.writtenData.next();
-		this.calls.await(znodes, this.nodeLocation.create(znodes, data.bytes()), (reply) -> {
-			this.writtenData.answered();
+		SerializedData data = this.writeTracker.beginWrite();
+		this.calls.track(znodes, this.nodeLocation.create(znodes, data.bytes()), (reply) -> {
+			this.writeTracker.endWrite();
 			if (reply.isDone()) {
-				remember(OwnNode.created(reply.node(), data.data()));
+				setOwnNode(OwnNode.created(reply.node(), data.data()));
 				allowMirrorLag();
 			}
-			else if (reply.outcome() == Outcome.NO_NODE) {
+			else if (reply.outcome() == RequestOutcome.NO_NODE) {
 				createParent(znodes);
 			}
-			else if (reply.outcome() == Outcome.EXISTS && path != null) {
-				awaitEndOfOther(znodes, path);
+			else if (reply.outcome() == RequestOutcome.EXISTS && path != null) {
+				watchConflictingNode(znodes, path);
 			}
 			else {
-				retry("register", reply);
+				scheduleRetry("register", reply);
 			}
 		});
 	}
@@ -309,16 +311,17 @@ final class Reconciler {
 	 * That znode belongs to an earlier process, or to another instance with the same id.
 	 * Logs a warning on the first attempt.
 	 */
-	private void awaitEndOfOther(Znodes znodes, String path) {
-		if (this.refusals.fresh()) {
+	private void watchConflictingNode(Znodes znodes, String path) {
+		if (this.retryBackoff.isAtInitialDelay()) {
 			log.warn("cannot register {} {}: another process is registered under this id. Trying again until its node "
 					+ "is gone. If it is not an earlier process of this instance, give each instance its own id",
 					this.service, this.nodeLocation);
 		}
-		pause(this.refusals.next());
-		if (this.otherChange.isDone()) {
-			this.otherChange = znodes.awaitChange(path);
-			CompletableFuture<Void> unused = this.otherChange.thenRun(() -> this.tasks.run(() -> nodeGone(path)));
+		pause(this.retryBackoff.nextDelay());
+		if (this.conflictingNodeWatch.isDone()) {
+			this.conflictingNodeWatch = znodes.awaitChange(path);
+			CompletableFuture<Void> unused = this.conflictingNodeWatch
+				.thenRun(() -> this.tasks.run(() -> onNodeDeleted(path)));
 		}
 	}
 
@@ -329,26 +332,26 @@ final class Reconciler {
 	private void allowMirrorLag() {
 		this.mirror.announceOwnNodes();
 		this.mirrorLags = true;
-		this.lagTimer.run();
-		this.lagTimer = this.tasks.runAfter(MIRROR_LAG, this::endMirrorLag);
+		this.cancelLagTimer.run();
+		this.cancelLagTimer = this.tasks.runAfter(MIRROR_LAG, this::endMirrorLag);
 	}
 
 	/**
 	 * Stops tolerating the absence of the znode from the mirror, and reconciles. Resets
-	 * {@link #disturbances} if the znode has survived until now.
+	 * {@link #interferenceBackoff} if the znode has survived until now.
 	 */
 	private void endMirrorLag() {
 		this.mirrorLags = false;
-		if (this.own != null) {
-			this.disturbances.reset();
+		if (this.ownNode != null) {
+			this.interferenceBackoff.reset();
 		}
 		reconcile();
 	}
 
 	private void createParent(Znodes znodes) {
-		this.calls.await(znodes, this.nodeLocation.createParent(znodes), (reply) -> {
-			if (!reply.isDone() && reply.outcome() != Outcome.EXISTS) {
-				retry("create the parent to register", reply);
+		this.calls.track(znodes, this.nodeLocation.createParent(znodes), (reply) -> {
+			if (!reply.isDone() && reply.outcome() != RequestOutcome.EXISTS) {
+				scheduleRetry("create the parent to register", reply);
 			}
 		});
 	}
@@ -358,18 +361,18 @@ final class Reconciler {
 	 * the write replaced invalid data.
 	 */
 	private void write(Znodes znodes, OwnNode node) {
-		Written data = this.writtenData.next();
+		SerializedData data = this.writeTracker.beginWrite();
 		Op write = Op.setData(node.path(), data.bytes(), node.version());
-		this.calls.await(znodes, znodes.commit(List.of(write)), (reply) -> {
-			this.writtenData.answered();
+		this.calls.track(znodes, znodes.commit(List.of(write)), (reply) -> {
+			this.writeTracker.endWrite();
 			if (reply.isDone()) {
-				remember(node.at(version(reply.node()), data.data()));
+				setOwnNode(node.withVersion(version(reply.node()), data.data()));
 				if (node.data() == null) {
-					pause(this.disturbances.next());
+					pause(this.interferenceBackoff.nextDelay());
 				}
 			}
 			else {
-				afterRefusal(znodes, node, reply, "update");
+				onRequestRejected(znodes, node, reply, "update");
 			}
 		});
 	}
@@ -378,12 +381,12 @@ final class Reconciler {
 	 * Handles the reply to a delete request. A znode that no longer exists counts as
 	 * deleted.
 	 */
-	private void afterDelete(Znodes znodes, OwnNode node, Reply reply) {
-		if (reply.isDone() || reply.outcome() == Outcome.NO_NODE) {
-			forget();
+	private void onDeleteReply(Znodes znodes, OwnNode node, Reply reply) {
+		if (reply.isDone() || reply.outcome() == RequestOutcome.NO_NODE) {
+			clearOwnNode();
 		}
 		else {
-			afterRefusal(znodes, node, reply, "deregister");
+			onRequestRejected(znodes, node, reply, "deregister");
 		}
 	}
 
@@ -391,12 +394,12 @@ final class Reconciler {
 	 * Handles a rejected update or deletion. Reads the znode if another client has
 	 * changed or deleted it, and otherwise schedules a retry.
 	 */
-	private void afterRefusal(Znodes znodes, OwnNode node, Reply reply, String what) {
-		if (reply.outcome() == Outcome.BAD_VERSION || reply.outcome() == Outcome.NO_NODE) {
+	private void onRequestRejected(Znodes znodes, OwnNode node, Reply reply, String action) {
+		if (reply.outcome() == RequestOutcome.BAD_VERSION || reply.outcome() == RequestOutcome.NO_NODE) {
 			checkOwnNode(znodes, node);
 		}
 		else {
-			retry(what, reply);
+			scheduleRetry(action, reply);
 		}
 	}
 
@@ -405,15 +408,15 @@ final class Reconciler {
 	 * this registration, or has been deleted or replaced.
 	 */
 	private void checkOwnNode(Znodes znodes, OwnNode node) {
-		this.calls.await(znodes, znodes.read(node.path()), (reply) -> {
+		this.calls.track(znodes, znodes.read(node.path()), (reply) -> {
 			if (reply.isDone() && node.isSameZnode(reply.node())) {
-				stillOwn(node, version(reply.node()));
+				onOwnershipConfirmed(node, version(reply.node()));
 			}
-			else if (reply.isDone() || reply.outcome() == Outcome.NO_NODE) {
-				deletedByOthers(node);
+			else if (reply.isDone() || reply.outcome() == RequestOutcome.NO_NODE) {
+				onExternalDeletion(node);
 			}
 			else {
-				retry("read " + node.path() + " of", reply);
+				scheduleRetry("read " + node.path() + " of", reply);
 			}
 		});
 	}
@@ -425,13 +428,13 @@ final class Reconciler {
 	 * the version without the data, because the version is sufficient to delete the
 	 * znode.
 	 */
-	private void stillOwn(OwnNode node, int version) {
-		OwnNode confirmed = this.closing ? node.at(version, null) : node;
-		remember(confirmed);
-		Optional<Node> shown = this.mirror.snapshot().node(node.path());
-		boolean mirrorHasVersion = shown.isPresent() && node.isShown(shown.get(), version);
+	private void onOwnershipConfirmed(OwnNode node, int version) {
+		OwnNode confirmed = this.closing ? node.withVersion(version, null) : node;
+		setOwnNode(confirmed);
+		Optional<Node> mirrored = this.mirror.snapshot().node(node.path());
+		boolean mirrorHasVersion = mirrored.isPresent() && node.hasReachedVersion(mirrored.get(), version);
 		if (!mirrorHasVersion) {
-			pause(this.refusals.next());
+			pause(this.retryBackoff.nextDelay());
 		}
 		allowMirrorLag();
 	}
@@ -444,49 +447,49 @@ final class Reconciler {
 	 * Stores the state of the znode, tracks its path, resets the retry backoff and
 	 * publishes the instance id.
 	 */
-	private void remember(OwnNode node) {
-		if (this.own == null) {
+	private void setOwnNode(OwnNode node) {
+		if (this.ownNode == null) {
 			this.ownPaths.add(node.path(), this);
 		}
-		this.own = node;
-		this.refusals.reset();
-		this.identity.stands(node);
+		this.ownNode = node;
+		this.retryBackoff.reset();
+		this.identity.markRegistered(node);
 	}
 
 	/**
 	 * Clears the state of a znode that another client has deleted. Unless the
 	 * registration is closing, registers again after a backoff.
 	 */
-	private void deletedByOthers(OwnNode node) {
-		forget();
+	private void onExternalDeletion(OwnNode node) {
+		clearOwnNode();
 		if (this.closing) {
 			return;
 		}
-		if (this.disturbances.fresh()) {
+		if (this.interferenceBackoff.isAtInitialDelay()) {
 			log.warn("somebody else deleted {}: registering {} again", node.path(), this.service);
 		}
-		pause(this.disturbances.next());
+		pause(this.interferenceBackoff.nextDelay());
 	}
 
 	/**
 	 * Clears the local state of the znode and the instance id, without deleting the
 	 * znode.
 	 */
-	private void forget() {
-		unfollow();
-		this.own = null;
+	private void clearOwnNode() {
+		untrackSequentialPath();
+		this.ownNode = null;
 		this.mirrorLags = false;
-		this.lagTimer.run();
-		this.identity.gone();
+		this.cancelLagTimer.run();
+		this.identity.markUnregistered();
 	}
 
 	/**
 	 * Stops tracking changes to the path of a sequential znode. A path without a sequence
 	 * number is tracked until the registration ends.
 	 */
-	private void unfollow() {
-		if (this.own != null && this.nodeLocation.path() == null) {
-			this.ownPaths.remove(this.own.path(), this);
+	private void untrackSequentialPath() {
+		if (this.ownNode != null && this.nodeLocation.path() == null) {
+			this.ownPaths.remove(this.ownNode.path(), this);
 		}
 	}
 
@@ -494,18 +497,18 @@ final class Reconciler {
 	 * Schedules a retry of a failed action, with backoff and without a limit. Only logs
 	 * the first of consecutive failures.
 	 */
-	private void retry(String what, Reply reply) {
-		if (this.refusals.fresh() && reply.isOverQuota()) {
+	private void scheduleRetry(String action, Reply reply) {
+		if (this.retryBackoff.isAtInitialDelay() && reply.isOverQuota()) {
 			log.warn("cannot {} {} {}: the ZooKeeper quota is full. Trying again until there is room. An operator of "
-					+ "the ensemble can raise the quota", what, this.service, this.nodeLocation);
+					+ "the ensemble can raise the quota", action, this.service, this.nodeLocation);
 		}
-		else if (this.refusals.fresh()) {
+		else if (this.retryBackoff.isAtInitialDelay()) {
 			KeeperException failure = reply.failure();
 			Object cause = (failure != null) ? failure.code() : reply.outcome();
-			log.warn("cannot {} {} {}: ZooKeeper returned {}. Trying again", what, this.service, this.nodeLocation,
+			log.warn("cannot {} {} {}: ZooKeeper returned {}. Trying again", action, this.service, this.nodeLocation,
 					cause);
 		}
-		pause(this.refusals.next());
+		pause(this.retryBackoff.nextDelay());
 	}
 
 	/**

@@ -26,13 +26,13 @@ final class RegisteredId {
 	/**
 	 * The callback to run each time a lost znode has been recreated.
 	 */
-	private final Runnable again;
+	private final Runnable reregistrationCallback;
 
 	private volatile Optional<String> current = Optional.empty();
 
-	RegisteredId(String service, Runnable again) {
+	RegisteredId(String service, Runnable reregistrationCallback) {
 		this.service = service;
-		this.again = again;
+		this.reregistrationCallback = reregistrationCallback;
 	}
 
 	/**
@@ -56,14 +56,14 @@ final class RegisteredId {
 
 	/**
 	 * Sets the id to the name of the given znode. If the id is new, logs the registration
-	 * and, unless it is the first registration, runs {@link #again}.
+	 * and, unless it is the first registration, runs {@link #reregistrationCallback}.
 	 */
-	void stands(OwnNode node) {
+	void markRegistered(OwnNode node) {
 		boolean isNewId = !this.current.equals(Optional.of(node.id()));
 		if (isNewId) {
 			log.info("registered {} as {}", this.service, node.path());
 			if (wasRegistered()) {
-				this.again.run();
+				this.reregistrationCallback.run();
 			}
 		}
 		set(Optional.of(node.id()));
@@ -72,7 +72,7 @@ final class RegisteredId {
 	/**
 	 * Clears the id because the znode no longer exists.
 	 */
-	void gone() {
+	void markUnregistered() {
 		set(Optional.empty());
 	}
 
@@ -84,26 +84,26 @@ final class RegisteredId {
 		if (!id.equals(this.current)) {
 			this.current = id;
 			id.ifPresent(this.firstId::complete);
-			this.listeners.forEach((listener) -> tell(listener, id));
+			this.listeners.forEach((listener) -> notifyListener(listener, id));
 		}
 	}
 
 	/**
 	 * Adds a listener, and immediately notifies it of the current id.
 	 */
-	void add(Consumer<Optional<String>> listener) {
+	void addListener(Consumer<Optional<String>> listener) {
 		this.listeners.add(listener);
-		tell(listener, this.current);
+		notifyListener(listener, this.current);
 	}
 
-	void remove(Consumer<Optional<String>> listener) {
+	void removeListener(Consumer<Optional<String>> listener) {
 		this.listeners.remove(listener);
 	}
 
 	/**
 	 * Passes the id to a listener, and logs any exception that the listener throws.
 	 */
-	private static void tell(Consumer<Optional<String>> listener, Optional<String> id) {
+	private static void notifyListener(Consumer<Optional<String>> listener, Optional<String> id) {
 		try {
 			listener.accept(id);
 		}

@@ -151,14 +151,14 @@ public final class Registrar implements AutoCloseable {
 			throw new IllegalStateException("this registrar is closed, so " + service + " cannot be registered");
 		}
 		ServiceName.requireValid(service);
-		if (this.registrations.stream().anyMatch((each) -> each.keeps(service, options.instanceId()))) {
+		if (this.registrations.stream().anyMatch((each) -> each.isActiveFor(service, options.instanceId()))) {
 			throw new IllegalArgumentException("an instance of " + service + " with the id " + options.instanceId()
 					+ " is registered here already: give each its own");
 		}
 		InstanceWriter writer = new InstanceWriter(service, options.instanceId(), this.clock.instant(),
 				UriSpec.parse(options.uriSpec()));
 		DesiredData desiredData = new DesiredData(writer, data);
-		List<Reconciler> reconcilers = reconcilers(writer, desiredData);
+		List<Reconciler> reconcilers = createReconcilers(writer, desiredData);
 		Registration registration = new Registration(writer, desiredData, reconcilers, this.tasks,
 				this.confirmationTimeout);
 		this.registrations.add(registration);
@@ -172,7 +172,7 @@ public final class Registrar implements AutoCloseable {
 	 * Creates one reconciler per layout, and arranges for all of them to run when an
 	 * operator overrides the data.
 	 */
-	private List<Reconciler> reconcilers(InstanceWriter writer, DesiredData desiredData) {
+	private List<Reconciler> createReconcilers(InstanceWriter writer, DesiredData desiredData) {
 		List<Reconciler> reconcilers = new ArrayList<>();
 		this.mirrors.forEach((layout, mirror) -> {
 			NodeLocation location = switch (layout) {
@@ -181,15 +181,15 @@ public final class Registrar implements AutoCloseable {
 			};
 			// Only the first layout counts, so that an instance is not counted twice.
 			boolean isFirstLayout = reconcilers.isEmpty();
-			Runnable again = () -> {
+			Runnable reregistrationCallback = () -> {
 				if (isFirstLayout) {
 					this.reregistrations.increment();
 				}
 			};
-			reconcilers.add(new Reconciler(location, this.tasks, this.ownPaths, new WrittenData(writer, desiredData),
-					new RegisteredId(writer.service(), again)));
+			reconcilers.add(new Reconciler(location, this.tasks, this.ownPaths, new WriteTracker(writer, desiredData),
+					new RegisteredId(writer.service(), reregistrationCallback)));
 		});
-		desiredData.onOverride(() -> this.tasks.run(() -> reconcilers.forEach(Reconciler::reconcile)));
+		desiredData.addOverrideListener(() -> this.tasks.run(() -> reconcilers.forEach(Reconciler::reconcile)));
 		return reconcilers;
 	}
 
@@ -205,7 +205,7 @@ public final class Registrar implements AutoCloseable {
 	public void requireValid(String service, InstanceData data, RegistrationOptions options) {
 		InstanceWriter writer = new InstanceWriter(ServiceName.requireValid(service), options.instanceId(),
 				this.clock.instant(), UriSpec.parse(options.uriSpec()));
-		byte[] unused = writer.write(data.withStatus(InstanceStatus.OUT_OF_SERVICE));
+		byte[] unused = writer.serialize(data.withStatus(InstanceStatus.OUT_OF_SERVICE));
 	}
 
 	/**
@@ -214,7 +214,7 @@ public final class Registrar implements AutoCloseable {
 	 * @return the registrations
 	 */
 	public List<Registration> registrations() {
-		return this.registrations.stream().filter((each) -> !each.ended()).toList();
+		return this.registrations.stream().filter((each) -> !each.hasEnded()).toList();
 	}
 
 	/**
@@ -249,7 +249,7 @@ public final class Registrar implements AutoCloseable {
 	 */
 	private void onEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
-			forEach(Reconciler::synced);
+			runForEachReconciler(Reconciler::onMirrorSynced);
 		}
 		else {
 			event.changes().forEach(this::onChange);
@@ -264,7 +264,7 @@ public final class Registrar implements AutoCloseable {
 		String path = change.node().path();
 		for (Reconciler each : this.ownPaths.reconcilers(path)) {
 			if (change instanceof NodeChange.Deleted) {
-				this.tasks.run(() -> each.nodeGone(path));
+				this.tasks.run(() -> each.onNodeDeleted(path));
 			}
 			else {
 				this.tasks.run(each::reconcile);
@@ -276,7 +276,7 @@ public final class Registrar implements AutoCloseable {
 	 * Schedules a task on the registrar's thread for every reconciler of every
 	 * registration.
 	 */
-	private void forEach(Consumer<Reconciler> task) {
+	private void runForEachReconciler(Consumer<Reconciler> task) {
 		this.tasks.run(() -> {
 			for (Registration registration : this.registrations) {
 				registration.reconcilers().forEach(task);
@@ -299,12 +299,12 @@ public final class Registrar implements AutoCloseable {
 			this.closed = true;
 		}
 		List<Registration> open = registrations();
-		forEach(Reconciler::close);
+		runForEachReconciler(Reconciler::close);
 		if (!open.isEmpty()) {
 			CompletableFuture<?>[] deregistrations = open.stream()
 				.map(Registration::deregistered)
 				.toArray(CompletableFuture[]::new);
-			await(CompletableFuture.allOf(deregistrations), open.get(0).currentTimeout());
+			awaitDeregistrations(CompletableFuture.allOf(deregistrations), open.get(0).deregistrationTimeout());
 		}
 		this.subscriptions.forEach(Subscription::close);
 		this.tasks.close();
@@ -315,13 +315,13 @@ public final class Registrar implements AutoCloseable {
 	 * Blocks until the deregistrations complete, and logs a warning if they fail or time
 	 * out. A zero timeout means that ZooKeeper is unreachable, and only logs a warning.
 	 */
-	private static void await(CompletableFuture<Void> all, Duration timeout) {
+	private static void awaitDeregistrations(CompletableFuture<Void> deregistrations, Duration timeout) {
 		if (timeout.isZero()) {
 			log.warn("closed while ZooKeeper is unreachable: the instances stay registered until the session ends");
 			return;
 		}
 		try {
-			all.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+			deregistrations.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

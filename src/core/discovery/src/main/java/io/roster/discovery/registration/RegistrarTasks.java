@@ -30,7 +30,7 @@ final class RegistrarTasks implements AutoCloseable {
 	/**
 	 * The lock that is held while a task runs.
 	 */
-	private final ReentrantLock turn = new ReentrantLock();
+	private final ReentrantLock taskLock = new ReentrantLock();
 
 	/**
 	 * The number of tasks that were submitted to the thread and have not finished.
@@ -48,7 +48,7 @@ final class RegistrarTasks implements AutoCloseable {
 		this.unfinished.incrementAndGet();
 		this.executor.execute(() -> {
 			try {
-				inTurn(task);
+				runLocked(task);
 			}
 			finally {
 				this.unfinished.decrementAndGet();
@@ -62,18 +62,18 @@ final class RegistrarTasks implements AutoCloseable {
 	 * The task must not block, and any tasks that it submits run after it.
 	 */
 	void runHereIfIdle(Runnable task) {
-		boolean isBusy = this.unfinished.get() > 0 || this.turn.isHeldByCurrentThread();
-		if (isBusy || !this.turn.tryLock()) {
+		boolean isBusy = this.unfinished.get() > 0 || this.taskLock.isHeldByCurrentThread();
+		if (isBusy || !this.taskLock.tryLock()) {
 			run(task);
 			return;
 		}
 		try {
 			if (!this.executor.isShutdown()) {
-				inTurn(task);
+				runLocked(task);
 			}
 		}
 		finally {
-			this.turn.unlock();
+			this.taskLock.unlock();
 		}
 	}
 
@@ -82,15 +82,15 @@ final class RegistrarTasks implements AutoCloseable {
 	 * @return an action that cancels the task if it has not started yet
 	 */
 	Runnable runAfter(Duration delay, Runnable task) {
-		Future<?> waiting = this.executor.schedule(() -> inTurn(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+		Future<?> waiting = this.executor.schedule(() -> runLocked(task), delay.toNanos(), TimeUnit.NANOSECONDS);
 		return () -> waiting.cancel(false);
 	}
 
 	/**
 	 * Runs a task while holding the lock, and logs anything that the task throws.
 	 */
-	private void inTurn(Runnable task) {
-		this.turn.lock();
+	private void runLocked(Runnable task) {
+		this.taskLock.lock();
 		try {
 			task.run();
 		}
@@ -98,7 +98,7 @@ final class RegistrarTasks implements AutoCloseable {
 			log.error("the registrar failed", ex);
 		}
 		finally {
-			this.turn.unlock();
+			this.taskLock.unlock();
 		}
 	}
 

@@ -94,7 +94,7 @@ public final class Registration implements AutoCloseable {
 	 * Returns whether this registration has the given service and instance id, and has
 	 * not been closed.
 	 */
-	boolean keeps(String service, String instanceId) {
+	boolean isActiveFor(String service, String instanceId) {
 		return !this.closing && this.writer.service().equals(service)
 				&& this.writer.registrationId().equals(instanceId);
 	}
@@ -102,7 +102,7 @@ public final class Registration implements AutoCloseable {
 	/**
 	 * Returns whether the deregistration has completed or been abandoned in all layouts.
 	 */
-	boolean ended() {
+	boolean hasEnded() {
 		return this.reconcilers.stream().allMatch((each) -> each.deregistered().isDone());
 	}
 
@@ -115,15 +115,15 @@ public final class Registration implements AutoCloseable {
 	 * layouts. Does not start the deregistration.
 	 */
 	CompletableFuture<Void> deregistered() {
-		return all(Reconciler::deregistered);
+		return combineFutures(Reconciler::deregistered);
 	}
 
 	/**
 	 * Applies the function to each reconciler, and returns a future that completes when
 	 * all resulting futures have completed.
 	 */
-	private CompletableFuture<Void> all(Function<Reconciler, CompletableFuture<Void>> each) {
-		return CompletableFuture.allOf(this.reconcilers.stream().map(each).toArray(CompletableFuture[]::new));
+	private CompletableFuture<Void> combineFutures(Function<Reconciler, CompletableFuture<Void>> futureOf) {
+		return CompletableFuture.allOf(this.reconcilers.stream().map(futureOf).toArray(CompletableFuture[]::new));
 	}
 
 	/**
@@ -135,8 +135,8 @@ public final class Registration implements AutoCloseable {
 	 * @return the subscription; closing it removes the listener
 	 */
 	public Subscription onChange(Consumer<Optional<String>> listener) {
-		this.tasks.run(() -> this.identity.add(listener));
-		return () -> this.tasks.run(() -> this.identity.remove(listener));
+		this.tasks.run(() -> this.identity.addListener(listener));
+		return () -> this.tasks.run(() -> this.identity.removeListener(listener));
 	}
 
 	/**
@@ -198,20 +198,20 @@ public final class Registration implements AutoCloseable {
 
 		// Serialize the data now, so that the caller gets the exception if it is too
 		// large.
-		this.writer.write(updated);
+		this.writer.serialize(updated);
 		this.data = updated;
-		this.tasks.run(() -> this.desiredData.changeOwn(updated));
-		return all(this::written);
+		this.tasks.run(() -> this.desiredData.setApplicationData(updated));
+		return combineFutures(this::whenWritten);
 	}
 
 	/**
 	 * Returns a future that completes when the reconciler has written the desired data,
 	 * or fails if the registration ends first.
 	 */
-	private CompletableFuture<Void> written(Reconciler each) {
+	private CompletableFuture<Void> whenWritten(Reconciler reconciler) {
 		CompletableFuture<Void> written = new CompletableFuture<>();
-		this.tasks.run(() -> each.awaitWritten(written));
-		return written.applyToEither(each.failureAtEnd(), Function.identity());
+		this.tasks.run(() -> reconciler.completeWhenWritten(written));
+		return written.applyToEither(reconciler.failureAtEnd(), Function.identity());
 	}
 
 	/**
@@ -225,23 +225,23 @@ public final class Registration implements AutoCloseable {
 	 * znodes are then deleted when the connection is restored or the session expires
 	 */
 	public CompletableFuture<Void> deregister() {
-		CompletableFuture<Void> answer = deregistered();
-		if (!answer.isDone()) {
+		CompletableFuture<Void> result = deregistered();
+		if (!result.isDone()) {
 			close();
-			Duration bound = currentTimeout();
-			Runnable cancelTimeout = this.tasks.runAfter(bound,
-					() -> answer.completeExceptionally(new TimeoutException("the ensemble has not confirmed within "
-							+ bound + " that the instance of " + service() + " is deregistered")));
-			CompletableFuture<Void> unused = answer.whenComplete((nothing, failure) -> cancelTimeout.run());
+			Duration timeout = deregistrationTimeout();
+			Runnable cancelTimeout = this.tasks.runAfter(timeout,
+					() -> result.completeExceptionally(new TimeoutException("the ensemble has not confirmed within "
+							+ timeout + " that the instance of " + service() + " is deregistered")));
+			CompletableFuture<Void> unused = result.whenComplete((nothing, failure) -> cancelTimeout.run());
 		}
-		return answer;
+		return result;
 	}
 
 	/**
 	 * Returns how long to wait for a deregistration: the confirmation timeout, or zero if
 	 * ZooKeeper has already been unreachable for that long.
 	 */
-	Duration currentTimeout() {
+	Duration deregistrationTimeout() {
 		boolean unreachable = this.reconcilers.get(0).isUnreachableFor(this.confirmationTimeout);
 		return unreachable ? Duration.ZERO : this.confirmationTimeout;
 	}

@@ -3,7 +3,7 @@ package io.roster.discovery.registration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class ZnodeCalls {
 	 * The future of the pending request, whose reply is outstanding or was lost, or
 	 * {@code null} if there is none.
 	 */
-	private @Nullable CompletableFuture<Reply> sent;
+	private @Nullable CompletableFuture<Reply> pendingRequest;
 
 	/**
 	 * The session of the pending request.
@@ -39,7 +39,7 @@ final class ZnodeCalls {
 	/**
 	 * Whether the reply to the pending request was lost.
 	 */
-	private boolean lost;
+	private boolean replyLost;
 
 	/**
 	 * Creates a tracker without a pending request.
@@ -51,8 +51,8 @@ final class ZnodeCalls {
 		this.afterReply = afterReply;
 	}
 
-	boolean idle() {
-		return this.sent == null;
+	boolean isIdle() {
+		return this.pendingRequest == null;
 	}
 
 	/**
@@ -60,30 +60,30 @@ final class ZnodeCalls {
 	 * its reply. Does not block.
 	 * @param znodes the client through which the request was sent
 	 * @param reply the future of the reply
-	 * @param then the handler, which is not called if the reply is lost
+	 * @param handler the handler, which is not called if the reply is lost
 	 */
-	void await(Znodes znodes, CompletableFuture<Reply> reply, Consumer<Reply> then) {
-		this.sent = reply;
+	void track(Znodes znodes, CompletableFuture<Reply> reply, Consumer<Reply> handler) {
+		this.pendingRequest = reply;
 		this.session = znodes.session();
-		this.lost = false;
+		this.replyLost = false;
 		CompletableFuture<Void> unused = reply
-			.thenAccept((answer) -> this.tasks.run(() -> answered(reply, answer, then)));
+			.thenAccept((answer) -> this.tasks.run(() -> onReply(reply, answer, handler)));
 	}
 
 	/**
 	 * Passes a reply to its handler, or marks it as lost, and then runs
 	 * {@link #afterReply}. Ignores the reply to a request that has been discarded.
 	 */
-	private void answered(CompletableFuture<Reply> mine, Reply reply, Consumer<Reply> then) {
-		if (this.sent != mine) {
+	private void onReply(CompletableFuture<Reply> request, Reply reply, Consumer<Reply> handler) {
+		if (this.pendingRequest != request) {
 			return;
 		}
-		if (reply.outcome() == Outcome.LOST) {
-			this.lost = true;
+		if (reply.outcome() == RequestOutcome.LOST) {
+			this.replyLost = true;
 		}
 		else {
-			this.sent = null;
-			then.accept(reply);
+			this.pendingRequest = null;
+			handler.accept(reply);
 		}
 		this.afterReply.run();
 	}
@@ -93,7 +93,7 @@ final class ZnodeCalls {
 	 */
 	void forgetOtherSessions(long session) {
 		if (this.session != session) {
-			this.sent = null;
+			this.pendingRequest = null;
 		}
 	}
 
@@ -103,11 +103,11 @@ final class ZnodeCalls {
 	 * @param session the session in which the mirror was read
 	 * @return whether the reply to a request of this session was lost
 	 */
-	boolean resynced(long session) {
+	boolean resolveLostReply(long session) {
 		forgetOtherSessions(session);
-		boolean wasLost = this.sent != null && this.lost;
+		boolean wasLost = this.pendingRequest != null && this.replyLost;
 		if (wasLost) {
-			this.sent = null;
+			this.pendingRequest = null;
 		}
 		return wasLost;
 	}

@@ -37,20 +37,20 @@ final class ReportJson {
 	/**
 	 * Returns the elements of a JSON list, up to the given number.
 	 */
-	static List<JsonNode> first(JsonNode list, int most) {
-		return StreamSupport.stream(list.spliterator(), false).limit(most).toList();
+	static List<JsonNode> firstElements(JsonNode list, int maxElements) {
+		return StreamSupport.stream(list.spliterator(), false).limit(maxElements).toList();
 	}
 
 	/**
 	 * Returns a JSON string truncated to the given number of code points, or {@code null}
 	 * if the node is not a string. Unpaired surrogates are replaced with a question mark.
 	 */
-	static @Nullable String text(JsonNode node, int longest) {
+	static @Nullable String text(JsonNode node, int maxLength) {
 		if (!node.isTextual()) {
 			return null;
 		}
 		StringBuilder text = new StringBuilder();
-		for (int codePoint : node.textValue().codePoints().limit(longest).toArray()) {
+		for (int codePoint : node.textValue().codePoints().limit(maxLength).toArray()) {
 			if (Character.getType(codePoint) == Character.SURROGATE) {
 				// An unpaired surrogate cannot be encoded as UTF-8.
 				text.append('?');

@@ -27,14 +27,14 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	 * The maximum number of called services that are read, and of ejected instances
 	 * across all services.
 	 */
-	public static final int MOST_ENTRIES = 200;
+	public static final int MAX_ENTRIES = 200;
 
 	/**
 	 * The maximum number of characters that are read from a string.
 	 */
-	public static final int LONGEST_TEXT = 300;
+	public static final int MAX_TEXT_LENGTH = 300;
 
-	private static final long LONGEST_MILLIS = Duration.ofDays(3650).toMillis();
+	private static final long MAX_DURATION_MILLIS = Duration.ofDays(3650).toMillis();
 
 	@Override
 	public String toJson() {
@@ -55,37 +55,37 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	}
 
 	/**
-	 * Reads a report. Skips unnamed services and entries beyond {@link #MOST_ENTRIES},
-	 * and marks the report as truncated in that case.
+	 * Reads a report. Skips unnamed services and entries beyond {@link #MAX_ENTRIES}, and
+	 * marks the report as truncated in that case.
 	 */
 	static ReportOnCalls read(JsonNode json) {
 		List<Service> calls = new ArrayList<>();
-		int room = MOST_ENTRIES;
-		for (JsonNode call : ReportJson.first(json.path("calls"), MOST_ENTRIES)) {
-			Service service = Service.read(call, Math.max(0, room));
+		int remainingEjections = MAX_ENTRIES;
+		for (JsonNode call : ReportJson.firstElements(json.path("calls"), MAX_ENTRIES)) {
+			Service service = Service.read(call, Math.max(0, remainingEjections));
 			if (!service.name().isEmpty()) {
 				calls.add(service);
-				room -= call.path("ejected").size();
+				remainingEjections -= call.path("ejected").size();
 			}
 		}
-		boolean isCut = room < 0 || calls.size() < json.path("calls").size();
-		return new ReportOnCalls(text(json, "application"), text(json, "instance"), List.copyOf(calls),
-				isCut || json.path("truncated").asBoolean(false));
+		boolean hasSkippedEntries = remainingEjections < 0 || calls.size() < json.path("calls").size();
+		return new ReportOnCalls(readText(json, "application"), readText(json, "instance"), List.copyOf(calls),
+				hasSkippedEntries || json.path("truncated").asBoolean(false));
 	}
 
 	/**
-	 * Returns a string field truncated to {@link #LONGEST_TEXT}, or an empty string if
+	 * Returns a string field truncated to {@link #MAX_TEXT_LENGTH}, or an empty string if
 	 * there is none.
 	 */
-	private static String text(JsonNode parent, String field) {
-		return Objects.requireNonNullElse(ReportJson.text(parent.path(field), LONGEST_TEXT), "");
+	private static String readText(JsonNode parent, String field) {
+		return Objects.requireNonNullElse(ReportJson.text(parent.path(field), MAX_TEXT_LENGTH), "");
 	}
 
 	/**
 	 * Returns the {@code forMs} field, clamped between zero and ten years.
 	 */
-	private static long age(JsonNode parent) {
-		return Math.max(0, Math.min(ReportJson.longValue(parent.path("forMs"), 0), LONGEST_MILLIS));
+	private static long readDurationMillis(JsonNode parent) {
+		return Math.max(0, Math.min(ReportJson.longValue(parent.path("forMs"), 0), MAX_DURATION_MILLIS));
 	}
 
 	/**
@@ -115,18 +115,18 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 			return json;
 		}
 
-		private static Service read(JsonNode json, int mostEjected) {
+		private static Service read(JsonNode json, int maxEjected) {
 			int instances = ReportJson.intValue(json.path("instances"), Integer.MAX_VALUE);
-			List<FaultyInstance> ejected = ReportJson.first(json.path("ejected"), mostEjected)
+			List<FaultyInstance> ejected = ReportJson.firstElements(json.path("ejected"), maxEjected)
 				.stream()
 				.map(FaultyInstance::read)
 				.filter((each) -> !each.address().isEmpty())
 				.toList();
-			List<FaultyInstance> failing = ReportJson.first(json.path("failing"), MOST_ENTRIES)
+			List<FaultyInstance> failing = ReportJson.firstElements(json.path("failing"), MAX_ENTRIES)
 				.stream()
 				.map(FaultyInstance::read)
 				.toList();
-			return new Service(text(json, "service"), instances, json.path("idle").asBoolean(false),
+			return new Service(readText(json, "service"), instances, json.path("idle").asBoolean(false),
 					readFailures(json, instances), ejected, failing);
 		}
 
@@ -170,7 +170,8 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 		}
 
 		private static Failures read(JsonNode json) {
-			return new Failures(ReportJson.intValue(json.path("percent"), 0), text(json, "reason"), age(json));
+			return new Failures(ReportJson.intValue(json.path("percent"), 0), readText(json, "reason"),
+					readDurationMillis(json));
 		}
 
 	}
@@ -203,7 +204,8 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 		}
 
 		private static FaultyInstance read(JsonNode json) {
-			return new FaultyInstance(text(json, "address"), text(json, "cause"), text(json, "reason"), age(json));
+			return new FaultyInstance(readText(json, "address"), readText(json, "cause"), readText(json, "reason"),
+					readDurationMillis(json));
 		}
 
 	}

@@ -33,16 +33,16 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	/**
 	 * The maximum number of elements that are read from each list.
 	 */
-	public static final int MOST_ENTRIES = 100;
+	public static final int MAX_ENTRIES = 100;
 
-	private static final int LONGEST_TEXT = 500;
+	private static final int MAX_TEXT_LENGTH = 500;
 
 	/**
 	 * Matches the reasons that 0.1.0-preview.3 generates itself. These are safe to show
 	 * because that version only quotes stored values, unlike the versions that report no
 	 * revision.
 	 */
-	private static final Pattern OWN_WORDS = Pattern
+	private static final Pattern KNOWN_SAFE_REASONS = Pattern
 		.compile("(its value|'[^']*') is not (true or false|a whole number of the type \\w+"
 				+ "|a (number such as 2.5|duration such as 30s|size such as 10MB))"
 				+ "|it goes with \\S+, which is refused|it cannot be decrypted|the application has no such property");
@@ -72,24 +72,24 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	static ReportOnConfig read(JsonNode json) {
 		long revision = readRevision(json.path("revision"));
 		List<String> contexts = elements(json.path("contexts")).stream()
-			.map((context) -> String.valueOf(text(context)))
+			.map((context) -> String.valueOf(readText(context)))
 			.toList();
 		List<Refused> refused = readRefused(json);
 		List<Note> notes = readNotes(json.path("notes"));
-		boolean isUnderstood = revision >= 0 && hasSize(json.path("refused"), refused.size())
+		boolean isFullyParsed = revision >= 0 && hasSize(json.path("refused"), refused.size())
 				&& hasSize(json.path("notes"), notes.size());
 		// Earlier starters also omit values whose use is unknown to them.
-		boolean complete = isUnderstood && json.path("evidence").asBoolean(false)
+		boolean complete = isFullyParsed && json.path("evidence").asBoolean(false)
 				&& !json.path("truncated").asBoolean(false);
-		return new ReportOnConfig(text(json.path("application")), text(json.path("instance")), revision, contexts,
-				refused, notes, readHiddenLists(json.path("hiddenLists")), complete);
+		return new ReportOnConfig(readText(json.path("application")), readText(json.path("instance")), revision,
+				contexts, refused, notes, readHiddenLists(json.path("hiddenLists")), complete);
 	}
 
 	/**
 	 * Parses the revision from a JSON string, returning -1 if it is missing or invalid.
 	 */
 	private static long readRevision(JsonNode json) {
-		String text = text(json);
+		String text = readText(json);
 		try {
 			return (text != null) ? Long.parseLong(text) : -1;
 		}
@@ -114,9 +114,9 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	private static List<Refused> readRefused(JsonNode report) {
 		List<Refused> refused = new ArrayList<>();
 		for (JsonNode each : elementsOfArray(report.path("refused"))) {
-			String context = text(each.path("context"));
-			String property = text(each.path("property"));
-			String reason = text(each.path("reason"));
+			String context = readText(each.path("context"));
+			String property = readText(each.path("property"));
+			String reason = readText(each.path("reason"));
 			if (context != null && property != null) {
 				String safeReason = isPublic(reason, report) ? reason : "see the application's log";
 				refused.add(new Refused(context, property, safeReason));
@@ -127,14 +127,14 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 
 	/**
 	 * Returns whether a reason is known to contain no secrets, because the report
-	 * declares its reasons public or the reason matches {@link #OWN_WORDS}.
+	 * declares its reasons public or the reason matches {@link #KNOWN_SAFE_REASONS}.
 	 */
 	private static boolean isPublic(@Nullable String reason, JsonNode report) {
 		if (report.path("publicReasons").asBoolean(false)) {
 			return true;
 		}
 		// Earlier starters report exception messages, which may contain a password.
-		return reason != null && report.has("revision") && OWN_WORDS.matcher(reason).matches();
+		return reason != null && report.has("revision") && KNOWN_SAFE_REASONS.matcher(reason).matches();
 	}
 
 	private void writeNotes(ArrayNode json) {
@@ -154,10 +154,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	private static List<Note> readNotes(JsonNode json) {
 		List<Note> notes = new ArrayList<>();
 		for (JsonNode each : elementsOfArray(json)) {
-			String context = text(each.path("context"));
-			String property = text(each.path("property"));
-			Kind kind = Kind.of(text(each.path("kind")));
-			String reason = text(each.path("reason"));
+			String context = readText(each.path("context"));
+			String property = readText(each.path("property"));
+			Kind kind = Kind.of(readText(each.path("kind")));
+			String reason = readText(each.path("reason"));
 			if (reason != null && kind == Kind.OVERRIDDEN) {
 				reason = OverridingSource.withoutCredentials(reason);
 			}
@@ -177,8 +177,8 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	private static List<HiddenList> readHiddenLists(JsonNode json) {
 		List<HiddenList> lists = new ArrayList<>();
 		for (JsonNode each : elements(json)) {
-			String context = text(each.path("context"));
-			String list = text(each.path("list"));
+			String context = readText(each.path("context"));
+			String list = readText(each.path("list"));
 			int elements = ReportJson.intValue(each.path("elements"), 0);
 			if (context != null && list != null && elements > 0) {
 				lists.add(new HiddenList(context, list, elements));
@@ -193,7 +193,7 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Returns up to {@link #MOST_ENTRIES} elements of an array, or an empty list for any
+	 * Returns up to {@link #MAX_ENTRIES} elements of an array, or an empty list for any
 	 * other JSON.
 	 */
 	private static List<JsonNode> elementsOfArray(JsonNode json) {
@@ -201,18 +201,18 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Returns up to {@link #MOST_ENTRIES} elements of an array or values of an object.
+	 * Returns up to {@link #MAX_ENTRIES} elements of an array or values of an object.
 	 */
 	private static List<JsonNode> elements(JsonNode json) {
-		return ReportJson.first(json, MOST_ENTRIES);
+		return ReportJson.firstElements(json, MAX_ENTRIES);
 	}
 
 	/**
-	 * Returns a string truncated to {@link #LONGEST_TEXT}, or {@code null} for any other
-	 * JSON.
+	 * Returns a string truncated to {@link #MAX_TEXT_LENGTH}, or {@code null} for any
+	 * other JSON.
 	 */
-	private static @Nullable String text(JsonNode json) {
-		return ReportJson.text(json, LONGEST_TEXT);
+	private static @Nullable String readText(JsonNode json) {
+		return ReportJson.text(json, MAX_TEXT_LENGTH);
 	}
 
 	/**

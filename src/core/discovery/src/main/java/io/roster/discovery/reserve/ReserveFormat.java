@@ -34,7 +34,7 @@ public final class ReserveFormat {
 	 * The size limit of a znode's data. Half of ZooKeeper's limit, and enough for several
 	 * thousand instances.
 	 */
-	private static final int MOST_BYTES = 500_000;
+	private static final int MAX_BYTES = 500_000;
 
 	private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -47,30 +47,30 @@ public final class ReserveFormat {
 	 * @param instances the instances by id; instances that are not routable are omitted
 	 * @return the data of the znode, and the number of instances that did not fit
 	 */
-	public static Written write(Map<String, InstanceData> instances) {
-		ObjectNode all = JSON.createObjectNode();
+	public static SerializedReserve write(Map<String, InstanceData> instances) {
+		ObjectNode result = JSON.createObjectNode();
 		int bytes = 0;
-		int wanted = 0;
+		int routableCount = 0;
 		for (Map.Entry<String, InstanceData> each : new TreeMap<>(instances).entrySet()) {
 			InstanceData data = each.getValue();
-			ObjectNode one = JSON.createObjectNode()
+			ObjectNode instanceJson = JSON.createObjectNode()
 				.put("address", data.address())
 				.put("port", data.port())
 				.put("secure", data.secure());
-			new TreeMap<>(data.metadata()).forEach(one.putObject("metadata")::put);
-			int size = (each.getKey() + one).getBytes(StandardCharsets.UTF_8).length;
+			new TreeMap<>(data.metadata()).forEach(instanceJson.putObject("metadata")::put);
+			int size = (each.getKey() + instanceJson).getBytes(StandardCharsets.UTF_8).length;
 			boolean isRoutable = data.address() != null && data.status() == InstanceStatus.UP;
 			if (!isRoutable) {
 				continue;
 			}
-			wanted++;
-			if (bytes + size <= MOST_BYTES) {
-				all.set(each.getKey(), one);
+			routableCount++;
+			if (bytes + size <= MAX_BYTES) {
+				result.set(each.getKey(), instanceJson);
 				bytes += size;
 			}
 		}
-		String text = all.isEmpty() ? "" : all.toString();
-		return new Written(text.getBytes(StandardCharsets.UTF_8), wanted - all.size());
+		String text = result.isEmpty() ? "" : result.toString();
+		return new SerializedReserve(text.getBytes(StandardCharsets.UTF_8), routableCount - result.size());
 	}
 
 	/**
@@ -80,20 +80,21 @@ public final class ReserveFormat {
 	 * empty map if the data is invalid
 	 */
 	public static Map<String, InstanceData> read(Node node) {
-		Map<String, InstanceData> all = new LinkedHashMap<>();
+		Map<String, InstanceData> result = new LinkedHashMap<>();
 		try {
 			JsonNode json = JSON.readTree(Objects.requireNonNullElse(node.data(), new byte[0]));
 			for (Map.Entry<String, JsonNode> each : json.properties()) {
-				JsonNode one = each.getValue();
+				JsonNode instanceJson = each.getValue();
 				Map<String, String> metadata = new LinkedHashMap<>();
-				for (Map.Entry<String, JsonNode> entry : one.path("metadata").properties()) {
+				for (Map.Entry<String, JsonNode> entry : instanceJson.path("metadata").properties()) {
 					metadata.put(entry.getKey(), entry.getValue().asText());
 				}
 				metadata.put(CENTRE_KEY, node.name());
-				all.put(each.getKey(), new InstanceData(one.path("address").asText(), one.path("port").asInt(),
-						one.path("secure").asBoolean(), InstanceStatus.UP, metadata));
+				result.put(each.getKey(),
+						new InstanceData(instanceJson.path("address").asText(), instanceJson.path("port").asInt(),
+								instanceJson.path("secure").asBoolean(), InstanceStatus.UP, metadata));
 			}
-			return all;
+			return result;
 		}
 		catch (IOException | IllegalArgumentException ex) {
 			// registry-server will overwrite the invalid data.
@@ -108,7 +109,7 @@ public final class ReserveFormat {
 	 * @param missing the number of routable instances that did not fit
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // never compared
-	public record Written(byte[] data, int missing) {
+	public record SerializedReserve(byte[] data, int missing) {
 	}
 
 }

@@ -35,13 +35,13 @@ public final class Reserves implements AutoCloseable {
 	 * The limit on the number of watched services. Callers may request arbitrary names,
 	 * and each name costs a watch.
 	 */
-	static final int MOST_NAMES = 1_000;
+	static final int MAX_WATCHED_SERVICES = 1_000;
 
 	private final Coordination coordination;
 
 	private final Map<String, CompletableFuture<Void>> reads = new ConcurrentHashMap<>();
 
-	private final Map<String, Parsed> lists = new ConcurrentHashMap<>();
+	private final Map<String, CachedReserve> lists = new ConcurrentHashMap<>();
 
 	private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
 
@@ -65,11 +65,12 @@ public final class Reserves implements AutoCloseable {
 	 * service that is not watched
 	 */
 	public CompletableFuture<Void> read(String service) {
-		if (isBeyondLimit(service) && mirror().snapshot().node(ReserveFormat.ROOT + "/" + service).isEmpty()) {
+		if (isBeyondLimit(service)
+				&& getOrCreateMirror().snapshot().node(ReserveFormat.ROOT + "/" + service).isEmpty()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> read = this.reads.computeIfAbsent(service, (name) -> new CompletableFuture<>());
-		mirror().read(service);
+		getOrCreateMirror().read(service);
 		return read.copy();
 	}
 
@@ -78,13 +79,13 @@ public final class Reserves implements AutoCloseable {
 	 * been reached.
 	 */
 	private boolean isBeyondLimit(String service) {
-		return this.reads.size() >= MOST_NAMES && !this.reads.containsKey(service);
+		return this.reads.size() >= MAX_WATCHED_SERVICES && !this.reads.containsKey(service);
 	}
 
 	/**
 	 * Returns the mirror of the reserves, creating it and subscribing to it on first use.
 	 */
-	private synchronized Mirror mirror() {
+	private synchronized Mirror getOrCreateMirror() {
 		if (this.mirror == null) {
 			this.mirror = this.coordination.mirror(ReserveFormat.ROOT, MirrorOptions.subtreesOnDemand());
 			Subscription unused = this.mirror.subscribe(this::onEvent);
@@ -99,7 +100,7 @@ public final class Reserves implements AutoCloseable {
 	 * reserve has not been read. The same list is returned until the reserve changes
 	 */
 	public @Nullable List<Instance> instances(String service) {
-		Parsed parsed = this.lists.get(service);
+		CachedReserve parsed = this.lists.get(service);
 		return (parsed != null) ? parsed.instances() : null;
 	}
 
@@ -138,10 +139,10 @@ public final class Reserves implements AutoCloseable {
 	 */
 	private void update(String service, Snapshot snapshot) {
 		List<Node> nodes = List.copyOf(snapshot.children(ReserveFormat.ROOT + "/" + service));
-		Parsed before = this.lists.get(service);
+		CachedReserve before = this.lists.get(service);
 		if (before == null || !before.nodes().equals(nodes)) {
-			List<Instance> instances = nodes.stream().flatMap((node) -> instances(service, node)).toList();
-			this.lists.put(service, new Parsed(nodes, List.copyOf(instances)));
+			List<Instance> instances = nodes.stream().flatMap((node) -> parseInstances(service, node)).toList();
+			this.lists.put(service, new CachedReserve(nodes, List.copyOf(instances)));
 			this.reads.computeIfAbsent(service, (name) -> new CompletableFuture<>()).complete(null);
 			this.listeners.forEach((listener) -> listener.accept(service));
 		}
@@ -150,7 +151,7 @@ public final class Reserves implements AutoCloseable {
 	/**
 	 * Parses the instances that are stored in the znode of one data centre.
 	 */
-	private static Stream<Instance> instances(String service, Node centre) {
+	private static Stream<Instance> parseInstances(String service, Node centre) {
 		return ReserveFormat.read(centre).entrySet().stream().map((each) -> {
 			InstanceData data = each.getValue();
 			return Instance.of(centre.name() + "/" + each.getKey(), Lanes.registeredName(service, Lanes.RESERVE), null,
@@ -168,7 +169,7 @@ public final class Reserves implements AutoCloseable {
 	/**
 	 * The instances of a reserve, together with the znodes from which they were parsed.
 	 */
-	private record Parsed(List<Node> nodes, List<Instance> instances) {
+	private record CachedReserve(List<Node> nodes, List<Instance> instances) {
 
 	}
 

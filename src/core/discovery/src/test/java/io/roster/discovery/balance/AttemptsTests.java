@@ -17,14 +17,14 @@ class AttemptsTests {
 	@ParameterizedTest
 	@CsvSource({ "REFUSED, 5, 5", "NOT_PROCESSED, 5, 5", "DROPPED, 5, 1", "UPLOAD_DROPPED, 2, 1", "UNKNOWN, 1, 1",
 			"CANCELLED, 1, 1", "FAILED, 1, 1", "OVERLOADED, 1, 1", "REJECTED, 1, 1", "ANSWERED, 1, 1" })
-	void onlyAnIdempotentRequestCanBeProcessedTwice(Outcome outcome, int idempotent, int other) {
+	void onlyAnIdempotentRequestCanBeProcessedTwice(AttemptOutcome outcome, int idempotent, int other) {
 		assertThat(count(new Attempts(5, true), outcome)).isEqualTo(idempotent);
 		assertThat(count(new Attempts(5, false), outcome)).isEqualTo(other);
 	}
 
-	private static int count(Attempts attempts, Outcome outcome) {
+	private static int count(Attempts attempts, AttemptOutcome outcome) {
 		int count = 1;
-		while (attempts.repeatAfter(outcome, 0)) {
+		while (attempts.retryAfter(outcome, 0)) {
 			count++;
 		}
 		return count;
@@ -38,7 +38,7 @@ class AttemptsTests {
 			service.send(8, 0.1);
 			special.dead = false;
 			special.fails(1);
-			special.error = Outcome.CANCELLED;
+			special.error = AttemptOutcome.CANCELLED;
 			special.timeToFail = 1;
 			assertThat(service.run(120, 3).failed).isLessThan(13);
 			assertThat(service.ejected()).isOne();
@@ -59,14 +59,14 @@ class AttemptsTests {
 	void rarePostsFailNoMoreOftenThanWithRoundRobin(int instances) {
 		play(instances, (service, special) -> {
 			service.idempotent = false;
-			kill(List.of(special), Outcome.DROPPED, 0);
+			kill(List.of(special), AttemptOutcome.DROPPED, 0);
 			assertThat(service.send(3 * instances, 1.5).failed).isLessThanOrEqualTo(3);
 		});
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "5, REFUSED, 0", "5, REFUSED, 2", "5, DROPPED, 0", "50, REFUSED, 0", "50, REFUSED, 2" })
-	void aDeadZoneIsLeftForAnotherOneAtHome(int dead, Outcome death, double seconds) {
+	void aDeadZoneIsLeftForAnotherOneAtHome(int dead, AttemptOutcome death, double seconds) {
 		play(3 * dead, (service, special) -> {
 			service.servers.subList(0, dead).forEach((server) -> server.zone = "north");
 			kill(service.servers.subList(0, dead), death, seconds);
@@ -77,7 +77,7 @@ class AttemptsTests {
 	@Test
 	void theLastInstanceAtHomeIsFoundAmongThoseThatRefuse() {
 		play(30, (service, special) -> {
-			kill(service.servers.subList(1, 30), Outcome.REFUSED, 0);
+			kill(service.servers.subList(1, 30), AttemptOutcome.REFUSED, 0);
 			assertAnsweredAtHome(service.send(100, 0.3));
 		});
 	}
@@ -85,7 +85,7 @@ class AttemptsTests {
 	@Test
 	void theReserveAnswersIfMoreInstancesAreSilentThanARequestHasAttempts() {
 		play(30, (service, special) -> {
-			kill(service.servers, Outcome.REFUSED, 2);
+			kill(service.servers, AttemptOutcome.REFUSED, 2);
 			assertThat(service.send(100, 0.3).failed).isZero();
 		});
 	}
@@ -107,7 +107,7 @@ class AttemptsTests {
 	void anUploadThatAllRefuseEjectsNobody(int instances) {
 		play(instances, (service, special) -> {
 			service.send(8, 1);
-			kill(service.servers, Outcome.UPLOAD_DROPPED, 0);
+			kill(service.servers, AttemptOutcome.UPLOAD_DROPPED, 0);
 			assertThat(service.send(3, 0).ejected()).isZero();
 			service.servers.forEach((server) -> server.dead = false);
 			service.reserve.get(0).requests = 0;
@@ -117,7 +117,7 @@ class AttemptsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "REFUSED, 2", "REFUSED, 1", "DROPPED, 2" })
-	void theFirstRequestAfterThePauseStaysAtHome(Outcome death, int back) {
+	void theFirstRequestAfterThePauseStaysAtHome(AttemptOutcome death, int back) {
 		play(2, (service, special) -> {
 			kill(service.servers, death, 0);
 			assertThat(service.send(1, 5).failed).isZero();
@@ -128,7 +128,7 @@ class AttemptsTests {
 		});
 	}
 
-	private static void kill(List<Server> servers, Outcome death, double seconds) {
+	private static void kill(List<Server> servers, AttemptOutcome death, double seconds) {
 		for (Server server : servers) {
 			server.dead = true;
 			server.death = death;

@@ -86,7 +86,7 @@ class CombinedFaultsTests {
 			history.reserve.add(new Server("reserve"));
 			history.latency = (seed % 2 == 0) ? 0.002 : 2.4;
 			history.addRequests(6, 0, 0);
-			history.requests.add(new History.Request(30, true, null, Outcome.DROPPED, 0));
+			history.requests.add(new History.Request(30, true, null, AttemptOutcome.DROPPED, 0));
 			assertThat(Playback.withRoster(history).playAll()).noneMatch((result) -> leftAHealthyHome(history, result));
 		}
 	}
@@ -96,7 +96,8 @@ class CombinedFaultsTests {
 		History history = new History(1, 3);
 		history.addRequests(3, 0.9, 0);
 		for (int reload = 0; reload < 200; reload++) {
-			history.requests.add(new History.Request(10 + reload * 0.2, true, history.home.get(0), Outcome.FAILED, 0));
+			history.requests
+				.add(new History.Request(10 + reload * 0.2, true, history.home.get(0), AttemptOutcome.FAILED, 0));
 		}
 		assertThat(Playback.withRoster(history).playAll()).filteredOn((result) -> result.request().session() != null)
 			.allMatch((result) -> result.server().equals(result.request().session()));

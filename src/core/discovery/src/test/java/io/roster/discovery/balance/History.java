@@ -66,7 +66,7 @@ public final class History {
 		double broken = (random.nextInt(3) == 0) ? between(random, 0.002, 0.8) : 0;
 		history.addRequests(between(random, 1, 60), sticky, broken);
 		if (random.nextInt(3) == 0) {
-			history.requests.add(new Request(random.nextDouble(120), true, null, Outcome.DROPPED, 0));
+			history.requests.add(new Request(random.nextDouble(120), true, null, AttemptOutcome.DROPPED, 0));
 		}
 		return history;
 	}
@@ -85,7 +85,7 @@ public final class History {
 		for (double at = 0; at < 120; at += this.random.nextExponential() / perSecond) {
 			Server session = (this.random.nextDouble() < sticky) ? this.home.get(this.random.nextInt(this.home.size()))
 					: null;
-			Outcome everywhere = (this.random.nextDouble() < broken) ? Outcome.FAILED : null;
+			AttemptOutcome everywhere = (this.random.nextDouble() < broken) ? AttemptOutcome.FAILED : null;
 			this.requests
 				.add(new Request(at, this.random.nextBoolean(), session, everywhere, this.random.nextDouble()));
 		}
@@ -97,7 +97,7 @@ public final class History {
 		// TCP repeats a lost packet after one second.
 		double delay = isCutOff(now) ? 1 : 0;
 		if (fault == Fault.SILENT || isCutOff(now + delay)) {
-			return new Reply(Outcome.REFUSED, CONNECT_TIMEOUT, false);
+			return new Reply(AttemptOutcome.REFUSED, CONNECT_TIMEOUT, false);
 		}
 		double atOnce = delay + 0.001;
 		double normal = delay + this.latency * (0.5 + request.luck());
@@ -105,14 +105,15 @@ public final class History {
 			return new Reply(request.everywhere(), normal, false);
 		}
 		return switch (fault) {
-			case DEAD -> new Reply(Outcome.REFUSED, atOnce, false);
-			case DROPS -> new Reply(Outcome.DROPPED, atOnce, false);
-			case SICK -> new Reply(Outcome.FAILED, atOnce, false);
-			case FLAKY -> new Reply((request.luck() < 0.3) ? Outcome.FAILED : Outcome.ANSWERED, normal, false);
-			case FROZEN -> new Reply(Outcome.CANCELLED, delay + 5, false);
-			case FAST_AND_WRONG -> new Reply(Outcome.ANSWERED, atOnce, true);
-			case SLOW -> new Reply(Outcome.ANSWERED, normal + 10 * this.latency, false);
-			case NONE, SILENT -> new Reply(Outcome.ANSWERED, normal, false);
+			case DEAD -> new Reply(AttemptOutcome.REFUSED, atOnce, false);
+			case DROPS -> new Reply(AttemptOutcome.DROPPED, atOnce, false);
+			case SICK -> new Reply(AttemptOutcome.FAILED, atOnce, false);
+			case FLAKY ->
+				new Reply((request.luck() < 0.3) ? AttemptOutcome.FAILED : AttemptOutcome.ANSWERED, normal, false);
+			case FROZEN -> new Reply(AttemptOutcome.CANCELLED, delay + 5, false);
+			case FAST_AND_WRONG -> new Reply(AttemptOutcome.ANSWERED, atOnce, true);
+			case SLOW -> new Reply(AttemptOutcome.ANSWERED, normal + 10 * this.latency, false);
+			case NONE, SILENT -> new Reply(AttemptOutcome.ANSWERED, normal, false);
 		};
 	}
 
@@ -187,7 +188,7 @@ public final class History {
 	 * @param everywhere how it fails at every instance
 	 * @param luck a random number from 0 to 1
 	 */
-	public record Request(double at, boolean idempotent, @Nullable Server session, @Nullable Outcome everywhere,
+	public record Request(double at, boolean idempotent, @Nullable Server session, @Nullable AttemptOutcome everywhere,
 			double luck) {
 	}
 
@@ -196,7 +197,7 @@ public final class History {
 	 *
 	 * @param wrong whether the body has an error that the status does not show
 	 */
-	public record Reply(Outcome outcome, double after, boolean wrong) {
+	public record Reply(AttemptOutcome outcome, double after, boolean wrong) {
 
 		public int status() {
 			return switch (this.outcome) {

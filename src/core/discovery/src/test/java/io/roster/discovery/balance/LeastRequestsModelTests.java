@@ -84,9 +84,9 @@ class LeastRequestsModelTests {
 			Begun one = this.begun.remove(random.nextInt(this.begun.size()));
 			this.inFlight.merge(one.instance(), -1, Integer::sum);
 			if (random.nextBoolean()) {
-				one.call().end(Outcome.ANSWERED);
+				one.call().end(AttemptOutcome.ANSWERED);
 			}
-			one.call().end(Outcome.UNKNOWN);
+			one.call().end(AttemptOutcome.UNKNOWN);
 		}
 	}
 

@@ -47,8 +47,8 @@ class LeastRequestsTests {
 		Call first = this.balancer.begin("busy", Routing.BALANCED);
 		Call second = this.balancer.begin("busy", Routing.BALANCED);
 		assertThat(counts(3_000, instances).get("idle")).isBetween(1_990, 2_010);
-		first.end(Outcome.ANSWERED);
-		second.end(Outcome.ANSWERED);
+		first.end(AttemptOutcome.ANSWERED);
+		second.end(AttemptOutcome.ANSWERED);
 		assertThat(counts(50, instances).get("busy")).as("it is not flooded").isBetween(24, 26);
 	}
 
@@ -61,7 +61,7 @@ class LeastRequestsTests {
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
 		pass(Duration.ofSeconds(16));
 		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
-		hung.end(Outcome.UNKNOWN);
+		hung.end(AttemptOutcome.UNKNOWN);
 		assertThat(counts(100, instances).get("a")).isBetween(49, 51);
 	}
 
@@ -73,7 +73,7 @@ class LeastRequestsTests {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
 			Call call = this.balancer.begin(chosen, Routing.BALANCED);
 			if (chosen.equals("rejects")) {
-				call.end(Outcome.REJECTED);
+				call.end(AttemptOutcome.REJECTED);
 				rejected++;
 			}
 		}
@@ -89,9 +89,9 @@ class LeastRequestsTests {
 			Call call = this.balancer.begin(chosen, Routing.BALANCED);
 			if (chosen.equals("slow")) {
 				pass(Duration.ofMillis(millis));
-				call.end(Outcome.CANCELLED);
+				call.end(AttemptOutcome.CANCELLED);
 			}
-			call.end(Outcome.ANSWERED);
+			call.end(AttemptOutcome.ANSWERED);
 		}
 		assertThat(this.balancer.ejection("slow").isPresent()).isEqualTo(ejected);
 	}
@@ -99,11 +99,12 @@ class LeastRequestsTests {
 	@Test
 	void onlyThreeDropsInARowEjectAnInstance() {
 		counts(2, List.of("a", "b"));
-		for (Outcome outcome : List.of(Outcome.DROPPED, Outcome.ANSWERED, Outcome.DROPPED, Outcome.DROPPED)) {
+		for (AttemptOutcome outcome : List.of(AttemptOutcome.DROPPED, AttemptOutcome.ANSWERED, AttemptOutcome.DROPPED,
+				AttemptOutcome.DROPPED)) {
 			this.balancer.begin("a", Routing.BALANCED).end(outcome);
 			assertThat(this.balancer.ejection("a")).isEmpty();
 		}
-		this.balancer.begin("a", Routing.BALANCED).end(Outcome.DROPPED);
+		this.balancer.begin("a", Routing.BALANCED).end(AttemptOutcome.DROPPED);
 		assertThat(this.balancer.ejection("a")).isPresent();
 	}
 
@@ -125,15 +126,15 @@ class LeastRequestsTests {
 		Choices.next(this.balancer, List.of("a"));
 		Call call = this.balancer.begin("a", Routing.BALANCED);
 		assertThat(this.balancer.inFlight("a")).isOne();
-		call.end(Outcome.UNKNOWN);
-		call.end(Outcome.ANSWERED);
-		call.end(Outcome.REFUSED);
+		call.end(AttemptOutcome.UNKNOWN);
+		call.end(AttemptOutcome.ANSWERED);
+		call.end(AttemptOutcome.REFUSED);
 		assertThat(this.balancer.inFlight("a")).isZero();
 	}
 
 	@Test
 	void anInstanceThatWasNeverChosenIsNotCounted() {
-		this.balancer.begin("stranger", Routing.BALANCED).end(Outcome.REFUSED);
+		this.balancer.begin("stranger", Routing.BALANCED).end(AttemptOutcome.REFUSED);
 		assertThat(this.balancer.size()).isZero();
 	}
 
@@ -142,7 +143,7 @@ class LeastRequestsTests {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);
 		for (int seconds : new int[] { 1, 2, 4, 8, 16, 30, 30 }) {
-			this.balancer.begin("dead", Routing.BALANCED).end(Outcome.REFUSED);
+			this.balancer.begin("dead", Routing.BALANCED).end(AttemptOutcome.REFUSED);
 			pass(Duration.ofSeconds(seconds).minusNanos(1));
 			assertThat(answers(20, instances)).isEqualTo(Map.of("alive", 20));
 			pass(Duration.ofNanos(1));
@@ -156,8 +157,8 @@ class LeastRequestsTests {
 		counts(2, instances);
 		Call waiting = this.balancer.begin("silent", Routing.BALANCED);
 		pass(Duration.ofSeconds(2));
-		this.balancer.begin("alive", Routing.BALANCED).end(Outcome.ANSWERED);
-		waiting.end(Outcome.REFUSED);
+		this.balancer.begin("alive", Routing.BALANCED).end(AttemptOutcome.ANSWERED);
+		waiting.end(AttemptOutcome.REFUSED);
 		assertThat(this.balancer.ejection("silent").map(Ejection::remaining)).contains(Duration.ofSeconds(8));
 	}
 
@@ -168,7 +169,7 @@ class LeastRequestsTests {
 		List<Call> burst = IntStream.range(0, 50)
 			.mapToObj((i) -> this.balancer.begin("dead", Routing.BALANCED))
 			.toList();
-		burst.forEach((call) -> call.end(Outcome.REFUSED));
+		burst.forEach((call) -> call.end(AttemptOutcome.REFUSED));
 		pass(Duration.ofSeconds(1));
 		assertThat(counts(10, instances)).containsKey("dead");
 	}
@@ -179,10 +180,10 @@ class LeastRequestsTests {
 		counts(2, instances);
 		Call accepted = this.balancer.begin("a", Routing.BALANCED);
 		pass(Duration.ofMillis(10));
-		this.balancer.begin("a", Routing.BALANCED).end(Outcome.REFUSED);
-		accepted.end(Outcome.ANSWERED);
+		this.balancer.begin("a", Routing.BALANCED).end(AttemptOutcome.REFUSED);
+		accepted.end(AttemptOutcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("b", 10));
-		this.balancer.begin("a", Routing.BALANCED).end(Outcome.ANSWERED);
+		this.balancer.begin("a", Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 		assertThat(counts(10, instances).get("a")).as("and it is not flooded").isBetween(5, 6);
 	}
 
@@ -190,13 +191,13 @@ class LeastRequestsTests {
 	void whenAllRefuseAllAreTried() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
-		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(Outcome.REFUSED));
+		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(AttemptOutcome.REFUSED));
 		for (int i = 0; i < 5; i++) {
 			pass(Duration.ofMillis(1));
 			Attempts attempts = new Attempts(5, true);
 			String first = this.balancer.choose(instances, instances, attempts, null).orElseThrow();
-			this.balancer.begin(first, Routing.BALANCED).end(Outcome.REFUSED);
-			attempts.repeatAfter(Outcome.REFUSED, 0);
+			this.balancer.begin(first, Routing.BALANCED).end(AttemptOutcome.REFUSED);
+			attempts.retryAfter(AttemptOutcome.REFUSED, 0);
 			assertThat(this.balancer.choose(instances, instances, attempts, null)).isPresent()
 				.get()
 				.isNotEqualTo(first);
@@ -220,15 +221,15 @@ class LeastRequestsTests {
 		this.balancer.begin("alive", Routing.BALANCED);
 		Call old = this.balancer.begin("hangs", Routing.BALANCED);
 		pass(Duration.ofMillis(1));
-		this.balancer.begin("hangs", Routing.BALANCED).end(Outcome.REFUSED);
+		this.balancer.begin("hangs", Routing.BALANCED).end(AttemptOutcome.REFUSED);
 		pass(Duration.ofSeconds(1));
 		assertThat(counts(20, instances)).containsEntry("hangs", 1);
 		Call probe = this.balancer.begin("hangs", Routing.BALANCED);
 		pass(Duration.ofSeconds(20));
-		old.end(Outcome.REFUSED);
+		old.end(AttemptOutcome.REFUSED);
 		assertThat(counts(20, instances)).isEqualTo(Map.of("alive", 20));
 		this.balancer.begin("alive", Routing.BALANCED);
-		probe.end(Outcome.UNKNOWN);
+		probe.end(AttemptOutcome.UNKNOWN);
 		assertThat(counts(20, instances)).containsEntry("hangs", 1);
 	}
 
@@ -248,7 +249,7 @@ class LeastRequestsTests {
 		counts(5_000, instances);
 		instances.stream()
 			.skip(1)
-			.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(Outcome.REFUSED));
+			.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(AttemptOutcome.REFUSED));
 		assertThat(counts(100, instances)).isEqualTo(Map.of("0", 100));
 	}
 
@@ -276,8 +277,8 @@ class LeastRequestsTests {
 		List<String> instances = List.of("a", "b", "c", "d");
 		together(() -> {
 			Call call = this.balancer.begin(Choices.next(this.balancer, instances).orElseThrow(), Routing.BALANCED);
-			call.end(Outcome.ANSWERED);
-			call.end(Outcome.UNKNOWN);
+			call.end(AttemptOutcome.ANSWERED);
+			call.end(AttemptOutcome.UNKNOWN);
 		});
 		assertThat(instances).allSatisfy((instance) -> assertThat(this.balancer.inFlight(instance)).isZero());
 	}
@@ -321,10 +322,10 @@ class LeastRequestsTests {
 				chosen = Choices.next(this.balancer, instances).orElseThrow();
 				Call call = this.balancer.begin(chosen, Routing.BALANCED);
 				if (refusing.contains(chosen)) {
-					call.end(Outcome.REFUSED);
+					call.end(AttemptOutcome.REFUSED);
 				}
 				else {
-					call.end(Outcome.ANSWERED);
+					call.end(AttemptOutcome.ANSWERED);
 				}
 			}
 		}
@@ -334,7 +335,7 @@ class LeastRequestsTests {
 		Map<String, Integer> answers = new TreeMap<>();
 		for (int i = 0; i < requests; i++) {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
-			this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.ANSWERED);
+			this.balancer.begin(chosen, Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 			answers.merge(chosen, 1, Integer::sum);
 		}
 		return answers;

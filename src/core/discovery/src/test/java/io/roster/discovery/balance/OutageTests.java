@@ -125,13 +125,13 @@ class OutageTests {
 				Call call = this.balancer.begin(chosen, Routing.BALANCED);
 				this.now += 1_000;
 				if (isUp(chosen)) {
-					call.end(Outcome.ANSWERED);
+					call.end(AttemptOutcome.ANSWERED);
 					chosen.answers++;
 					chosen.refused = false;
 					return;
 				}
-				call.end(Outcome.REFUSED);
-				attempts.repeatAfter(Outcome.REFUSED, 0);
+				call.end(AttemptOutcome.REFUSED);
+				attempts.retryAfter(AttemptOutcome.REFUSED, 0);
 				if (answerable && chosen.refused) {
 					probes++;
 					chosen.probes++;

@@ -95,7 +95,7 @@ public final class Playback {
 		History.Reply reply = this.history.reply(request, server, this.now);
 		this.events.add(new Event(this.now + reply.after(), () -> {
 			call.end(reply.outcome(), reply.status());
-			if (attempts.repeatAfter(reply.outcome(), (long) (reply.after() * 1e9))) {
+			if (attempts.retryAfter(reply.outcome(), (long) (reply.after() * 1e9))) {
 				attempt(request, attempts, tried);
 			}
 			else {
@@ -124,7 +124,9 @@ public final class Playback {
 		if (!this.history.reserve.isEmpty() && (untried.isEmpty() || tried.size() == ATTEMPTS - 1)) {
 			return nextByWeight(this.history.reserve);
 		}
-		List<Server> near = untried.stream().filter((server) -> server.candidate().isIn(this.history.zone)).toList();
+		List<Server> near = untried.stream()
+			.filter((server) -> server.candidate().isInZone(this.history.zone))
+			.toList();
 		if (!near.isEmpty()) {
 			return nextByWeight(near);
 		}
@@ -148,7 +150,7 @@ public final class Playback {
 	public record Result(History.Request request, Server server, History.Reply reply, double at) {
 
 		public boolean failed() {
-			return this.reply.outcome() != Outcome.ANSWERED;
+			return this.reply.outcome() != AttemptOutcome.ANSWERED;
 		}
 
 	}

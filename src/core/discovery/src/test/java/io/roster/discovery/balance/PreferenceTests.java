@@ -67,7 +67,7 @@ class PreferenceTests {
 		refuse(near);
 		pass(SECOND);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("near", 1, "far", 9));
-		this.balancer.begin(near, Routing.BALANCED).end(Outcome.ANSWERED);
+		this.balancer.begin(near, Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("near", 10));
 	}
 
@@ -183,7 +183,7 @@ class PreferenceTests {
 		counts(2, instances);
 		refuse(suspect);
 		refuse(other);
-		this.balancer.begin(other, Routing.BALANCED).end(Outcome.ANSWERED);
+		this.balancer.begin(other, Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 		assertThat(counts(10, instances)).isEqualTo(Map.of("a", 1, "b", 9));
 	}
 
@@ -198,10 +198,10 @@ class PreferenceTests {
 			Candidate chosen = Choices.next(this.balancer, instances).orElseThrow();
 			if (chosen.equals(instances.get(0))) {
 				tries++;
-				this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.REFUSED);
+				this.balancer.begin(chosen, Routing.BALANCED).end(AttemptOutcome.REFUSED);
 			}
 			else {
-				this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.ANSWERED);
+				this.balancer.begin(chosen, Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 			}
 		}
 		assertThat(tries).isBetween(2, 7);
@@ -214,7 +214,7 @@ class PreferenceTests {
 			pass(Duration.ofMillis(1));
 			refuse(Choices.next(this.balancer, instances).orElseThrow());
 		}
-		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(Outcome.ANSWERED));
+		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(AttemptOutcome.ANSWERED));
 		assertThat(counts(100, instances)).isEqualTo(Map.of("a", 20, "b", 80));
 	}
 
@@ -230,8 +230,8 @@ class PreferenceTests {
 			for (int attempt = 0; attempt < 10; attempt++) {
 				pass(Duration.ofMillis(1));
 				Candidate next = this.balancer.choose(fixed, fixed, attempts, null).orElseThrow();
-				this.balancer.begin(next, Routing.BALANCED).end(Outcome.REFUSED);
-				attempts.repeatAfter(Outcome.REFUSED, 0);
+				this.balancer.begin(next, Routing.BALANCED).end(AttemptOutcome.REFUSED);
+				attempts.retryAfter(AttemptOutcome.REFUSED, 0);
 				tried.add(next);
 			}
 			assertThat(tried).doesNotHaveDuplicates();
@@ -258,10 +258,10 @@ class PreferenceTests {
 		refuse(dead);
 		refuse(dead);
 		pass(SECOND);
-		this.balancer.begin(Candidate.of("alive"), Routing.BALANCED).end(Outcome.ANSWERED);
+		this.balancer.begin(Candidate.of("alive"), Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 		refuse(dead);
-		this.balancer.begin(dead, Routing.BALANCED).end(Outcome.ANSWERED);
-		this.balancer.begin(dead, Routing.BALANCED).end(Outcome.ANSWERED);
+		this.balancer.begin(dead, Routing.BALANCED).end(AttemptOutcome.ANSWERED);
+		this.balancer.begin(dead, Routing.BALANCED).end(AttemptOutcome.ANSWERED);
 		assertThat(this.told).containsExactly("dead 1 PT1S", "dead 2 PT2S", "dead is back");
 	}
 
@@ -271,7 +271,7 @@ class PreferenceTests {
 	}
 
 	private void refuse(Candidate instance) {
-		this.balancer.begin(instance, Routing.BALANCED).end(Outcome.REFUSED);
+		this.balancer.begin(instance, Routing.BALANCED).end(AttemptOutcome.REFUSED);
 	}
 
 	private Map<String, Integer> counts(int requests, List<Candidate> instances) {

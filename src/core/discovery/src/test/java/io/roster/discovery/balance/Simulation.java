@@ -141,10 +141,10 @@ final class Simulation {
 				serve(server, call, route, balancer.inFlight(server) > server.room);
 				return;
 			}
-			server.requests += (server.death == Outcome.REFUSED) ? 0 : 1;
+			server.requests += (server.death == AttemptOutcome.REFUSED) ? 0 : 1;
 			call.end(server.death);
 		}
-		while (attempts.repeatAfter(server.death, (long) (server.timeToFail * 1e9)));
+		while (attempts.retryAfter(server.death, (long) (server.timeToFail * 1e9)));
 		this.failed++;
 	}
 
@@ -167,8 +167,8 @@ final class Simulation {
 				|| this.random.nextDouble() < server.failure.applyAsDouble(this.now);
 		double time = fails ? server.timeToFail : server.latency * (0.5 + this.random.nextDouble());
 		this.failed += fails ? 1 : 0;
-		this.answers.add(
-				new Answer(this.now + time, call, full ? Outcome.OVERLOADED : fails ? server.error : Outcome.ANSWERED));
+		this.answers.add(new Answer(this.now + time, call,
+				full ? AttemptOutcome.OVERLOADED : fails ? server.error : AttemptOutcome.ANSWERED));
 	}
 
 	/** Sends requests at even gaps, and counts only these. */
@@ -221,10 +221,10 @@ final class Simulation {
 		boolean dead;
 
 		/** How a request ends while the instance is dead. */
-		Outcome death = Outcome.REFUSED;
+		AttemptOutcome death = AttemptOutcome.REFUSED;
 
 		/** How a request ends that the living instance fails. */
-		Outcome error = Outcome.FAILED;
+		AttemptOutcome error = AttemptOutcome.FAILED;
 
 		/** It sheds the requests in progress beyond this number. */
 		int room = Integer.MAX_VALUE;
@@ -259,7 +259,7 @@ final class Simulation {
 	private record Caller(@Nullable String zone, LeastRequests<Server> balancer, LeastRequests<Server> abroad) {
 	}
 
-	private record Answer(double at, Call call, Outcome outcome) {
+	private record Answer(double at, Call call, AttemptOutcome outcome) {
 	}
 
 }

@@ -39,7 +39,7 @@ class SymptomTests {
 		Call probe = this.balancer.begin("sick", Routing.BALANCED);
 		this.now += TimeUnit.SECONDS.toNanos(90);
 		assertThat(this.balancer.symptom("sick")).isPresent();
-		probe.end(Outcome.FAILED);
+		probe.end(AttemptOutcome.FAILED);
 		assertThat(this.balancer.symptom("sick").orElseThrow().status()).isZero();
 	}
 
@@ -50,7 +50,7 @@ class SymptomTests {
 		assertThat(this.balancer.ejection("sick")).isPresent();
 		Call probe = this.balancer.begin("sick", Routing.BALANCED);
 		assertThat(this.balancer.symptom("sick")).isEmpty();
-		probe.end(Outcome.FAILED, 500);
+		probe.end(AttemptOutcome.FAILED, 500);
 		assertThat(this.balancer.symptom("sick")).isPresent();
 	}
 
@@ -66,7 +66,7 @@ class SymptomTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void oneEventIsNoSymptomHoweverManyRequestsItEnds(Outcome outcome) {
+	void oneEventIsNoSymptomHoweverManyRequestsItEnds(AttemptOutcome outcome) {
 		call(BOTH, 200, 50);
 		List<Call> calls = Stream.generate(() -> this.balancer.begin("sick", Routing.BALANCED)).limit(30).toList();
 		this.now += TimeUnit.SECONDS.toNanos(2);
@@ -79,7 +79,7 @@ class SymptomTests {
 		for (int i = 0; i < seconds; i++) {
 			String chosen = Choices.next(this.balancer, instances).orElseThrow();
 			int status = chosen.equals("sick") ? statusOfSick : 200;
-			this.balancer.begin(chosen, Routing.BALANCED).end(Outcome.of(status), status);
+			this.balancer.begin(chosen, Routing.BALANCED).end(AttemptOutcome.of(status), status);
 			this.now += TimeUnit.SECONDS.toNanos(1);
 		}
 	}

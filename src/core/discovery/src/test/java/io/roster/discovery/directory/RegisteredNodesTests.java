@@ -80,7 +80,7 @@ class RegisteredNodesTests {
 		for (int i = 0; i < 10_000; i++) {
 			this.registeredNodes.put(Nodes.sequential("bike", i, i, 8000 + i, "same"), changes);
 		}
-		assertThat(changes.came()).hasSize(10_000);
+		assertThat(changes.added()).hasSize(10_000);
 	}
 
 	@Test
@@ -186,7 +186,7 @@ class RegisteredNodesTests {
 		Changes changes = new Changes();
 		all.forEach((each) -> fresh.put(each, changes));
 		IndexBuilder.Update update = new IndexBuilder.Update(ServiceIndex.notLoaded().asLoaded(true));
-		IndexBuilder.apply(changes, this.selfPreservation.judge(changes, fresh, 0, false), update);
+		IndexBuilder.apply(changes, this.selfPreservation.evaluate(changes, fresh, 0, false), update);
 		return update.index();
 	}
 
@@ -220,7 +220,7 @@ class RegisteredNodesTests {
 
 	private IndexBuilder.Update applied(Changes changes) {
 		IndexBuilder.Update update = new IndexBuilder.Update(this.index);
-		IndexBuilder.apply(changes, this.selfPreservation.judge(changes, this.registeredNodes, 0, false), update);
+		IndexBuilder.apply(changes, this.selfPreservation.evaluate(changes, this.registeredNodes, 0, false), update);
 		return update;
 	}
 

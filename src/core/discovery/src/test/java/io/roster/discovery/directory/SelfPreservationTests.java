@@ -98,7 +98,7 @@ class SelfPreservationTests {
 	void lossesInTheMinuteAfterAnOutageAreAddedUp() {
 		InstanceVersion[] all = upTo(4);
 		arrive(all);
-		this.selfPreservation.ensembleReturned(this.now);
+		this.selfPreservation.recordEnsembleRecovery(this.now);
 		pass(Duration.ofSeconds(20));
 		leave(all[0]);
 		pass(Duration.ofSeconds(10));
@@ -116,7 +116,7 @@ class SelfPreservationTests {
 	void theMinuteAfterAnOutageEnds() {
 		InstanceVersion[] all = upTo(4);
 		arrive(all);
-		this.selfPreservation.ensembleReturned(this.now);
+		this.selfPreservation.recordEnsembleRecovery(this.now);
 		pass(Duration.ofSeconds(50));
 		leave(all[0]);
 		pass(Duration.ofSeconds(11));
@@ -142,7 +142,7 @@ class SelfPreservationTests {
 		arrive(all);
 		Changes changes = new Changes();
 		for (InstanceVersion each : all) {
-			changes.deregistered(each);
+			changes.recordDeregistered(each);
 			this.registeredNodes.remove(each, changes);
 		}
 		apply(changes, false);
@@ -204,7 +204,7 @@ class SelfPreservationTests {
 		InstanceVersion[] all = { Nodes.sequential("bike", 0, 100, 8000, "a"),
 				Nodes.sequential("bike", 1, 101, 8001, "b"), Nodes.sequential("bike", 2, 102, 8002, "c") };
 		arrive(all);
-		this.selfPreservation.ensembleReturned(this.now);
+		this.selfPreservation.recordEnsembleRecovery(this.now);
 		leave(all);
 		assertThat(listed()).containsExactly("0?", "1?", "2?");
 		arrive(Nodes.sequential("bike", 0, 5, 8001, "b"));
@@ -249,7 +249,7 @@ class SelfPreservationTests {
 		Changes changes = new Changes();
 		this.registeredNodes.remove(only, changes);
 		IndexBuilder.Update update = new IndexBuilder.Update(this.index);
-		IndexBuilder.apply(changes, none.judge(changes, this.registeredNodes, this.now, false), update);
+		IndexBuilder.apply(changes, none.evaluate(changes, this.registeredNodes, this.now, false), update);
 		assertThat(update.index().services()).isEmpty();
 	}
 
@@ -342,7 +342,7 @@ class SelfPreservationTests {
 
 	private void apply(Changes changes, boolean first) {
 		IndexBuilder.Update update = new IndexBuilder.Update(this.index);
-		IndexBuilder.apply(changes, this.selfPreservation.judge(changes, this.registeredNodes, this.now, first),
+		IndexBuilder.apply(changes, this.selfPreservation.evaluate(changes, this.registeredNodes, this.now, first),
 				update);
 		take(update);
 	}

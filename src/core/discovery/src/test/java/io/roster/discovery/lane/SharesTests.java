@@ -29,7 +29,7 @@ class SharesTests {
 	void fivePercentAreFourToSixAtEveryLoadAndOfEveryNthRequest(int requests, int step) {
 		new Random(1).longs(20)
 			.forEach((first) -> assertThat(LongStream.range(0, requests)
-				.filter((number) -> this.canary.ofRequest(first + number * step) != null)
+				.filter((number) -> this.canary.chooseLaneForRequest(first + number * step) != null)
 				.count() * 100.0 / requests).isBetween(4.0, 6.0));
 	}
 
@@ -57,9 +57,9 @@ class SharesTests {
 
 	@Test
 	void theZnodeKeepsSharesAndForgetsZero() {
-		byte[] data = share(share(share(this.canary, "Blue", "0.25"), "green", "50"), "canary", "0").bytes();
+		byte[] data = share(share(share(this.canary, "Blue", "0.25"), "green", "50"), "canary", "0").toBytes();
 		assertThat(new String(data, StandardCharsets.UTF_8)).isEqualTo("{\"blue\":0.25,\"green\":50}");
-		assertThat(Shares.parse(data).bytes()).isEqualTo(data);
+		assertThat(Shares.parse(data).toBytes()).isEqualTo(data);
 	}
 
 	@ParameterizedTest
@@ -75,7 +75,7 @@ class SharesTests {
 
 	private static Set<Integer> users(Shares shares, String lane) {
 		return IntStream.range(0, USERS)
-			.filter((user) -> lane.equals(shares.ofUser("user-" + user)))
+			.filter((user) -> lane.equals(shares.chooseLaneForUser("user-" + user)))
 			.boxed()
 			.collect(Collectors.toSet());
 	}

@@ -19,36 +19,36 @@ class OperatorOverrideTests {
 
 	@Test
 	void aStatusStandsAboveTheOwnOneUntilUpIsSet() {
-		OperatorOverride out = OperatorOverride.NONE.mergeForeignWrite(UP, OUT, false, UP);
+		OperatorOverride out = OperatorOverride.NONE.mergeExternalWrite(UP, OUT, false, UP);
 		assertThat(out.applyTo(UP)).isEqualTo(OUT);
-		assertThat(out.mergeForeignWrite(OUT, UP, false, UP)).isEqualTo(OperatorOverride.NONE);
-		assertThat(out.mergeForeignWrite(OUT, DRAINING, false, UP).applyTo(UP)).isEqualTo(DRAINING);
+		assertThat(out.mergeExternalWrite(OUT, UP, false, UP)).isEqualTo(OperatorOverride.NONE);
+		assertThat(out.mergeExternalWrite(OUT, DRAINING, false, UP).applyTo(UP)).isEqualTo(DRAINING);
 	}
 
 	@Test
 	void theOwnDrainingStandsAboveAll() {
-		assertThat(OperatorOverride.NONE.mergeForeignWrite(UP, OUT, false, UP).applyTo(DRAINING)).isEqualTo(DRAINING);
+		assertThat(OperatorOverride.NONE.mergeExternalWrite(UP, OUT, false, UP).applyTo(DRAINING)).isEqualTo(DRAINING);
 	}
 
 	@Test
 	void anOperatorCannotRaiseAnInstanceThatTakesItselfOut() {
-		assertThat(OperatorOverride.NONE.mergeForeignWrite(OUT, UP, false, OUT).applyTo(OUT)).isEqualTo(OUT);
+		assertThat(OperatorOverride.NONE.mergeExternalWrite(OUT, UP, false, OUT).applyTo(OUT)).isEqualTo(OUT);
 	}
 
 	@Test
 	void metadataThatHeSetOrRemovedStaysSo() {
 		InstanceData said = UP.withMetadata(Map.of("weight", "0"));
-		OperatorOverride override = OperatorOverride.NONE.mergeForeignWrite(UP, said, false, UP);
+		OperatorOverride override = OperatorOverride.NONE.mergeExternalWrite(UP, said, false, UP);
 		assertThat(override.applyTo(UP)).isEqualTo(said);
 		assertThat(override.applyTo(UP.withMetadata(Map.of("zone", "b", "weight", "5", "rack", "1"))).metadata())
 			.isEqualTo(Map.of("weight", "0", "rack", "1"));
-		assertThat(override.mergeForeignWrite(said, UP, false, UP)).isEqualTo(OperatorOverride.NONE);
+		assertThat(override.mergeExternalWrite(said, UP, false, UP)).isEqualTo(OperatorOverride.NONE);
 	}
 
 	@Test
 	void metadataAloneSaysNothingAboutTheStatus() {
 		InstanceData weightless = OUT.withMetadata(Map.of("zone", "a", "weight", "0"));
-		OperatorOverride override = OperatorOverride.NONE.mergeForeignWrite(OUT, weightless, false, OUT);
+		OperatorOverride override = OperatorOverride.NONE.mergeExternalWrite(OUT, weightless, false, OUT);
 		assertThat(override.applyTo(UP).status()).isEqualTo(InstanceStatus.UP);
 		assertThat(override.metadata()).isEqualTo(Map.of("weight", Optional.of("0")));
 	}
@@ -56,14 +56,14 @@ class OperatorOverrideTests {
 	@Test
 	void metadataAndTheSameStatusTogetherSetBoth() {
 		InstanceData weightless = OUT.withMetadata(Map.of("zone", "a", "weight", "0"));
-		assertThat(OperatorOverride.NONE.mergeForeignWrite(OUT, weightless, true, OUT).applyTo(UP))
+		assertThat(OperatorOverride.NONE.mergeExternalWrite(OUT, weightless, true, OUT).applyTo(UP))
 			.isEqualTo(weightless);
 	}
 
 	@Test
 	void aWriteThatChangesNothingConfirmsTheStatusOnlyIfItSaysSo() {
-		assertThat(OperatorOverride.NONE.mergeForeignWrite(OUT, OUT, true, OUT).applyTo(UP)).isEqualTo(OUT);
-		assertThat(OperatorOverride.NONE.mergeForeignWrite(OUT, OUT, false, OUT).applyTo(UP)).isEqualTo(UP);
+		assertThat(OperatorOverride.NONE.mergeExternalWrite(OUT, OUT, true, OUT).applyTo(UP)).isEqualTo(OUT);
+		assertThat(OperatorOverride.NONE.mergeExternalWrite(OUT, OUT, false, OUT).applyTo(UP)).isEqualTo(UP);
 	}
 
 }

@@ -186,7 +186,7 @@ class RegistrarOutageTests {
 			assertThat(this.observer.ids("bikesvc")).containsExactly(FIRST);
 			this.proxy.mend();
 			this.observer.awaitIds("bikesvc");
-			await().atMost(Application.BOUND).until(registration::ended);
+			await().atMost(Application.BOUND).until(registration::hasEnded);
 			registration.deregister().get(30, TimeUnit.SECONDS);
 		}
 	}

@@ -24,7 +24,7 @@ class ReservesTests {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Coordination coordination = Coordination.connect(ensemble.connectString(), BOUND);
 				Reserves reserves = new Reserves(coordination)) {
-			assertThat(CompletableFuture.allOf(IntStream.range(0, Reserves.MOST_NAMES)
+			assertThat(CompletableFuture.allOf(IntStream.range(0, Reserves.MAX_WATCHED_SERVICES)
 				.mapToObj((i) -> reserves.read("invented-" + i))
 				.toArray(CompletableFuture[]::new))).succeedsWithin(BOUND);
 			assertThat(reserves.read("bikes")).isCompleted();

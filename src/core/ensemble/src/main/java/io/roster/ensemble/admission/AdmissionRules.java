@@ -70,39 +70,39 @@ public final class AdmissionRules {
 				if (isConfirmed) {
 					yield new Admission.WithVote();
 				}
-				yield withoutData(peers);
+				yield decideWithoutData(peers);
 			}
 			case NEW -> new Admission.WithVote();
-			case SINGLE -> withDataOfSingleMachine(peers);
-			case ENSEMBLE -> withDataOfEnsemble(data.installation(), peers);
+			case SINGLE -> decideWithSingleMachineData(peers);
+			case ENSEMBLE -> decideWithEnsembleData(data.installation(), peers);
 		};
 	}
 
 	/**
 	 * Decides for an empty member. The member joins without a vote if there is a leader,
 	 * and waits if there is ensemble data but no leader. If a peer has single-machine
-	 * data, {@link #whileGrowing} applies. Otherwise the member may vote once all other
-	 * voters have responded.
+	 * data, {@link #decideDuringExpansion} applies. Otherwise the member may vote once
+	 * all other voters have responded.
 	 */
-	private Admission withoutData(Peers peers) {
+	private Admission decideWithoutData(Peers peers) {
 		if (peers.haveLeader()) {
 			return new Admission.WithoutVote();
 		}
-		List<Integer> withData = peers.established();
+		List<Integer> withData = peers.idsWithEnsembleData();
 		if (!withData.isEmpty()) {
 			return waitFor(("This member has no data, but the ensemble has data on %s. It joins when the other members "
 					+ "have a leader. Start all other members. " + MAJORITY_LOST)
-				.formatted(names(withData)));
+				.formatted(formatMembers(withData)));
 		}
-		if (!peers.with(Content.SINGLE).isEmpty()) {
-			return whileGrowing();
+		if (!peers.idsWithContent(Content.SINGLE).isEmpty()) {
+			return decideDuringExpansion();
 		}
 		List<Integer> silent = silentMembers(peers);
 		if (silent.isEmpty()) {
 			return new Admission.WithVote();
 		}
 		return waitFor("This member has no data, and cannot know whether the ensemble is new until all members "
-				+ "have answered. " + advice(silent));
+				+ "have answered. " + adviseToStart(silent));
 	}
 
 	/**
@@ -110,29 +110,30 @@ public final class AdmissionRules {
 	 * member may vote if it belongs to the {@linkplain #firstMajority first majority},
 	 * and waits otherwise.
 	 */
-	private Admission whileGrowing() {
+	private Admission decideDuringExpansion() {
 		if (position() < this.majority) {
 			return new Admission.WithVote();
 		}
 		return waitFor("This member is new. It joins when %s have a leader. Start these members first."
-			.formatted(names(firstMajority())));
+			.formatted(formatMembers(firstMajority())));
 	}
 
 	/**
 	 * Decides for a member with single-machine data. The member is refused if an ensemble
 	 * already exists. Otherwise it waits until it forms a majority with new members.
 	 */
-	private Admission withDataOfSingleMachine(Peers peers) {
-		List<Integer> established = peers.established();
+	private Admission decideWithSingleMachineData(Peers peers) {
+		List<Integer> established = peers.idsWithEnsembleData();
 		if (!established.isEmpty()) {
 			return refuse("This member has the data of a single machine, but an ensemble already exists on %s."
-				.formatted(names(established)));
+				.formatted(formatMembers(established)));
 		}
-		if (1 + peers.with(Content.NEW).size() >= this.majority) {
+		if (1 + peers.idsWithContent(Content.NEW).size() >= this.majority) {
 			return new Admission.WithVote();
 		}
 		List<Integer> needed = firstMajority().subList(1, this.majority);
-		return waitFor("This member brings the data of a single machine, and has no majority yet. " + advice(needed));
+		return waitFor(
+				"This member brings the data of a single machine, and has no majority yet. " + adviseToStart(needed));
 	}
 
 	/**
@@ -140,15 +141,15 @@ public final class AdmissionRules {
 	 * or has data of the same installation. It is refused if another installation has the
 	 * majority, or is present while the peers have a leader. Otherwise it waits.
 	 */
-	private Admission withDataOfEnsemble(long installation, Peers peers) {
-		List<Integer> same = new ArrayList<>(peers.with(Content.NEW));
+	private Admission decideWithEnsembleData(long installation, Peers peers) {
+		List<Integer> matching = new ArrayList<>(peers.idsWithContent(Content.NEW));
 		List<Integer> foreign = new ArrayList<>();
 		if (hasVote()) {
-			same.add(this.memberId);
+			matching.add(this.memberId);
 		}
 		for (Greeting greeting : peers.greetings()) {
 			if (greeting.content() == Content.ENSEMBLE && greeting.installation() == installation) {
-				same.add(greeting.memberId());
+				matching.add(greeting.memberId());
 			}
 			else if (greeting.content() == Content.ENSEMBLE) {
 				foreign.add(greeting.memberId());
@@ -157,16 +158,16 @@ public final class AdmissionRules {
 		if (foreign.isEmpty()) {
 			// Earlier releases do not report their data. Count them as matching, so that
 			// a rolling upgrade can proceed.
-			same.addAll(peers.earlierReleases());
+			matching.addAll(peers.earlierReleases());
 		}
-		if (same.size() >= this.majority) {
+		if (matching.size() >= this.majority) {
 			return new Admission.WithVote();
 		}
 		boolean otherInstallationPrevails = foreign.size() >= this.majority
 				|| (!foreign.isEmpty() && peers.haveLeader());
 		if (otherInstallationPrevails) {
 			return refuse("This member has data of another installation than %s. Its data was created at %s."
-				.formatted(names(foreign), Instant.ofEpochMilli(installation).truncatedTo(ChronoUnit.SECONDS)));
+				.formatted(formatMembers(foreign), Instant.ofEpochMilli(installation).truncatedTo(ChronoUnit.SECONDS)));
 		}
 		return waitFor(explainMissingMajority(foreign, peers));
 	}
@@ -174,20 +175,22 @@ public final class AdmissionRules {
 	private String explainMissingMajority(List<Integer> foreign, Peers peers) {
 		StringBuilder reason = new StringBuilder("This member waits for a majority with the data of its installation.");
 		List<Integer> withOtherData = new ArrayList<>(foreign);
-		withOtherData.addAll(peers.with(Content.SINGLE));
+		withOtherData.addAll(peers.idsWithContent(Content.SINGLE));
 		if (!withOtherData.isEmpty()) {
-			reason.append(" There is data of another installation on ").append(names(withOtherData)).append('.');
+			reason.append(" There is data of another installation on ")
+				.append(formatMembers(withOtherData))
+				.append('.');
 		}
-		List<Integer> empty = peers.with(Content.NONE);
+		List<Integer> empty = peers.idsWithContent(Content.NONE);
 		if (!empty.isEmpty()) {
-			reason.append(" There is no data on ").append(names(empty)).append('.');
+			reason.append(" There is no data on ").append(formatMembers(empty)).append('.');
 		}
 		List<Integer> silent = silentMembers(peers);
 		if (silent.isEmpty()) {
 			reason.append(' ').append(MAJORITY_LOST);
 		}
 		else {
-			reason.append(' ').append(advice(silent));
+			reason.append(' ').append(adviseToStart(silent));
 		}
 		return reason.toString();
 	}
@@ -215,8 +218,8 @@ public final class AdmissionRules {
 	 * Returns a sentence that asks the operator to start the given members or to check
 	 * the network settings.
 	 */
-	private String advice(List<Integer> missing) {
-		return "Start " + names(missing) + ", or check the names, the list of members and the firewall.";
+	private String adviseToStart(List<Integer> missing) {
+		return "Start " + formatMembers(missing) + ", or check the names, the list of members and the firewall.";
 	}
 
 	/**
@@ -261,7 +264,7 @@ public final class AdmissionRules {
 	/**
 	 * Formats the given voters for a message, each with its id and quorum address.
 	 */
-	private String names(Collection<Integer> ids) {
+	private String formatMembers(Collection<Integer> ids) {
 		return this.voters.stream()
 			.filter((server) -> ids.contains(server.id()))
 			.map((server) -> "member " + server.id() + " (" + server.quorum() + ")")

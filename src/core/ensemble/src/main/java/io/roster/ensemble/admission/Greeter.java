@@ -45,7 +45,7 @@ public final class Greeter implements AutoCloseable {
 
 	private final ScheduledExecutorService senders;
 
-	private volatile @Nullable Own own;
+	private volatile @Nullable Announcement announcement;
 
 	private @Nullable PortListener listener;
 
@@ -67,7 +67,7 @@ public final class Greeter implements AutoCloseable {
 			if (server.id() != memberId) {
 				PeerContact contact = new PeerContact(server, ticker);
 				this.contacts.add(contact);
-				var unused = this.senders.scheduleWithFixedDelay(() -> contact(contact), 0, INTERVAL.toMillis(),
+				var unused = this.senders.scheduleWithFixedDelay(() -> contactPeer(contact), 0, INTERVAL.toMillis(),
 						TimeUnit.MILLISECONDS);
 			}
 		}
@@ -80,7 +80,7 @@ public final class Greeter implements AutoCloseable {
 	 * @param leaderId the id of this member's leader, or {@code null} if there is none
 	 */
 	public synchronized void announce(Greeting greeting, @Nullable Integer leaderId) {
-		Own before = this.own;
+		Announcement before = this.announcement;
 		long greetsFrom = this.ticker.getAsLong();
 		if (leaderId == null && before != null && before.leaderId() == null) {
 			greetsFrom = before.greetsFrom();
@@ -88,12 +88,12 @@ public final class Greeter implements AutoCloseable {
 		else if (leaderId == null) {
 			greetsFrom += QUIET_TIME.toNanos();
 		}
-		this.own = new Own(greeting, leaderId, greetsFrom);
+		this.announcement = new Announcement(greeting, leaderId, greetsFrom);
 	}
 
 	/** Stops sending and receiving greetings, until {@link #announce} is called again. */
-	public synchronized void fallSilent() {
-		this.own = null;
+	public synchronized void suspend() {
+		this.announcement = null;
 		stopListening();
 	}
 
@@ -104,7 +104,7 @@ public final class Greeter implements AutoCloseable {
 	 */
 	public synchronized void listen(InetSocketAddress address) throws IOException {
 		this.contacts.forEach(PeerContact::reset);
-		this.listener = new PortListener(address, this::answer);
+		this.listener = new PortListener(address, this::handleIncomingGreeting);
 	}
 
 	/** Frees the quorum port for ZooKeeper. */
@@ -128,7 +128,7 @@ public final class Greeter implements AutoCloseable {
 				contact.currentGreeting().ifPresent(greetings::add);
 				if (contact.runsEarlierRelease()) {
 					earlierReleases.add(contact.server().id());
-					earlierReleaseLeads |= contact.hasLeadersPort();
+					earlierReleaseLeads |= contact.appearsToLead();
 				}
 			}
 		}
@@ -139,9 +139,9 @@ public final class Greeter implements AutoCloseable {
 	 * Reads an incoming greeting, replies with this member's greeting, and records the
 	 * sender's state.
 	 */
-	private void answer(Socket socket) throws IOException {
+	private void handleIncomingGreeting(Socket socket) throws IOException {
 		Optional<Greeting> greeting = PeerContact.read(socket);
-		Own current = this.own;
+		Announcement current = this.announcement;
 		if (greeting.isEmpty() || current == null) {
 			return;
 		}
@@ -149,7 +149,7 @@ public final class Greeter implements AutoCloseable {
 		PeerContact.write(current.greeting(), socket);
 		for (PeerContact contact : this.contacts) {
 			if (contact.server().id() == greeting.get().memberId()) {
-				contact.received(greeting.get());
+				contact.recordGreeting(greeting.get());
 			}
 		}
 	}
@@ -160,8 +160,8 @@ public final class Greeter implements AutoCloseable {
 	 * greets a peer that is unknown or also waiting, and probes the peer if there is
 	 * still no greeting from it.
 	 */
-	private void contact(PeerContact contact) {
-		Own current = this.own;
+	private void contactPeer(PeerContact contact) {
+		Announcement current = this.announcement;
 		if (current == null || this.ticker.getAsLong() - current.greetsFrom() < 0) {
 			return;
 		}
@@ -183,12 +183,12 @@ public final class Greeter implements AutoCloseable {
 
 	@Override
 	public void close() {
-		fallSilent();
+		suspend();
 		this.senders.shutdownNow();
 	}
 
 	/** The greeting of this member, and the ticker's time from which it is sent. */
-	private record Own(Greeting greeting, @Nullable Integer leaderId, long greetsFrom) {
+	private record Announcement(Greeting greeting, @Nullable Integer leaderId, long greetsFrom) {
 	}
 
 }

@@ -58,7 +58,7 @@ final class PeerContact {
 
 	private long nextGreetingAt;
 
-	private volatile boolean hasLeadersPort;
+	private volatile boolean appearsToLead;
 
 	PeerContact(ServerEntry server, LongSupplier ticker) {
 		this.server = server;
@@ -77,14 +77,14 @@ final class PeerContact {
 	 */
 	synchronized void reset() {
 		this.greeting = null;
-		this.hasLeadersPort = false;
+		this.appearsToLead = false;
 		this.probesAnswered = 0;
 	}
 
 	/**
 	 * Stores a greeting from the peer with the current time, and resets the probe count.
 	 */
-	synchronized void received(Greeting greeting) {
+	synchronized void recordGreeting(Greeting greeting) {
 		this.greeting = greeting;
 		this.greetedAt = this.ticker.getAsLong();
 		this.probesAnswered = 0;
@@ -113,8 +113,8 @@ final class PeerContact {
 	 * Returns whether the peer appears to be the leader: its quorum port accepted the
 	 * last connection, but did not reply to the greeting.
 	 */
-	boolean hasLeadersPort() {
-		return this.hasLeadersPort;
+	boolean appearsToLead() {
+		return this.appearsToLead;
 	}
 
 	/**
@@ -122,14 +122,14 @@ final class PeerContact {
 	 * waits for admission replies. Does nothing during the delay after an unanswered
 	 * greeting, and ignores connection failures.
 	 */
-	void greet(Greeting own) {
+	void greet(Greeting ownGreeting) {
 		if (this.ticker.getAsLong() - this.nextGreetingAt < 0) {
 			return;
 		}
 		try (Socket socket = new Socket()) {
-			this.hasLeadersPort = false;
+			this.appearsToLead = false;
 			connect(socket, this.server.quorum());
-			exchange(own, socket);
+			exchange(ownGreeting, socket);
 		}
 		catch (IOException ex) {
 			log.trace("Member {} does not wait for greetings", this.server.id(), ex);
@@ -140,16 +140,16 @@ final class PeerContact {
 	 * Writes the greeting and records the reply. Without a valid reply, presumes that the
 	 * peer is the leader and delays the next greeting.
 	 */
-	private void exchange(Greeting own, Socket socket) throws IOException {
+	private void exchange(Greeting ownGreeting, Socket socket) throws IOException {
 		Optional<Greeting> answer = Optional.empty();
 		try {
-			write(own, socket);
+			write(ownGreeting, socket);
 			answer = read(socket).filter((each) -> each.memberId() == this.server.id());
-			answer.ifPresent(this::received);
+			answer.ifPresent(this::recordGreeting);
 		}
 		finally {
 			if (answer.isEmpty()) {
-				this.hasLeadersPort = true;
+				this.appearsToLead = true;
 				this.nextGreetingAt = this.ticker.getAsLong() + PAUSE_AFTER_LEADER.toNanos();
 			}
 		}

@@ -13,7 +13,7 @@ import java.util.List;
 public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boolean earlierReleaseLeads) {
 
 	/** Returns the ids of the members that have reported the given kind of data. */
-	List<Integer> with(Content content) {
+	List<Integer> idsWithContent(Content content) {
 		return this.greetings.stream()
 			.filter((greeting) -> greeting.content() == content)
 			.map(Greeting::memberId)
@@ -21,8 +21,8 @@ public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boo
 	}
 
 	/** Returns the ids of the members that have, or may have, the data of an ensemble. */
-	List<Integer> established() {
-		List<Integer> established = new ArrayList<>(with(Content.ENSEMBLE));
+	List<Integer> idsWithEnsembleData() {
+		List<Integer> established = new ArrayList<>(idsWithContent(Content.ENSEMBLE));
 		established.addAll(this.earlierReleases);
 		return established;
 	}

@@ -31,15 +31,15 @@ public record BusiestAddress(String address, long connections) {
 	 * Queries a member for its busiest client address, blocking until the member
 	 * responds.
 	 * @param member the member's client address
-	 * @param bound the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 * @param tls the SSL context supplier, or {@code null} to connect without TLS
 	 * @return the address, or empty if the member has no clients or does not return the
 	 * complete list
 	 */
-	public static Optional<BusiestAddress> of(MemberAddress member, Duration bound,
+	public static Optional<BusiestAddress> of(MemberAddress member, Duration timeout,
 			@Nullable Supplier<SSLContext> tls) {
 		try {
-			String stat = FourLetterWord.ask(member, "stat", System.nanoTime() + bound.toNanos(), tls).text();
+			String stat = FourLetterWord.send(member, "stat", System.nanoTime() + timeout.toNanos(), tls).text();
 			// The mode follows the client list, so the list is incomplete without it.
 			if (!stat.contains("Mode: ")) {
 				return Optional.empty();
@@ -50,7 +50,7 @@ public record BusiestAddress(String address, long connections) {
 			return connectionsByAddress.entrySet()
 				.stream()
 				.max(Map.Entry.comparingByValue())
-				.map((most) -> new BusiestAddress(most.getKey(), most.getValue()));
+				.map((busiest) -> new BusiestAddress(busiest.getKey(), busiest.getValue()));
 		}
 		catch (IOException ex) {
 			return Optional.empty();

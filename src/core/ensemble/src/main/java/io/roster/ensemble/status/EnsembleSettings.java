@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
-import io.roster.ensemble.status.FourLetterWord.Answer;
+import io.roster.ensemble.status.FourLetterWord.CommandResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,21 +35,21 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	 * Queries all reachable members concurrently, and blocks until they have responded or
 	 * the timeout has elapsed.
 	 * @param status the status that lists the members
-	 * @param bound the maximum time to wait
+	 * @param timeout the maximum time to wait
 	 * @param tls supplies the trusted certificates, and a client key if the members
 	 * require one; {@code null} to connect without TLS
 	 * @return the reported settings
 	 */
-	public static EnsembleSettings of(EnsembleStatus status, Duration bound, @Nullable Supplier<SSLContext> tls) {
-		long deadline = System.nanoTime() + bound.toNanos();
-		return new EnsembleSettings(EnsembleSurvey.askAll(status.members(), deadline,
-				(member) -> ask(member, deadline, tls), (member, problem) -> silent(member)));
+	public static EnsembleSettings of(EnsembleStatus status, Duration timeout, @Nullable Supplier<SSLContext> tls) {
+		long deadline = System.nanoTime() + timeout.toNanos();
+		return new EnsembleSettings(EnsembleSurvey.queryAll(status.members(), deadline,
+				(member) -> querySettings(member, deadline, tls), (member, problem) -> emptySettings(member)));
 	}
 
 	/**
 	 * Returns empty settings for a member that has not reported any.
 	 */
-	private static MemberSettings silent(MemberStatus member) {
+	private static MemberSettings emptySettings(MemberStatus member) {
 		return new MemberSettings(member.id(), member.address(), false, Map.of(), Map.of());
 	}
 
@@ -57,21 +57,22 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	 * Queries a member with {@code conf}. Returns empty settings if there is no usable
 	 * response.
 	 */
-	private static MemberSettings ask(MemberStatus member, long deadline, @Nullable Supplier<SSLContext> tls) {
+	private static MemberSettings querySettings(MemberStatus member, long deadline,
+			@Nullable Supplier<SSLContext> tls) {
 		if (!member.answers()) {
-			return silent(member);
+			return emptySettings(member);
 		}
 		try {
-			Answer conf = FourLetterWord.ask(member.address(), "conf", deadline, tls);
-			if (!conf.isUseful()) {
-				return silent(member);
+			CommandResponse conf = FourLetterWord.send(member.address(), "conf", deadline, tls);
+			if (!conf.hasOutput()) {
+				return emptySettings(member);
 			}
 			return parse(member, conf.text());
 		}
 		catch (IOException ex) {
 			// The member may have gone down since its status was queried. The status
 			// reports the cause.
-			return silent(member);
+			return emptySettings(member);
 		}
 	}
 
@@ -81,12 +82,12 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	static MemberSettings parse(MemberStatus member, String conf) {
 		Map<String, String> values = new TreeMap<>();
 		Map<Integer, String> servers = new TreeMap<>();
-		MemberProbe.fields(conf, '=').forEach((name, value) -> {
+		MemberProbe.parseFields(conf, '=').forEach((name, value) -> {
 			if (name.matches("server\\.\\d{1,9}")) {
 				servers.put(Integer.parseInt(name.substring(SERVER.length())), value);
 			}
 			else if (name.endsWith("Dir")) {
-				values.put(name, configured(value));
+				values.put(name, stripVersionFolder(value));
 			}
 			else {
 				values.put(name, value);
@@ -95,7 +96,7 @@ public record EnsembleSettings(List<MemberSettings> members) {
 		return new MemberSettings(member.id(), member.address(), !values.isEmpty(), values, servers);
 	}
 
-	private static String configured(String folder) {
+	private static String stripVersionFolder(String folder) {
 		if (folder.endsWith(VERSION_FOLDER)) {
 			return folder.substring(0, folder.length() - VERSION_FOLDER.length());
 		}

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> members) {
 
-	static final String TOO_LATE = "does not answer in time";
+	static final String TIMED_OUT = "does not answer in time";
 
 	public EnsembleStatus {
 		members = List.copyOf(members);
@@ -42,12 +42,12 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * member reports a conflicting id.
 	 * @param members the client addresses, preferably of all members. Further members are
 	 * discovered from the ensemble's server list if {@code conf} is allowed
-	 * @param bound the timeout for one round of queries; discovered members require a
+	 * @param timeout the timeout for one round of queries; discovered members require a
 	 * second round
 	 * @return the status
 	 */
-	public static EnsembleStatus of(List<MemberAddress> members, Duration bound) {
-		return of(members, List.of(), bound, null);
+	public static EnsembleStatus of(List<MemberAddress> members, Duration timeout) {
+		return of(members, List.of(), timeout, null);
 	}
 
 	/**
@@ -56,14 +56,14 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * @param members the client addresses of the voting members
 	 * @param observers the client addresses of the observers, which count as observers
 	 * even if they are unreachable
-	 * @param bound the timeout for one round of queries
+	 * @param timeout the timeout for one round of queries
 	 * @param tls supplies the trusted certificates, and a client key if the members
 	 * require one; {@code null} to connect without TLS
 	 * @return the status
 	 */
-	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers, Duration bound,
+	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers, Duration timeout,
 			@Nullable Supplier<SSLContext> tls) {
-		return of(members, observers, Map.of(), bound, tls);
+		return of(members, observers, Map.of(), timeout, tls);
 	}
 
 	/**
@@ -71,25 +71,25 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * @param members the client addresses of the voting members
 	 * @param observers the client addresses of the observers
 	 * @param ids the ids by address, for members that do not report their id
-	 * @param bound the timeout for one round of queries
+	 * @param timeout the timeout for one round of queries
 	 * @param tls supplies the trusted certificates, and a client key if the members
 	 * require one; {@code null} to connect without TLS
 	 * @return the status
 	 */
 	public static EnsembleStatus of(List<MemberAddress> members, List<MemberAddress> observers,
-			Map<MemberAddress, Integer> ids, Duration bound, @Nullable Supplier<SSLContext> tls) {
-		return new EnsembleSurvey(bound, observers, ids, tls).ask(members);
+			Map<MemberAddress, Integer> ids, Duration timeout, @Nullable Supplier<SSLContext> tls) {
+		return new EnsembleSurvey(timeout, observers, ids, tls).queryStatus(members);
 	}
 
 	/**
 	 * Queries the members in a connect string, without TLS.
 	 * @param connectString addresses separated by commas
-	 * @param bound the timeout for one round of queries
+	 * @param timeout the timeout for one round of queries
 	 * @return the status
 	 * @throws IllegalArgumentException if the connect string is malformed
 	 */
-	public static EnsembleStatus of(String connectString, Duration bound) {
-		return of(MemberAddress.parseAll(connectString), bound);
+	public static EnsembleStatus of(String connectString, Duration timeout) {
+		return of(MemberAddress.parseAll(connectString), timeout);
 	}
 
 	/**
@@ -101,17 +101,17 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * @param voters the number of voting members
 	 * @return the status of the ensemble
 	 */
-	public static EnsembleStatus judge(List<MemberStatus> members, int voters) {
+	public static EnsembleStatus evaluate(List<MemberStatus> members, int voters) {
 		if (members.size() == 1 && members.get(0).role() == Role.STANDALONE) {
 			return new EnsembleStatus(true, 1, members);
 		}
 		List<MemberStatus> leaders = members.stream().filter((member) -> member.role() == Role.LEADER).toList();
 		// A cut-off leader keeps its role for up to syncLimit ticks, in a lower epoch.
-		long leading = leaders.stream().mapToLong(EnsembleStatus::epoch).max().orElse(-1);
-		long agreeing = members.stream().filter((member) -> countsTowardQuorum(member, leading)).count();
-		boolean hasQuorum = leading >= 0 && agreeing * 2 > voters;
+		long leaderEpoch = leaders.stream().mapToLong(EnsembleStatus::epochOrZero).max().orElse(-1);
+		long agreeing = members.stream().filter((member) -> countsTowardQuorum(member, leaderEpoch)).count();
+		boolean hasQuorum = leaderEpoch >= 0 && agreeing * 2 > voters;
 		if (leaders.size() == 1) {
-			return new EnsembleStatus(hasQuorum, voters, inEpoch(leading, members));
+			return new EnsembleStatus(hasQuorum, voters, alignEpochs(leaderEpoch, members));
 		}
 		return new EnsembleStatus(hasQuorum, voters, members);
 	}
@@ -122,9 +122,9 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 */
 	private static boolean countsTowardQuorum(MemberStatus member, long currentEpoch) {
 		if (member.role() == Role.LEADER) {
-			return epoch(member) == currentEpoch;
+			return epochOrZero(member) == currentEpoch;
 		}
-		return member.role() == Role.FOLLOWER && epoch(member) <= currentEpoch;
+		return member.role() == Role.FOLLOWER && epochOrZero(member) <= currentEpoch;
 	}
 
 	/**
@@ -133,11 +133,11 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * previous epoch, although they serve only after they have acknowledged the new one
 	 * (see {@code Learner.syncWithLeader}).
 	 */
-	private static List<MemberStatus> inEpoch(long epoch, List<MemberStatus> members) {
+	private static List<MemberStatus> alignEpochs(long epoch, List<MemberStatus> members) {
 		List<MemberStatus> aligned = new ArrayList<>();
 		for (MemberStatus member : members) {
 			boolean servesInEnsemble = member.isServing() && member.role() != Role.STANDALONE;
-			if (servesInEnsemble && epoch(member) < epoch) {
+			if (servesInEnsemble && epochOrZero(member) < epoch) {
 				aligned.add(member.withEpoch(epoch));
 			}
 			else {
@@ -147,7 +147,7 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 		return aligned;
 	}
 
-	private static long epoch(MemberStatus member) {
+	private static long epochOrZero(MemberStatus member) {
 		return (member.epoch() != null) ? member.epoch() : 0;
 	}
 
@@ -158,7 +158,7 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	public Optional<MemberStatus> leader() {
 		return this.members.stream()
 			.filter((member) -> member.role() == Role.LEADER || member.role() == Role.STANDALONE)
-			.max(Comparator.comparingLong(EnsembleStatus::epoch));
+			.max(Comparator.comparingLong(EnsembleStatus::epochOrZero));
 	}
 
 	/**

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@link EnsembleStatus}. Each member reports its own state and usually the server list,
  * so a single reply can identify the members that do not respond.
  */
-record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberAddress, Integer> knownIds,
+record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<MemberAddress, Integer> knownIds,
 		@Nullable Supplier<SSLContext> tls) {
 
 	/**
@@ -36,25 +36,25 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * their server lists. Fills in missing ids, marks the observers, and returns the
 	 * combined status.
 	 */
-	EnsembleStatus ask(List<MemberAddress> named) {
-		if (named.isEmpty()) {
+	EnsembleStatus queryStatus(List<MemberAddress> addresses) {
+		if (addresses.isEmpty()) {
 			throw new IllegalArgumentException(
 					"The status of an ensemble needs the address of a member, but there is none");
 		}
-		List<Reply> replies = round(Stream.concat(named.stream(), this.observers.stream()).toList());
-		Map<Integer, ServerEntry> servers = servers(replies);
+		List<Reply> replies = probeAll(Stream.concat(addresses.stream(), this.observers.stream()).toList());
+		Map<Integer, ServerEntry> servers = mergeServerLists(replies);
 		List<MemberStatus> members = new ArrayList<>();
 		for (Reply reply : replies) {
-			members.add(identified(reply.status(), servers));
+			members.add(identifyByAddress(reply.status(), servers));
 		}
 		applyKnownIds(members);
 		boolean lacksClientAddresses = servers.isEmpty()
 				|| servers.values().stream().anyMatch((server) -> server.client() == null);
 		if (lacksClientAddresses) {
-			numberInOrder(members);
+			assignIdsByPosition(members);
 		}
-		for (Reply found : round(unasked(members, servers))) {
-			MemberStatus member = identified(found.status(), servers);
+		for (Reply found : probeAll(findUnqueriedAddresses(members, servers))) {
+			MemberStatus member = identifyByAddress(found.status(), servers);
 			if (member.id() == null || !ids(members).contains(member.id())) {
 				members.add(member);
 			}
@@ -65,17 +65,17 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 				members.set(index, member.withoutVote());
 			}
 		}
-		return EnsembleStatus.judge(members, voters(members, servers));
+		return EnsembleStatus.evaluate(members, countVoters(members, servers));
 	}
 
 	/**
 	 * Probes each distinct address concurrently. Members that do not respond in time are
 	 * reported as unreachable.
 	 */
-	private List<Reply> round(List<MemberAddress> addresses) {
-		long deadline = System.nanoTime() + this.bound.toNanos();
-		return askAll(addresses.stream().distinct().toList(), deadline,
-				(address) -> new MemberProbe(address, deadline, this.tls).ask(),
+	private List<Reply> probeAll(List<MemberAddress> addresses) {
+		long deadline = System.nanoTime() + this.timeout.toNanos();
+		return queryAll(addresses.stream().distinct().toList(), deadline,
+				(address) -> new MemberProbe(address, deadline, this.tls).query(),
 				(address, problem) -> new Reply(MemberStatus.unreachable(address, problem), List.of()));
 	}
 
@@ -83,21 +83,21 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * Runs the query for each member on a separate thread, and returns the results in the
 	 * order of the members.
 	 * @param deadline the deadline, in terms of {@link System#nanoTime()}
-	 * @param unanswered creates a substitute result from the member and a description of
+	 * @param fallback creates a substitute result from the member and a description of
 	 * the problem, after a timeout or an interrupt
 	 */
-	static <M, T> List<T> askAll(List<M> members, long deadline, Function<M, T> question,
-			BiFunction<M, String, T> unanswered) {
+	static <M, T> List<T> queryAll(List<M> members, long deadline, Function<M, T> query,
+			BiFunction<M, String, T> fallback) {
 		Map<M, Future<T>> asked = new LinkedHashMap<>();
 		for (M member : members) {
-			FutureTask<T> answer = new FutureTask<>(() -> question.apply(member));
+			FutureTask<T> answer = new FutureTask<>(() -> query.apply(member));
 			Thread thread = new Thread(answer, "ensemble-status");
 			thread.setDaemon(true);
 			thread.start();
 			asked.put(member, answer);
 		}
 		List<T> answers = new ArrayList<>();
-		asked.forEach((member, answer) -> answers.add(await(member, answer, deadline, unanswered)));
+		asked.forEach((member, answer) -> answers.add(await(member, answer, deadline, fallback)));
 		return answers;
 	}
 
@@ -106,17 +106,17 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * after a timeout or an interrupt. The deadline is also enforced here because a host
 	 * name lookup cannot be given a timeout.
 	 */
-	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> unanswered) {
+	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> fallback) {
 		try {
 			return reply.get(Math.max(0, deadline - System.nanoTime()) + TimeUnit.MILLISECONDS.toNanos(20),
 					TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			return unanswered.apply(member, EnsembleStatus.TOO_LATE);
+			return fallback.apply(member, EnsembleStatus.TIMED_OUT);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return unanswered.apply(member, "was not waited for");
+			return fallback.apply(member, "was not waited for");
 		}
 		catch (ExecutionException ex) {
 			throw new IllegalStateException("Asking " + member + " failed", ex.getCause());
@@ -127,7 +127,7 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * Merges the server lists of the replies by id, preferring entries that have a client
 	 * address.
 	 */
-	private static Map<Integer, ServerEntry> servers(Collection<Reply> replies) {
+	private static Map<Integer, ServerEntry> mergeServerLists(Collection<Reply> replies) {
 		Map<Integer, ServerEntry> servers = new TreeMap<>();
 		for (Reply reply : replies) {
 			for (ServerEntry server : reply.servers()) {
@@ -146,7 +146,8 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * An entry without a client port is assumed to use the port of the first member.
 	 * Returns no addresses if the id of a serving member is unknown.
 	 */
-	private static List<MemberAddress> unasked(List<MemberStatus> members, Map<Integer, ServerEntry> servers) {
+	private static List<MemberAddress> findUnqueriedAddresses(List<MemberStatus> members,
+			Map<Integer, ServerEntry> servers) {
 		List<Integer> known = ids(members);
 		List<MemberAddress> asked = members.stream().map(MemberStatus::address).toList();
 		// A serving member without an id could be any listed server, and would be counted
@@ -170,7 +171,7 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * Returns the status with a missing id filled in from the server entry that has the
 	 * same client address, if any.
 	 */
-	private static MemberStatus identified(MemberStatus member, Map<Integer, ServerEntry> servers) {
+	private static MemberStatus identifyByAddress(MemberStatus member, Map<Integer, ServerEntry> servers) {
 		if (member.id() != null) {
 			return member;
 		}
@@ -202,7 +203,7 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * ordered by id. Does nothing if a known id contradicts that order. Observers that
 	 * the caller listed separately are skipped, as they can have any id.
 	 */
-	private void numberInOrder(List<MemberStatus> members) {
+	private void assignIdsByPosition(List<MemberStatus> members) {
 		for (int index = 0; index < members.size(); index++) {
 			Integer id = members.get(index).id();
 			if (id != null && id != index + 1 && !isNamedObserver(members.get(index))) {
@@ -241,7 +242,7 @@ record EnsembleSurvey(Duration bound, List<MemberAddress> observers, Map<MemberA
 	 * Counts the voters in the server list, or among the queried members if there is no
 	 * server list.
 	 */
-	private static int voters(List<MemberStatus> members, Map<Integer, ServerEntry> servers) {
+	private static int countVoters(List<MemberStatus> members, Map<Integer, ServerEntry> servers) {
 		if (!servers.isEmpty()) {
 			return (int) servers.values().stream().filter((server) -> !server.observer()).count();
 		}

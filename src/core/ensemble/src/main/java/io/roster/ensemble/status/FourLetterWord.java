@@ -31,7 +31,7 @@ final class FourLetterWord {
 
 	private static final String NOT_ALLOWED = "is not executed because it is not in the whitelist";
 
-	private static final int MAX_ANSWER = 1 << 20;
+	private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
 	private FourLetterWord() {
 	}
@@ -47,10 +47,10 @@ final class FourLetterWord {
 	 * @return the response
 	 * @throws IOException if the connection fails or times out
 	 */
-	static Answer ask(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
+	static CommandResponse send(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
 			throws IOException {
 		try {
-			return askOnce(address, word, deadline, tls);
+			return sendOnce(address, word, deadline, tls);
 		}
 		catch (SSLException | SocketException ex) {
 			boolean mayLackTlsSupport = tls != null && !(ex instanceof ConnectException)
@@ -58,7 +58,7 @@ final class FourLetterWord {
 			if (!mayLackTlsSupport) {
 				throw ex;
 			}
-			return askWithoutTls(address, word, deadline, ex);
+			return retryWithoutTls(address, word, deadline, ex);
 		}
 	}
 
@@ -67,31 +67,31 @@ final class FourLetterWord {
 	 * no text response. While an ensemble migrates to TLS, some members do not support it
 	 * yet. The commands contain no secrets.
 	 */
-	private static Answer askWithoutTls(MemberAddress address, String word, long deadline, IOException withTls)
-			throws IOException {
+	private static CommandResponse retryWithoutTls(MemberAddress address, String word, long deadline,
+			IOException tlsFailure) throws IOException {
 		try {
-			Answer answer = askOnce(address, word, deadline, null);
+			CommandResponse answer = sendOnce(address, word, deadline, null);
 			// A member that requires TLS sends nothing, or an alert.
 			if (!answer.text().isEmpty() && Character.isLetter(answer.text().charAt(0))) {
 				return answer;
 			}
 		}
 		catch (IOException ex) {
-			withTls.addSuppressed(ex);
+			tlsFailure.addSuppressed(ex);
 		}
-		throw withTls;
+		throw tlsFailure;
 	}
 
-	private static Answer askOnce(MemberAddress address, String word, long deadline, @Nullable Supplier<SSLContext> tls)
-			throws IOException {
+	private static CommandResponse sendOnce(MemberAddress address, String word, long deadline,
+			@Nullable Supplier<SSLContext> tls) throws IOException {
 		try (Socket socket = new Socket()) {
 			socket.connect(address.resolve(), remainingMillis(deadline));
 			if (tls == null) {
-				return ask(socket, word, deadline);
+				return send(socket, word, deadline);
 			}
 			socket.setSoTimeout(remainingMillis(deadline));
 			try (SSLSocket encrypted = encrypt(socket, address, tls.get())) {
-				return ask(encrypted, word, deadline);
+				return send(encrypted, word, deadline);
 			}
 		}
 	}
@@ -100,12 +100,12 @@ final class FourLetterWord {
 	 * Writes the command and reads the response until the server closes the connection or
 	 * the size limit is reached.
 	 */
-	private static Answer ask(Socket socket, String word, long deadline) throws IOException {
+	private static CommandResponse send(Socket socket, String word, long deadline) throws IOException {
 		socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
 		socket.getOutputStream().flush();
 		ByteArrayOutputStream answer = new ByteArrayOutputStream();
 		byte[] buffer = new byte[4096];
-		while (answer.size() < MAX_ANSWER) {
+		while (answer.size() < MAX_RESPONSE_BYTES) {
 			socket.setSoTimeout(remainingMillis(deadline));
 			int read = socket.getInputStream().read(buffer);
 			if (read < 0) {
@@ -113,7 +113,7 @@ final class FourLetterWord {
 			}
 			answer.write(buffer, 0, read);
 		}
-		return new Answer(answer.toString(StandardCharsets.UTF_8));
+		return new CommandResponse(answer.toString(StandardCharsets.UTF_8));
 	}
 
 	/**
@@ -141,7 +141,7 @@ final class FourLetterWord {
 	 *
 	 * @param text the full text of the response
 	 */
-	record Answer(String text) {
+	record CommandResponse(String text) {
 
 		/**
 		 * Returns {@code false} if the member reports that it is not serving requests.
@@ -161,7 +161,7 @@ final class FourLetterWord {
 		 * Returns whether the response contains the command's output, rather than being
 		 * blank or a refusal.
 		 */
-		boolean isUseful() {
+		boolean hasOutput() {
 			return isServing() && isAllowed() && !this.text.isBlank();
 		}
 

@@ -91,13 +91,13 @@ public record MemberAddress(String host, int port) {
 		}
 	}
 
-	static int parsePort(String where, String text) {
+	static int parsePort(String source, String text) {
 		try {
 			return Integer.parseInt(text.strip());
 		}
 		catch (NumberFormatException ex) {
 			throw new IllegalArgumentException(
-					"The port in " + where + " must be a number from 1 to 65535, but is '" + text + "'", ex);
+					"The port in " + source + " must be a number from 1 to 65535, but is '" + text + "'", ex);
 		}
 	}
 

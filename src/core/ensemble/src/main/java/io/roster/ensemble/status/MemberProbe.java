@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
-import io.roster.ensemble.status.FourLetterWord.Answer;
+import io.roster.ensemble.status.FourLetterWord.CommandResponse;
 import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
@@ -52,47 +52,47 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * Queries the member. I/O failures and unusable responses result in the role
 	 * {@link Role#UNREACHABLE}, with a description of the problem.
 	 */
-	Reply ask() {
+	Reply query() {
 		try {
-			Answer srvr = ask("srvr");
-			if (srvr.isUseful()) {
-				return withConf(fromSrvr(fields(srvr.text(), ':')));
+			CommandResponse srvr = sendCommand("srvr");
+			if (srvr.hasOutput()) {
+				return completeFromConf(fromSrvr(parseFields(srvr.text(), ':')));
 			}
 			if (srvr.text().isEmpty()) {
 				return unreachable(MemberStatus.CLOSING);
 			}
 			if (!srvr.isServing()) {
-				return new Reply(MemberStatus.notServing(this.address, reason(srvr)), List.of());
+				return new Reply(MemberStatus.notServing(this.address, extractReason(srvr)), List.of());
 			}
-			Answer mntr = ask("mntr");
-			if (mntr.isUseful()) {
-				return withConf(fromMntr(fields(mntr.text(), '\t')));
+			CommandResponse mntr = sendCommand("mntr");
+			if (mntr.hasOutput()) {
+				return completeFromConf(fromMntr(parseFields(mntr.text(), '\t')));
 			}
-			String problem = mntr.isServing() ? MemberStatus.HIDING : MemberStatus.LOOKING;
+			String problem = mntr.isServing() ? MemberStatus.COMMANDS_DISABLED : MemberStatus.LOOKING;
 			return unreachable(problem);
 		}
 		catch (IOException ex) {
-			return unreachable(explain(ex));
+			return unreachable(describeFailure(ex));
 		}
 		catch (IllegalArgumentException ex) {
 			return unreachable("sends an invalid ZooKeeper response (" + ex.getMessage() + ")");
 		}
 	}
 
-	private Answer ask(String word) throws IOException {
-		return FourLetterWord.ask(this.address, word, this.deadline, this.tls);
+	private CommandResponse sendCommand(String word) throws IOException {
+		return FourLetterWord.send(this.address, word, this.deadline, this.tls);
 	}
 
 	private Reply unreachable(String problem) {
-		return new Reply(MemberStatus.unreachable(this.address, printable(problem)), List.of());
+		return new Reply(MemberStatus.unreachable(this.address, sanitize(problem)), List.of());
 	}
 
 	/**
 	 * Returns the text of the {@code Reason:} line that a Roster member adds to
 	 * ZooKeeper's usual response, or {@code null} if there is none.
 	 */
-	private static @Nullable String reason(Answer srvr) {
-		String reason = printable(fields(srvr.text(), ':').getOrDefault("Reason", ""));
+	private static @Nullable String extractReason(CommandResponse srvr) {
+		String reason = sanitize(parseFields(srvr.text(), ':').getOrDefault("Reason", ""));
 		return reason.isEmpty() ? null : reason;
 	}
 
@@ -100,7 +100,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * Replaces control characters in text from the network with spaces, and truncates the
 	 * text if it is too long.
 	 */
-	private static String printable(String text) {
+	private static String sanitize(String text) {
 		String line = NOT_PRINTABLE.matcher(text).replaceAll(" ").strip();
 		if (line.codePointCount(0, line.length()) <= MAX_TEXT) {
 			return line;
@@ -112,9 +112,9 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * Describes an I/O failure as a phrase that follows the member's name, such as
 	 * "refuses connections".
 	 */
-	private static String explain(IOException ex) {
+	private static String describeFailure(IOException ex) {
 		if (ex instanceof SocketTimeoutException) {
-			return EnsembleStatus.TOO_LATE;
+			return EnsembleStatus.TIMED_OUT;
 		}
 		if (ex instanceof UnknownHostException) {
 			return "has a host name that is not known";
@@ -135,7 +135,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 
 	private MemberStatus fromSrvr(Map<String, String> fields) {
 		String latency = fields.getOrDefault("Latency min/avg/max", "0/0/0");
-		return status(fields.get("Mode"), Long.decode(fields.getOrDefault("Zxid", "0x0")),
+		return createStatus(fields.get("Mode"), Long.decode(fields.getOrDefault("Zxid", "0x0")),
 				fields.get("Zookeeper version"), fields.getOrDefault("Connections", "0"), latency.split("/", -1)[1]);
 	}
 
@@ -144,7 +144,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * because only a leader reports it there.
 	 */
 	private MemberStatus fromMntr(Map<String, String> fields) {
-		return status(fields.get("zk_server_state"), null, fields.get("zk_version"),
+		return createStatus(fields.get("zk_server_state"), null, fields.get("zk_version"),
 				fields.getOrDefault("zk_num_alive_connections", "0"), fields.getOrDefault("zk_avg_latency", "0"));
 	}
 
@@ -153,14 +153,14 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * the probe's own connection is not counted. An unknown mode results in an
 	 * unreachable status.
 	 */
-	private MemberStatus status(@Nullable String mode, @Nullable Long zxid, @Nullable String version,
+	private MemberStatus createStatus(@Nullable String mode, @Nullable Long zxid, @Nullable String version,
 			String connections, String latency) {
 		Role role = Stream.of(Role.values())
 			.filter((each) -> each.text().equalsIgnoreCase(mode))
 			.findFirst()
 			.orElse(Role.UNREACHABLE);
 		if (role == Role.UNREACHABLE) {
-			return MemberStatus.unreachable(this.address, printable("answers with the unknown mode '" + mode + "'"));
+			return MemberStatus.unreachable(this.address, sanitize("answers with the unknown mode '" + mode + "'"));
 		}
 		Long epoch = null;
 		if (zxid != null) {
@@ -185,19 +185,19 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * Sends {@code conf} to add the member's id and the server list to the reply. If that
 	 * fails, the reply contains only the given status.
 	 */
-	private Reply withConf(MemberStatus status) {
+	private Reply completeFromConf(MemberStatus status) {
 		try {
-			Answer conf = ask("conf");
-			if (!conf.isUseful()) {
+			CommandResponse conf = sendCommand("conf");
+			if (!conf.hasOutput()) {
 				return new Reply(status, List.of());
 			}
-			Map<String, String> fields = fields(conf.text(), '=');
-			List<ServerEntry> servers = servers(fields);
+			Map<String, String> fields = parseFields(conf.text(), '=');
+			List<ServerEntry> servers = parseServers(fields);
 			int id = Integer.parseInt(fields.getOrDefault("serverId", "0"));
 			// The id 0 is valid only if it is listed, because a standalone member also
 			// reports 0.
-			boolean known = id > 0 || servers.stream().anyMatch((server) -> server.id() == id);
-			if (known) {
+			boolean isIdKnown = id > 0 || servers.stream().anyMatch((server) -> server.id() == id);
+			if (isIdKnown) {
 				return new Reply(status.withId(id), servers);
 			}
 			return new Reply(status, servers);
@@ -208,7 +208,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		}
 	}
 
-	private static List<ServerEntry> servers(Map<String, String> fields) {
+	private static List<ServerEntry> parseServers(Map<String, String> fields) {
 		List<ServerEntry> servers = new ArrayList<>();
 		fields.forEach((name, value) -> {
 			if (name.startsWith("server.")) {
@@ -224,7 +224,7 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * Splits each line into a name and a value at the first separator, skipping lines
 	 * that have no separator or no name.
 	 */
-	static Map<String, String> fields(String text, char separator) {
+	static Map<String, String> parseFields(String text, char separator) {
 		Map<String, String> fields = new HashMap<>();
 		for (String line : text.lines().toList()) {
 			int end = line.indexOf(separator);

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the member's id, or {@code null} if unknown
  * @param address the address at which the member was queried
- * @param told whether the member reported its settings
+ * @param reported whether the member reported its settings
  * @param values the effective values, keyed by ZooKeeper's parameter names; empty if not
  * reported
  * @param servers the member's {@code server.N} entries, keyed by id; empty if not
  * reported or if the member is standalone
  */
-public record MemberSettings(@Nullable Integer id, MemberAddress address, boolean told, Map<String, String> values,
+public record MemberSettings(@Nullable Integer id, MemberAddress address, boolean reported, Map<String, String> values,
 		Map<Integer, String> servers) {
 
 	public MemberSettings {

@@ -31,7 +31,7 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 
 	public static final String LOOKING = "answers, but has found no leader";
 
-	public static final String HIDING = "answers, but allows neither srvr nor mntr";
+	public static final String COMMANDS_DISABLED = "answers, but allows neither srvr nor mntr";
 
 	public static final String REFUSING = "refuses connections";
 
@@ -55,8 +55,8 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 		return new MemberStatus(null, address, Role.UNREACHABLE, true, null, null, null, null, null, problem);
 	}
 
-	public MemberStatus withId(@Nullable Integer known) {
-		return new MemberStatus(known, this.address, this.role, this.voter, this.epoch, this.zxid, this.version,
+	public MemberStatus withId(@Nullable Integer newId) {
+		return new MemberStatus(newId, this.address, this.role, this.voter, this.epoch, this.zxid, this.version,
 				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
@@ -65,8 +65,8 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
-	MemberStatus withEpoch(long agreed) {
-		return new MemberStatus(this.id, this.address, this.role, this.voter, agreed, this.zxid, this.version,
+	MemberStatus withEpoch(long newEpoch) {
+		return new MemberStatus(this.id, this.address, this.role, this.voter, newEpoch, this.zxid, this.version,
 				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
@@ -76,7 +76,7 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 	 * @return {@code false} if no valid response was received
 	 */
 	public boolean answers() {
-		return this.role != Role.UNREACHABLE || LOOKING.equals(this.problem) || HIDING.equals(this.problem);
+		return this.role != Role.UNREACHABLE || LOOKING.equals(this.problem) || COMMANDS_DISABLED.equals(this.problem);
 	}
 
 	/**

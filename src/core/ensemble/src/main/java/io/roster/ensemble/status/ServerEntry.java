@@ -55,16 +55,17 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 					+ value + "'");
 		}
 		String host = MemberAddress.withoutBrackets(line.group(1));
-		String where = "server." + id;
-		return new ServerEntry(id, host, MemberAddress.parsePort(where, line.group(2)),
-				MemberAddress.parsePort(where, line.group(3)), "observer".equals(line.group(4)), client(where, line));
+		String source = "server." + id;
+		return new ServerEntry(id, host, MemberAddress.parsePort(source, line.group(2)),
+				MemberAddress.parsePort(source, line.group(3)), "observer".equals(line.group(4)),
+				parseClientAddress(source, line));
 	}
 
 	/**
 	 * Returns the client address of a matched line, or {@code null} if there is no client
 	 * port. The host defaults to the wildcard address.
 	 */
-	private static @Nullable MemberAddress client(String where, Matcher line) {
+	private static @Nullable MemberAddress parseClientAddress(String source, Matcher line) {
 		if (line.group(6) == null) {
 			return null;
 		}
@@ -72,7 +73,7 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 		if (line.group(5) != null) {
 			host = MemberAddress.withoutBrackets(line.group(5));
 		}
-		return new MemberAddress(host, MemberAddress.parsePort(where, line.group(6)));
+		return new MemberAddress(host, MemberAddress.parsePort(source, line.group(6)));
 	}
 
 	/**

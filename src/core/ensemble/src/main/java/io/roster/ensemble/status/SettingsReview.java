@@ -29,8 +29,8 @@ public final class SettingsReview {
 	 * The settings that must be identical on all members, according to the ZooKeeper
 	 * Administrator's Guide.
 	 */
-	private static final List<String> ALIKE = List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout",
-			"maxSessionTimeout");
+	private static final List<String> UNIFORM_SETTINGS = List.of("tickTime", "initLimit", "syncLimit",
+			"minSessionTimeout", "maxSessionTimeout");
 
 	/**
 	 * Matches folders that operating systems clear at boot or periodically.
@@ -61,27 +61,27 @@ public final class SettingsReview {
 	public static List<SettingsWarning> of(EnsembleStatus status, EnsembleSettings settings, Duration sessionTimeout,
 			@Nullable Integer purgeHours) {
 		SettingsReview review = new SettingsReview(status, settings);
-		review.voters();
-		review.purge(purgeHours);
-		review.folders();
-		review.sessionTimeout(sessionTimeout);
-		review.disagreement();
-		review.silence();
+		review.checkVoterCount();
+		review.checkPurgeInterval(purgeHours);
+		review.checkDataFolders();
+		review.checkSessionTimeout(sessionTimeout);
+		review.checkConsistency();
+		review.checkUnreportedSettings();
 		return review.warnings.stream().sorted(Comparator.comparing(SettingsWarning::severity)).toList();
 	}
 
 	/**
 	 * Adds a notice for a single voter, or a warning for an even number of voters.
 	 */
-	private void voters() {
+	private void checkVoterCount() {
 		int voters = this.status.voters();
 		if (voters == 1) {
-			add("single-member", Severity.NOTICE, List.of(),
+			addFinding("single-member", Severity.NOTICE, List.of(),
 					"There is one member: while it is stopped nothing can be written or read.",
 					"An ensemble of three members stays available while one member is down.");
 		}
 		else if (voters % 2 == 0) {
-			add("even-members", Severity.WARNING, List.of(),
+			addFinding("even-members", Severity.WARNING, List.of(),
 					"%d members vote: a majority is %d, so no more of them may fail than of %d.".formatted(voters,
 							voters / 2 + 1, voters - 1),
 					"Add a member or remove one; an observer does not count.");
@@ -92,14 +92,14 @@ public final class SettingsReview {
 	 * Adds a notice if the purge interval is unknown, or a warning if purging is
 	 * disabled.
 	 */
-	private void purge(@Nullable Integer hours) {
+	private void checkPurgeInterval(@Nullable Integer hours) {
 		if (hours == null) {
-			add("autopurge-not-told", Severity.NOTICE, List.of(),
+			addFinding("autopurge-not-told", Severity.NOTICE, List.of(),
 					"Members do not report whether they purge old snapshots and transaction logs; ZooKeeper's default is not to.",
 					"Look for autopurge.purgeInterval in each member's zoo.cfg; 1 purges every hour.");
 		}
 		else if (hours == 0) {
-			add("no-autopurge", Severity.WARNING, List.of(),
+			addFinding("no-autopurge", Severity.WARNING, List.of(),
 					"Old snapshots and transaction logs are never purged, so that they fill the disk.",
 					"Set autopurge.purgeInterval=1, and restart the member.");
 		}
@@ -109,14 +109,14 @@ public final class SettingsReview {
 	 * Adds a warning for each member that stores its snapshots or transaction logs in a
 	 * temporary folder.
 	 */
-	private void folders() {
-		for (MemberSettings member : told()) {
+	private void checkDataFolders() {
+		for (MemberSettings member : reportingMembers()) {
 			Optional<String> temporary = Stream.of(DATA_DIR, DATA_LOG_DIR)
 				.filter((name) -> isTemporary(member.value(name)))
 				.findFirst();
 			if (temporary.isPresent()) {
 				String name = temporary.get();
-				add("temporary-folder", Severity.WARNING, ids(List.of(member)),
+				addFinding("temporary-folder", Severity.WARNING, ids(List.of(member)),
 						"%s of the member at %s is %s, which the system may empty.".formatted(name, member.address(),
 								member.value(name)),
 						"Move it to a permanent folder, set " + name + " in its zoo.cfg, and restart the member.");
@@ -132,14 +132,14 @@ public final class SettingsReview {
 	 * Adds a warning for each member whose allowed range excludes the requested session
 	 * timeout.
 	 */
-	private void sessionTimeout(Duration asked) {
-		for (MemberSettings member : told()) {
-			Long min = number(member.value("minSessionTimeout"));
-			Long max = number(member.value("maxSessionTimeout"));
-			long millis = asked.toMillis();
+	private void checkSessionTimeout(Duration requested) {
+		for (MemberSettings member : reportingMembers()) {
+			Long min = parseLongOrNull(member.value("minSessionTimeout"));
+			Long max = parseLongOrNull(member.value("maxSessionTimeout"));
+			long millis = requested.toMillis();
 			boolean isOutOfRange = min != null && max != null && (millis < min || millis > max);
 			if (isOutOfRange) {
-				add("session-timeout-out-of-range", Severity.WARNING, ids(List.of(member)),
+				addFinding("session-timeout-out-of-range", Severity.WARNING, ids(List.of(member)),
 						"Roster asks for sessions of %d ms, and the member at %s grants from %d to %d ms."
 							.formatted(millis, member.address(), min, max),
 						"Set spring.cloud.zookeeper.session-timeout into that range, or the member's "
@@ -152,15 +152,15 @@ public final class SettingsReview {
 	 * Adds a warning for each timing setting that differs between members, and for
 	 * differing server lists.
 	 */
-	private void disagreement() {
-		for (String name : ALIKE) {
-			disagreement(name, (member) -> member.value(name));
+	private void checkConsistency() {
+		for (String name : UNIFORM_SETTINGS) {
+			checkConsistency(name, (member) -> member.value(name));
 		}
-		disagreement("the list of servers", (member) -> {
+		checkConsistency("the list of servers", (member) -> {
 			if (member.servers().isEmpty()) {
 				return null;
 			}
-			return sameForm(member);
+			return normalizeServerList(member);
 		});
 	}
 
@@ -169,7 +169,7 @@ public final class SettingsReview {
 	 * Client addresses are omitted, because with classic entries each member knows only
 	 * its own. Observers are omitted, because other members need not list them.
 	 */
-	private static String sameForm(MemberSettings member) {
+	private static String normalizeServerList(MemberSettings member) {
 		return member.servers()
 			.entrySet()
 			.stream()
@@ -183,18 +183,18 @@ public final class SettingsReview {
 	 * Adds a warning if the members report different values for a setting. Members
 	 * without a value are ignored.
 	 */
-	private void disagreement(String name, Function<MemberSettings, @Nullable String> value) {
-		Map<String, List<MemberSettings>> byValue = told().stream()
+	private void checkConsistency(String name, Function<MemberSettings, @Nullable String> value) {
+		Map<String, List<MemberSettings>> byValue = reportingMembers().stream()
 			.filter((member) -> value.apply(member) != null)
 			.collect(Collectors.groupingBy((member) -> String.valueOf(value.apply(member))));
 		if (byValue.size() > 1) {
-			String said = byValue.entrySet()
+			String reportedValues = byValue.entrySet()
 				.stream()
-				.map((entry) -> entry.getKey() + " at " + addresses(entry.getValue()))
+				.map((entry) -> entry.getKey() + " at " + formatAddresses(entry.getValue()))
 				.sorted()
 				.collect(Collectors.joining("; "));
-			add("members-disagree", Severity.WARNING, ids(told()),
-					"The members do not agree on " + name + ": " + said + ".",
+			addFinding("members-disagree", Severity.WARNING, ids(reportingMembers()),
+					"The members do not agree on " + name + ": " + reportedValues + ".",
 					"Give all members the same value, and restart those that differ, one by one.");
 		}
 	}
@@ -203,15 +203,15 @@ public final class SettingsReview {
 	 * Adds a notice that lists the serving members that did not report their settings, if
 	 * there are any.
 	 */
-	private void silence() {
-		List<MemberSettings> hiding = this.settings.members()
+	private void checkUnreportedSettings() {
+		List<MemberSettings> unreported = this.settings.members()
 			.stream()
-			.filter((member) -> !member.told() && isServing(member.address()))
+			.filter((member) -> !member.reported() && isServing(member.address()))
 			.toList();
-		if (!hiding.isEmpty()) {
-			add("settings-not-told", Severity.NOTICE, ids(hiding),
+		if (!unreported.isEmpty()) {
+			addFinding("settings-not-told", Severity.NOTICE, ids(unreported),
 					"Settings not reported by: %s. These members serve and do not allow the four-letter word conf."
-						.formatted(addresses(hiding)),
+						.formatted(formatAddresses(unreported)),
 					"Add conf to 4lw.commands.whitelist, or look into their zoo.cfg.");
 		}
 	}
@@ -222,11 +222,11 @@ public final class SettingsReview {
 			.anyMatch((member) -> member.address().equals(address) && member.isServing());
 	}
 
-	private List<MemberSettings> told() {
-		return this.settings.members().stream().filter(MemberSettings::told).toList();
+	private List<MemberSettings> reportingMembers() {
+		return this.settings.members().stream().filter(MemberSettings::reported).toList();
 	}
 
-	private static String addresses(List<MemberSettings> members) {
+	private static String formatAddresses(List<MemberSettings> members) {
 		return members.stream().map((member) -> member.address().toString()).sorted().collect(Collectors.joining(", "));
 	}
 
@@ -234,14 +234,14 @@ public final class SettingsReview {
 		return members.stream().map(MemberSettings::id).filter(Objects::nonNull).toList();
 	}
 
-	private static @Nullable Long number(@Nullable String text) {
+	private static @Nullable Long parseLongOrNull(@Nullable String text) {
 		if (text == null || !text.matches("\\d{1,18}")) {
 			return null;
 		}
 		return Long.valueOf(text);
 	}
 
-	private void add(String code, Severity severity, List<Integer> members, String fact, String action) {
+	private void addFinding(String code, Severity severity, List<Integer> members, String fact, String action) {
 		this.warnings.add(new SettingsWarning(code, severity, members, fact, action));
 	}
 

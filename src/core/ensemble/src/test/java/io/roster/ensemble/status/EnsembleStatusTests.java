@@ -154,7 +154,7 @@ class EnsembleStatusTests {
 
 	@Test
 	void whatIsMissingIsCountedWithoutObservers() {
-		EnsembleStatus status = EnsembleStatus.judge(List.of(member(1, Role.FOLLOWER, 1),
+		EnsembleStatus status = EnsembleStatus.evaluate(List.of(member(1, Role.FOLLOWER, 1),
 				member(2, Role.UNREACHABLE, 0), member(3, Role.UNREACHABLE, 0), member(101, Role.OBSERVER, 1)), 3);
 		assertThat(status.describe()).startsWith("1 of 3 members answers").endsWith("2 are needed");
 	}
@@ -173,7 +173,7 @@ class EnsembleStatusTests {
 
 	@Test
 	void aFollowerIsInTheEpochOfItsLeaderBeforeTheFirstWrite() {
-		EnsembleStatus status = EnsembleStatus.judge(List.of(member(1, Role.LEADER, 7), member(2, Role.FOLLOWER, 6)),
+		EnsembleStatus status = EnsembleStatus.evaluate(List.of(member(1, Role.LEADER, 7), member(2, Role.FOLLOWER, 6)),
 				3);
 		assertThat(status.members()).extracting(MemberStatus::epoch).containsExactly(7L, 7L);
 		assertThat(status.members().get(1).zxid()).isEqualTo(6L << 32);
@@ -181,13 +181,13 @@ class EnsembleStatusTests {
 
 	@Test
 	void aMemberThatRunsAloneKeepsItsOwnEpoch() {
-		EnsembleStatus status = EnsembleStatus.judge(List.of(member(1, Role.LEADER, 7), member(2, Role.STANDALONE, 0)),
-				3);
+		EnsembleStatus status = EnsembleStatus
+			.evaluate(List.of(member(1, Role.LEADER, 7), member(2, Role.STANDALONE, 0)), 3);
 		assertThat(status.members()).extracting(MemberStatus::epoch).containsExactly(7L, 0L);
 	}
 
 	private static boolean quorum(int voters, MemberStatus... members) {
-		return EnsembleStatus.judge(List.of(members), voters).quorum();
+		return EnsembleStatus.evaluate(List.of(members), voters).quorum();
 	}
 
 	private static MemberStatus member(int id, Role role, long epoch) {

@@ -26,7 +26,7 @@ class SettingsReviewTests {
 			EnsembleStatus status = PatientSurvey.status(ensemble);
 			EnsembleSettings settings = EnsembleSettings.of(status, Duration.ofSeconds(30), null);
 			assertThat(settings.members()).hasSize(2).allSatisfy((member) -> {
-				assertThat(member.told()).isTrue();
+				assertThat(member.reported()).isTrue();
 				assertThat(member.value("tickTime")).isEqualTo("200");
 				assertThat(member.value("initLimit")).isEqualTo("50");
 				assertThat(member.value("syncLimit")).isEqualTo("25");

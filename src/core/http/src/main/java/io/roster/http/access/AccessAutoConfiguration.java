@@ -140,9 +140,9 @@ public final class AccessAutoConfiguration {
 		if (tokens != null && audiences.orElseGet(List::of).isEmpty()) {
 			log.warn("Open access: Tokens that the issuer made for other services are accepted. Set {}.", AUDIENCES);
 		}
-		JwtCallers jwtCallers = null;
+		JwtCallerResolver jwtCallers = null;
 		if (tokens != null) {
-			jwtCallers = new JwtCallers(tokens, new RoleClaims(properties.jwt()));
+			jwtCallers = new JwtCallerResolver(tokens, new RoleClaims(properties.jwt()));
 		}
 		return new AccessMode(new BearerAuthenticator(keys, jwtCallers, sessions.getIfAvailable()));
 	}
@@ -172,17 +172,17 @@ public final class AccessAutoConfiguration {
 	@Bean
 	SecurityFilterChain accessFilterChain(HttpSecurity http, AccessMode mode, AccessRules rules,
 			AccessProblemHandler problems, SecurityContextRepository callers, AllowedHosts hosts, JsonMapper json) {
-		AccessRules all = rules.open(EndpointRequest.to("health", "info"));
+		AccessRules all = rules.permitAll(EndpointRequest.to("health", "info"));
 		http.authorizeHttpRequests((requests) -> requests
 			// These dispatches continue a request that was checked before.
 			.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR, DispatcherType.FORWARD)
 			.permitAll()
 			.anyRequest()
-			.access((caller, context) -> all.authorize(Caller.in(caller.get()), context.getRequest())));
+			.access((caller, context) -> all.authorize(Caller.fromAuthentication(caller.get()), context.getRequest())));
 		if (mode.isOpen()) {
 			http.addFilterBefore(new ForeignSiteFilter(hosts, json), AnonymousAuthenticationFilter.class);
 		}
-		http.addFilterBefore(authentication(mode, problems, callers), AnonymousAuthenticationFilter.class);
+		http.addFilterBefore(createAuthenticationFilter(mode, problems, callers), AnonymousAuthenticationFilter.class);
 		http.exceptionHandling((handling) -> handling.authenticationEntryPoint(problems).accessDeniedHandler(problems));
 		http.securityContext((context) -> context.securityContextRepository(callers));
 		// HTTP sessions are not used.
@@ -196,7 +196,7 @@ public final class AccessAutoConfiguration {
 		return http.build();
 	}
 
-	private static Filter authentication(AccessMode mode, AccessProblemHandler problems,
+	private static Filter createAuthenticationFilter(AccessMode mode, AccessProblemHandler problems,
 			SecurityContextRepository callers) {
 		BearerTokenAuthenticationFilter filter = new BearerTokenAuthenticationFilter(mode.authenticationManager(),
 				mode::credentials);
@@ -217,25 +217,25 @@ public final class AccessAutoConfiguration {
 	 */
 	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> encodedSlashes() {
-		String asTheyAre = EncodedSolidusHandling.PASS_THROUGH.getValue();
+		String passThrough = EncodedSolidusHandling.PASS_THROUGH.getValue();
 		return (factory) -> factory.addConnectorCustomizers((connector) -> {
-			connector.setEncodedSolidusHandling(asTheyAre);
-			connector.setEncodedReverseSolidusHandling(asTheyAre);
+			connector.setEncodedSolidusHandling(passThrough);
+			connector.setEncodedReverseSolidusHandling(passThrough);
 		});
 	}
 
 	@Bean
 	FilterRegistrationBean<AuditFilter> auditFilter(SecurityContextRepository callers, AccessRules rules) {
-		return ordered(new AuditFilter(callers, rules), SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
+		return createRegistration(new AuditFilter(callers, rules), SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
 	}
 
 	// Runs after authentication, so an unauthenticated caller sees no other error.
 	@Bean
 	FilterRegistrationBean<BodyLimitFilter> bodyLimitFilterRegistration(BodyLimitFilter filter) {
-		return ordered(filter, SecurityFilterProperties.DEFAULT_FILTER_ORDER + 1);
+		return createRegistration(filter, SecurityFilterProperties.DEFAULT_FILTER_ORDER + 1);
 	}
 
-	private static <T extends Filter> FilterRegistrationBean<T> ordered(T filter, int order) {
+	private static <T extends Filter> FilterRegistrationBean<T> createRegistration(T filter, int order) {
 		FilterRegistrationBean<T> registration = new FilterRegistrationBean<>(filter);
 		registration.setDispatcherTypes(DispatcherType.REQUEST);
 		registration.setOrder(order);

@@ -56,15 +56,15 @@ public final class AccessCheck {
 
 	private final AccessRules rules;
 
-	private final BodyLimitFilter bodies;
+	private final BodyLimitFilter bodyLimit;
 
 	AccessCheck(PathFirewall firewall, AllowedHosts hosts, JsonMapper json, AccessMode mode, AccessRules rules,
-			BodyLimitFilter bodies) {
+			BodyLimitFilter bodyLimit) {
 		this.firewall = firewall;
 		this.foreignSites = new ForeignSiteFilter(hosts, json);
 		this.mode = mode;
 		this.rules = rules;
-		this.bodies = bodies;
+		this.bodyLimit = bodyLimit;
 	}
 
 	/**
@@ -76,7 +76,7 @@ public final class AccessCheck {
 		try {
 			HttpServletRequest checked = this.firewall.getFirewalledRequest(request);
 			Caller caller = null;
-			if (this.bodies.isSmall(checked)) {
+			if (this.bodyLimit.isSmall(checked)) {
 				caller = authenticate(checked);
 			}
 			// Parse the path once instead of once for each rule.
@@ -99,14 +99,14 @@ public final class AccessCheck {
 	 */
 	private @Nullable Caller authenticate(HttpServletRequest request) {
 		if (this.mode.isOpen()) {
-			boolean allowed = this.foreignSites.refusal(request) == null;
+			boolean allowed = this.foreignSites.findProblem(request) == null;
 			return allowed ? Caller.anonymous() : null;
 		}
 		Authentication token = this.mode.credentials(request);
 		if (token == null) {
 			return null;
 		}
-		return Caller.in(this.mode.authenticationManager().authenticate(token));
+		return Caller.fromAuthentication(this.mode.authenticationManager().authenticate(token));
 	}
 
 	/**

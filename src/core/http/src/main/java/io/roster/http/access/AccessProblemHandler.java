@@ -48,43 +48,44 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 			write(response, AccessProblem.ISSUER_UNREACHABLE.because("The issuer of tokens does not answer."));
 			return;
 		}
-		boolean wrong = cause instanceof OAuth2AuthenticationException;
-		String challenge = wrong ? "Bearer error=\"invalid_token\"" : "Bearer";
+		boolean invalidCredentials = cause instanceof OAuth2AuthenticationException;
+		String challenge = invalidCredentials ? "Bearer error=\"invalid_token\"" : "Bearer";
 		response.setHeader(HttpHeaders.WWW_AUTHENTICATE, challenge);
-		write(response, AccessProblem.UNAUTHENTICATED.because(fact(cause, wrong)));
+		write(response, AccessProblem.UNAUTHENTICATED.because(describeFailure(cause, invalidCredentials)));
 	}
 
 	/**
 	 * Returns a sentence that explains why authentication failed.
 	 */
-	private static String fact(AuthenticationException cause, boolean wrong) {
+	private static String describeFailure(AuthenticationException cause, boolean invalidCredentials) {
 		if (cause instanceof InvalidBearerTokenException) {
 			return cause.getMessage() + ".";
 		}
-		return wrong ? "The header Authorization cannot be read." : "The request came without credentials.";
+		return invalidCredentials ? "The header Authorization cannot be read."
+				: "The request came without credentials.";
 	}
 
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, AccessDeniedException cause)
 			throws IOException {
 		response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer error=\"insufficient_scope\"");
-		write(response, AccessProblem.FORBIDDEN.because(fact(request, cause)));
+		write(response, AccessProblem.FORBIDDEN.because(describeFailure(request, cause)));
 	}
 
 	/**
 	 * Returns a sentence that names the required role and the caller's actual role.
 	 */
-	private static String fact(HttpServletRequest request, AccessDeniedException cause) {
+	private static String describeFailure(HttpServletRequest request, AccessDeniedException cause) {
 		String needed = "is not allowed";
 		if (cause instanceof AuthorizationDeniedException denied
 				&& denied.getAuthorizationResult() instanceof AccessRules.Decision decision) {
 			needed = "needs the role " + decision.required().text();
 		}
-		String actual = Caller.of(request).map(AccessProblemHandler::has).orElse("there is none");
+		String actual = Caller.of(request).map(AccessProblemHandler::describeRole).orElse("there is none");
 		return "This call %s; %s.".formatted(needed, actual);
 	}
 
-	private static String has(Caller caller) {
+	private static String describeRole(Caller caller) {
 		if (caller.role() == null) {
 			return "the token of '%s' names no role".formatted(caller.name());
 		}
@@ -99,7 +100,7 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 			throws IOException {
 		log.debug("The firewall rejected a request", cause);
 		String reason = "The path, the method or a header contains a value that this API does not allow.";
-		if (PathFirewall.hasParameters(request)) {
+		if (PathFirewall.hasSemicolon(request)) {
 			reason = "A semicolon in a name must be percent-encoded. A proxy may have decoded it.";
 		}
 		ProblemDetail problem = AccessProblem.INVALID_REQUEST.because(reason);

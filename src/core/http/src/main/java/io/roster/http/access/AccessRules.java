@@ -78,7 +78,8 @@ public final class AccessRules {
 	 * @return a copy with the new rule
 	 */
 	public AccessRules require(Role role, HttpMethod method, String path, Predicate<HttpServletRequest> condition) {
-		return with(new Rule(role, method + " " + path, new AndRequestMatcher(method(method, path), condition::test)));
+		return with(new Rule(role, method + " " + path,
+				new AndRequestMatcher(createMatcher(method, path), condition::test)));
 	}
 
 	/**
@@ -87,8 +88,9 @@ public final class AccessRules {
 	 * @param paths the Spring MVC path patterns
 	 * @return a copy with the new rule appended
 	 */
-	public AccessRules open(String... paths) {
-		return open(new OrRequestMatcher(Stream.of(paths).map((path) -> method(HttpMethod.GET, path)).toList()));
+	public AccessRules permitAll(String... paths) {
+		return permitAll(
+				new OrRequestMatcher(Stream.of(paths).map((path) -> createMatcher(HttpMethod.GET, path)).toList()));
 	}
 
 	/**
@@ -98,11 +100,11 @@ public final class AccessRules {
 	 * @param path the Spring MVC path pattern
 	 * @return a copy with the new rule appended
 	 */
-	public AccessRules open(HttpMethod method, String path) {
-		return open(method(method, path));
+	public AccessRules permitAll(HttpMethod method, String path) {
+		return permitAll(createMatcher(method, path));
 	}
 
-	AccessRules open(RequestMatcher matcher) {
+	AccessRules permitAll(RequestMatcher matcher) {
 		return with(new Rule(null, "", matcher));
 	}
 
@@ -110,10 +112,10 @@ public final class AccessRules {
 	 * Creates a matcher for the method and path. A matcher for GET also matches HEAD,
 	 * which has the same handler and so requires the same role.
 	 */
-	private static RequestMatcher method(HttpMethod method, String path) {
+	private static RequestMatcher createMatcher(HttpMethod method, String path) {
 		RequestMatcher exact = PathPatternRequestMatcher.withDefaults().matcher(method, path);
 		if (method.equals(HttpMethod.GET)) {
-			return new OrRequestMatcher(exact, method(HttpMethod.HEAD, path));
+			return new OrRequestMatcher(exact, createMatcher(HttpMethod.HEAD, path));
 		}
 		return exact;
 	}
@@ -127,7 +129,7 @@ public final class AccessRules {
 	 * @return a copy with the endpoint marked
 	 */
 	public AccessRules renewal(HttpMethod method, String path) {
-		return and(new AccessRules(List.of(), List.of(method(method, path)), List.of()));
+		return and(new AccessRules(List.of(), List.of(createMatcher(method, path)), List.of()));
 	}
 
 	/**
@@ -138,7 +140,7 @@ public final class AccessRules {
 	 * @return a copy with the exemption
 	 */
 	public AccessRules largeBody(HttpMethod method, String path) {
-		return and(new AccessRules(List.of(), List.of(), List.of(method(method, path))));
+		return and(new AccessRules(List.of(), List.of(), List.of(createMatcher(method, path))));
 	}
 
 	private AccessRules with(Rule rule) {
@@ -154,7 +156,7 @@ public final class AccessRules {
 		if (required == null) {
 			return new AuthorizationDecision(true);
 		}
-		return new Decision(has(caller, required), required);
+		return new Decision(hasRole(caller, required), required);
 	}
 
 	/**
@@ -167,10 +169,10 @@ public final class AccessRules {
 				return rule.role();
 			}
 		}
-		return byDefault(request.getMethod());
+		return defaultRole(request.getMethod());
 	}
 
-	private static boolean has(@Nullable Caller caller, Role required) {
+	private static boolean hasRole(@Nullable Caller caller, Role required) {
 		return caller != null && caller.role() != null && caller.role().includes(required);
 	}
 
@@ -182,16 +184,16 @@ public final class AccessRules {
 	 * @return the lowest role among the endpoint's rules, or the default role for the
 	 * method
 	 */
-	public Role required(HttpMethod method, String path) {
+	public Role minimumRole(HttpMethod method, String path) {
 		return this.rules.stream()
 			.filter((rule) -> rule.call().equals(method + " " + path))
 			.flatMap((rule) -> Stream.ofNullable(rule.role()))
 			.min(Comparator.naturalOrder())
-			.orElseGet(() -> byDefault(method.name()));
+			.orElseGet(() -> defaultRole(method.name()));
 	}
 
-	private static Role byDefault(String method) {
-		return ForeignSiteFilter.isSafe(method) ? Role.VIEWER : Role.OPERATOR;
+	private static Role defaultRole(String method) {
+		return ForeignSiteFilter.isSafeMethod(method) ? Role.VIEWER : Role.OPERATOR;
 	}
 
 	boolean takesLargeBody(HttpServletRequest request) {

@@ -31,7 +31,7 @@ final class ApiKeys {
 
 	private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
-	private static final String MAKE_ONE = "Make a key with: key=rk_$(openssl rand -hex 32), and its hash with: "
+	private static final String KEY_GENERATION_HINT = "Make a key with: key=rk_$(openssl rand -hex 32), and its hash with: "
 			+ "printf %s \"$key\" | sha256sum";
 
 	private final List<Entry> entries = new ArrayList<>();
@@ -47,28 +47,28 @@ final class ApiKeys {
 		Map<String, Integer> hashes = new HashMap<>();
 		for (int i = 0; i < keys.size(); i++) {
 			String property = "roster.access.api-keys[%d]".formatted(i);
-			String name = name(property, keys.get(i).principal());
-			Role role = role(property, keys.get(i).role());
-			String hash = hash(property, keys.get(i).hash());
-			Role other = roles.putIfAbsent(name, role);
-			if (other != null && other != role) {
+			String name = requireValidName(property, keys.get(i).principal());
+			Role role = requireValidRole(property, keys.get(i).role());
+			String hash = requireValidHash(property, keys.get(i).hash());
+			Role previousRole = roles.putIfAbsent(name, role);
+			if (previousRole != null && previousRole != role) {
 				throw new FailureAnalyzedException(
 						"%s gives the principal '%s' the role %s, and an entry before it the role %s."
-							.formatted(property, name, role.text(), other.text()),
+							.formatted(property, name, role.text(), previousRole.text()),
 						"Give both keys of a principal the same role, or use two principals.");
 			}
-			Integer before = hashes.putIfAbsent(hash, i);
-			if (before != null) {
+			Integer duplicateIndex = hashes.putIfAbsent(hash, i);
+			if (duplicateIndex != null) {
 				throw new FailureAnalyzedException(
-						"%s.hash is also that of roster.access.api-keys[%d].".formatted(property, before),
-						"Give every entry a key of its own. " + MAKE_ONE);
+						"%s.hash is also that of roster.access.api-keys[%d].".formatted(property, duplicateIndex),
+						"Give every entry a key of its own. " + KEY_GENERATION_HINT);
 			}
 			this.entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, null, Caller.KEY)));
 		}
 	}
 
-	private static String name(String property, @Nullable String name) {
-		if (name == null || !Caller.isName(name)) {
+	private static String requireValidName(String property, @Nullable String name) {
+		if (name == null || !Caller.isValidName(name)) {
 			String value = (name != null) ? name : "";
 			throw new FailureAnalyzedException("%s.principal is '%s'.".formatted(property, value),
 					"Name who has the key, in up to 256 characters, and not '" + Caller.ANONYMOUS + "'.");
@@ -76,7 +76,7 @@ final class ApiKeys {
 		return name;
 	}
 
-	private static Role role(String property, @Nullable String role) {
+	private static Role requireValidRole(String property, @Nullable String role) {
 		String value = (role != null) ? role : "";
 		return Role.find(value)
 			.orElseThrow(() -> new FailureAnalyzedException(
@@ -88,12 +88,12 @@ final class ApiKeys {
 	 * Returns the hash after validating its format. The error message omits the value,
 	 * because the key itself may have been configured by mistake.
 	 */
-	private static String hash(String property, @Nullable String hash) {
+	private static String requireValidHash(String property, @Nullable String hash) {
 		if (hash == null || !HASH.matcher(hash).matches()) {
 			throw new FailureAnalyzedException(
-					"%s.hash has not the form of a SHA-256 in hexadecimal: 64 digits, letters in lower case."
-						.formatted(property),
-					"Set it to the hash of a key, and not to the key. " + MAKE_ONE);
+					"%s.hash has not the form of a SHA-256 in hexadecimal: 64 digits, letters in lower case.".formatted(
+							property),
+					"Set it to the hash of a key, and not to the key. " + KEY_GENERATION_HINT);
 		}
 		return hash;
 	}

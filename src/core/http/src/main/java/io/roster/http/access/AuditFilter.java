@@ -34,7 +34,7 @@ final class AuditFilter extends OncePerRequestFilter {
 
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
-		return ForeignSiteFilter.isSafe(request.getMethod());
+		return ForeignSiteFilter.isSafeMethod(request.getMethod());
 	}
 
 	@Override
@@ -46,13 +46,13 @@ final class AuditFilter extends OncePerRequestFilter {
 			chain.doFilter(request, response);
 		}
 		catch (Throwable ex) {
-			AuditLog.write(call, caller(request), HttpStatus.INTERNAL_SERVER_ERROR.value());
+			AuditLog.write(call, findCaller(request), HttpStatus.INTERNAL_SERVER_ERROR.value());
 			throw ex;
 		}
-		Caller caller = caller(request);
+		Caller caller = findCaller(request);
 		Runnable write = () -> AuditLog.write(call, caller, response.getStatus());
 		if (request.isAsyncStarted()) {
-			request.getAsyncContext().addListener(new Answer(write));
+			request.getAsyncContext().addListener(new AuditOnCompletion(write));
 		}
 		else {
 			write.run();
@@ -63,23 +63,23 @@ final class AuditFilter extends OncePerRequestFilter {
 	 * Returns the user who signed in or out with this request, otherwise the
 	 * authenticated caller, or {@code null} if there is neither.
 	 */
-	private @Nullable Caller caller(HttpServletRequest request) {
+	private @Nullable Caller findCaller(HttpServletRequest request) {
 		if (request.getAttribute(AuditLog.SIGNED_IN) instanceof Caller signedIn) {
 			return signedIn;
 		}
-		return Caller.in(this.callers.loadDeferredContext(request).get().getAuthentication());
+		return Caller.fromAuthentication(this.callers.loadDeferredContext(request).get().getAuthentication());
 	}
 
 	/**
 	 * Listener that writes the audit entry when an asynchronous request completes.
 	 */
-	private static final class Answer implements AsyncListener {
+	private static final class AuditOnCompletion implements AsyncListener {
 
 		private final Runnable write;
 
 		private final AtomicBoolean isWritten = new AtomicBoolean();
 
-		Answer(Runnable write) {
+		AuditOnCompletion(Runnable write) {
 			this.write = write;
 		}
 

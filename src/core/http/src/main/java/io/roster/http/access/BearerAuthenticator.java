@@ -22,11 +22,11 @@ final class BearerAuthenticator implements AuthenticationManager {
 
 	private final ApiKeys keys;
 
-	private final @Nullable JwtCallers tokens;
+	private final @Nullable JwtCallerResolver tokens;
 
 	private final @Nullable Sessions sessions;
 
-	private final AtomicBoolean unreachable = new AtomicBoolean();
+	private final AtomicBoolean issuerUnreachable = new AtomicBoolean();
 
 	/**
 	 * Creates an authenticator for the given kinds of credentials.
@@ -36,7 +36,7 @@ final class BearerAuthenticator implements AuthenticationManager {
 	 * @param sessions the reader of session tokens, or {@code null} if sign-in is not
 	 * configured
 	 */
-	BearerAuthenticator(ApiKeys keys, @Nullable JwtCallers tokens, @Nullable Sessions sessions) {
+	BearerAuthenticator(ApiKeys keys, @Nullable JwtCallerResolver tokens, @Nullable Sessions sessions) {
 		this.keys = keys;
 		this.tokens = tokens;
 		this.sessions = sessions;
@@ -46,15 +46,15 @@ final class BearerAuthenticator implements AuthenticationManager {
 	public Authentication authenticate(Authentication authentication) {
 		String token = ((BearerTokenAuthenticationToken) authentication).getToken();
 		if (this.sessions != null && token.startsWith(SessionTokens.PREFIX)) {
-			return this.sessions.read(token).toAuthentication();
+			return this.sessions.authenticate(token).toAuthentication();
 		}
 		if (token.startsWith(ApiKeys.PREFIX)) {
-			return key(token).toAuthentication();
+			return authenticateApiKey(token).toAuthentication();
 		}
-		return jwt(token).toAuthentication();
+		return authenticateJwt(token).toAuthentication();
 	}
 
-	private Caller key(String key) {
+	private Caller authenticateApiKey(String key) {
 		return this.keys.find(key).orElseThrow(() -> new InvalidBearerTokenException("The API key is not known here"));
 	}
 
@@ -63,19 +63,19 @@ final class BearerAuthenticator implements AuthenticationManager {
 	 * configured. Logs once when the issuer becomes unreachable and once when it
 	 * recovers.
 	 */
-	private Caller jwt(String token) {
+	private Caller authenticateJwt(String token) {
 		if (this.tokens == null) {
 			throw new InvalidBearerTokenException("Only API keys are known here, which begin with " + ApiKeys.PREFIX);
 		}
 		try {
-			Caller caller = this.tokens.read(token);
-			if (this.unreachable.compareAndSet(true, false)) {
+			Caller caller = this.tokens.resolve(token);
+			if (this.issuerUnreachable.compareAndSet(true, false)) {
 				log.info("The keys of the token issuer can be fetched again.");
 			}
 			return caller;
 		}
 		catch (IssuerUnreachableException ex) {
-			if (this.unreachable.compareAndSet(false, true)) {
+			if (this.issuerUnreachable.compareAndSet(false, true)) {
 				log.warn("The keys of the token issuer cannot be fetched. Requests with tokens fail with status 503.",
 						ex);
 			}

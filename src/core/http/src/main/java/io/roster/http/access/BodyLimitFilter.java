@@ -37,7 +37,7 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 	 * The divisor of the heap size that gives the memory budget. While text is being
 	 * read, it occupies four times its size in bytes.
 	 */
-	private static final int PART_OF_HEAP = 16;
+	private static final int HEAP_DIVISOR = 16;
 
 	private final long limit;
 
@@ -53,8 +53,8 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 	BodyLimitFilter(AccessProperties properties, AccessRules rules, AccessProblemHandler problems) {
 		this.rules = rules;
 		this.limit = properties.maxBodySize().toBytes();
-		long part = Math.max(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, this.limit);
-		this.memory = new Semaphore((int) Math.min(part, Integer.MAX_VALUE));
+		long budget = Math.max(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, this.limit);
+		this.memory = new Semaphore((int) Math.min(budget, Integer.MAX_VALUE));
 		this.problems = problems;
 	}
 

@@ -66,15 +66,15 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * none
 	 */
 	public static Optional<Caller> of(HttpServletRequest request) {
-		return Optional.ofNullable(in(request.getUserPrincipal()));
+		return Optional.ofNullable(fromAuthentication(request.getUserPrincipal()));
 	}
 
 	/**
 	 * Extracts the caller from a Spring Security {@link Authentication}. Returns
 	 * {@code null} if the principal does not contain one.
 	 */
-	static @Nullable Caller in(@Nullable Principal user) {
-		if (user instanceof Authentication known && known.getPrincipal() instanceof Caller caller) {
+	static @Nullable Caller fromAuthentication(@Nullable Principal user) {
+		if (user instanceof Authentication authentication && authentication.getPrincipal() instanceof Caller caller) {
 			return caller;
 		}
 		return null;
@@ -124,7 +124,7 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * znodes and logs, and must not be blank, be too long, equal {@link #ANONYMOUS} or
 	 * contain control characters.
 	 */
-	static boolean isName(@Nullable String name) {
+	static boolean isValidName(@Nullable String name) {
 		return name != null && !name.isBlank() && name.length() <= MAX_NAME_CHARS && !name.equals(ANONYMOUS)
 				&& name.chars().noneMatch(Character::isISOControl);
 	}

@@ -37,7 +37,7 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 	 * The prefixes of the loggers whose TRACE output is dropped. They log the bytes of a
 	 * connection in chunks, which may begin in the middle of a key.
 	 */
-	private static final List<String> RAW_BYTES = List.of("org.apache.coyote.", "org.apache.tomcat.");
+	private static final List<String> RAW_BYTE_LOGGERS = List.of("org.apache.coyote.", "org.apache.tomcat.");
 
 	private final LoggerContext logback = (LoggerContext) LoggerFactory.getILoggerFactory();
 
@@ -55,7 +55,7 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 		if (format == null || !level.isGreaterOrEqual(logger.getEffectiveLevel()) || isAudit(logger)) {
 			return FilterReply.NEUTRAL;
 		}
-		if (level.equals(Level.TRACE) && RAW_BYTES.stream().anyMatch(logger.getName()::startsWith)) {
+		if (level.equals(Level.TRACE) && RAW_BYTE_LOGGERS.stream().anyMatch(logger.getName()::startsWith)) {
 			return FilterReply.DENY;
 		}
 		FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);

@@ -29,19 +29,19 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		Integer wanted = this.port;
-		if (wanted == null) {
+		Integer plainPort = this.port;
+		if (plainPort == null) {
 			return;
 		}
-		boolean validPort = wanted >= 1 && wanted <= 65535 && wanted != factory.getPort();
+		boolean validPort = plainPort >= 1 && plainPort <= 65535 && plainPort != factory.getPort();
 		if (!Ssl.isEnabled(factory.getSsl()) || !validPort) {
-			throw new InvalidConfigurationPropertyValueException("roster.access.plain-port", wanted,
+			throw new InvalidConfigurationPropertyValueException("roster.access.plain-port", plainPort,
 					"It must be a port from 1 to 65535 other than server.port, and server.ssl must be set.");
 		}
 		// The factory is not fully configured until it creates the TLS connector.
 		factory.addConnectorCustomizers((connector) -> {
 			if (connector.getSecure()) {
-				open(factory, wanted);
+				open(factory, plainPort);
 			}
 		});
 	}

@@ -50,17 +50,17 @@ final class RequestCredentials implements AuthenticationConverter {
 		if (header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
 			return this.bearer.convert(request);
 		}
-		if (ForeignSiteFilter.isOfOtherSite(request)) {
+		if (ForeignSiteFilter.isCrossSite(request)) {
 			return null;
 		}
-		String password = password(header);
+		String password = decodeBasicPassword(header);
 		if (password.isEmpty()) {
 			return null;
 		}
 		return new BearerTokenAuthenticationToken(password);
 	}
 
-	private static String password(String header) {
+	private static String decodeBasicPassword(String header) {
 		try {
 			String credentials = new String(Base64.getDecoder().decode(header.substring(BASIC.length()).strip()),
 					StandardCharsets.UTF_8);

@@ -26,13 +26,13 @@ final class RoleClaims {
 	 */
 	private static final Set<String> SCOPES = Set.of("scope", "scp");
 
-	private static final Pattern OF_GROUPS = Pattern.compile("(?i)group|memberOf");
+	private static final Pattern GROUP_CLAIM_NAME = Pattern.compile("(?i)group|memberOf");
 
 	private static final Pattern LDAP_PART = Pattern.compile("(?i)[a-z]+=.*");
 
 	private static final Pattern LDAP_TOP = Pattern.compile("(?i)(dc|o|c)=[^,]*");
 
-	private static final int MOST_SHOWN = 20;
+	private static final int MAX_LISTED_NAMES = 20;
 
 	private final AccessProperties.Jwt properties;
 
@@ -45,7 +45,7 @@ final class RoleClaims {
 	RoleClaims(AccessProperties.Jwt properties) {
 		this.properties = properties;
 		for (Role role : Role.values()) {
-			joined(properties.groups().of(role)).forEach((group) -> this.groups.put(normal(group), role));
+			joinLdapNames(properties.groups().of(role)).forEach((group) -> this.groups.put(normalize(group), role));
 		}
 	}
 
@@ -54,17 +54,17 @@ final class RoleClaims {
 	 * Spring Boot splits a list at its commas, which also splits a name such as
 	 * {@code CN=readers,DC=example}.
 	 */
-	private static List<String> joined(List<String> configured) {
+	private static List<String> joinLdapNames(List<String> configured) {
 		List<String> names = new ArrayList<>();
 		List<String> parts = new ArrayList<>();
 		for (int i = 0; i < configured.size(); i++) {
 			String part = configured.get(i);
-			boolean continues = !parts.isEmpty() && parts.get(parts.size() - 1).endsWith("\\");
+			boolean afterEscapedComma = !parts.isEmpty() && parts.get(parts.size() - 1).endsWith("\\");
 			parts.add(part);
 			boolean isWholeName = part.contains(",") || !LDAP_PART.matcher(part).matches();
 			boolean nextIsTopPart = i + 1 < configured.size() && LDAP_TOP.matcher(configured.get(i + 1)).matches();
 			boolean endsLdapName = LDAP_TOP.matcher(part).matches() && !nextIsTopPart;
-			if (!continues && isWholeName) {
+			if (!afterEscapedComma && isWholeName) {
 				names.addAll(parts);
 				parts.clear();
 			}
@@ -81,7 +81,7 @@ final class RoleClaims {
 	 * Removes the space after each comma of an LDAP name, as Spring Boot does with
 	 * configured names. Other names are returned unchanged.
 	 */
-	private static String normal(String name) {
+	private static String normalize(String name) {
 		return LDAP_PART.matcher(name).matches() ? name.replace(", ", ",") : name;
 	}
 
@@ -91,7 +91,7 @@ final class RoleClaims {
 	 * @return the role, or {@code null} if the claims grant none
 	 */
 	@Nullable Role find(Map<String, Object> claims) {
-		return names(claims).flatMap(this::roles).max(Comparator.naturalOrder()).orElse(null);
+		return claimValues(claims).flatMap(this::toRole).max(Comparator.naturalOrder()).orElse(null);
 	}
 
 	/**
@@ -99,10 +99,10 @@ final class RoleClaims {
 	 * @param claims the claims of a token without a role
 	 * @return a clause to append to an error message
 	 */
-	String explain(Map<String, Object> claims) {
+	String explainMissingRole(Map<String, Object> claims) {
 		String name = this.properties.rolesClaim();
-		if (hasClaim(claims)) {
-			return "the claim '" + name + "' has " + shown(names(claims).toList())
+		if (hasRolesClaim(claims)) {
+			return "the claim '" + name + "' has " + formatNames(claimValues(claims).toList())
 					+ ". Add one of them, as it is written here, to roster.access.jwt.groups.viewer, .client or .operator";
 		}
 		// Entra ID sends one of these claims instead of a list of more than 200 groups.
@@ -113,39 +113,39 @@ final class RoleClaims {
 					+ "Let it send only the groups that are assigned to Roster";
 		}
 		return "the issuer sends no claim '" + name + "', which roster.access.jwt.roles-claim names. It sends "
-				+ shown(claims.keySet().stream().sorted().toList());
+				+ formatNames(claims.keySet().stream().sorted().toList());
 	}
 
 	/**
 	 * Formats names for an error message as a quoted, comma-separated list, which is
 	 * shortened if it is long.
 	 */
-	private static String shown(List<String> names) {
+	private static String formatNames(List<String> names) {
 		if (names.isEmpty()) {
 			return "nothing";
 		}
 		String listed = names.stream()
-			.limit(MOST_SHOWN)
+			.limit(MAX_LISTED_NAMES)
 			.map((name) -> "'" + name.replaceAll("\\p{Cc}", " ") + "'")
 			.collect(Collectors.joining(", "));
-		if (names.size() > MOST_SHOWN) {
-			return listed + ", and " + (names.size() - MOST_SHOWN) + " more";
+		if (names.size() > MAX_LISTED_NAMES) {
+			return listed + ", and " + (names.size() - MAX_LISTED_NAMES) + " more";
 		}
 		return listed;
 	}
 
-	boolean hasClaim(Map<String, Object> claims) {
-		return claim(claims) != null;
+	boolean hasRolesClaim(Map<String, Object> claims) {
+		return findRolesClaim(claims) != null;
 	}
 
 	/**
 	 * Returns the role that one value of the roles claim grants, or an empty stream.
 	 */
-	private Stream<Role> roles(String name) {
+	private Stream<Role> toRole(String name) {
 		if (this.groups.isEmpty()) {
 			return Role.find(name).stream();
 		}
-		return Stream.ofNullable(this.groups.get(normal(name)));
+		return Stream.ofNullable(this.groups.get(normalize(name)));
 	}
 
 	/**
@@ -153,7 +153,7 @@ final class RoleClaims {
 	 * configured name is tried literally first, and then as a dotted path to a nested
 	 * claim.
 	 */
-	private @Nullable Object claim(Map<String, Object> claims) {
+	private @Nullable Object findRolesClaim(Map<String, Object> claims) {
 		// A claim name may itself contain dots, as in https://example.org/roles.
 		Object claim = claims.get(this.properties.rolesClaim());
 		if (claim != null) {
@@ -173,8 +173,8 @@ final class RoleClaims {
 	 * Returns the individual values of the roles claim. A string is split at spaces if it
 	 * holds scopes or role names, and is otherwise treated as a single group name.
 	 */
-	private Stream<String> names(Map<String, Object> claims) {
-		Object claim = claim(claims);
+	private Stream<String> claimValues(Map<String, Object> claims) {
+		Object claim = findRolesClaim(claims);
 		if (claim instanceof Collection<?> list) {
 			return list.stream().map(String::valueOf);
 		}
@@ -182,7 +182,7 @@ final class RoleClaims {
 			return Stream.empty();
 		}
 		String name = this.properties.rolesClaim();
-		boolean hasGroups = !this.groups.isEmpty() || OF_GROUPS.matcher(name).find();
+		boolean hasGroups = !this.groups.isEmpty() || GROUP_CLAIM_NAME.matcher(name).find();
 		if (SCOPES.contains(name) || !hasGroups) {
 			return Stream.of(text.split(" ", -1));
 		}

@@ -13,7 +13,7 @@ import java.util.UUID;
  */
 public record Session(String id, String name, Role role) {
 
-	static String id(Instant end, UUID random) {
+	static String createId(Instant end, UUID random) {
 		return end.getEpochSecond() + "-" + random;
 	}
 

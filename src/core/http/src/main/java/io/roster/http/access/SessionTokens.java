@@ -48,7 +48,7 @@ final class SessionTokens {
 	 */
 	static final String PREFIX = "rs_";
 
-	private static final int SHORTEST_KEY = 32;
+	private static final int MIN_KEY_LENGTH = 32;
 
 	private static final Logger log = LoggerFactory.getLogger(Sessions.class);
 
@@ -63,22 +63,22 @@ final class SessionTokens {
 	private final SecretKey renewalKey;
 
 	SessionTokens(@Nullable String secret) {
-		SecretKey key = key(secret);
+		SecretKey key = createSigningKey(secret);
 		this.encoder = NimbusJwtEncoder.withSecretKey(key).build();
 		this.decoder = NimbusJwtDecoder.withSecretKey(key).build();
 		// Accept expired tokens here, because a user can still sign out with one.
 		this.decoder.setJwtValidator((jwt) -> OAuth2TokenValidatorResult.success());
-		this.renewalKey = derive(key);
+		this.renewalKey = deriveRenewalKey(key);
 	}
 
 	/**
 	 * Creates the signing key from the configured secret. Fails if the secret is missing
 	 * or too short, and logs a warning if it is easy to guess.
 	 */
-	private static SecretKey key(@Nullable String text) {
-		if (text == null || text.length() < SHORTEST_KEY) {
+	private static SecretKey createSigningKey(@Nullable String text) {
+		if (text == null || text.length() < MIN_KEY_LENGTH) {
 			throw new FailureAnalyzedException(
-					"roster.access.session.key has fewer than " + SHORTEST_KEY + " characters.",
+					"roster.access.session.key has fewer than " + MIN_KEY_LENGTH + " characters.",
 					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
 		}
 		if (Sessions.isGuessable(text)) {
@@ -89,7 +89,7 @@ final class SessionTokens {
 		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
 	}
 
-	private static SecretKey derive(SecretKey key) {
+	private static SecretKey deriveRenewalKey(SecretKey key) {
 		try {
 			Mac mac = Mac.getInstance(key.getAlgorithm());
 			mac.init(key);
@@ -120,7 +120,7 @@ final class SessionTokens {
 	 * the expiry. Returns {@code null} if the token was not signed with this key or lacks
 	 * a required claim.
 	 */
-	@Nullable Signed verify(String token) {
+	@Nullable VerifiedToken verify(String token) {
 		String encoded = token.startsWith(PREFIX) ? token.substring(PREFIX.length()) : token;
 		Jwt jwt;
 		try {
@@ -137,11 +137,11 @@ final class SessionTokens {
 		}
 		// The tokens of 0.1.0-preview.2 have no id, and last as long as their sessions.
 		String id = Objects.requireNonNullElseGet(jwt.getClaimAsString(ID),
-				() -> Session.id(expiresAt, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))));
-		return new Signed(new Session(id, name, role), expiresAt);
+				() -> Session.createId(expiresAt, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))));
+		return new VerifiedToken(new Session(id, name, role), expiresAt);
 	}
 
-	String seal(Sessions.Renewal renewal) {
+	String encryptRenewal(Sessions.Renewal renewal) {
 		JWEObject sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
 				new Payload(JsonMapper.shared().writeValueAsBytes(renewal)));
 		try {
@@ -157,7 +157,7 @@ final class SessionTokens {
 	 * Decrypts a renewal token. Returns {@code null} if the token is malformed or was not
 	 * encrypted with this key.
 	 */
-	Sessions.@Nullable Renewal open(String text) {
+	Sessions.@Nullable Renewal decryptRenewal(String text) {
 		try {
 			JWEObject sealed = JWEObject.parse(text);
 			sealed.decrypt(new DirectDecrypter(this.renewalKey));
@@ -172,7 +172,7 @@ final class SessionTokens {
 	/**
 	 * The content of a bearer token whose signature has been verified.
 	 */
-	record Signed(Session session, Instant expiresAt) {
+	record VerifiedToken(Session session, Instant expiresAt) {
 	}
 
 }

@@ -31,7 +31,7 @@ public final class Sessions {
 	 * The minimum number of distinct characters in a strong key. A key of 32 random
 	 * hexadecimal digits has about 14.
 	 */
-	private static final int FEWEST_DIFFERENT = 8;
+	private static final int MIN_DISTINCT_CHARACTERS = 8;
 
 	private final SessionTokens tokens;
 
@@ -61,7 +61,7 @@ public final class Sessions {
 	 * @return {@code true} if the key has too few distinct characters
 	 */
 	public static boolean isGuessable(String key) {
-		return key.chars().distinct().count() < FEWEST_DIFFERENT;
+		return key.chars().distinct().count() < MIN_DISTINCT_CHARACTERS;
 	}
 
 	/**
@@ -69,7 +69,7 @@ public final class Sessions {
 	 * session key.
 	 * @return the exception to throw
 	 */
-	public static RuntimeException noKey() {
+	public static RuntimeException missingKeyException() {
 		return new FailureAnalyzedException(
 				"spring.security.oauth2.client lets people sign in, and roster.access.session.key is not set.",
 				"Make a key with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
@@ -82,7 +82,7 @@ public final class Sessions {
 	 * @return {@code true} if both the name claim and the roles claim are present
 	 */
 	public boolean hasAllClaims(Map<String, Object> claims) {
-		return claims.containsKey(this.settings.nameClaim()) && this.roles.hasClaim(claims);
+		return claims.containsKey(this.settings.nameClaim()) && this.roles.hasRolesClaim(claims);
 	}
 
 	/**
@@ -95,11 +95,11 @@ public final class Sessions {
 	public Session begin(Map<String, Object> claims) {
 		String nameClaim = this.settings.nameClaim();
 		Object name = claims.getOrDefault(nameClaim, claims.getOrDefault("email", claims.get("sub")));
-		if (!(name instanceof String text) || !Caller.isName(text)) {
+		if (!(name instanceof String text) || !Caller.isValidName(text)) {
 			throw new IllegalArgumentException("The claim '" + nameClaim + "' does not name anybody");
 		}
-		String id = Session.id(this.clock.instant().plus(this.settings.length()), UUID.randomUUID());
-		return new Session(id, text, role(text, claims));
+		String id = Session.createId(this.clock.instant().plus(this.settings.length()), UUID.randomUUID());
+		return new Session(id, text, requireRole(text, claims));
 	}
 
 	/**
@@ -109,14 +109,15 @@ public final class Sessions {
 	 * @return a copy of the session with the current role
 	 * @throws IllegalArgumentException if the claims grant no role
 	 */
-	public Session update(Session session, Map<String, Object> claims) {
-		return new Session(session.id(), session.name(), role(session.name(), claims));
+	public Session updateRole(Session session, Map<String, Object> claims) {
+		return new Session(session.id(), session.name(), requireRole(session.name(), claims));
 	}
 
-	private Role role(String name, Map<String, Object> claims) {
+	private Role requireRole(String name, Map<String, Object> claims) {
 		Role role = this.roles.find(claims);
 		if (role == null) {
-			throw new IllegalArgumentException("'" + name + "' has no role here: " + this.roles.explain(claims));
+			throw new IllegalArgumentException(
+					"'" + name + "' has no role here: " + this.roles.explainMissingRole(claims));
 		}
 		return role;
 	}
@@ -130,12 +131,13 @@ public final class Sessions {
 	 * cannot read, or {@code null} if the session cannot be renewed
 	 * @return the tokens
 	 */
-	public Tokens tokens(Session session, @Nullable Map<String, String> issuerData) {
-		Instant soon = this.clock.instant().plus(TOKEN_LIFE);
-		if (issuerData == null || !soon.isBefore(session.end())) {
+	public Tokens issueTokens(Session session, @Nullable Map<String, String> issuerData) {
+		Instant tokenExpiry = this.clock.instant().plus(TOKEN_LIFE);
+		if (issuerData == null || !tokenExpiry.isBefore(session.end())) {
 			return new Tokens(this.tokens.sign(session, session.end()), null);
 		}
-		return new Tokens(this.tokens.sign(session, soon), this.tokens.seal(new Renewal(session, issuerData)));
+		return new Tokens(this.tokens.sign(session, tokenExpiry),
+				this.tokens.encryptRenewal(new Renewal(session, issuerData)));
 	}
 
 	/**
@@ -145,8 +147,8 @@ public final class Sessions {
 	 * @throws IllegalArgumentException if the session has expired or been signed out, or
 	 * the token was not issued with this key
 	 */
-	public Renewal open(String renewal) {
-		Renewal opened = this.tokens.open(renewal);
+	public Renewal readRenewal(String renewal) {
+		Renewal opened = this.tokens.decryptRenewal(renewal);
 		if (opened == null || hasEnded(opened.session())) {
 			throw new IllegalArgumentException("The session has ended");
 		}
@@ -164,7 +166,7 @@ public final class Sessions {
 	 * @return the session, or {@code null} if the token was not signed with this key
 	 */
 	public @Nullable Session find(String token) {
-		SessionTokens.Signed signed = this.tokens.verify(token);
+		SessionTokens.VerifiedToken signed = this.tokens.verify(token);
 		return (signed != null) ? signed.session() : null;
 	}
 
@@ -173,8 +175,8 @@ public final class Sessions {
 	 * @throws InvalidBearerTokenException if the token has expired or was not signed with
 	 * this key, or the user has signed out
 	 */
-	Caller read(String token) {
-		SessionTokens.Signed signed = this.tokens.verify(token);
+	Caller authenticate(String token) {
+		SessionTokens.VerifiedToken signed = this.tokens.verify(token);
 		if (signed != null) {
 			Session session = signed.session();
 			Caller caller = new Caller(session.name(), session.role(), signed.expiresAt(), Caller.PERSON,
@@ -200,7 +202,8 @@ public final class Sessions {
 	 * The content of a renewal token.
 	 *
 	 * @param session the session
-	 * @param issuerData the data that was passed to {@link Sessions#tokens(Session, Map)}
+	 * @param issuerData the data that was passed to
+	 * {@link Sessions#issueTokens(Session, Map)}
 	 */
 	public record Renewal(Session session, Map<String, String> issuerData) {
 	}

@@ -30,7 +30,7 @@ public final class SignOuts implements AutoCloseable {
 	 * The time for which a sign-out is retained after its session has expired, to allow
 	 * for clock skew.
 	 */
-	private static final Duration KEPT = Duration.ofHours(1);
+	private static final Duration RETENTION = Duration.ofHours(1);
 
 	private final Mirror mirror;
 
@@ -40,7 +40,7 @@ public final class SignOuts implements AutoCloseable {
 	 * The ids of sessions that were signed out at this replica and are not yet stored in
 	 * ZooKeeper.
 	 */
-	private final Set<String> unwritten = ConcurrentHashMap.newKeySet();
+	private final Set<String> pendingIds = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Starts mirroring the sign-outs, and retries pending writes each time the mirror has
@@ -51,7 +51,7 @@ public final class SignOuts implements AutoCloseable {
 		this.mirror = coordination.mirror(ROOT, MirrorOptions.namesOnly());
 		this.mirror.subscribe((event) -> {
 			if (event instanceof MirrorEvent.Synced) {
-				this.unwritten.forEach((id) -> {
+				this.pendingIds.forEach((id) -> {
 					CompletableFuture<Reply> unused = write(id);
 				});
 			}
@@ -59,7 +59,7 @@ public final class SignOuts implements AutoCloseable {
 	}
 
 	boolean contains(String id) {
-		return this.unwritten.contains(id) || this.mirror.snapshot().node(this.mirror.child(id)).isPresent();
+		return this.pendingIds.contains(id) || this.mirror.snapshot().node(this.mirror.child(id)).isPresent();
 	}
 
 	/**
@@ -70,9 +70,9 @@ public final class SignOuts implements AutoCloseable {
 	 * this replica retries after it reconnects
 	 */
 	public CompletableFuture<Reply> add(Session session) {
-		this.unwritten.add(session.id());
+		this.pendingIds.add(session.id());
 		deleteOld();
-		return Tasks.bounded(write(session.id()).thenApply(Reply::required));
+		return Tasks.withTimeout(write(session.id()).thenApply(Reply::requireSuccess));
 	}
 
 	/**
@@ -82,7 +82,7 @@ public final class SignOuts implements AutoCloseable {
 	private CompletableFuture<Reply> write(String id) {
 		return Znodes.inStepWith(this.mirror).ensure(this.mirror.child(id), ZnodeGrant.PRIVATE).thenApply((reply) -> {
 			if (this.mirror.snapshot().node(this.mirror.child(id)).isPresent()) {
-				this.unwritten.remove(id);
+				this.pendingIds.remove(id);
 			}
 			return reply;
 		});
@@ -93,10 +93,10 @@ public final class SignOuts implements AutoCloseable {
 	 * ZooKeeper.
 	 */
 	private void deleteOld() {
-		Instant old = this.clock.instant().minus(KEPT);
-		this.unwritten.removeIf((id) -> Session.endOf(id).isBefore(old));
+		Instant cutoff = this.clock.instant().minus(RETENTION);
+		this.pendingIds.removeIf((id) -> Session.endOf(id).isBefore(cutoff));
 		for (Node node : this.mirror.snapshot().children(ROOT)) {
-			if (Session.endOf(node.name()).isBefore(old)) {
+			if (Session.endOf(node.name()).isBefore(cutoff)) {
 				CompletableFuture<Reply> unused = Znodes.inStepWith(this.mirror).delete(node.path());
 			}
 		}

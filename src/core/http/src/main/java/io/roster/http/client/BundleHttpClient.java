@@ -37,7 +37,7 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 	public BundleHttpClient(String setting, @Nullable String name, SslBundles bundles, Duration connectTimeout) {
 		this.connectTimeout = connectTimeout;
 		if (name == null || name.isBlank()) {
-			HttpClient plain = client().build();
+			HttpClient plain = newBuilder().build();
 			this.http = () -> plain;
 			return;
 		}
@@ -45,12 +45,12 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 			throw new FailureAnalyzedException("%s is '%s', and no SSL bundle has this name.".formatted(setting, name),
 					"Define the bundle by spring.ssl.bundle.pem." + name + ".*, or correct the name.");
 		}
-		this.http = FollowedBundle.of(setting, name, bundles, this::client);
+		this.http = FollowedBundle.of(setting, name, bundles, this::createClient);
 	}
 
-	private HttpClient client(SslBundle bundle) {
+	private HttpClient createClient(SslBundle bundle) {
 		SslOptions options = bundle.getOptions();
-		HttpClient.Builder client = client().sslContext(bundle.createSslContext());
+		HttpClient.Builder client = newBuilder().sslContext(bundle.createSslContext());
 		if (options.isSpecified()) {
 			client.sslParameters(new SSLParameters(options.getCiphers(), options.getEnabledProtocols()));
 		}
@@ -61,7 +61,7 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 	 * Returns a builder for an HTTP/1.1 client with the connect timeout. Redirects are
 	 * disabled by default.
 	 */
-	private HttpClient.Builder client() {
+	private HttpClient.Builder newBuilder() {
 		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(this.connectTimeout);
 	}
 

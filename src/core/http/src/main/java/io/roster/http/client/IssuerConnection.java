@@ -15,16 +15,16 @@ import org.springframework.web.client.RestTemplate;
  */
 public final class IssuerConnection {
 
-	private static final Duration CONNECT = Duration.ofSeconds(5);
+	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final Duration ANSWER = Duration.ofSeconds(10);
+	private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
 	private final BundleHttpClient client;
 
 	private final boolean hasBundle;
 
 	public IssuerConnection(@Nullable String bundle, SslBundles bundles) {
-		this.client = new BundleHttpClient("roster.access.issuer-ssl-bundle", bundle, bundles, CONNECT);
+		this.client = new BundleHttpClient("roster.access.issuer-ssl-bundle", bundle, bundles, CONNECT_TIMEOUT);
 		this.hasBundle = bundle != null && !bundle.isBlank();
 	}
 
@@ -40,10 +40,10 @@ public final class IssuerConnection {
 	 * Returns a factory for requests to the issuer.
 	 * @return a factory that always uses the latest certificates of the bundle
 	 */
-	public ClientHttpRequestFactory requests() {
+	public ClientHttpRequestFactory requestFactory() {
 		return (uri, method) -> {
 			JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(this.client.get());
-			requests.setReadTimeout(ANSWER);
+			requests.setReadTimeout(READ_TIMEOUT);
 			return requests.createRequest(uri, method);
 		};
 	}
@@ -55,7 +55,7 @@ public final class IssuerConnection {
 	 */
 	@SuppressWarnings("removal")
 	public RestTemplate restTemplate() {
-		return new RestTemplate(requests());
+		return new RestTemplate(requestFactory());
 	}
 
 }

@@ -47,7 +47,7 @@ public record AllowedHosts(Set<String> names) {
 	 * browsers always send one
 	 * @param localAddress the address at which the request arrived
 	 */
-	boolean allow(@Nullable String header, String localAddress) {
+	boolean isAllowed(@Nullable String header, String localAddress) {
 		if (header == null) {
 			return true;
 		}
@@ -56,8 +56,8 @@ public record AllowedHosts(Set<String> names) {
 		if (host.equals(localAddress) || isLocalhost || this.names.contains(host)) {
 			return true;
 		}
-		InetAddress address = literal(host);
-		return address != null && (address.isLoopbackAddress() || address.equals(literal(localAddress)));
+		InetAddress address = parseAddress(host);
+		return address != null && (address.isLoopbackAddress() || address.equals(parseAddress(localAddress)));
 	}
 
 	/**
@@ -78,7 +78,7 @@ public record AllowedHosts(Set<String> names) {
 	 * Parses an IP address literal. Returns {@code null} for a host name, without
 	 * resolving it.
 	 */
-	private static @Nullable InetAddress literal(String text) {
+	private static @Nullable InetAddress parseAddress(String text) {
 		boolean bracketed = text.startsWith("[") && text.endsWith("]");
 		boolean bareIpv6 = !bracketed && text.indexOf(':') >= 0;
 		if (!bracketed && !bareIpv6 && !IPV4.matcher(text).matches()) {

@@ -35,7 +35,7 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	/**
 	 * The safe HTTP methods, as defined in RFC 9110, section 9.2.1.
 	 */
-	private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
+	private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
 	private final AllowedHosts hosts;
 
@@ -49,7 +49,7 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		ProblemDetail refusal = refusal(request);
+		ProblemDetail refusal = findProblem(request);
 		if (refusal != null) {
 			AccessProblem.write(response, this.json, refusal);
 		}
@@ -62,13 +62,13 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	 * Returns the problem with which the request must be rejected, or {@code null} if it
 	 * is allowed.
 	 */
-	public @Nullable ProblemDetail refusal(HttpServletRequest request) {
+	public @Nullable ProblemDetail findProblem(HttpServletRequest request) {
 		// Avoid getServerName(), which a forwarded header may have overridden.
 		String host = request.getHeader(HttpHeaders.HOST);
-		if (!this.hosts.allow(host, request.getLocalAddr())) {
+		if (!this.hosts.isAllowed(host, request.getLocalAddr())) {
 			return AccessProblem.FOREIGN_HOST.because("The header Host names '" + host + "'.");
 		}
-		if (isOfOtherSite(request) && !isSafe(request.getMethod())) {
+		if (isCrossSite(request) && !isSafeMethod(request.getMethod())) {
 			return AccessProblem.CROSS_SITE
 				.because("A browser sent this request for a page that is not of this service.");
 		}
@@ -85,7 +85,7 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	 * Each proxy appends to {@code X-Forwarded-Host}, so its first value is the host that
 	 * the browser sent.
 	 */
-	public static boolean isOfOtherSite(HttpServletRequest request) {
+	public static boolean isCrossSite(HttpServletRequest request) {
 		String site = request.getHeader("Sec-Fetch-Site");
 		if (site != null) {
 			return !OWN_SITES.contains(site);
@@ -98,7 +98,7 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 			String hosts = request.getHeader(header);
 			if (hosts != null) {
 				String firstHost = hosts.replaceFirst(",.*", "").strip();
-				if (isAt(origin, firstHost)) {
+				if (matchesHost(origin, firstHost)) {
 					return false;
 				}
 			}
@@ -110,13 +110,13 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	 * Returns whether the origin, with or without its port, refers to the given host. A
 	 * proxy may omit the port, as nginx does in its {@code $host} variable.
 	 */
-	private static boolean isAt(String origin, String host) {
+	private static boolean matchesHost(String origin, String host) {
 		return Stream.of(origin, origin.replaceFirst(":\\d+$", ""))
 			.anyMatch((page) -> page.equalsIgnoreCase("http://" + host) || page.equalsIgnoreCase("https://" + host));
 	}
 
-	public static boolean isSafe(String method) {
-		return SAFE.contains(method);
+	public static boolean isSafeMethod(String method) {
+		return SAFE_METHODS.contains(method);
 	}
 
 }

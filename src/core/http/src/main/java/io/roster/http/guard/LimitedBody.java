@@ -39,9 +39,9 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 
 	private final Semaphore memory;
 
-	private long read;
+	private long bytesRead;
 
-	private int taken;
+	private int acquiredPermits;
 
 	/**
 	 * Wraps the given request.
@@ -57,7 +57,7 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 
 	@Override
 	public ServletInputStream getInputStream() throws IOException {
-		return new Counted(super.getInputStream());
+		return new CountingBodyStream(super.getInputStream());
 	}
 
 	@Override
@@ -71,20 +71,20 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 	 * Accounts for bytes that have just been read.
 	 * @throws IOException if the body exceeds the limit or the memory budget is exhausted
 	 */
-	private void count(int bytes) throws IOException {
+	private void recordBytesRead(int bytes) throws IOException {
 		if (bytes <= 0) {
 			return;
 		}
-		this.read += bytes;
-		if (this.read > this.limit) {
+		this.bytesRead += bytes;
+		if (this.bytesRead > this.limit) {
 			throw refuse(AccessProblem.BODY_TOO_LARGE
 				.because("The body has more than the %d bytes that are allowed.".formatted(this.limit)));
 		}
-		if (this.read > UNCOUNTED) {
+		if (this.bytesRead > UNCOUNTED) {
 			if (!this.memory.tryAcquire(bytes)) {
 				throw refuse(AccessProblem.TOO_MANY_BODIES.because("Other large bodies fill the memory for them."));
 			}
-			this.taken += bytes;
+			this.acquiredPermits += bytes;
 		}
 	}
 
@@ -98,15 +98,15 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 
 	@Override
 	public void close() {
-		this.memory.release(this.taken);
-		this.taken = 0;
+		this.memory.release(this.acquiredPermits);
+		this.acquiredPermits = 0;
 	}
 
-	private final class Counted extends ServletInputStream {
+	private final class CountingBodyStream extends ServletInputStream {
 
 		private final ServletInputStream body;
 
-		Counted(ServletInputStream body) {
+		CountingBodyStream(ServletInputStream body) {
 			this.body = body;
 		}
 
@@ -114,7 +114,7 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		public int read() throws IOException {
 			int next = this.body.read();
 			if (next >= 0) {
-				count(1);
+				recordBytesRead(1);
 			}
 			return next;
 		}
@@ -122,7 +122,7 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		@Override
 		public int read(byte[] bytes, int offset, int length) throws IOException {
 			int count = this.body.read(bytes, offset, length);
-			count(count);
+			recordBytesRead(count);
 			return count;
 		}
 

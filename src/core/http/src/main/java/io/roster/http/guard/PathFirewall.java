@@ -29,7 +29,7 @@ public final class PathFirewall extends StrictHttpFirewall {
 
 	@Override
 	public FirewalledRequest getFirewalledRequest(HttpServletRequest request) {
-		if (hasParameters(request)) {
+		if (hasSemicolon(request)) {
 			throw new RequestRejectedException("The path has a semicolon");
 		}
 		return super.getFirewalledRequest(request);
@@ -38,7 +38,7 @@ public final class PathFirewall extends StrictHttpFirewall {
 	/**
 	 * Returns whether the request path contains an unencoded semicolon.
 	 */
-	public static boolean hasParameters(HttpServletRequest request) {
+	public static boolean hasSemicolon(HttpServletRequest request) {
 		return request.getRequestURI().indexOf(';') >= 0;
 	}
 

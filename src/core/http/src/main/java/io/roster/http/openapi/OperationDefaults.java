@@ -60,19 +60,20 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 
 	private final Map<String, Parameter> parameters;
 
-	private final Map<String, ?> answers;
+	private final Map<String, ?> responseExamples;
 
 	/**
 	 * Creates a customizer with the examples of a service.
 	 * @param problem an example problem that has all possible members
 	 * @param parameters the parameters that many operations share, each with a name, an
 	 * example and a description
-	 * @param answers examples for responses that have no dedicated type, by operation id
+	 * @param responseExamples examples for responses that have no dedicated type, by
+	 * operation id
 	 */
-	public OperationDefaults(ProblemDetail problem, List<Parameter> parameters, Map<String, ?> answers) {
+	public OperationDefaults(ProblemDetail problem, List<Parameter> parameters, Map<String, ?> responseExamples) {
 		this.problem = members(problem);
 		this.parameters = parameters.stream().collect(Collectors.toMap(Parameter::getName, Function.identity()));
-		this.answers = Map.copyOf(answers);
+		this.responseExamples = Map.copyOf(responseExamples);
 	}
 
 	/**
@@ -95,21 +96,21 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 
 	@Override
 	public Operation customize(Operation operation, HandlerMethod method) {
-		operation.setOperationId(id(method));
-		exemplify(operation);
+		operation.setOperationId(operationId(method));
+		addResponseExample(operation);
 		if (operation.getParameters() != null) {
 			operation.setParameters(operation.getParameters()
 				.stream()
 				.sorted(Comparator.comparing((parameter) -> !PATH.equals(parameter.getIn())))
 				.toList());
-			operation.getParameters().forEach(this::complete);
+			operation.getParameters().forEach(this::completeParameter);
 		}
 		ApiResponses responses = operation.getResponses();
-		succeed(responses, method);
+		addSuccessResponse(responses, method);
 		responses.putIfAbsent("default", new ApiResponse().description("An error, as RFC 9457 describes it."));
 		responses.forEach((status, response) -> {
 			if (!status.startsWith("2")) {
-				refuse(response);
+				describeAsProblem(response);
 			}
 		});
 		return operation;
@@ -119,8 +120,8 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 * Sets the example that is registered for the operation, if any, on all of its
 	 * response bodies.
 	 */
-	private void exemplify(Operation operation) {
-		Object example = this.answers.get(operation.getOperationId());
+	private void addResponseExample(Operation operation) {
+		Object example = this.responseExamples.get(operation.getOperationId());
 		if (example == null) {
 			return;
 		}
@@ -138,7 +139,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 * controller and method names. Method names alone are not unique, and springdoc would
 	 * number them in an unstable order.
 	 */
-	private static String id(HandlerMethod method) {
+	private static String operationId(HandlerMethod method) {
 		io.swagger.v3.oas.annotations.Operation annotation = method
 			.getMethodAnnotation(io.swagger.v3.oas.annotations.Operation.class);
 		if (annotation != null && !annotation.operationId().isEmpty()) {
@@ -153,26 +154,26 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 * name. Also removes {@code null} from the parameter's types, and converts a numeric
 	 * example of a string parameter to a string.
 	 */
-	private void complete(Parameter parameter) {
+	private void completeParameter(Parameter parameter) {
 		Schema<?> schema = parameter.getSchema();
 		if (schema != null && schema.getTypes() != null) {
 			// A client leaves out an optional parameter, and cannot send null.
 			schema.getTypes().remove("null");
 		}
-		Parameter known = this.parameters.get(parameter.getName());
-		if (known != null && parameter.getDescription() == null) {
-			parameter.setDescription(known.getDescription());
+		Parameter shared = this.parameters.get(parameter.getName());
+		if (shared != null && parameter.getDescription() == null) {
+			parameter.setDescription(shared.getDescription());
 		}
-		if (known != null && parameter.getExample() == null) {
-			parameter.setExample(known.getExample());
+		if (shared != null && parameter.getExample() == null) {
+			parameter.setExample(shared.getExample());
 		}
-		else if (isText(schema) && String.valueOf(parameter.getExample()).matches("\\d+")) {
+		else if (isStringSchema(schema) && String.valueOf(parameter.getExample()).matches("\\d+")) {
 			// springdoc has parsed the example, such as a revision, as a JSON number.
 			parameter.setExample(String.valueOf(parameter.getExample()));
 		}
 	}
 
-	private static boolean isText(@Nullable Schema<?> schema) {
+	private static boolean isStringSchema(@Nullable Schema<?> schema) {
 		if (schema == null) {
 			return false;
 		}
@@ -184,7 +185,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 * errors, springdoc attaches the success content to each error response, so the
 	 * content is taken from there.
 	 */
-	private static void succeed(ApiResponses responses, HandlerMethod method) {
+	private static void addSuccessResponse(ApiResponses responses, HandlerMethod method) {
 		if (responses.keySet().stream().anyMatch((status) -> status.startsWith("2"))) {
 			return;
 		}
@@ -205,7 +206,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 * Describes an error response with the problem schema. Problem examples from an
 	 * annotation are kept, and otherwise the default example is used.
 	 */
-	private void refuse(ApiResponse response) {
+	private void describeAsProblem(ApiResponse response) {
 		Content described = response.getContent();
 		if (described == null || !described.keySet().equals(Set.of(PROBLEM_JSON))) {
 			described = new Content().addMediaType(PROBLEM_JSON, new MediaType().example(this.problem));

@@ -41,7 +41,7 @@ public final class RequiredRoles implements OpenApiCustomizer {
 
 	private void addRequiredRoles(String path, PathItem item) {
 		item.readOperationsMap().forEach((method, operation) -> {
-			String role = this.rules.required(HttpMethod.valueOf(method.name()), path).text();
+			String role = this.rules.minimumRole(HttpMethod.valueOf(method.name()), path).text();
 			operation.setSecurity(List.of(new SecurityRequirement().addList(SCHEME, role)));
 		});
 	}

@@ -16,10 +16,10 @@ public final class InvalidRequestException extends RuntimeException {
 	/**
 	 * Creates an exception for the given part of the request.
 	 * @param field the invalid field, path variable or parameter, as the client wrote it
-	 * @param fact a sentence that states the invalid value and what is expected
+	 * @param reason a sentence that states the invalid value and what is expected
 	 */
-	public InvalidRequestException(String field, String fact) {
-		super(fact);
+	public InvalidRequestException(String field, String reason) {
+		super(reason);
 		this.field = field;
 	}
 
@@ -27,14 +27,14 @@ public final class InvalidRequestException extends RuntimeException {
 	 * Converts a part of the request, reporting a failure as an invalid request.
 	 * @param <T> the type of the result
 	 * @param field the name of the part, as the client wrote it
-	 * @param made the conversion to run
+	 * @param conversion the conversion to run
 	 * @return the result of the conversion
 	 * @throws InvalidRequestException if the conversion throws an
 	 * {@link IllegalArgumentException}
 	 */
-	public static <T> T checked(String field, Supplier<T> made) {
+	public static <T> T checked(String field, Supplier<T> conversion) {
 		try {
-			return made.get();
+			return conversion.get();
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidRequestException(field, "Invalid value: " + ex.getMessage() + ".");
@@ -45,14 +45,14 @@ public final class InvalidRequestException extends RuntimeException {
 	 * Validates that a number is between 1 and the given maximum.
 	 * @param field the name of the part of the request, as the client wrote it
 	 * @param number the number, or {@code null} if it is missing
-	 * @param most the maximum, inclusive
+	 * @param max the maximum, inclusive
 	 * @return the number
 	 * @throws InvalidRequestException if the number is missing or out of range
 	 */
-	public static int checked(String field, @Nullable Integer number, int most) {
-		if (number == null || number < 1 || number > most) {
+	public static int checked(String field, @Nullable Integer number, int max) {
+		if (number == null || number < 1 || number > max) {
 			throw new InvalidRequestException(field,
-					field + " is a number from 1 to " + most + ", and not " + number + ".");
+					field + " is a number from 1 to " + max + ", and not " + number + ".");
 		}
 		return number;
 	}
@@ -69,7 +69,7 @@ public final class InvalidRequestException extends RuntimeException {
 	 * Returns the reason why the request is invalid.
 	 * @return a sentence that states the invalid value and what is expected
 	 */
-	public String fact() {
+	public String reason() {
 		return String.valueOf(getMessage());
 	}
 

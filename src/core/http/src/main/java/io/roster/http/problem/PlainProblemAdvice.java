@@ -21,7 +21,7 @@ public abstract class PlainProblemAdvice extends ResponseEntityExceptionHandler 
 
 	@ExceptionHandler
 	protected ResponseEntity<Object> onInvalidRequest(InvalidRequestException ex) {
-		return new ProblemException(HttpStatus.BAD_REQUEST, "invalid-request", "The request is not valid", ex.fact())
+		return new ProblemException(HttpStatus.BAD_REQUEST, "invalid-request", "The request is not valid", ex.reason())
 			.with("field", ex.field())
 			.toResponse();
 	}

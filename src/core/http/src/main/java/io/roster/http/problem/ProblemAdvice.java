@@ -34,12 +34,12 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
 	@ExceptionHandler
 	ResponseEntity<Object> onProblem(ProblemException ex) {
-		return answer(ex.getBody(), ex.getHeaders());
+		return toResponse(ex.getBody(), ex.getHeaders());
 	}
 
 	@ExceptionHandler
 	ResponseEntity<Object> onInvalidRequest(InvalidRequestException ex) {
-		return invalid(ex.field(), ex.fact());
+		return invalidRequestResponse(ex.field(), ex.reason());
 	}
 
 	/**
@@ -48,20 +48,20 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	@ExceptionHandler
 	ResponseEntity<Object> onAnythingElse(Exception ex) {
 		log.error("A request failed", ex);
-		return answer(this.catalog.ofStatus(HttpStatus.INTERNAL_SERVER_ERROR.value()), HttpHeaders.EMPTY);
+		return toResponse(this.catalog.ofStatus(HttpStatus.INTERNAL_SERVER_ERROR.value()), HttpHeaders.EMPTY);
 	}
 
 	@Override
 	protected @Nullable ResponseEntity<Object> handleHttpMessageNotReadable(HttpMessageNotReadableException ex,
 			HttpHeaders headers, HttpStatusCode status, WebRequest request) {
-		return answer(this.catalog.unreadableBody(ex.getCause()), headers);
+		return toResponse(this.catalog.unreadableBody(ex.getCause()), headers);
 	}
 
 	@Override
 	protected @Nullable ResponseEntity<Object> handleMissingServletRequestParameter(
 			MissingServletRequestParameterException ex, HttpHeaders headers, HttpStatusCode status,
 			WebRequest request) {
-		return invalid(ex.getParameterName(), ex.getParameterName() + " is missing.");
+		return invalidRequestResponse(ex.getParameterName(), ex.getParameterName() + " is missing.");
 	}
 
 	@Override
@@ -69,7 +69,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 			HttpStatusCode status, WebRequest request) {
 		String name = String.valueOf(ex.getPropertyName());
 		String expected = (ex.getRequiredType() == boolean.class) ? "true or false" : "number";
-		return invalid(name, "%s has the wrong type: '%s' is not a valid %s.".formatted(name, ex.getValue(), expected));
+		return invalidRequestResponse(name,
+				"%s has the wrong type: '%s' is not a valid %s.".formatted(name, ex.getValue(), expected));
 	}
 
 	/**
@@ -79,14 +80,14 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	@Override
 	protected ResponseEntity<Object> createResponseEntity(@Nullable Object body, HttpHeaders headers,
 			HttpStatusCode status, WebRequest request) {
-		return answer(this.catalog.ofStatus(status.value()), headers);
+		return toResponse(this.catalog.ofStatus(status.value()), headers);
 	}
 
-	private ResponseEntity<Object> invalid(String field, String fact) {
-		return answer(this.catalog.invalidRequest(field, fact), HttpHeaders.EMPTY);
+	private ResponseEntity<Object> invalidRequestResponse(String field, String reason) {
+		return toResponse(this.catalog.invalidRequest(field, reason), HttpHeaders.EMPTY);
 	}
 
-	private static ResponseEntity<Object> answer(ProblemDetail problem, HttpHeaders headers) {
+	private static ResponseEntity<Object> toResponse(ProblemDetail problem, HttpHeaders headers) {
 		return ProblemException.response(problem.getStatus(), headers, problem);
 	}
 

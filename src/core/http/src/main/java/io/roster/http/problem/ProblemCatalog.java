@@ -32,11 +32,11 @@ public interface ProblemCatalog {
 	/**
 	 * Creates the problem for an invalid part of a request.
 	 * @param field the name of the path variable, parameter or field
-	 * @param fact a sentence that states what is wrong
+	 * @param reason a sentence that states what is wrong
 	 * @return the response body
 	 */
-	default ProblemDetail invalidRequest(String field, String fact) {
-		return kindOf(HttpStatus.BAD_REQUEST.value()).because(fact, "field", field);
+	default ProblemDetail invalidRequest(String field, String reason) {
+		return kindOf(HttpStatus.BAD_REQUEST.value()).because(reason, "field", field);
 	}
 
 	/**
@@ -52,11 +52,11 @@ public interface ProblemCatalog {
 	/**
 	 * Creates the problem for a request body that is not a single JSON object.
 	 * @param cause the exception thrown by Jackson, if any
-	 * @param fact a sentence that describes the error and its position
+	 * @param reason a sentence that describes the error and its position
 	 * @return the response body
 	 */
-	default ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
-		return invalidRequest("body", fact);
+	default ProblemDetail malformedBody(@Nullable Throwable cause, String reason) {
+		return invalidRequest("body", reason);
 	}
 
 	/**
@@ -64,7 +64,7 @@ public interface ProblemCatalog {
 	 * @param type the expected type
 	 * @return the rest of the sentence, which is empty by default
 	 */
-	default String expected(@Nullable Class<?> type) {
+	default String describeExpectedType(@Nullable Class<?> type) {
 		return "";
 	}
 

@@ -37,35 +37,35 @@ public interface ProblemType {
 	/**
 	 * Creates a problem of this type whose detail is the given reason followed by the
 	 * advice.
-	 * @param fact a sentence that states what is wrong
+	 * @param reason a sentence that states what is wrong
 	 * @return the response body
 	 */
-	default ProblemDetail because(String fact) {
-		String separator = fact.endsWith(".") ? " " : ". ";
-		return describe(text().status(), name(), text().title(), fact + separator + text().advice());
+	default ProblemDetail because(String reason) {
+		String separator = reason.endsWith(".") ? " " : ". ";
+		return describe(text().status(), name(), text().title(), reason + separator + text().advice());
 	}
 
 	/**
 	 * Creates a problem of this type with the given reason and an additional
 	 * machine-readable member.
-	 * @param fact a sentence that states what is wrong
+	 * @param reason a sentence that states what is wrong
 	 * @param member the name of the member
 	 * @param value the value of the member
 	 * @return the response body
 	 */
-	default ProblemDetail because(String fact, String member, Object value) {
-		ProblemDetail problem = because(fact);
+	default ProblemDetail because(String reason, String member, Object value) {
+		ProblemDetail problem = because(reason);
 		problem.setProperty(member, value);
 		return problem;
 	}
 
 	/**
 	 * Creates an exception that aborts the request with a problem of this type.
-	 * @param fact a sentence that states what is wrong
+	 * @param reason a sentence that states what is wrong
 	 * @return the exception to throw
 	 */
-	default ProblemException exception(String fact) {
-		return new ProblemException(because(fact));
+	default ProblemException exception(String reason) {
+		return new ProblemException(because(reason));
 	}
 
 	/**

@@ -18,15 +18,15 @@ public final class StrictJson implements JsonMapperBuilderCustomizer {
 
 	@Override
 	public void customize(JsonMapper.Builder builder) {
-		refuse(builder, LogicalType.Textual, CoercionInputShape.Integer, CoercionInputShape.Float,
+		rejectCoercion(builder, LogicalType.Textual, CoercionInputShape.Integer, CoercionInputShape.Float,
 				CoercionInputShape.Boolean);
-		refuse(builder, LogicalType.Integer, CoercionInputShape.String, CoercionInputShape.EmptyString,
+		rejectCoercion(builder, LogicalType.Integer, CoercionInputShape.String, CoercionInputShape.EmptyString,
 				CoercionInputShape.Float, CoercionInputShape.Boolean);
-		refuse(builder, LogicalType.Boolean, CoercionInputShape.String, CoercionInputShape.EmptyString,
+		rejectCoercion(builder, LogicalType.Boolean, CoercionInputShape.String, CoercionInputShape.EmptyString,
 				CoercionInputShape.Integer);
 	}
 
-	private static void refuse(JsonMapper.Builder builder, LogicalType type, CoercionInputShape... shapes) {
+	private static void rejectCoercion(JsonMapper.Builder builder, LogicalType type, CoercionInputShape... shapes) {
 		builder.withCoercionConfig(type,
 				(target) -> List.of(shapes).forEach((shape) -> target.setCoercion(shape, CoercionAction.Fail)));
 	}

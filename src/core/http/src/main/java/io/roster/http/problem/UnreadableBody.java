@@ -32,30 +32,30 @@ final class UnreadableBody {
 				.map(Object::toString)
 				.sorted()
 				.collect(Collectors.joining(", "));
-			return catalog.invalidRequest(field(unknown),
+			return catalog.invalidRequest(fieldPath(unknown),
 					"There is no field '%s' here. Known fields: %s.".formatted(unknown.getPropertyName(), knownFields));
 		}
 		if (cause instanceof MismatchedInputException mismatch) {
-			String field = field(mismatch);
+			String field = fieldPath(mismatch);
 			if (mismatch.getPath().isEmpty()) {
 				return catalog.invalidRequest(field, "The body is one JSON object and nothing else.");
 			}
-			String expected = catalog.expected(mismatch.getTargetType());
+			String expected = catalog.describeExpectedType(mismatch.getTargetType());
 			return catalog.invalidRequest(field, "The value of '%s' has the wrong type%s.".formatted(field, expected));
 		}
 		if (cause instanceof InputCoercionException number) {
-			String field = field(number);
+			String field = fieldPath(number);
 			return catalog.invalidRequest(field, "The number of '%s' is out of range.".formatted(field));
 		}
 		return catalog.malformedBody(cause,
-				"The body could not be read as one JSON object%s.".formatted(position(cause)));
+				"The body could not be read as one JSON object%s.".formatted(describePosition(cause)));
 	}
 
 	/**
 	 * Returns the dotted path of the invalid field, with {@code []} for an array element,
 	 * or {@code body} for an error at the top level.
 	 */
-	private static String field(JacksonException cause) {
+	private static String fieldPath(JacksonException cause) {
 		String path = cause.getPath()
 			.stream()
 			.map(Reference::getPropertyName)
@@ -68,7 +68,7 @@ final class UnreadableBody {
 	 * Returns the line and column of the error as a message suffix, or an empty string if
 	 * they are unknown.
 	 */
-	private static String position(@Nullable Throwable cause) {
+	private static String describePosition(@Nullable Throwable cause) {
 		if (cause instanceof JacksonException jackson) {
 			TokenStreamLocation location = jackson.getLocation();
 			if (location != null) {

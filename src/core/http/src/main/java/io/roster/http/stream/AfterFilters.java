@@ -24,7 +24,7 @@ final class AfterFilters extends OncePerRequestFilter {
 	 * @param request the asynchronous request
 	 * @param action the action, which runs on the request thread and must not block
 	 */
-	static void run(ServletRequest request, Runnable action) {
+	static void register(ServletRequest request, Runnable action) {
 		request.setAttribute(ACTION, action);
 	}
 

@@ -22,7 +22,7 @@ record EmitterOutput(SseEmitter emitter) implements StreamOutput {
 	@Override
 	public void write(StreamEvent event) throws IOException {
 		Set<DataWithMediaType> parts = new LinkedHashSet<>();
-		parts.add(new DataWithMediaType(event.beginning(), TEXT));
+		parts.add(new DataWithMediaType(event.prefix(), TEXT));
 		parts.add(new DataWithMediaType(event.data().get(), MediaType.APPLICATION_JSON));
 		parts.add(new DataWithMediaType(StreamEvent.END, TEXT));
 		try {

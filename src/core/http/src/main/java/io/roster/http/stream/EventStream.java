@@ -24,7 +24,7 @@ final class EventStream {
 	/**
 	 * The number of events that a stream writes before it yields to other streams.
 	 */
-	private static final int TURN = 32;
+	private static final int BATCH_SIZE = 32;
 
 	private final Executor writer;
 
@@ -35,7 +35,7 @@ final class EventStream {
 
 	private final CompletableFuture<Void> ended;
 
-	private final Queue<StreamEvent> waiting = new ArrayDeque<>();
+	private final Queue<StreamEvent> queue = new ArrayDeque<>();
 
 	/**
 	 * Whether a write task is scheduled or running. Initially {@code true}, to prevent
@@ -52,7 +52,7 @@ final class EventStream {
 	 * The number of events that were queued when the stream began, for example one for
 	 * each service. Unlimited until then.
 	 */
-	private int beginning = Integer.MAX_VALUE;
+	private int initialBacklog = Integer.MAX_VALUE;
 
 	/**
 	 * Whether the stream accepts no more events, and ends once the queue is empty.
@@ -73,18 +73,18 @@ final class EventStream {
 
 	/**
 	 * Starts writing the queued events and all later ones.
-	 * @param to the destination of the events
+	 * @param destination the destination of the events
 	 */
-	void begin(StreamOutput to) {
+	void begin(StreamOutput destination) {
 		synchronized (this) {
-			this.output = to;
-			this.beginning = this.waiting.size();
+			this.output = destination;
+			this.initialBacklog = this.queue.size();
 			this.writing = false;
-			if (this.waiting.isEmpty() && !this.ending) {
+			if (this.queue.isEmpty() && !this.ending) {
 				return;
 			}
 		}
-		write();
+		scheduleWrite();
 	}
 
 	/**
@@ -98,17 +98,17 @@ final class EventStream {
 			if (this.ending) {
 				return;
 			}
-			boolean hasRoom = this.waiting.size() - this.capacity < this.beginning;
+			boolean hasRoom = this.queue.size() - this.capacity < this.initialBacklog;
 			if (hasRoom) {
-				this.waiting.add(event);
+				this.queue.add(event);
 			}
 			else {
-				this.waiting.clear();
-				this.waiting.add(new StreamEvent("overflow", null, this::overflow));
+				this.queue.clear();
+				this.queue.add(new StreamEvent("overflow", null, this::createOverflowProblem));
 				this.ending = true;
 			}
 		}
-		write();
+		scheduleWrite();
 	}
 
 	/**
@@ -118,12 +118,12 @@ final class EventStream {
 	 */
 	void sendIfIdle(StreamEvent event) {
 		synchronized (this) {
-			if (this.ending || this.writing || !this.waiting.isEmpty()) {
+			if (this.ending || this.writing || !this.queue.isEmpty()) {
 				return;
 			}
-			this.waiting.add(event);
+			this.queue.add(event);
 		}
-		write();
+		scheduleWrite();
 	}
 
 	/**
@@ -136,7 +136,7 @@ final class EventStream {
 			}
 			this.ending = true;
 		}
-		write();
+		scheduleWrite();
 	}
 
 	/**
@@ -145,10 +145,10 @@ final class EventStream {
 	 */
 	synchronized void abandon() {
 		this.ending = true;
-		this.waiting.clear();
+		this.queue.clear();
 	}
 
-	private ProblemDetail overflow() {
+	private ProblemDetail createOverflowProblem() {
 		return StreamProblem.READER_TOO_SLOW.because("More than " + this.capacity + " events waited for it.");
 	}
 
@@ -163,14 +163,14 @@ final class EventStream {
 	/**
 	 * Submits a write task, unless one is already active or the stream has not begun.
 	 */
-	private void write() {
+	private void scheduleWrite() {
 		synchronized (this) {
 			if (this.writing) {
 				return;
 			}
 			this.writing = true;
 		}
-		this.writer.execute(this::writeAll);
+		this.writer.execute(this::writeBatch);
 	}
 
 	/**
@@ -178,17 +178,17 @@ final class EventStream {
 	 * streams can write. An I/O error marks the stream as ended. Any other error discards
 	 * the queue and fails the output.
 	 */
-	private void writeAll() {
-		StreamOutput to = Objects.requireNonNull(this.output);
+	private void writeBatch() {
+		StreamOutput destination = Objects.requireNonNull(this.output);
 		try {
-			StreamEvent event = next(to);
+			StreamEvent event = pollEvent(destination);
 			for (int written = 1; event != null; written++) {
-				to.write(event);
-				if (written == TURN) {
-					this.writer.execute(this::writeAll);
+				destination.write(event);
+				if (written == BATCH_SIZE) {
+					this.writer.execute(this::writeBatch);
 					return;
 				}
-				event = next(to);
+				event = pollEvent(destination);
 			}
 		}
 		catch (IOException ex) {
@@ -199,7 +199,7 @@ final class EventStream {
 		catch (RuntimeException | Error ex) {
 			log.error("Failed to create a stream event", ex);
 			abandon();
-			to.fail(ex);
+			destination.fail(ex);
 		}
 	}
 
@@ -208,9 +208,9 @@ final class EventStream {
 	 * task as finished, ends the output if the stream is ending, and returns
 	 * {@code null}.
 	 */
-	private @Nullable StreamEvent next(StreamOutput to) {
+	private @Nullable StreamEvent pollEvent(StreamOutput destination) {
 		synchronized (this) {
-			StreamEvent event = this.waiting.poll();
+			StreamEvent event = this.queue.poll();
 			if (event != null) {
 				return event;
 			}
@@ -219,7 +219,7 @@ final class EventStream {
 				return null;
 			}
 		}
-		to.end();
+		destination.end();
 		return null;
 	}
 

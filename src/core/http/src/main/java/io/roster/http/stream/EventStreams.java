@@ -42,12 +42,12 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * The margin by which a stream ends before its credentials expire, because its source
 	 * may use them to call another service.
 	 */
-	private static final Duration BEFORE_REFUSAL = Duration.ofSeconds(15);
+	private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(15);
 
 	/**
 	 * The value that disables the timeout of an {@link SseEmitter}.
 	 */
-	private static final long UNBOUNDED = 0;
+	private static final long NO_TIMEOUT = 0;
 
 	/**
 	 * Executor that delays the first write until Tomcat has finished the initial dispatch
@@ -55,7 +55,8 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * the client has disconnected, Tomcat never completes the request, and a graceful
 	 * shutdown waits for it.
 	 */
-	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
+	private static final Executor DELAYED_START = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS,
+			Runnable::run);
 
 	/**
 	 * The response header with the heartbeat interval in milliseconds, which lets a
@@ -83,7 +84,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 
 	private final JsonMapper json;
 
-	private final Map<EventStream, Reader> streams = new ConcurrentHashMap<>();
+	private final Map<EventStream, StreamSubscriber> streams = new ConcurrentHashMap<>();
 
 	private final TaskThread heartbeats = new TaskThread("stream-heartbeat");
 
@@ -97,7 +98,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		this.writers = new StreamWriters(threads::execute, Runtime.getRuntime().availableProcessors());
 		this.json = json;
 		meters.gaugeMapSize("roster.streams.open", List.of(), this.streams);
-		this.heartbeats.repeat(this::beat, properties.heartbeat());
+		this.heartbeats.repeat(this::sendHeartbeats, properties.heartbeat());
 	}
 
 	/**
@@ -131,7 +132,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 			throw ex;
 		}
 		try {
-			return open(new Reader(source, caller), ended);
+			return open(new StreamSubscriber(source, caller), ended);
 		}
 		catch (IOException ex) {
 			log.debug("The client disconnected while its stream was being opened", ex);
@@ -148,17 +149,18 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * Starts an admitted stream. Takes over the connection and returns {@code null} if
 	 * the stream has the connection to itself, and otherwise returns an emitter.
 	 */
-	private @Nullable SseEmitter open(Reader reader, CompletableFuture<Void> ended) throws IOException {
+	private @Nullable SseEmitter open(StreamSubscriber subscriber, CompletableFuture<Void> ended) throws IOException {
 		if (hasOwnConnection()) {
-			takeConnection(follow(reader, this.writers, ended), ended);
+			takeConnection(subscribe(subscriber, this.writers, ended), ended);
 			return null;
 		}
-		SseEmitter emitter = new SseEmitter(UNBOUNDED);
+		SseEmitter emitter = new SseEmitter(NO_TIMEOUT);
 		emitter.onCompletion(() -> ended.complete(null));
 		// Bypass the limited StreamWriters, because here a stalled client blocks its
 		// thread.
-		EventStream stream = follow(reader, this.threads::execute, ended);
-		AfterFilters.run(this.request, () -> SOON.execute(() -> stream.begin(new EmitterOutput(emitter))));
+		EventStream stream = subscribe(subscriber, this.threads::execute, ended);
+		AfterFilters.register(this.request,
+				() -> DELAYED_START.execute(() -> stream.begin(new EmitterOutput(emitter))));
 		return emitter;
 	}
 
@@ -166,8 +168,8 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * Creates a stream, subscribes it to the source and tracks it until the given future
 	 * completes. The stream is ended immediately if the application is stopping.
 	 */
-	private EventStream follow(Reader reader, Executor writer, CompletableFuture<Void> ended) {
-		StreamSource source = reader.source();
+	private EventStream subscribe(StreamSubscriber subscriber, Executor writer, CompletableFuture<Void> ended) {
+		StreamSource source = subscriber.source();
 		EventStream stream = new EventStream(writer, this.properties.buffer(), ended);
 		// The first heartbeat gives the client a response even if there are no events
 		// yet.
@@ -175,7 +177,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 			stream.send(source.heartbeat());
 		}
 		Runnable unsubscribe = source.subscribe(stream::send);
-		this.streams.put(stream, reader);
+		this.streams.put(stream, subscriber);
 		CompletableFuture<Void> unused = ended.thenRun(() -> {
 			unsubscribe.run();
 			this.streams.remove(stream);
@@ -220,16 +222,16 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * Ends the streams whose credentials are about to expire or have been signed out, and
 	 * sends a heartbeat on all other idle streams.
 	 */
-	private void beat() {
-		Instant soon = Instant.now().plus(BEFORE_REFUSAL);
-		this.streams.forEach((stream, reader) -> {
+	private void sendHeartbeats() {
+		Instant expiryThreshold = Instant.now().plus(EXPIRY_MARGIN);
+		this.streams.forEach((stream, subscriber) -> {
 			try {
-				Caller caller = reader.caller().orElse(null);
-				if (caller != null && caller.isExpired(soon)) {
+				Caller caller = subscriber.caller().orElse(null);
+				if (caller != null && caller.isExpired(expiryThreshold)) {
 					stream.end();
 				}
 				else {
-					stream.sendIfIdle(reader.source().heartbeat());
+					stream.sendIfIdle(subscriber.source().heartbeat());
 				}
 			}
 			catch (RuntimeException | Error ex) {
@@ -253,7 +255,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		return open.stream().map(EventStream::ended);
 	}
 
-	private record Reader(StreamSource source, Optional<Caller> caller) {
+	private record StreamSubscriber(StreamSource source, Optional<Caller> caller) {
 	}
 
 }

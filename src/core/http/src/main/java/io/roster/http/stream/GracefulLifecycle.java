@@ -15,7 +15,7 @@ import org.springframework.context.SmartLifecycle;
  */
 public abstract class GracefulLifecycle implements SmartLifecycle {
 
-	private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
 	private volatile boolean running;
 
@@ -52,7 +52,7 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 		this.stopping = true;
 		this.running = false;
 		CompletableFuture<?> unused = CompletableFuture.allOf(endAll().toArray(CompletableFuture<?>[]::new))
-			.orTimeout(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS)
+			.orTimeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.whenComplete((done, failure) -> callback.run());
 	}
 

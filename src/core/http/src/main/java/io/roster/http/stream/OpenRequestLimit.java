@@ -38,11 +38,11 @@ public final class OpenRequestLimit {
 
 	private final int max;
 
-	private final ProblemType tooMany;
+	private final ProblemType principalLimitProblem;
 
-	private final ProblemType tooManyInAll;
+	private final ProblemType totalLimitProblem;
 
-	private final AtomicInteger all = new AtomicInteger();
+	private final AtomicInteger openCount = new AtomicInteger();
 
 	/**
 	 * Whether the total limit has been hit since usage was last below three quarters of
@@ -50,20 +50,22 @@ public final class OpenRequestLimit {
 	 */
 	private final AtomicBoolean full = new AtomicBoolean();
 
-	private final ConcurrentMap<String, Integer> principals = new ConcurrentHashMap<>();
+	private final ConcurrentMap<String, Integer> openByPrincipal = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a limit with no open requests.
 	 * @param maxPerPrincipal the maximum number of open requests for one principal
 	 * @param max the maximum total number of open requests
-	 * @param tooMany the problem to report when a principal exceeds its limit
-	 * @param tooManyInAll the problem to report when the total limit is exceeded
+	 * @param principalLimitProblem the problem to report when a principal exceeds its
+	 * limit
+	 * @param totalLimitProblem the problem to report when the total limit is exceeded
 	 */
-	public OpenRequestLimit(int maxPerPrincipal, int max, ProblemType tooMany, ProblemType tooManyInAll) {
+	public OpenRequestLimit(int maxPerPrincipal, int max, ProblemType principalLimitProblem,
+			ProblemType totalLimitProblem) {
 		this.maxPerPrincipal = maxPerPrincipal;
 		this.max = max;
-		this.tooMany = tooMany;
-		this.tooManyInAll = tooManyInAll;
+		this.principalLimitProblem = principalLimitProblem;
+		this.totalLimitProblem = totalLimitProblem;
 	}
 
 	/**
@@ -89,12 +91,12 @@ public final class OpenRequestLimit {
 
 	/**
 	 * Creates a smaller, independent limit for another kind of request.
-	 * @param share the number by which both maximums are divided
+	 * @param divisor the number by which both maximums are divided
 	 * @return a new limit with no open requests
 	 */
-	public OpenRequestLimit part(int share) {
-		return new OpenRequestLimit(Math.max(1, this.maxPerPrincipal / share), Math.max(1, this.max / share),
-				this.tooMany, this.tooManyInAll);
+	public OpenRequestLimit dividedBy(int divisor) {
+		return new OpenRequestLimit(Math.max(1, this.maxPerPrincipal / divisor), Math.max(1, this.max / divisor),
+				this.principalLimitProblem, this.totalLimitProblem);
 	}
 
 	/**
@@ -115,14 +117,14 @@ public final class OpenRequestLimit {
 	 * that case
 	 */
 	public <T> CompletableFuture<T> admit(@Nullable String principal, Supplier<CompletableFuture<T>> request) {
-		enter(principal);
+		acquire(principal);
 		try {
 			CompletableFuture<T> outcome = request.get();
-			CompletableFuture<T> unused = outcome.whenComplete((result, failure) -> leave(principal));
+			CompletableFuture<T> unused = outcome.whenComplete((result, failure) -> release(principal));
 			return outcome;
 		}
 		catch (RuntimeException | Error ex) {
-			leave(principal);
+			release(principal);
 			throw ex;
 		}
 	}
@@ -132,42 +134,43 @@ public final class OpenRequestLimit {
 	 * @throws ProblemException if the total limit or the principal's limit has been
 	 * reached
 	 */
-	private void enter(@Nullable String principal) {
-		if (this.all.incrementAndGet() > this.max) {
-			this.all.decrementAndGet();
+	private void acquire(@Nullable String principal) {
+		if (this.openCount.incrementAndGet() > this.max) {
+			this.openCount.decrementAndGet();
 			if (this.full.compareAndSet(false, true)) {
 				log.warn("{} calls wait here. Further ones are answered 503 until some have ended. "
 						+ "Give this process more memory, or raise roster.stream.max-open", this.max);
 			}
-			throw refusal(this.tooManyInAll, "%d calls wait at this replica already.".formatted(this.max), this.max);
+			throw limitExceeded(this.totalLimitProblem, "%d calls wait at this replica already.".formatted(this.max),
+					this.max);
 		}
 		if (principal == null) {
 			return;
 		}
-		int openForPrincipal = this.principals.merge(principal, 1, Integer::sum);
+		int openForPrincipal = this.openByPrincipal.merge(principal, 1, Integer::sum);
 		if (openForPrincipal > this.maxPerPrincipal) {
-			leave(principal);
-			throw refusal(this.tooMany,
+			release(principal);
+			throw limitExceeded(this.principalLimitProblem,
 					"%d calls of %s wait at this replica already.".formatted(this.maxPerPrincipal, principal),
 					this.maxPerPrincipal);
 		}
 	}
 
-	private static ProblemException refusal(ProblemType kind, String fact, int limit) {
-		return new ProblemException(kind.because(fact, "limit", limit), RETRY_AFTER_SECONDS);
+	private static ProblemException limitExceeded(ProblemType kind, String reason, int limit) {
+		return new ProblemException(kind.because(reason, "limit", limit), RETRY_AFTER_SECONDS);
 	}
 
 	/**
 	 * Stops counting a request as open, and logs when the replica has recovered from
 	 * reaching the total limit.
 	 */
-	private void leave(@Nullable String principal) {
-		int remaining = this.all.decrementAndGet();
+	private void release(@Nullable String principal) {
+		int remaining = this.openCount.decrementAndGet();
 		if (remaining < this.max * 3L / 4 && this.full.compareAndSet(true, false)) {
 			log.info("Further calls may wait here again");
 		}
 		if (principal != null) {
-			this.principals.computeIfPresent(principal, (name, count) -> (count > 1) ? count - 1 : null);
+			this.openByPrincipal.computeIfPresent(principal, (name, count) -> (count > 1) ? count - 1 : null);
 		}
 	}
 

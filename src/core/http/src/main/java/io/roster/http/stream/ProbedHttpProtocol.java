@@ -55,7 +55,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	/**
 	 * The interval at which {@link #makeRoom()} runs.
 	 */
-	private static final Duration ROOM_INTERVAL = Duration.ofMillis(100);
+	private static final Duration EVICTION_INTERVAL = Duration.ofMillis(100);
 
 	/** The connections with a request, a stream or a WebSocket. */
 	private final Set<SocketWrapperBase<NioChannel>> busy = ConcurrentHashMap.newKeySet();
@@ -64,13 +64,13 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 * The connections whose requests are deferred by the request limit. They use as
 	 * little memory as idle connections.
 	 */
-	private final Queue<SocketWrapperBase<NioChannel>> unread = new ConcurrentLinkedQueue<>();
+	private final Queue<SocketWrapperBase<NioChannel>> deferred = new ConcurrentLinkedQueue<>();
 
 	private volatile int maxRequests = Integer.MAX_VALUE;
 
 	private volatile int maxIdle = Integer.MAX_VALUE;
 
-	private @Nullable ScheduledFuture<?> makingRoom;
+	private @Nullable ScheduledFuture<?> evictionTask;
 
 	public ProbedHttpProtocol() {
 		setHandler(new RequestLimit());
@@ -105,14 +105,14 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	@Override
 	public void start() throws Exception {
 		super.start();
-		this.makingRoom = getUtilityExecutor().scheduleWithFixedDelay(this::makeRoom, 0, ROOM_INTERVAL.toMillis(),
+		this.evictionTask = getUtilityExecutor().scheduleWithFixedDelay(this::makeRoom, 0, EVICTION_INTERVAL.toMillis(),
 				TimeUnit.MILLISECONDS);
 	}
 
 	@Override
 	public void stop() throws Exception {
-		if (this.makingRoom != null) {
-			this.makingRoom.cancel(false);
+		if (this.evictionTask != null) {
+			this.evictionTask.cancel(false);
 		}
 		super.stop();
 	}
@@ -124,10 +124,10 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 */
 	private void makeRoom() {
 		try {
-			int connections = (getMaxConnections() > 0) ? getMaxConnections() : Integer.MAX_VALUE;
+			int maxConnections = (getMaxConnections() > 0) ? getMaxConnections() : Integer.MAX_VALUE;
 			resumeDeferredRequests();
-			closeExcessIncompleteRequests(connections);
-			closeExcessIdleConnections(connections);
+			closeExcessIncompleteRequests(maxConnections);
+			closeExcessIdleConnections(maxConnections);
 		}
 		catch (RuntimeException | Error ex) {
 			log.error("No room could be made for new connections", ex);
@@ -137,7 +137,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	private void resumeDeferredRequests() {
 		int free = this.maxRequests - this.busy.size();
 		for (int i = 0; i < free; i++) {
-			SocketWrapperBase<NioChannel> connection = this.unread.poll();
+			SocketWrapperBase<NioChannel> connection = this.deferred.poll();
 			if (connection == null) {
 				return;
 			}
@@ -202,7 +202,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 		lastActivity.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
 		for (int i = Math.max(0, kept); i < lastActivity.size(); i++) {
-			endInput(lastActivity.get(i).getKey());
+			shutdownInput(lastActivity.get(i).getKey());
 		}
 	}
 
@@ -210,7 +210,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had
 	 * disconnected. A request that has just been read still gets its response.
 	 */
-	private static void endInput(NioSocketWrapper connection) {
+	private static void shutdownInput(NioSocketWrapper connection) {
 		SocketChannel channel = connection.getSocket().getIOChannel();
 		try {
 			// The buffers of a closed connection may already be reused for another
@@ -279,10 +279,11 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 * detected. A connection that another thread is processing is skipped, because that
 	 * thread holds its lock.
 	 * @param connection the connection to check
-	 * @param waits tests whether the connection with a given id has a waiting call
+	 * @param hasWaitingCall tests whether the connection with a given id has a waiting
+	 * call
 	 * @return the id of the connection if it has been closed, otherwise an empty string
 	 */
-	static String findClosed(SocketWrapperBase<?> connection, Predicate<String> waits) {
+	static String findClosed(SocketWrapperBase<?> connection, Predicate<String> hasWaitingCall) {
 		if (!connection.getLock().tryLock()) {
 			return "";
 		}
@@ -291,7 +292,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 				return "";
 			}
 			String id = processor.getRequest().getServletConnection().getConnectionId();
-			boolean closedWhileWaiting = waits.test(id) && isClosed(connection);
+			boolean closedWhileWaiting = hasWaitingCall.test(id) && isClosed(connection);
 			return closedWhileWaiting ? id : "";
 		}
 		finally {
@@ -330,7 +331,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 			try {
 				boolean newlyBusy = busy.add(connection);
 				if (newlyBusy && busy.size() > getMaxRequests() && event == SocketEvent.OPEN_READ) {
-					ProbedHttpProtocol.this.unread.add(connection);
+					ProbedHttpProtocol.this.deferred.add(connection);
 					return SocketState.LONG;
 				}
 				return super.process(connection, event);

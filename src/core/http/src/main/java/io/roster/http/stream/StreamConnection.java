@@ -70,7 +70,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 	public void write(StreamEvent event) throws IOException {
 		SocketOutput out = new SocketOutput();
 		try {
-			out.write(event.beginning().getBytes(StandardCharsets.UTF_8));
+			out.write(event.prefix().getBytes(StandardCharsets.UTF_8));
 			setup().json().writer().without(SerializationFeature.INDENT_OUTPUT).writeValue(out, event.data().get());
 			out.write(END);
 			out.send();
@@ -164,8 +164,8 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		private int buffered;
 
 		@Override
-		public void write(int one) throws IOException {
-			write(new byte[] { (byte) one }, 0, 1);
+		public void write(int value) throws IOException {
+			write(new byte[] { (byte) value }, 0, 1);
 		}
 
 		@Override
@@ -194,7 +194,7 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 			this.buffered = 0;
 			boolean dataLeft = socket().flush(false);
 			if (dataLeft) {
-				setup().writers().await(() -> socket().flush(true));
+				setup().writers().runBlocking(() -> socket().flush(true));
 			}
 		}
 

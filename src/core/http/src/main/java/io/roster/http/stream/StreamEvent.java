@@ -25,7 +25,7 @@ public record StreamEvent(String name, @Nullable String id, Supplier<?> data) {
 	 * formatted here because Spring 7.1 writes a space after {@code data:}, which clients
 	 * of earlier releases do not expect.
 	 */
-	String beginning() {
+	String prefix() {
 		String line = (this.id != null) ? "id:" + this.id + "\n" : "";
 		return "event:" + this.name + "\n" + line + "data:";
 	}

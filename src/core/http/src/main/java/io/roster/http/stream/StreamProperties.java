@@ -26,7 +26,7 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 	 * The bytes budgeted for each open request. A waiting call uses about 95 KB including
 	 * its connection, and a stream uses a quarter of that.
 	 */
-	private static final int WAITING_CALL = 128 * 1024;
+	private static final int BYTES_PER_WAITING_CALL = 128 * 1024;
 
 	public StreamProperties {
 		if (buffer < 1) {
@@ -49,7 +49,7 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 	OpenRequestLimit toLimit(ServerProperties server) {
 		int max = this.maxOpen;
 		if (max == 0) {
-			max = OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL, server);
+			max = OpenRequestLimit.inHalfOfTheHeap(BYTES_PER_WAITING_CALL, server);
 		}
 		int maxPerPrincipal = this.maxOpenPerPrincipal;
 		if (maxPerPrincipal == 0) {

@@ -23,12 +23,12 @@ final class StreamWriters implements Executor {
 
 	private final int max;
 
-	private final Queue<Runnable> waiting = new ArrayDeque<>();
+	private final Queue<Runnable> queue = new ArrayDeque<>();
 
 	/**
 	 * The number of worker threads, excluding those that are waiting for a client.
 	 */
-	private int working;
+	private int activeWorkers;
 
 	/**
 	 * Creates an executor with the given concurrency limit.
@@ -47,9 +47,9 @@ final class StreamWriters implements Executor {
 	@Override
 	public void execute(Runnable task) {
 		synchronized (this) {
-			this.waiting.add(task);
+			this.queue.add(task);
 		}
-		startThread();
+		startWorkerIfNeeded();
 	}
 
 	/**
@@ -58,32 +58,32 @@ final class StreamWriters implements Executor {
 	 * executor.
 	 * @param write the write, which blocks until the client has read the data
 	 */
-	void await(BlockingWrite write) throws IOException {
-		addWorking(-1);
+	void runBlocking(BlockingWrite write) throws IOException {
+		adjustActiveWorkers(-1);
 		try {
-			startThread();
+			startWorkerIfNeeded();
 			write.run();
 		}
 		finally {
-			addWorking(1);
+			adjustActiveWorkers(1);
 		}
 	}
 
 	/**
 	 * Starts a worker if tasks are queued and the limit has not been reached.
 	 */
-	private void startThread() {
+	private void startWorkerIfNeeded() {
 		synchronized (this) {
-			if (this.waiting.isEmpty() || this.working >= this.max) {
+			if (this.queue.isEmpty() || this.activeWorkers >= this.max) {
 				return;
 			}
-			this.working++;
+			this.activeWorkers++;
 		}
 		try {
-			this.threads.execute(this::work);
+			this.threads.execute(this::runTasks);
 		}
 		catch (RuntimeException | Error ex) {
-			addWorking(-1);
+			adjustActiveWorkers(-1);
 			throw ex;
 		}
 	}
@@ -94,8 +94,8 @@ final class StreamWriters implements Executor {
 	 */
 	// Thread.yield() only improves fairness. Correctness does not depend on it.
 	@SuppressWarnings("ThreadPriorityCheck")
-	private void work() {
-		for (Runnable task = next(); task != null; task = next()) {
+	private void runTasks() {
+		for (Runnable task = pollTask(); task != null; task = pollTask()) {
 			try {
 				task.run();
 			}
@@ -107,22 +107,22 @@ final class StreamWriters implements Executor {
 		}
 	}
 
-	private synchronized void addWorking(int count) {
-		this.working += count;
+	private synchronized void adjustActiveWorkers(int count) {
+		this.activeWorkers += count;
 	}
 
 	/**
 	 * Removes and returns the next task. If the queue is empty or there are too many
 	 * workers, stops counting the calling worker and returns {@code null}.
 	 */
-	private synchronized @Nullable Runnable next() {
+	private synchronized @Nullable Runnable pollTask() {
 		// The limit can be exceeded when a worker returns from a blocking write.
 		Runnable task = null;
-		if (this.working <= this.max) {
-			task = this.waiting.poll();
+		if (this.activeWorkers <= this.max) {
+			task = this.queue.poll();
 		}
 		if (task == null) {
-			this.working--;
+			this.activeWorkers--;
 		}
 		return task;
 	}

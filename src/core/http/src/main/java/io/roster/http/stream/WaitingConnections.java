@@ -34,7 +34,7 @@ public final class WaitingConnections
 	/**
 	 * Map from connection id to the callback to run when the client disconnects.
 	 */
-	private final Map<String, Runnable> calls = new ConcurrentHashMap<>();
+	private final Map<String, Runnable> disconnectCallbacks = new ConcurrentHashMap<>();
 
 	/**
 	 * The protocol handlers, one for each port.
@@ -46,19 +46,19 @@ public final class WaitingConnections
 	private final AtomicLong rounds = new AtomicLong();
 
 	WaitingConnections() {
-		this.timer.repeat(this::look, INTERVAL);
+		this.timer.repeat(this::probeConnections, INTERVAL);
 	}
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
-		factory.addConnectorCustomizers(this::follow);
+		factory.addConnectorCustomizers(this::registerConnector);
 	}
 
 	/**
 	 * Includes the connector's connections in the probes if it uses
 	 * {@link ProbedHttpProtocol}.
 	 */
-	private void follow(Connector connector) {
+	private void registerConnector(Connector connector) {
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol probed) {
 			this.protocols.add(probed);
 		}
@@ -67,16 +67,16 @@ public final class WaitingConnections
 	/**
 	 * Starts monitoring the connection of a call.
 	 * @param call a call that is waiting for its response
-	 * @param clientLeft the callback to run when the client has closed or half-closed the
-	 * connection, so that it will read at most this one response. May be invoked
+	 * @param onDisconnect the callback to run when the client has closed or half-closed
+	 * the connection, so that it will read at most this one response. May be invoked
 	 * repeatedly until the call completes, and must not block
 	 * @return an action that stops the monitoring, to be run when the call completes
 	 */
-	public Runnable add(ServletRequest call, Runnable clientLeft) {
+	public Runnable add(ServletRequest call, Runnable onDisconnect) {
 		String connection = call.getServletConnection().getConnectionId();
 		// One connection has one call at a time.
-		this.calls.put(connection, clientLeft);
-		return () -> this.calls.remove(connection, clientLeft);
+		this.disconnectCallbacks.put(connection, onDisconnect);
+		return () -> this.disconnectCallbacks.remove(connection, onDisconnect);
 	}
 
 	/**
@@ -91,9 +91,9 @@ public final class WaitingConnections
 	 * Runs and counts one round of probes, notifying the calls whose clients have
 	 * disconnected. Failures are logged.
 	 */
-	private void look() {
+	private void probeConnections() {
 		try {
-			if (!this.calls.isEmpty()) {
+			if (!this.disconnectCallbacks.isEmpty()) {
 				for (ProbedHttpProtocol protocol : this.protocols) {
 					notifyDisconnectedCalls(protocol);
 				}
@@ -107,8 +107,8 @@ public final class WaitingConnections
 
 	private void notifyDisconnectedCalls(ProbedHttpProtocol protocol) {
 		for (SocketWrapperBase<?> connection : protocol.connections()) {
-			String closedId = ProbedHttpProtocol.findClosed(connection, this.calls::containsKey);
-			Runnable callback = this.calls.get(closedId);
+			String closedId = ProbedHttpProtocol.findClosed(connection, this.disconnectCallbacks::containsKey);
+			Runnable callback = this.disconnectCallbacks.get(closedId);
 			if (callback != null) {
 				callback.run();
 			}

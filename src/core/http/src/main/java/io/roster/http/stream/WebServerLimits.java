@@ -24,13 +24,13 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	 * The minimum number of ordinary requests that are allowed in addition to the
 	 * {@link OpenRequestLimit}, however low that is.
 	 */
-	private static final long LEAST_OTHERS = 500;
+	private static final long MIN_ORDINARY_REQUESTS = 500;
 
 	/**
 	 * The time after which an idle thread ends. Idle threads are used in turn, so with
 	 * Tomcat's default of one minute, two requests a second keep a hundred threads alive.
 	 */
-	private static final Duration IDLE_THREAD = Duration.ofSeconds(5);
+	private static final Duration THREAD_IDLE_TIMEOUT = Duration.ofSeconds(5);
 
 	/**
 	 * The bytes of heap budgeted for each idle connection, which actually uses a quarter
@@ -44,26 +44,26 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	 */
 	private static final int HEAP_PER_IDLE_TLS = 320 * 1024;
 
-	private final OpenRequestLimit open;
+	private final OpenRequestLimit openRequestLimit;
 
 	private final TomcatServerProperties tomcat;
 
 	/**
 	 * Whether {@code server.tomcat.max-connections} is set explicitly.
 	 */
-	private final boolean isConfigured;
+	private final boolean maxConnectionsConfigured;
 
-	WebServerLimits(OpenRequestLimit open, TomcatServerProperties tomcat, Environment environment) {
-		this.open = open;
+	WebServerLimits(OpenRequestLimit openRequestLimit, TomcatServerProperties tomcat, Environment environment) {
+		this.openRequestLimit = openRequestLimit;
 		this.tomcat = tomcat;
-		this.isConfigured = environment.containsProperty("server.tomcat.max-connections");
+		this.maxConnectionsConfigured = environment.containsProperty("server.tomcat.max-connections");
 	}
 
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		factory.setProtocol(ProbedHttpProtocol.class.getName());
-		factory.addConnectorCustomizers(this::limit);
-		if (!this.isConfigured) {
+		factory.addConnectorCustomizers(this::applyLimits);
+		if (!this.maxConnectionsConfigured) {
 			// The management port is configured only through the properties.
 			this.tomcat.setMaxConnections(maxRequests());
 		}
@@ -74,15 +74,15 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	 * a connection limit is configured, also limits idle connections just before the
 	 * connector starts.
 	 */
-	private void limit(Connector connector) {
-		connector.setProperty("threadsMaxIdleTime", Long.toString(IDLE_THREAD.toMillis()));
+	private void applyLimits(Connector connector) {
+		connector.setProperty("threadsMaxIdleTime", Long.toString(THREAD_IDLE_TIMEOUT.toMillis()));
 		// Keep the buffers small, because an idle connection retains both. A response
 		// needs one write for each full buffer.
 		connector.setProperty("socket.appReadBufSize", "1024");
 		connector.setProperty("socket.appWriteBufSize", "4096");
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol protocol) {
 			protocol.setMaxRequests(maxRequests());
-			if (!this.isConfigured) {
+			if (!this.maxConnectionsConfigured) {
 				// Spring Boot sets its properties and TLS after this customizer.
 				connector.addLifecycleListener((event) -> {
 					if (Lifecycle.BEFORE_START_EVENT.equals(event.getType())) {
@@ -99,26 +99,27 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	 */
 	private void limitIdle(ProbedHttpProtocol protocol) {
 		if (protocol.isSSLEnabled()) {
-			protocol.setMaxIdle(inHeap(HEAP_PER_IDLE_TLS));
+			protocol.setMaxIdle(countFittingInHeap(HEAP_PER_IDLE_TLS));
 		}
 		else {
-			protocol.setMaxConnections((int) Math.min((long) maxRequests() + inHeap(HEAP_PER_IDLE), Integer.MAX_VALUE));
+			protocol.setMaxConnections(
+					(int) Math.min((long) maxRequests() + countFittingInHeap(HEAP_PER_IDLE), Integer.MAX_VALUE));
 		}
 	}
 
 	/**
 	 * Returns the maximum number of concurrent requests: the limit of open requests, plus
-	 * half as many (at least {@link #LEAST_OTHERS}) for ordinary requests.
+	 * half as many (at least {@link #MIN_ORDINARY_REQUESTS}) for ordinary requests.
 	 */
 	private int maxRequests() {
-		long others = Math.max(this.open.max() / 2, LEAST_OTHERS);
-		return (int) Math.min(this.open.max() + others, Integer.MAX_VALUE);
+		long others = Math.max(this.openRequestLimit.max() / 2, MIN_ORDINARY_REQUESTS);
+		return (int) Math.min(this.openRequestLimit.max() + others, Integer.MAX_VALUE);
 	}
 
 	/**
 	 * Returns how many items of the given size fit into the maximum heap.
 	 */
-	private static int inHeap(int bytes) {
+	private static int countFittingInHeap(int bytes) {
 		return (int) Math.min(Runtime.getRuntime().maxMemory() / bytes, Integer.MAX_VALUE);
 	}
 

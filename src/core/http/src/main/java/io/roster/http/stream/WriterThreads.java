@@ -22,7 +22,7 @@ public final class WriterThreads {
 	private final Executor executor;
 
 	WriterThreads(Environment environment) {
-		this.executor = executor(environment);
+		this.executor = createExecutor(environment);
 	}
 
 	/**
@@ -30,7 +30,7 @@ public final class WriterThreads {
 	 * they are enabled. The number of threads is unbounded, because a write to a stalled
 	 * client blocks until the web server's timeout and must not delay other writes.
 	 */
-	private static Executor executor(Environment environment) {
+	private static Executor createExecutor(Environment environment) {
 		if (Threading.VIRTUAL.isActive(environment)) {
 			return new VirtualThreadTaskExecutor(PREFIX);
 		}

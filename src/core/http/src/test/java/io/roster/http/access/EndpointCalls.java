@@ -123,7 +123,7 @@ public final class EndpointCalls {
 	/** The API's description names the role. */
 	private void verifyDescribed(String endpoint, String role) {
 		String[] call = endpoint.split(" ", 2);
-		assertThat(this.context.getBean(AccessRules.class).required(HttpMethod.valueOf(call[0]), call[1]).text())
+		assertThat(this.context.getBean(AccessRules.class).minimumRole(HttpMethod.valueOf(call[0]), call[1]).text())
 			.as(endpoint)
 			.isEqualTo(role);
 	}

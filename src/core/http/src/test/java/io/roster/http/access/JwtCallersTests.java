@@ -44,8 +44,8 @@ class JwtCallersTests {
 		assertThat(groups.find(Map.of("groups", List.of("everybody", "Gruppe \u00dc")))).isEqualTo(Role.CLIENT);
 		assertThat(groups.find(Map.of("groups", "platform team"))).isEqualTo(Role.OPERATOR);
 		assertThat(groups.find(Map.of("groups", List.of("operator", "machine operator")))).isNull();
-		assertThat(groups.explain(Map.of("groups", "operator"))).contains("roster.access.jwt.groups");
-		assertThat(groups.explain(Map.of())).contains("no claim 'groups'");
+		assertThat(groups.explainMissingRole(Map.of("groups", "operator"))).contains("roster.access.jwt.groups");
+		assertThat(groups.explainMissingRole(Map.of())).contains("no claim 'groups'");
 	}
 
 	@Test
@@ -68,10 +68,11 @@ class JwtCallersTests {
 
 	@Test
 	void aRefusalNamesWhatTheIssuerHasSent() {
-		assertThat(roles("groups").explain(Map.of("groups", List.of("/platform-team")))).contains("'/platform-team'");
-		assertThat(roles("groups").explain(Map.of("_claim_names", Map.of("groups", "src1"))))
+		assertThat(roles("groups").explainMissingRole(Map.of("groups", List.of("/platform-team"))))
+			.contains("'/platform-team'");
+		assertThat(roles("groups").explainMissingRole(Map.of("_claim_names", Map.of("groups", "src1"))))
 			.contains("too many groups");
-		assertThat(roles("groups").explain(Map.of("memberOf", "a"))).contains("'memberOf'");
+		assertThat(roles("groups").explainMissingRole(Map.of("memberOf", "a"))).contains("'memberOf'");
 	}
 
 	@Test
@@ -88,7 +89,7 @@ class JwtCallersTests {
 	private static @Nullable Role role(String claim, Map<String, Object> claims) {
 		Jwt.Builder jwt = Jwt.withTokenValue("t").header("alg", "RS256").subject("tom");
 		claims.forEach(jwt::claim);
-		return new JwtCallers((token) -> jwt.build(), roles(claim)).read("t").role();
+		return new JwtCallerResolver((token) -> jwt.build(), roles(claim)).resolve("t").role();
 	}
 
 	@Test
@@ -98,7 +99,7 @@ class JwtCallersTests {
 		String address = issuer.keys();
 		issuer.close();
 		BearerAuthenticator authenticator = new BearerAuthenticator(new ApiKeys(List.of()),
-				new JwtCallers(NimbusJwtDecoder.withJwkSetUri(address).build(), roles("roles")), null);
+				new JwtCallerResolver(NimbusJwtDecoder.withJwkSetUri(address).build(), roles("roles")), null);
 		assertThatExceptionOfType(IssuerUnreachableException.class)
 			.isThrownBy(() -> authenticator.authenticate(new BearerTokenAuthenticationToken(token)));
 	}

@@ -46,8 +46,8 @@ class SessionsTests {
 
 	@Test
 	void aTokenIsReadByEachServiceThatHasTheKeyForFiveMinutes() {
-		String token = this.sessions.tokens(this.ada, ISSUER_DATA).token();
-		assertThat(after(Duration.ofMinutes(4)).read(token)).returns("ada", Caller::name)
+		String token = this.sessions.issueTokens(this.ada, ISSUER_DATA).token();
+		assertThat(after(Duration.ofMinutes(4)).authenticate(token)).returns("ada", Caller::name)
 			.returns(Role.OPERATOR, Caller::role)
 			.returns(Caller.PERSON, Caller::type);
 		assertRefused(after(Duration.ofMinutes(5).plusSeconds(1)), token);
@@ -56,28 +56,29 @@ class SessionsTests {
 
 	@Test
 	void renewalsEndWithTheSession() {
-		String renewal = Objects.requireNonNull(this.sessions.tokens(this.ada, ISSUER_DATA).renewal());
+		String renewal = Objects.requireNonNull(this.sessions.issueTokens(this.ada, ISSUER_DATA).renewal());
 		Sessions late = after(LENGTH.minusMinutes(1));
-		assertThat(late.open(renewal)).isEqualTo(new Sessions.Renewal(this.ada, ISSUER_DATA));
-		Sessions.Tokens last = late.tokens(this.ada, ISSUER_DATA);
+		assertThat(late.readRenewal(renewal)).isEqualTo(new Sessions.Renewal(this.ada, ISSUER_DATA));
+		Sessions.Tokens last = late.issueTokens(this.ada, ISSUER_DATA);
 		assertThat(last.renewal()).isNull();
 		assertRefused(after(LENGTH.plusSeconds(61)), last.token());
-		assertThatIllegalArgumentException().isThrownBy(() -> after(LENGTH).open(renewal));
+		assertThatIllegalArgumentException().isThrownBy(() -> after(LENGTH).readRenewal(renewal));
 	}
 
 	@Test
 	void withoutARefreshTokenTheTokenLastsAsLongAsTheSession() {
-		assertThat(after(LENGTH).read(this.sessions.tokens(this.ada, null).token()).name()).isEqualTo("ada");
+		assertThat(after(LENGTH).authenticate(this.sessions.issueTokens(this.ada, null).token()).name())
+			.isEqualTo("ada");
 	}
 
 	@Test
 	void aSignOutEndsTheTokenTheRenewalAndOpenConnections() {
-		Sessions.Tokens tokens = this.sessions.tokens(this.ada, ISSUER_DATA);
-		Caller connected = this.sessions.read(tokens.token());
+		Sessions.Tokens tokens = this.sessions.issueTokens(this.ada, ISSUER_DATA);
+		Caller connected = this.sessions.authenticate(tokens.token());
 		this.signedOut.add(this.ada.id());
 		assertRefused(this.sessions, tokens.token());
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> this.sessions.open(Objects.requireNonNull(tokens.renewal())));
+			.isThrownBy(() -> this.sessions.readRenewal(Objects.requireNonNull(tokens.renewal())));
 		assertThat(connected.isExpired(Instant.now())).isTrue();
 	}
 
@@ -87,21 +88,21 @@ class SessionsTests {
 				"ada", "role", "viewer", "exp", Instant.now().plus(LENGTH).getEpochSecond())));
 		old.sign(new MACSigner(this.key.value()));
 		String token = "rs_" + old.serialize();
-		assertThat(this.sessions.read(token).role()).isEqualTo(Role.VIEWER);
+		assertThat(this.sessions.authenticate(token).role()).isEqualTo(Role.VIEWER);
 		this.signedOut.add(Objects.requireNonNull(this.sessions.find(token)).id());
 		assertRefused(this.sessions, token);
 	}
 
 	@Test
 	void whatHasAnotherKeyOrAnotherPurposeIsRefused() {
-		Sessions.Tokens own = this.sessions.tokens(this.ada, ISSUER_DATA);
-		Sessions.Tokens foreign = sessions(TestKey.make("other", "none"), Clock.systemUTC()).tokens(this.ada,
+		Sessions.Tokens own = this.sessions.issueTokens(this.ada, ISSUER_DATA);
+		Sessions.Tokens foreign = sessions(TestKey.make("other", "none"), Clock.systemUTC()).issueTokens(this.ada,
 				ISSUER_DATA);
 		for (String bad : List.of(foreign.token(), "rs_", "rs_x", "rs_" + own.renewal())) {
 			assertRefused(this.sessions, bad);
 		}
 		for (String bad : List.of(Objects.requireNonNull(foreign.renewal()), "", "a.b.c.d.e", own.token())) {
-			assertThatIllegalArgumentException().as(bad).isThrownBy(() -> this.sessions.open(bad));
+			assertThatIllegalArgumentException().as(bad).isThrownBy(() -> this.sessions.readRenewal(bad));
 		}
 	}
 
@@ -139,7 +140,8 @@ class SessionsTests {
 	}
 
 	private static void assertRefused(Sessions sessions, String token) {
-		assertThatExceptionOfType(InvalidBearerTokenException.class).as(token).isThrownBy(() -> sessions.read(token));
+		assertThatExceptionOfType(InvalidBearerTokenException.class).as(token)
+			.isThrownBy(() -> sessions.authenticate(token));
 	}
 
 	private Sessions after(Duration time) {

@@ -37,7 +37,7 @@ class TestApplication {
 			.require(Role.CLIENT, HttpMethod.PUT, "/renewal")
 			.require(Role.CLIENT, HttpMethod.POST, "/fails")
 			.renewal(HttpMethod.PUT, "/renewal")
-			.open("/page");
+			.permitAll("/page");
 	}
 
 	@RestController

@@ -68,7 +68,7 @@ class StreamWritersTests {
 
 	private static void awaitReader(StreamWriters writers, CountDownLatch hasRead) {
 		try {
-			writers.await(() -> {
+			writers.runBlocking(() -> {
 				try {
 					hasRead.await();
 				}

@@ -24,10 +24,10 @@ public record AcquireFields(@Nullable String owner, @Nullable String mode, @Null
 	public AcquireRequest toRequest(List<String> locks, UUID lease, @Nullable String principal,
 			@Nullable String principalType, Duration defaultTtl) {
 		return new AcquireRequest(locks, lease, this.owner,
-				RequestText.constant("mode", this.mode, Mode.EXCLUSIVE, "EXCLUSIVE or SHARED"),
-				RequestText.duration("ttl", this.ttl, defaultTtl),
-				RequestText.duration("wait", this.maxWait, Duration.ZERO), checkedMetadata(), principal,
-				RequestText.constant("onDeadlock", this.onDeadlock, OnDeadlock.WAIT, "WAIT or REFUSE"),
+				RequestText.parseEnum("mode", this.mode, Mode.EXCLUSIVE, "EXCLUSIVE or SHARED"),
+				RequestText.parseDuration("ttl", this.ttl, defaultTtl),
+				RequestText.parseDuration("wait", this.maxWait, Duration.ZERO), checkedMetadata(), principal,
+				RequestText.parseEnum("onDeadlock", this.onDeadlock, OnDeadlock.WAIT, "WAIT or REFUSE"),
 				this.fencingToken, principalType);
 	}
 

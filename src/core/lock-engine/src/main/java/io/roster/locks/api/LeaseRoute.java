@@ -68,7 +68,7 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 	 * Returns the decoded name of the lock, or {@code null} for a multi-lock route.
 	 * @throws InvalidLockRequestException if the percent-encoding is malformed
 	 */
-	public @Nullable String name() {
+	public @Nullable String decodeLockName() {
 		if (this.lock == null) {
 			return null;
 		}

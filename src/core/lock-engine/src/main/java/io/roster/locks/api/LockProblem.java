@@ -180,10 +180,10 @@ public enum LockProblem {
 	 * Creates an error response of this kind with the given description. For the statuses
 	 * 429 and 503, the response asks the client to retry after five seconds.
 	 */
-	public Answer.Refusal because(String fact) {
+	public LockApiResponse.Refusal because(String description) {
 		boolean isTemporary = this.status == 429 || this.status == 503;
 		int retryAfterSeconds = isTemporary ? 5 : 0;
-		return new Answer.Refusal(this, fact, Map.of(), retryAfterSeconds);
+		return new LockApiResponse.Refusal(this, description, Map.of(), retryAfterSeconds);
 	}
 
 }

@@ -26,12 +26,13 @@ public record MultiLease(String lease, @Nullable String owner, List<String> lock
 	/**
 	 * Converts the {@link Lease} in a successful response to the multi-lock format.
 	 * Returns any other response unchanged.
-	 * @param several whether the call is a multi-lock call. If not, nothing is converted
+	 * @param isMultiLock whether the call is a multi-lock call. If not, nothing is
+	 * converted
 	 */
-	public static Answer ifSeveral(boolean several, Answer answer) {
-		if (several && answer instanceof Answer.Success success && success.body() instanceof Lease lease) {
-			return new Answer.Success(success.status(), new MultiLease(lease.lease(), lease.owner(), lease.locks(),
-					lease.state(), lease.fencingToken(), lease.ttl(), lease.expiresInMs()));
+	public static LockApiResponse convertIfMultiLock(boolean isMultiLock, LockApiResponse answer) {
+		if (isMultiLock && answer instanceof LockApiResponse.Success success && success.body() instanceof Lease lease) {
+			return new LockApiResponse.Success(success.status(), new MultiLease(lease.lease(), lease.owner(),
+					lease.locks(), lease.state(), lease.fencingToken(), lease.ttl(), lease.expiresInMs()));
 		}
 		return answer;
 	}

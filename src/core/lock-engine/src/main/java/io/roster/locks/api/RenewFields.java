@@ -17,7 +17,7 @@ public record RenewFields(@Nullable String fencingToken, @Nullable String endAft
 		if (this.endAfter == null) {
 			return null;
 		}
-		return RequestText.duration("endAfter", this.endAfter, Duration.ZERO);
+		return RequestText.parseDuration("endAfter", this.endAfter, Duration.ZERO);
 	}
 
 }

@@ -18,19 +18,19 @@ public final class RequestText {
 	 * Parses an integer within a range.
 	 * @param field the name of the field, for the error message
 	 * @param text the text to parse, or {@code null} if the field is absent
-	 * @param absent the value to return if the field is absent
-	 * @param from the minimum value, inclusive
-	 * @param to the maximum value, inclusive
+	 * @param defaultValue the value to return if the field is absent
+	 * @param min the minimum value, inclusive
+	 * @param max the maximum value, inclusive
 	 * @return the number
 	 * @throws InvalidLockRequestException if the text is not a number within the range
 	 */
-	public static long number(String field, @Nullable String text, long absent, long from, long to) {
+	public static long parseNumber(String field, @Nullable String text, long defaultValue, long min, long max) {
 		if (text == null) {
-			return absent;
+			return defaultValue;
 		}
 		try {
 			long value = Long.parseLong(text);
-			if (value >= from && value <= to) {
+			if (value >= min && value <= max) {
 				return value;
 			}
 		}
@@ -38,16 +38,16 @@ public final class RequestText {
 			// Rejected below, like a number that is out of range.
 		}
 		throw new InvalidLockRequestException(field,
-				"%s is a number from %d to %d, and not '%s'.".formatted(field, from, to, text));
+				"%s is a number from %d to %d, and not '%s'.".formatted(field, min, max, text));
 	}
 
 	/**
 	 * Parses a duration, or returns the default if the text is {@code null}.
 	 * @throws InvalidLockRequestException if the text is not a duration with a unit
 	 */
-	public static Duration duration(String field, @Nullable String text, Duration absent) {
+	public static Duration parseDuration(String field, @Nullable String text, Duration defaultValue) {
 		if (text == null) {
-			return absent;
+			return defaultValue;
 		}
 		return Durations.parse(text)
 			.orElseThrow(() -> new InvalidLockRequestException(field,
@@ -61,12 +61,12 @@ public final class RequestText {
 	 * @param choices the allowed names, for the error message
 	 * @throws InvalidLockRequestException if there is no such constant
 	 */
-	public static <E extends Enum<E>> E constant(String field, @Nullable String text, E absent, String choices) {
+	public static <E extends Enum<E>> E parseEnum(String field, @Nullable String text, E defaultValue, String choices) {
 		if (text == null) {
-			return absent;
+			return defaultValue;
 		}
 		try {
-			return Enum.valueOf(absent.getDeclaringClass(), text);
+			return Enum.valueOf(defaultValue.getDeclaringClass(), text);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidLockRequestException(field, "%s is %s, and not '%s'.".formatted(field, choices, text));

@@ -36,14 +36,15 @@ public final class AuditRecords implements AutoCloseable {
 	/**
 	 * The number of records to retain, both in the ensemble and in a replica's memory.
 	 */
-	static final int KEPT = 1000;
+	static final int MAX_RECORDS = 1000;
 
 	private static final Logger log = LoggerFactory.getLogger(AuditRecords.class);
 
 	/** By default, Jackson ignores the fields that a later version adds. */
 	private static final JsonMapper JSON = JsonMapper.shared();
 
-	private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
+	private static final Executor POLL_DELAY_EXECUTOR = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS,
+			Runnable::run);
 
 	private final Journal journal;
 
@@ -65,7 +66,7 @@ public final class AuditRecords implements AutoCloseable {
 	 * the change to the transaction that performs the action.
 	 */
 	public Change.CreateRecord toChange(LockEvent event) {
-		AuditRecord record = AuditTrail.record(event, this.clock.instant());
+		AuditRecord record = AuditTrail.toRecord(event, this.clock.instant());
 		return new Change.CreateRecord(this.journal.append("record-", JSON.writeValueAsBytes(record)));
 	}
 
@@ -73,7 +74,7 @@ public final class AuditRecords implements AutoCloseable {
 	 * Deletes the oldest records if there are more than the retained number.
 	 */
 	public void trim() {
-		this.journal.trim(KEPT);
+		this.journal.trim(MAX_RECORDS);
 	}
 
 	/**
@@ -85,7 +86,7 @@ public final class AuditRecords implements AutoCloseable {
 	 */
 	public CompletableFuture<List<AuditRecord>> read() {
 		Mirror mirror = this.journal.mirror();
-		return caughtUp(mirror).thenApply((done) -> {
+		return whenCaughtUp(mirror).thenApply((done) -> {
 			if (mirror.stale()) {
 				String reason = Objects.requireNonNullElse(mirror.refusal(), "the ensemble could not be asked");
 				throw LocksUnavailableException.because(reason);
@@ -99,13 +100,13 @@ public final class AuditRecords implements AutoCloseable {
 	 * startup, it is not yet known whether the ensemble denies access, so this method
 	 * first polls until the mirror has either loaded or been refused.
 	 */
-	private static CompletableFuture<Void> caughtUp(Mirror mirror) {
+	private static CompletableFuture<Void> whenCaughtUp(Mirror mirror) {
 		if (mirror.refusal() != null || mirror.firstSnapshot().isDone()) {
 			return mirror.caughtUp();
 		}
 		CompletableFuture<Void> delay = CompletableFuture.runAsync(() -> {
-		}, SOON);
-		return delay.thenCompose((ignored) -> caughtUp(mirror));
+		}, POLL_DELAY_EXECUTOR);
+		return delay.thenCompose((ignored) -> whenCaughtUp(mirror));
 	}
 
 	/**

@@ -45,9 +45,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 */
 	private static final Logger audit = LoggerFactory.getLogger("io.roster.locks.audit");
 
-	private static final int MOST_UNWRITTEN = 10_000;
+	private static final int MAX_QUEUED_LINES = 10_000;
 
-	private static final Duration UNTIL_WRITTEN = Duration.ofMillis(20);
+	private static final Duration FLUSH_DELAY = Duration.ofMillis(20);
 
 	private final Clock clock;
 
@@ -55,13 +55,13 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * The most recent records, kept per type so that frequent grants do not evict
 	 * expiries.
 	 */
-	private final Map<AuditRecord.Change, Deque<AuditRecord>> newest = new EnumMap<>(AuditRecord.Change.class);
+	private final Map<AuditRecord.Change, Deque<AuditRecord>> recentRecords = new EnumMap<>(AuditRecord.Change.class);
 
-	private final AtomicLong leftOut = new AtomicLong();
+	private final AtomicLong droppedLines = new AtomicLong();
 
-	private final Queue<AuditRecord> unwritten = new ArrayBlockingQueue<>(MOST_UNWRITTEN);
+	private final Queue<AuditRecord> logQueue = new ArrayBlockingQueue<>(MAX_QUEUED_LINES);
 
-	private final AtomicBoolean isPlanned = new AtomicBoolean();
+	private final AtomicBoolean isFlushScheduled = new AtomicBoolean();
 
 	private final TaskThread writer = new TaskThread("roster-locks-audit");
 
@@ -79,27 +79,28 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 */
 	@Override
 	public void accept(LockEvent event) {
-		AuditRecord record = record(event, this.clock.instant());
+		AuditRecord record = toRecord(event, this.clock.instant());
 		if (record == null) {
 			return;
 		}
-		boolean isOperators = record.change() == AuditRecord.Change.REVOKED
+		boolean isOperatorAction = record.change() == AuditRecord.Change.REVOKED
 				|| record.change() == AuditRecord.Change.FORCED;
-		if (!isOperators) {
-			synchronized (this.newest) {
-				Deque<AuditRecord> alike = this.newest.computeIfAbsent(record.change(), (change) -> new ArrayDeque<>());
-				alike.addLast(record);
-				if (alike.size() > AuditRecords.KEPT) {
-					alike.removeFirst();
+		if (!isOperatorAction) {
+			synchronized (this.recentRecords) {
+				Deque<AuditRecord> recordsOfType = this.recentRecords.computeIfAbsent(record.change(),
+						(change) -> new ArrayDeque<>());
+				recordsOfType.addLast(record);
+				if (recordsOfType.size() > AuditRecords.MAX_RECORDS) {
+					recordsOfType.removeFirst();
 				}
 			}
 		}
 		if (audit.isInfoEnabled()) {
-			if (!this.unwritten.offer(record)) {
-				this.leftOut.incrementAndGet();
+			if (!this.logQueue.offer(record)) {
+				this.droppedLines.incrementAndGet();
 			}
-			if (this.isPlanned.compareAndSet(false, true)) {
-				this.writer.runAfter(UNTIL_WRITTEN, this::writeAll);
+			if (this.isFlushScheduled.compareAndSet(false, true)) {
+				this.writer.runAfter(FLUSH_DELAY, this::flush);
 			}
 		}
 	}
@@ -107,9 +108,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	/**
 	 * Logs all queued records. Runs on the writer thread.
 	 */
-	private void writeAll() {
-		this.isPlanned.set(false);
-		for (AuditRecord record = this.unwritten.poll(); record != null; record = this.unwritten.poll()) {
+	private void flush() {
+		this.isFlushScheduled.set(false);
+		for (AuditRecord record = this.logQueue.poll(); record != null; record = this.logQueue.poll()) {
 			write(record);
 		}
 	}
@@ -118,7 +119,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * Converts an event to an audit record. Returns {@code null} unless the event is a
 	 * grant, an expiry, a revocation or a forced release.
 	 */
-	static @Nullable AuditRecord record(LockEvent event, Instant at) {
+	static @Nullable AuditRecord toRecord(LockEvent event, Instant at) {
 		if (event instanceof LockEvent.Granted granted) {
 			return new AuditRecord(Long.toString(granted.revision()), at, AuditRecord.Change.GRANTED,
 					granted.lease().lock(), null, granted.lease().lease(), granted.lease().owner(),
@@ -146,7 +147,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * logs the number of dropped lines, if there are any.
 	 */
 	private void write(AuditRecord record) {
-		long missing = this.leftOut.getAndSet(0);
+		long missing = this.droppedLines.getAndSet(0);
 		if (missing > 0) {
 			audit.warn("{} lines of the audit trail were left out, because logging could not keep up", missing);
 		}
@@ -163,9 +164,12 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		values.values().removeIf(Objects::isNull);
 		LoggingEventBuilder line = granted ? audit.atInfo() : audit.atWarn();
 		StringBuilder message = new StringBuilder(record.change().name());
-		for (Map.Entry<String, @Nullable String> each : values.entrySet()) {
-			line = line.addKeyValue(each.getKey(), each.getValue());
-			message.append(' ').append(each.getKey()).append('=').append(quoted(String.valueOf(each.getValue())));
+		for (Map.Entry<String, @Nullable String> entry : values.entrySet()) {
+			line = line.addKeyValue(entry.getKey(), entry.getValue());
+			message.append(' ')
+				.append(entry.getKey())
+				.append('=')
+				.append(quoteIfNecessary(String.valueOf(entry.getValue())));
 		}
 		line.log(message.toString());
 	}
@@ -174,7 +178,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * Quotes and escapes a value unless it is a single plain word. The values come from
 	 * clients, which must not be able to forge a log line.
 	 */
-	private static String quoted(String value) {
+	private static String quoteIfNecessary(String value) {
 		StringBuilder quoted = new StringBuilder();
 		for (int codePoint : value.codePoints().toArray()) {
 			if (codePoint == '"' || codePoint == '\\') {
@@ -196,15 +200,15 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * or -1 if there is none.
 	 */
 	public long revision() {
-		return newest().stream().mapToLong(AuditTrail::revision).max().orElse(-1);
+		return copyRecentRecords().stream().mapToLong(AuditTrail::revision).max().orElse(-1);
 	}
 
 	/**
 	 * Returns a copy of the grants and expiries that are kept in memory.
 	 */
-	private List<AuditRecord> newest() {
-		synchronized (this.newest) {
-			return this.newest.values().stream().flatMap(Deque::stream).toList();
+	private List<AuditRecord> copyRecentRecords() {
+		synchronized (this.recentRecords) {
+			return this.recentRecords.values().stream().flatMap(Deque::stream).toList();
 		}
 	}
 
@@ -213,20 +217,22 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * of the result. The records of a revision are never split across pages, so a page
 	 * may exceed the limit.
 	 * @param stored the operator actions that were read from the ensemble
-	 * @param before the value of {@link #revision()} before that read. The stored records
-	 * are complete up to this revision
+	 * @param revisionBeforeRead the value of {@link #revision()} before that read. The
+	 * stored records are complete up to this revision
 	 * @param lock the lock to filter by, or {@code null} for all locks
 	 * @param after the revision after which the page begins
 	 * @param limit the page size
 	 * @return the oldest matching records, in order of revision
 	 */
-	public AuditPage page(List<AuditRecord> stored, long before, @Nullable String lock, long after, int limit) {
-		long last = Math.max(before, stored.stream().mapToLong(AuditTrail::revision).max().orElse(-1));
+	public AuditPage page(List<AuditRecord> stored, long revisionBeforeRead, @Nullable String lock, long after,
+			int limit) {
+		long completeRevision = Math.max(revisionBeforeRead,
+				stored.stream().mapToLong(AuditTrail::revision).max().orElse(-1));
 		// Operator actions go first, so that each precedes the grant that it caused.
 		List<AuditRecord> all = new ArrayList<>(stored);
 		// Omit later records, which may follow an operator action that has not been read.
-		for (AuditRecord record : newest()) {
-			if (revision(record) <= last) {
+		for (AuditRecord record : copyRecentRecords()) {
+			if (revision(record) <= completeRevision) {
 				all.add(record);
 			}
 		}

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import io.roster.locks.Deadlock;
 import io.roster.locks.DeadlockList;
 import io.roster.locks.deadlock.WaitLine.Owner;
-import io.roster.locks.deadlock.WaitLine.Spot;
+import io.roster.locks.deadlock.WaitLine.QueueEntry;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeReader;
 import io.roster.locks.queue.QueueNode;
@@ -38,7 +38,7 @@ public final class DeadlockSearch {
 	/**
 	 * The interval between two scans.
 	 */
-	public static final Duration EVERY = Duration.ofMillis(200);
+	public static final Duration SCAN_INTERVAL = Duration.ofMillis(200);
 
 	private static final Logger log = LoggerFactory.getLogger(DeadlockSearch.class);
 
@@ -46,7 +46,7 @@ public final class DeadlockSearch {
 	 * The minimum wait for a scan. Shorter waits are not treated as deadlocks and cause
 	 * no reads.
 	 */
-	private static final long WAITED = Duration.ofMillis(250).toNanos();
+	private static final long MIN_WAIT_NANOS = Duration.ofMillis(250).toNanos();
 
 	private final Supplier<Queues> queues;
 
@@ -54,9 +54,9 @@ public final class DeadlockSearch {
 
 	private final LongSupplier ticker;
 
-	private volatile boolean isLearning;
+	private volatile boolean isReading;
 
-	private volatile DeadlockList found = new DeadlockList("0", List.of());
+	private volatile DeadlockList latestResult = new DeadlockList("0", List.of());
 
 	/**
 	 * Creates the deadlock search for a replica.
@@ -73,8 +73,8 @@ public final class DeadlockSearch {
 	/**
 	 * Returns the deadlocks that the latest scan found. This method is thread-safe.
 	 */
-	public DeadlockList found() {
-		return this.found;
+	public DeadlockList latestResult() {
+		return this.latestResult;
 	}
 
 	/**
@@ -82,35 +82,35 @@ public final class DeadlockSearch {
 	 * appeared or disappeared. Must be called by a single thread, outside of the serial
 	 * executor.
 	 */
-	public void look() {
+	public void scan() {
 		Queues queues = this.queues.get();
-		List<List<QueueNode>> lines = lines(queues, this::upToLastWait);
-		if (!this.isLearning) {
+		List<List<QueueNode>> lines = selectLines(queues, this::nodesUpToLastLongWaiter);
+		if (!this.isReading) {
 			// The next scan uses the result of this read.
-			this.isLearning = true;
+			this.isReading = true;
 			// Skip hidden nodes. The expiry check retries reading them once per second.
-			learn(queues, lines, (node) -> !node.isHidden(), (answered) -> this.isLearning = false);
+			readMissingData(queues, lines, (node) -> !node.isHidden(), (answered) -> this.isReading = false);
 		}
-		List<WaitLine> waits = waits(queues, lines).stream().map(WaitLine::ofThreads).toList();
-		List<Deadlock> now = new WaitGraph(waits).deadlocks();
-		List<Deadlock> before = this.found.deadlocks();
-		for (Deadlock deadlock : without(now, before)) {
+		List<WaitLine> waits = toWaitLines(queues, lines).stream().map(WaitLine::anonymizeRepeatedOwners).toList();
+		List<Deadlock> current = new WaitGraph(waits).deadlocks();
+		List<Deadlock> before = this.latestResult.deadlocks();
+		for (Deadlock deadlock : without(current, before)) {
 			log.warn("Deadlock: {}", deadlock.describe());
 		}
-		for (Deadlock deadlock : without(before, now)) {
+		for (Deadlock deadlock : without(before, current)) {
 			log.info("A deadlock is gone: {}", deadlock.describe());
 		}
-		this.found = new DeadlockList(Long.toString(queues.revision()), now);
+		this.latestResult = new DeadlockList(Long.toString(queues.revision()), current);
 	}
 
 	/**
 	 * Reads the outdated lock configurations of the given lines, and their unread lease
 	 * nodes that match the filter.
-	 * @param then receives whether the ensemble replied. Is called immediately with
+	 * @param callback receives whether the ensemble replied. Is called immediately with
 	 * {@code true} if there is nothing to read
 	 */
-	private void learn(Queues queues, List<List<QueueNode>> lines, Predicate<QueueNode> isWanted,
-			Consumer<Boolean> then) {
+	private void readMissingData(Queues queues, List<List<QueueNode>> lines, Predicate<QueueNode> isWanted,
+			Consumer<Boolean> callback) {
 		List<String> outdatedLocks = lines.stream()
 			.map((nodes) -> queues.find(nodes.get(0).lock()))
 			.filter((queue) -> queue != null && !queue.isConfigCurrent())
@@ -121,10 +121,10 @@ public final class DeadlockSearch {
 			.filter((node) -> node.type() == QueueNode.Type.UNREAD && node.lease() != null && isWanted.test(node))
 			.toList();
 		if (outdatedLocks.isEmpty() && unread.isEmpty()) {
-			then.accept(true);
+			callback.accept(true);
 		}
 		else {
-			this.reader.read(unread, outdatedLocks, then);
+			this.reader.read(unread, outdatedLocks, callback);
 		}
 	}
 
@@ -141,24 +141,25 @@ public final class DeadlockSearch {
 	 * waits for itself. Must be called in the serial executor, which is blocked while
 	 * every node of every contended queue is examined.
 	 * @param nodes the waiting nodes, whose data must be known
-	 * @param isThere selects the nodes of the queues that are taken into account
-	 * @param then receives the cycle, or {@code null} if there is none. Is not called if
-	 * the connection is lost before the result is known
+	 * @param nodeFilter selects the nodes of the queues that are taken into account
+	 * @param callback receives the cycle, or {@code null} if there is none. Is not called
+	 * if the connection is lost before the result is known
 	 */
-	public void check(List<QueueNode> nodes, Predicate<QueueNode> isThere, Consumer<@Nullable Deadlock> then) {
+	public void check(List<QueueNode> nodes, Predicate<QueueNode> nodeFilter, Consumer<@Nullable Deadlock> callback) {
 		Queues queues = this.queues.get();
-		List<List<QueueNode>> lines = lines(queues, (queue) -> queue.line().values().stream().filter(isThere).toList());
-		learn(queues, lines, (node) -> true, (answered) -> {
+		List<List<QueueNode>> lines = selectLines(queues,
+				(queue) -> queue.line().values().stream().filter(nodeFilter).toList());
+		readMissingData(queues, lines, (node) -> true, (answered) -> {
 			if (answered) {
-				Queues now = this.queues.get();
+				Queues currentQueues = this.queues.get();
 				List<List<QueueNode>> currentLines = lines;
-				if (!now.equals(queues)) {
+				if (!currentQueues.equals(queues)) {
 					currentLines = lines.stream()
-						.map((line) -> stillThere(now, line))
+						.map((line) -> refreshNodes(currentQueues, line))
 						.filter((line) -> line.size() > 1)
 						.toList();
 				}
-				then.accept(findFirstCycle(nodes, now, currentLines));
+				callback.accept(findFirstCycle(nodes, currentQueues, currentLines));
 			}
 		});
 	}
@@ -167,7 +168,7 @@ public final class DeadlockSearch {
 	private static @Nullable Deadlock findFirstCycle(List<QueueNode> nodes, Queues queues,
 			List<List<QueueNode>> lines) {
 		for (QueueNode node : nodes) {
-			Deadlock cycle = closedBy(node, queues, lines);
+			Deadlock cycle = findCycle(node, queues, lines);
 			if (cycle != null) {
 				return cycle;
 			}
@@ -179,9 +180,9 @@ public final class DeadlockSearch {
 	 * Returns the cycle that the given waiting node closes, or {@code null} if there is
 	 * none. A cycle is possible only if the node's owner is known and has another node.
 	 */
-	private static @Nullable Deadlock closedBy(QueueNode node, Queues queues, List<List<QueueNode>> lines) {
-		QueueNode there = queues.findInLine(node.key());
-		Owner owner = (there != null) ? owner(there) : null;
+	private static @Nullable Deadlock findCycle(QueueNode node, Queues queues, List<List<QueueNode>> lines) {
+		QueueNode currentNode = queues.findInLine(node.key());
+		Owner owner = (currentNode != null) ? owner(currentNode) : null;
 		if (owner == null) {
 			return null;
 		}
@@ -191,14 +192,14 @@ public final class DeadlockSearch {
 		if (!ownerHasOtherNode) {
 			return null;
 		}
-		return new WaitGraph(waits(queues, lines)).closedBy(owner, node.lock());
+		return new WaitGraph(toWaitLines(queues, lines)).findCycle(owner, node.lock());
 	}
 
 	/**
 	 * Returns the current state of the given nodes, omitting those that have left their
 	 * queue.
 	 */
-	private static List<QueueNode> stillThere(Queues queues, List<QueueNode> line) {
+	private static List<QueueNode> refreshNodes(Queues queues, List<QueueNode> line) {
 		return line.stream().map((node) -> queues.findInLine(node.key())).filter(Objects::nonNull).toList();
 	}
 
@@ -206,25 +207,25 @@ public final class DeadlockSearch {
 	 * Selects nodes from each queue with the given function, and returns the selections
 	 * that contain at least two nodes.
 	 */
-	private static List<List<QueueNode>> lines(Queues queues, Function<LockQueue, List<QueueNode>> nodes) {
+	private static List<List<QueueNode>> selectLines(Queues queues, Function<LockQueue, List<QueueNode>> selector) {
 		return queues.locks()
 			.values()
 			.stream()
 			.filter((queue) -> queue.line().size() > 1)
-			.map(nodes)
+			.map(selector)
 			.filter((line) -> line.size() > 1)
 			.toList();
 	}
 
 	/**
 	 * Returns the nodes of a queue up to the last node that has been queued for
-	 * {@link #WAITED}. Later nodes cannot block a long-waiting node.
+	 * {@link #MIN_WAIT_NANOS}. Later nodes cannot block a long-waiting node.
 	 */
-	private List<QueueNode> upToLastWait(LockQueue queue) {
+	private List<QueueNode> nodesUpToLastLongWaiter(LockQueue queue) {
 		List<QueueNode> nodes = List.copyOf(queue.line().values());
 		long now = this.ticker.getAsLong();
 		int end = nodes.size();
-		while (end > 0 && now - nodes.get(end - 1).firstSeenAt() < WAITED) {
+		while (end > 0 && now - nodes.get(end - 1).firstSeenAt() < MIN_WAIT_NANOS) {
 			end--;
 		}
 		return nodes.subList(0, end);
@@ -234,13 +235,15 @@ public final class DeadlockSearch {
 	 * Converts lists of nodes into the input of a {@link WaitGraph}. Skips locks whose
 	 * configuration is not current, because they could produce a wrong report.
 	 */
-	private static List<WaitLine> waits(Queues queues, List<List<QueueNode>> lines) {
+	private static List<WaitLine> toWaitLines(Queues queues, List<List<QueueNode>> lines) {
 		List<WaitLine> waits = new ArrayList<>();
 		for (List<QueueNode> nodes : lines) {
 			LockQueue queue = queues.find(nodes.get(0).lock());
 			if (queue != null && queue.isConfigCurrent()) {
-				List<Spot> spots = nodes.stream().map((node) -> new Spot(owner(node), node.name().shared())).toList();
-				waits.add(new WaitLine(queue.lock(), queue.permits(), spots));
+				List<QueueEntry> entries = nodes.stream()
+					.map((node) -> new QueueEntry(owner(node), node.name().shared()))
+					.toList();
+				waits.add(new WaitLine(queue.lock(), queue.permits(), entries));
 			}
 		}
 		return waits;

@@ -46,8 +46,8 @@ final class StuckOwners {
 	/**
 	 * Creates a builder for the waits of one lock. Entries must be added in queue order.
 	 */
-	Queue queue(String lock) {
-		return new Queue(lock);
+	QueueBuilder newQueue(String lock) {
+		return new QueueBuilder(lock);
 	}
 
 	/**
@@ -57,13 +57,13 @@ final class StuckOwners {
 	 */
 	List<Deadlock> deadlocks() {
 		List<Deadlock> deadlocks = new ArrayList<>();
-		for (int[] together : Components.of(edges((wait) -> wait.nearest))) {
-			Set<Integer> members = Arrays.stream(together).boxed().collect(Collectors.toSet());
-			List<int[]> holderCycles = Components.of(edgesToHolders(members));
+		for (int[] component : StronglyConnectedComponents.find(buildEdges((wait) -> wait.nearestBlockers))) {
+			Set<Integer> members = Arrays.stream(component).boxed().collect(Collectors.toSet());
+			List<int[]> holderCycles = StronglyConnectedComponents.find(edgesToHolders(members));
 			boolean byHolders = !holderCycles.isEmpty();
-			List<int[]> cycles = byHolders ? holderCycles : List.of(together);
+			List<int[]> cycles = byHolders ? holderCycles : List.of(component);
 			for (int[] cycle : cycles) {
-				Deadlock deadlock = deadlock(cycle, byHolders);
+				Deadlock deadlock = describeDeadlock(cycle, byHolders);
 				if (deadlock.owners().size() > 1) {
 					deadlocks.add(deadlock);
 				}
@@ -75,9 +75,9 @@ final class StuckOwners {
 
 	/** Builds the adjacency lists from waiters to holders among the given actors. */
 	private int[][] edgesToHolders(Set<Integer> members) {
-		return edges((wait) -> {
+		return buildEdges((wait) -> {
 			if (!members.contains(wait.actor)) {
-				return Wait.NOBODY;
+				return Wait.NO_TARGETS;
 			}
 			return wait.holders(members);
 		});
@@ -86,9 +86,12 @@ final class StuckOwners {
 	/**
 	 * Builds the adjacency list of each actor from the distinct targets of its waits.
 	 */
-	private int[][] edges(Function<Wait, int[]> targets) {
+	private int[][] buildEdges(Function<Wait, int[]> targets) {
 		return this.waits.stream()
-			.map((its) -> its.stream().flatMapToInt((wait) -> Arrays.stream(targets.apply(wait))).distinct().toArray())
+			.map((actorWaits) -> actorWaits.stream()
+				.flatMapToInt((wait) -> Arrays.stream(targets.apply(wait)))
+				.distinct()
+				.toArray())
 			.toArray(int[][]::new);
 	}
 
@@ -98,9 +101,9 @@ final class StuckOwners {
 	 * @param byHolders whether to list only waits for holders, and not waits for other
 	 * waiters
 	 */
-	private Deadlock deadlock(int[] cycle, boolean byHolders) {
+	private Deadlock describeDeadlock(int[] cycle, boolean byHolders) {
 		Set<Integer> members = Arrays.stream(cycle).boxed().collect(Collectors.toSet());
-		List<String> names = members.stream().flatMap(this::name).sorted().toList();
+		List<String> names = members.stream().flatMap(this::ownerName).sorted().toList();
 		Set<Deadlock.Wait> waits = new LinkedHashSet<>();
 		for (int actor : cycle) {
 			for (Wait wait : this.waits.get(actor)) {
@@ -108,7 +111,7 @@ final class StuckOwners {
 				List<String> others = targets.filter((target) -> target != actor && members.contains(target))
 					.distinct()
 					.boxed()
-					.flatMap(this::name)
+					.flatMap(this::ownerName)
 					.sorted()
 					.toList();
 				Owner owner = this.owners.get(actor);
@@ -133,7 +136,7 @@ final class StuckOwners {
 	/**
 	 * Returns the owner name of an actor, or an empty stream if the actor is anonymous.
 	 */
-	private Stream<String> name(int actor) {
+	private Stream<String> ownerName(int actor) {
 		Owner owner = this.owners.get(actor);
 		return (owner != null) ? Stream.of(owner.name()) : Stream.empty();
 	}
@@ -142,30 +145,30 @@ final class StuckOwners {
 	 * Finds the shortest cycle that starts with the actor's wait for the given lock,
 	 * using a breadth-first search. Returns {@code null} if there is none.
 	 */
-	@Nullable Deadlock closedBy(int actor, String lock) {
+	@Nullable Deadlock findCycle(int actor, String lock) {
 		Map<Integer, Step> reached = new HashMap<>();
-		Deque<Integer> next = new ArrayDeque<>();
+		Deque<Integer> frontier = new ArrayDeque<>();
 		for (Wait wait : this.waits.get(actor)) {
 			if (wait.lock.equals(lock)) {
-				follow(actor, wait, reached, next);
+				enqueueTargets(actor, wait, reached, frontier);
 			}
 		}
-		for (Integer at = next.poll(); at != null && at != actor; at = next.poll()) {
-			for (Wait wait : this.waits.get(at)) {
-				follow(at, wait, reached, next);
+		for (Integer current = frontier.poll(); current != null && current != actor; current = frontier.poll()) {
+			for (Wait wait : this.waits.get(current)) {
+				enqueueTargets(current, wait, reached, frontier);
 			}
 		}
-		return reached.containsKey(actor) ? cycle(actor, reached) : null;
+		return reached.containsKey(actor) ? reconstructCycle(actor, reached) : null;
 	}
 
 	/**
 	 * Enqueues the targets of a wait that have not been visited yet, and records how they
 	 * were reached.
 	 */
-	private static void follow(int from, Wait wait, Map<Integer, Step> reached, Deque<Integer> next) {
+	private static void enqueueTargets(int from, Wait wait, Map<Integer, Step> reached, Deque<Integer> frontier) {
 		for (int target : wait.targets().toArray()) {
 			if (reached.putIfAbsent(target, new Step(from, wait.lock)) == null) {
-				next.add(target);
+				frontier.add(target);
 			}
 		}
 	}
@@ -174,19 +177,19 @@ final class StuckOwners {
 	 * Reconstructs the cycle that starts and ends at the given actor from the recorded
 	 * search steps.
 	 */
-	private Deadlock cycle(int actor, Map<Integer, Step> reached) {
+	private Deadlock reconstructCycle(int actor, Map<Integer, Step> reached) {
 		Deque<Deadlock.Wait> waits = new ArrayDeque<>();
-		int at = actor;
+		int current = actor;
 		do {
-			Step step = reached.getOrDefault(at, new Step(actor, ""));
-			List<String> waitsFor = name(at).toList();
+			Step step = reached.getOrDefault(current, new Step(actor, ""));
+			List<String> waitsFor = ownerName(current).toList();
 			Owner waiter = this.owners.get(step.from);
 			if (waiter != null) {
 				waits.addFirst(new Deadlock.Wait(waiter.name(), step.lock, waitsFor));
 			}
-			at = step.from;
+			current = step.from;
 		}
-		while (at != actor);
+		while (current != actor);
 		return new Deadlock(waits.stream().map(Deadlock.Wait::owner).toList(), locks(waits), List.copyOf(waits));
 	}
 
@@ -201,16 +204,16 @@ final class StuckOwners {
 	 *
 	 * @param actor the waiting actor
 	 * @param lock the name of the lock
-	 * @param nearest the conflicting actors ahead, back to the nearest exclusive waiter,
-	 * through which all others are reachable
+	 * @param nearestBlockers the conflicting actors ahead, back to the nearest exclusive
+	 * waiter, through which all others are reachable
 	 * @param allHolders the conflicting actors that hold the lock, or would hold it if
 	 * only this queue were considered
 	 * @param holdersBefore the number of these holders that are ahead of the actor
 	 */
 	@SuppressWarnings("ArrayRecordComponent") // never compared
-	private record Wait(int actor, String lock, int[] nearest, List<Integer> allHolders, int holdersBefore) {
+	private record Wait(int actor, String lock, int[] nearestBlockers, List<Integer> allHolders, int holdersBefore) {
 
-		private static final int[] NOBODY = {};
+		private static final int[] NO_TARGETS = {};
 
 		/**
 		 * Returns the holders that are ahead of the waiting actor.
@@ -231,7 +234,8 @@ final class StuckOwners {
 		 * Returns the holders ahead and the nearest blocking actors, without duplicates.
 		 */
 		IntStream targets() {
-			return IntStream.concat(holders().mapToInt(Integer::intValue), Arrays.stream(this.nearest)).distinct();
+			return IntStream.concat(holders().mapToInt(Integer::intValue), Arrays.stream(this.nearestBlockers))
+				.distinct();
 		}
 
 	}
@@ -239,7 +243,7 @@ final class StuckOwners {
 	/**
 	 * A builder that adds the waits of one queue's stuck entries to the graph.
 	 */
-	final class Queue {
+	final class QueueBuilder {
 
 		private final String lock;
 
@@ -251,7 +255,7 @@ final class StuckOwners {
 
 		private final List<Integer> nearestExclusive = new ArrayList<>();
 
-		private Queue(String lock) {
+		private QueueBuilder(String lock) {
 			this.lock = lock;
 		}
 
@@ -263,7 +267,7 @@ final class StuckOwners {
 			if (isWaiting) {
 				List<Integer> blockers = shared ? this.nearestExclusive : this.nearest;
 				List<Integer> blockingHolders = shared ? this.exclusiveHolders : this.holders;
-				StuckOwners.this.waits.get(actor).add(wait(actor, blockers, blockingHolders));
+				StuckOwners.this.waits.get(actor).add(createWait(actor, blockers, blockingHolders));
 			}
 			else {
 				this.holders.add(actor);
@@ -281,7 +285,7 @@ final class StuckOwners {
 			}
 		}
 
-		private Wait wait(int actor, List<Integer> nearest, List<Integer> holders) {
+		private Wait createWait(int actor, List<Integer> nearest, List<Integer> holders) {
 			return new Wait(actor, this.lock, nearest.stream().mapToInt(Integer::intValue).toArray(), holders,
 					holders.size());
 		}

@@ -38,22 +38,22 @@ final class WaitGraph {
 
 	private final List<@Nullable Owner> owners = new ArrayList<>();
 
-	private final List<List<Line>> linesOf = new ArrayList<>();
+	private final List<List<Line>> linesByActor = new ArrayList<>();
 
 	private final List<Line> lines;
 
 	/**
 	 * For each actor, the number of its waits that have not been shown to end.
 	 */
-	private final int[] waits;
+	private final int[] unresolvedWaits;
 
 	/**
 	 * Builds the graph for the given queues and reduces it.
 	 */
 	WaitGraph(List<WaitLine> queues) {
-		this.lines = queues.stream().map(this::line).toList();
+		this.lines = queues.stream().map(this::registerLine).toList();
 		// Initially, every entry counts as waiting.
-		this.waits = this.linesOf.stream().mapToInt(List::size).toArray();
+		this.unresolvedWaits = this.linesByActor.stream().mapToInt(List::size).toArray();
 		reduce();
 	}
 
@@ -61,17 +61,17 @@ final class WaitGraph {
 	 * Creates the reduction state of a queue and registers its entries with their actors.
 	 * Each anonymous entry gets a separate actor.
 	 */
-	private Line line(WaitLine queue) {
+	private Line registerLine(WaitLine queue) {
 		Line line = new Line(queue);
-		for (int place = 0; place < line.actors.length; place++) {
-			Owner owner = queue.places().get(place).owner();
+		for (int position = 0; position < line.actors.length; position++) {
+			Owner owner = queue.entries().get(position).owner();
 			if (owner != null) {
-				line.actors[place] = this.actors.computeIfAbsent(owner, this::newActor);
+				line.actors[position] = this.actors.computeIfAbsent(owner, this::newActor);
 			}
 			else {
-				line.actors[place] = newActor(null);
+				line.actors[position] = newActor(null);
 			}
-			this.linesOf.get(line.actors[place]).add(line);
+			this.linesByActor.get(line.actors[position]).add(line);
 		}
 		return line;
 	}
@@ -81,7 +81,7 @@ final class WaitGraph {
 	 */
 	private int newActor(@Nullable Owner owner) {
 		this.owners.add(owner);
-		this.linesOf.add(new ArrayList<>(1));
+		this.linesByActor.add(new ArrayList<>(1));
 		return this.owners.size() - 1;
 	}
 
@@ -89,10 +89,10 @@ final class WaitGraph {
 	 * Reduces the queues repeatedly until no further wait can be resolved.
 	 */
 	private void reduce() {
-		Deque<Line> open = new ArrayDeque<>(this.lines);
-		for (Line line = open.poll(); line != null; line = open.poll()) {
-			line.isOpen = false;
-			reduce(line, open);
+		Deque<Line> worklist = new ArrayDeque<>(this.lines);
+		for (Line line = worklist.poll(); line != null; line = worklist.poll()) {
+			line.isInWorklist = false;
+			reduce(line, worklist);
 		}
 	}
 
@@ -101,23 +101,23 @@ final class WaitGraph {
 	 * than the lock has permits. When the last wait of an actor is resolved, the actor's
 	 * queues are added to the worklist again.
 	 */
-	private void reduce(Line line, Deque<Line> open) {
-		int left = 0;
-		int exclusivesLeft = 0;
-		for (int place = 0; place < line.actors.length; place++) {
-			int actor = line.actors[place];
-			int before = line.isShared(place) ? exclusivesLeft : left;
-			if (line.waits[place] && before < line.queue.permits()) {
-				line.waits[place] = false;
-				this.waits[actor]--;
-				if (this.waits[actor] == 0) {
-					reopen(actor, open);
+	private void reduce(Line line, Deque<Line> worklist) {
+		int stuckAhead = 0;
+		int exclusiveStuckAhead = 0;
+		for (int position = 0; position < line.actors.length; position++) {
+			int actor = line.actors[position];
+			int conflictsAhead = line.isShared(position) ? exclusiveStuckAhead : stuckAhead;
+			if (line.isWaiting[position] && conflictsAhead < line.queue.permits()) {
+				line.isWaiting[position] = false;
+				this.unresolvedWaits[actor]--;
+				if (this.unresolvedWaits[actor] == 0) {
+					requeueLines(actor, worklist);
 				}
 			}
-			if (this.waits[actor] > 0) {
-				left++;
-				if (!line.isShared(place)) {
-					exclusivesLeft++;
+			if (this.unresolvedWaits[actor] > 0) {
+				stuckAhead++;
+				if (!line.isShared(position)) {
+					exclusiveStuckAhead++;
 				}
 			}
 		}
@@ -127,15 +127,15 @@ final class WaitGraph {
 	 * Adds the queues of an actor that can finish to the worklist. Does nothing if the
 	 * actor has a single entry, because the current pass already accounts for it.
 	 */
-	private void reopen(int actor, Deque<Line> open) {
-		List<Line> its = this.linesOf.get(actor);
-		if (its.size() <= 1) {
+	private void requeueLines(int actor, Deque<Line> worklist) {
+		List<Line> actorLines = this.linesByActor.get(actor);
+		if (actorLines.size() <= 1) {
 			return;
 		}
-		for (Line line : its) {
-			if (!line.isOpen) {
-				line.isOpen = true;
-				open.add(line);
+		for (Line line : actorLines) {
+			if (!line.isInWorklist) {
+				line.isInWorklist = true;
+				worklist.add(line);
 			}
 		}
 	}
@@ -148,7 +148,7 @@ final class WaitGraph {
 	 * one
 	 */
 	List<Deadlock> deadlocks() {
-		return stuck().deadlocks();
+		return collectStuckOwners().deadlocks();
 	}
 
 	/**
@@ -158,25 +158,25 @@ final class WaitGraph {
 	 * @return the cycle, which starts with the given owner and may contain no other, or
 	 * {@code null} if there is none
 	 */
-	@Nullable Deadlock closedBy(Owner owner, String lock) {
+	@Nullable Deadlock findCycle(Owner owner, String lock) {
 		Integer actor = this.actors.get(owner);
-		if (actor == null || this.waits[actor] <= 0) {
+		if (actor == null || this.unresolvedWaits[actor] <= 0) {
 			return null;
 		}
-		return stuck().closedBy(actor, lock);
+		return collectStuckOwners().findCycle(actor, lock);
 	}
 
 	/**
 	 * Builds the graph of the actors that still have unresolved waits after the
 	 * reduction.
 	 */
-	private StuckOwners stuck() {
+	private StuckOwners collectStuckOwners() {
 		StuckOwners stuck = new StuckOwners(this.owners);
 		for (Line line : this.lines) {
-			StuckOwners.Queue queue = stuck.queue(line.queue.lock());
-			for (int place = 0; place < line.actors.length; place++) {
-				if (this.waits[line.actors[place]] > 0) {
-					queue.add(line.actors[place], line.isShared(place), line.waits[place]);
+			StuckOwners.QueueBuilder queue = stuck.newQueue(line.queue.lock());
+			for (int position = 0; position < line.actors.length; position++) {
+				if (this.unresolvedWaits[line.actors[position]] > 0) {
+					queue.add(line.actors[position], line.isShared(position), line.isWaiting[position]);
 				}
 			}
 		}
@@ -195,19 +195,19 @@ final class WaitGraph {
 		/**
 		 * For each entry, whether its wait has not been shown to end.
 		 */
-		private final boolean[] waits;
+		private final boolean[] isWaiting;
 
-		private boolean isOpen = true;
+		private boolean isInWorklist = true;
 
 		Line(WaitLine queue) {
 			this.queue = queue;
-			this.actors = new int[queue.places().size()];
-			this.waits = new boolean[this.actors.length];
-			Arrays.fill(this.waits, true);
+			this.actors = new int[queue.entries().size()];
+			this.isWaiting = new boolean[this.actors.length];
+			Arrays.fill(this.isWaiting, true);
 		}
 
-		boolean isShared(int place) {
-			return this.queue.places().get(place).shared();
+		boolean isShared(int position) {
+			return this.queue.entries().get(position).shared();
 		}
 
 	}

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lock the name of the lock
  * @param permits the number of non-shared entries that can hold the lock at the same time
- * @param places the entries, in queue order
+ * @param entries the entries, in queue order
  */
-record WaitLine(String lock, int permits, List<Spot> places) {
+record WaitLine(String lock, int permits, List<QueueEntry> entries) {
 
 	/**
 	 * Returns a copy in which every waiter that is queued behind an entry of the same
@@ -22,25 +22,25 @@ record WaitLine(String lock, int permits, List<Spot> places) {
 	 * that share an owner name and compete for one lock always produce this pattern, and
 	 * it is not a deadlock.
 	 */
-	WaitLine ofThreads() {
-		Set<Owner> before = new HashSet<>();
-		List<Spot> spots = new ArrayList<>();
+	WaitLine anonymizeRepeatedOwners() {
+		Set<Owner> seenOwners = new HashSet<>();
+		List<QueueEntry> result = new ArrayList<>();
 		int exclusives = 0;
-		for (Spot spot : this.places) {
-			int conflictsAhead = spot.shared ? exclusives : spots.size();
+		for (QueueEntry entry : this.entries) {
+			int conflictsAhead = entry.shared ? exclusives : result.size();
 			boolean isWaiting = conflictsAhead >= this.permits;
-			boolean isRepeatedOwner = spot.owner != null && !before.add(spot.owner);
+			boolean isRepeatedOwner = entry.owner != null && !seenOwners.add(entry.owner);
 			if (isWaiting && isRepeatedOwner) {
-				spots.add(new Spot(null, spot.shared));
+				result.add(new QueueEntry(null, entry.shared));
 			}
 			else {
-				spots.add(spot);
+				result.add(entry);
 			}
-			if (!spot.shared) {
+			if (!entry.shared) {
 				exclusives++;
 			}
 		}
-		return new WaitLine(this.lock, this.permits, spots);
+		return new WaitLine(this.lock, this.permits, result);
 	}
 
 	/**
@@ -60,7 +60,7 @@ record WaitLine(String lock, int permits, List<Spot> places) {
 	 * assumed to be in no other queue
 	 * @param shared whether the entry requests the lock in shared mode
 	 */
-	record Spot(@Nullable Owner owner, boolean shared) {
+	record QueueEntry(@Nullable Owner owner, boolean shared) {
 	}
 
 }

@@ -12,7 +12,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockQueue;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.QueueViews;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ final class AcquireRules {
 	 * The fraction of the TTL after which another replica may have expired the nodes.
 	 * Less than 1, because the clocks of two machines differ.
 	 */
-	private static final double PERHAPS_EXPIRED = 0.9;
+	private static final double EARLIEST_EXPIRY_FRACTION = 0.9;
 
 	/**
 	 * The fraction of the TTL after which this replica renews the lease of a waiting
@@ -40,7 +40,7 @@ final class AcquireRules {
 	 * The maximum time, in nanoseconds, that a request without a wait is delayed until
 	 * the nodes of other refused requests have been deleted.
 	 */
-	static final long MOST_FOR_DELETES = 1_000_000_000;
+	static final long MAX_WAIT_FOR_DELETES_NANOS = 1_000_000_000;
 
 	private AcquireRules() {
 	}
@@ -73,10 +73,10 @@ final class AcquireRules {
 			if (leaseNodes == null) {
 				return Step.Answer.ended(request);
 			}
-			boolean awaitsDelete = request.owns(leaseNodes) && request.equals(lease.refused());
+			boolean awaitsDelete = request.owns(leaseNodes) && request.equals(lease.findRefusedAcquire());
 			if (lease.releases.isEmpty() && !awaitsDelete) {
 				if (mayKeepWaiting(request, input, leaseNodes)) {
-					return stillWaiting(request, input, leaseNodes);
+					return answerStillWaiting(request, input, leaseNodes);
 				}
 				return Step.Answer.ended(request);
 			}
@@ -90,20 +90,20 @@ final class AcquireRules {
 	 * of lock no longer applies.
 	 */
 	private static boolean mayKeepWaiting(PendingRequest.Acquire request, RuleInput input, LeaseNodes leaseNodes) {
-		if (request.decided instanceof AcquireResult.WrongKind) {
+		if (request.decidedResult instanceof AcquireResult.WrongKind) {
 			Step kindCheck = KindRules.checkKinds(input, leaseNodes, request);
 			return !(kindCheck instanceof Step.Refuse);
 		}
-		return request.decided instanceof AcquireResult.Refused;
+		return request.decidedResult instanceof AcquireResult.Refused;
 	}
 
 	/**
 	 * Returns the answer that the lease is still waiting. The remaining TTL counts from
 	 * when this replica sent its last write.
 	 */
-	private static Step stillWaiting(PendingRequest.Acquire request, RuleInput input, LeaseNodes nodes) {
+	private static Step answerStillWaiting(PendingRequest.Acquire request, RuleInput input, LeaseNodes nodes) {
 		return new Step.Answer<>(request,
-				new AcquireResult.Waiting(input.waiting(nodes, input.lease().lastOwnWrite.sentAt())));
+				new AcquireResult.Waiting(input.toWaitingLease(nodes, input.lease().lastOwnWrite.sentAt())));
 	}
 
 	/**
@@ -112,7 +112,7 @@ final class AcquireRules {
 	 * now hold the lock.
 	 */
 	static @Nullable Step deleteRefused(RuleInput input, LeaseNodes leaseNodes) {
-		PendingRequest.Acquire request = input.lease().refused();
+		PendingRequest.Acquire request = input.lease().findRefusedAcquire();
 		if (request == null) {
 			return null;
 		}
@@ -164,7 +164,7 @@ final class AcquireRules {
 	 */
 	static @Nullable Step answerRemoved(RuleInput input) {
 		LeaseNodes leaseNodes = input.leaseNodes();
-		if (!input.hasElapsed(input.lease().lastOwnWrite.sentAt(), PERHAPS_EXPIRED)) {
+		if (!input.hasElapsed(input.lease().lastOwnWrite.sentAt(), EARLIEST_EXPIRY_FRACTION)) {
 			for (PendingRequest.Acquire request : input.openAcquires()) {
 				if (request.hasWritten() && (leaseNodes == null || request.hasWrittenBefore(leaseNodes))) {
 					return Step.Answer.ended(request);
@@ -190,10 +190,10 @@ final class AcquireRules {
 		Map<String, String> prefixes = new LinkedHashMap<>();
 		for (String lock : first.locks()) {
 			LockQueue queue = input.queues().find(lock);
-			AcquireResult limit = input.conditions().quota().refusal(input.queues(), lock, first.principal);
+			AcquireResult quotaRefusal = input.conditions().quota().checkLimits(input.queues(), lock, first.principal);
 			LockKind kind = (queue != null) ? queue.kindFor(mode) : LockKind.of(mode);
-			if (limit != null) {
-				return new Step.Answer<>(first, limit);
+			if (quotaRefusal != null) {
+				return new Step.Answer<>(first, quotaRefusal);
 			}
 			if (!kind.has(mode)) {
 				if (!first.isSynced) {
@@ -204,23 +204,26 @@ final class AcquireRules {
 			if (first.isOnlyIfFree && queue != null && !queue.isFree(mode)) {
 				return new Step.Answer<>(first, new AcquireResult.Refused(List.of(), 0));
 			}
-			prefixes.put(lock, NodeName.prefix(Objects.requireNonNull(input.lease().id()), kind, mode));
+			prefixes.put(lock, QueueNodeName.prefix(Objects.requireNonNull(input.lease().id()), kind, mode));
 		}
-		List<PendingRequest.Acquire> like = acquires.stream().filter((other) -> isLike(first, other)).toList();
+		List<PendingRequest.Acquire> equivalent = acquires.stream()
+			.filter((other) -> canShareNodes(first, other))
+			.toList();
 		LeaseData data = LeaseData.of(first.request());
-		for (PendingRequest.Acquire request : like) {
+		for (PendingRequest.Acquire request : equivalent) {
 			data = LeaseData.of(request.request()).mergedInto(data);
 		}
-		return new Step.Create(like, data, prefixes);
+		return new Step.Create(equivalent, data, prefixes);
 	}
 
 	/**
 	 * Returns whether two requests have the same principal, principal type, locks and
 	 * mode, so that they can share nodes.
 	 */
-	private static boolean isLike(PendingRequest.Acquire one, PendingRequest.Acquire other) {
-		return Objects.equals(one.principal, other.principal) && Objects.equals(one.principalType, other.principalType)
-				&& one.locks().equals(other.locks()) && one.request().mode() == other.request().mode();
+	private static boolean canShareNodes(PendingRequest.Acquire request, PendingRequest.Acquire other) {
+		return Objects.equals(request.principal, other.principal)
+				&& Objects.equals(request.principalType, other.principalType) && request.locks().equals(other.locks())
+				&& request.request().mode() == other.request().mode();
 	}
 
 	/**
@@ -278,7 +281,7 @@ final class AcquireRules {
 		PendingRequest.Acquire request = acquires.get(0);
 		// The client counts the TTL from when it sent this call. After a longer wait,
 		// expiresInMs is 0, and the client must renew the lease before using the lock.
-		return new Step.Answer<>(request, new AcquireResult.Held(input.held(leaseNodes, request.arrival())));
+		return new Step.Answer<>(request, new AcquireResult.Held(input.toHeldLease(leaseNodes, request.arrival())));
 	}
 
 	/**
@@ -301,22 +304,22 @@ final class AcquireRules {
 		if (request == null) {
 			return null;
 		}
-		long end = request.arrival() + MOST_FOR_DELETES;
+		long delayEnd = request.arrival() + MAX_WAIT_FOR_DELETES_NANOS;
 		List<QueueNode> holders = new ArrayList<>();
-		int count = 0;
-		for (QueueNode node : input.blocked(leaseNodes)) {
+		int holderCount = 0;
+		for (QueueNode node : input.blockedNodes(leaseNodes)) {
 			LockQueue queue = input.queue(node);
-			if (!input.conditions().isPast(end)) {
+			if (!input.conditions().isPast(delayEnd)) {
 				queue = withoutRefused(input, node);
 			}
 			if (!queue.holds(node.name())) {
-				count += queue.holding().size();
+				holderCount += queue.holderNodes().size();
 				int remaining = AcquireResult.Refused.MOST_HOLDERS - holders.size();
-				holders.addAll(queue.holding().stream().limit(remaining).toList());
+				holders.addAll(queue.holderNodes().stream().limit(remaining).toList());
 			}
 		}
-		if (count == 0) {
-			return LeaseProtocol.sleepUntil(end, input);
+		if (holderCount == 0) {
+			return LeaseProtocol.sleepUntil(delayEnd, input);
 		}
 		if (!request.owns(leaseNodes)) {
 			return null;
@@ -326,7 +329,7 @@ final class AcquireRules {
 			return new Step.Read(outdated, List.of(), request);
 		}
 		QueueViews views = new QueueViews(input.queues(), input.conditions().tokens(), input.conditions().time());
-		return new Step.Refuse(request, new AcquireResult.Refused(views.places(holders), count));
+		return new Step.Refuse(request, new AcquireResult.Refused(views.places(holders), holderCount));
 	}
 
 	/**
@@ -336,7 +339,7 @@ final class AcquireRules {
 	 */
 	private static LockQueue withoutRefused(RuleInput input, QueueNode node) {
 		LockQueue queue = input.queue(node);
-		for (NodeName other : queue.line().headMap(node.name()).keySet()) {
+		for (QueueNodeName other : queue.line().headMap(node.name()).keySet()) {
 			boolean isInTheWay = queue.holds(other) || (node.name().shared() && queue.line().firstKey().shared());
 			if (isInTheWay && input.conditions().isRefused().test(other)) {
 				queue = queue.without(other, input.conditions().time());
@@ -362,9 +365,10 @@ final class AcquireRules {
 			if (request.cycle != null) {
 				return new Step.Refuse(request, new AcquireResult.Deadlocked(request.cycle));
 			}
-			boolean mustBegin = !request.isSearched && request.waitBegunAtResync != input.conditions().resyncs();
+			boolean mustBegin = !request.isDeadlockSearchDone
+					&& request.waitBegunAtResync != input.conditions().resyncCount();
 			if (mustBegin && !input.conditions().isPast(request.waitEnd())) {
-				return new Step.BeginWait(request, input.blocked(leaseNodes));
+				return new Step.BeginWait(request, input.blockedNodes(leaseNodes));
 			}
 		}
 		return null;
@@ -380,7 +384,7 @@ final class AcquireRules {
 			if (input.conditions().isPast(request.waitEnd())) {
 				boolean isRenewedSinceWaitEnd = input.lease().lastOwnWrite.sentAt() - request.waitEnd() >= 0;
 				if (isRenewedSinceWaitEnd) {
-					return stillWaiting(request, input, leaseNodes);
+					return answerStillWaiting(request, input, leaseNodes);
 				}
 				return RenewalRules.stepToRenew(input, leaseNodes);
 			}
@@ -404,16 +408,16 @@ final class AcquireRules {
 	 * Returns the earliest time at which {@code endWait} or {@code keepWaiting} may
 	 * apply, or {@code null} if no acquire is open.
 	 */
-	static @Nullable Long nextTime(RuleInput input) {
+	static @Nullable Long nextWakeTime(RuleInput input) {
 		if (input.openAcquires().isEmpty()) {
 			return null;
 		}
 		TrackedLease.OwnWrite write = input.lease().lastOwnWrite;
-		Long first = write.sentAt() + (long) (write.ttlNanos() * RENEW_FRACTION);
+		Long earliest = write.sentAt() + (long) (write.ttlNanos() * RENEW_FRACTION);
 		for (PendingRequest.Acquire request : input.openAcquires()) {
-			first = LeaseProtocol.first(first, request.waitEnd());
+			earliest = LeaseProtocol.earlier(earliest, request.waitEnd());
 		}
-		return first;
+		return earliest;
 	}
 
 }

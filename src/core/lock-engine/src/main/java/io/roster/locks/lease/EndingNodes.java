@@ -27,12 +27,12 @@ final class EndingNodes {
 	/**
 	 * The nodes for which a reply is outstanding.
 	 */
-	private final Set<NodeKey> unanswered = new HashSet<>();
+	private final Set<NodeKey> awaitingReply = new HashSet<>();
 
 	/**
 	 * The nodes whose delete event has arrived while the reply is still outstanding.
 	 */
-	private final Set<NodeKey> gone = new HashSet<>();
+	private final Set<NodeKey> deletedBeforeReply = new HashSet<>();
 
 	EndingNodes(ReplicaState state) {
 		this.state = state;
@@ -42,31 +42,31 @@ final class EndingNodes {
 	 * Starts tracking the nodes of a step that is about to be sent, if the step is an
 	 * expiry or an operator's request.
 	 */
-	void sending(Step.StoreStep step) {
-		endedBy(step).forEach((node) -> this.unanswered.add(node.key()));
+	void beforeSend(Step.StoreStep step) {
+		nodesEndedBy(step).forEach((node) -> this.awaitingReply.add(node.key()));
 	}
 
 	/**
 	 * Records the delete event of the given node if a reply for the node is outstanding.
 	 * @return {@code true} if the node must stay in its queue until the reply arrives
 	 */
-	boolean holdsBack(QueueNode node) {
-		boolean isUnanswered = this.unanswered.contains(node.key());
-		if (isUnanswered) {
-			this.gone.add(node.key());
+	boolean retainUntilReply(QueueNode node) {
+		boolean awaitsReply = this.awaitingReply.contains(node.key());
+		if (awaitsReply) {
+			this.deletedBeforeReply.add(node.key());
 		}
-		return isUnanswered;
+		return awaitsReply;
 	}
 
 	/**
 	 * Removes the retained nodes of a lock whose znode has been deleted. No grant can
 	 * follow in that queue, so there is no need to wait for the reply.
 	 */
-	void deletedLock(String lock) {
-		for (NodeKey key : List.copyOf(this.gone)) {
+	void onLockDeleted(String lock) {
+		for (NodeKey key : List.copyOf(this.deletedBeforeReply)) {
 			QueueNode node = this.state.queues().find(key);
 			if (node != null && node.lock().equals(lock)) {
-				this.gone.remove(key);
+				this.deletedBeforeReply.remove(key);
 				this.state.remove(node);
 			}
 		}
@@ -80,10 +80,10 @@ final class EndingNodes {
 	 * step failed because another replica was faster. If the reply was lost, they remain
 	 * until the resync.
 	 */
-	void answered(Step.StoreStep step, boolean isLost) {
-		for (QueueNode node : endedBy(step)) {
-			this.unanswered.remove(node.key());
-			if (this.gone.remove(node.key()) && !isLost) {
+	void afterReply(Step.StoreStep step, boolean isLost) {
+		for (QueueNode node : nodesEndedBy(step)) {
+			this.awaitingReply.remove(node.key());
+			if (this.deletedBeforeReply.remove(node.key()) && !isLost) {
 				this.state.remove(node);
 			}
 		}
@@ -93,7 +93,7 @@ final class EndingNodes {
 	 * Returns the nodes that the step expires or ends for an operator, or an empty list
 	 * for any other step.
 	 */
-	private static List<QueueNode> endedBy(Step.StoreStep step) {
+	private static List<QueueNode> nodesEndedBy(Step.StoreStep step) {
 		if (step instanceof Step.EndByOperator end) {
 			return end.nodes();
 		}

@@ -34,30 +34,31 @@ final class ExpiryRules {
 	 * The delay between the last event of a node and its read, in nanoseconds. A lock
 	 * that is released sooner costs no read. By default, the shortest TTL is one second.
 	 */
-	static final long READ_AFTER = TimeUnit.MILLISECONDS.toNanos(500);
+	static final long READ_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private ExpiryRules() {
 	}
 
 	/**
-	 * Reads the nodes whose versions are unknown, once {@link #READ_AFTER} has passed for
-	 * any of them, because {@code expire} needs the versions. A version is unknown if
-	 * this replica has never read the node, or if the node may have been written since.
-	 * Also reads the znodes of their locks if those are unknown or outdated.
+	 * Reads the nodes whose versions are unknown, once {@link #READ_DELAY_NANOS} has
+	 * passed for any of them, because {@code expire} needs the versions. A version is
+	 * unknown if this replica has never read the node, or if the node may have been
+	 * written since. Also reads the znodes of their locks if those are unknown or
+	 * outdated.
 	 */
 	static @Nullable Step readOutdated(RuleInput input) {
 		if (isPaused(input) || input.lease().id() == null) {
 			return null;
 		}
 		List<QueueNode> outdated = new ArrayList<>(0);
-		boolean isTime = false;
+		boolean isReadDue = false;
 		for (QueueNode node : input.nodes()) {
 			if (!node.isDataCurrent()) {
 				outdated.add(node);
-				isTime |= input.conditions().isPast(node.ttlStart() + READ_AFTER);
+				isReadDue |= input.conditions().isPast(node.ttlStart() + READ_DELAY_NANOS);
 			}
 		}
-		if (!isTime) {
+		if (!isReadDue) {
 			return null;
 		}
 		Set<String> locks = outdated.stream().map(QueueNode::lock).collect(Collectors.toSet());
@@ -99,8 +100,9 @@ final class ExpiryRules {
 	 * current data is known, and no acquire at this replica is waiting on them.
 	 */
 	private static boolean mayExpire(RuleInput input, LeaseNodes nodes) {
-		boolean isKept = nodes.equals(input.leaseNodes()) && !input.lease().acquires.isEmpty();
-		return !isKept && input.lease().id() != null && nodes.first().isDataCurrent() && nodes.first().data() != null;
+		boolean hasWaitingAcquire = nodes.equals(input.leaseNodes()) && !input.lease().acquires.isEmpty();
+		return !hasWaitingAcquire && input.lease().id() != null && nodes.first().isDataCurrent()
+				&& nodes.first().data() != null;
 	}
 
 	/**
@@ -121,22 +123,22 @@ final class ExpiryRules {
 	 * Returns the earliest time at which one of these rules may apply, for the timer of
 	 * the lease, or {@code null} if there is no such time.
 	 */
-	static @Nullable Long nextTime(RuleInput input) {
+	static @Nullable Long nextWakeTime(RuleInput input) {
 		if (isPaused(input)) {
 			return input.lease().pausedUntil;
 		}
-		Long first = null;
+		Long earliest = null;
 		for (QueueNode node : input.nodes()) {
 			if (!node.isDataCurrent()) {
-				first = LeaseProtocol.first(first, node.ttlStart() + READ_AFTER);
+				earliest = LeaseProtocol.earlier(earliest, node.ttlStart() + READ_DELAY_NANOS);
 			}
 		}
 		for (LeaseNodes nodes : input.nodesByTransaction()) {
 			if (mayExpire(input, nodes)) {
-				first = LeaseProtocol.first(first, expiresAt(input, nodes));
+				earliest = LeaseProtocol.earlier(earliest, expiresAt(input, nodes));
 			}
 		}
-		return first;
+		return earliest;
 	}
 
 }

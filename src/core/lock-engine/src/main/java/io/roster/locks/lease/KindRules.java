@@ -35,7 +35,8 @@ final class KindRules {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
 			for (QueueNode node : leaseNodes.nodes()) {
 				LockQueue queue = input.queue(node);
-				if (!queue.fits(node) && request.hasWrittenTo(leaseNodes) && mustFit(queue, leaseNodes, request)) {
+				if (!queue.isCompatible(node) && request.hasWrittenTo(leaseNodes)
+						&& mustMatchKind(queue, leaseNodes, request)) {
 					return new Step.Delete(leaseNodes.nodes(), input.lease().lastOwnWrite.version(),
 							Step.Reason.MISPLACED, List.of());
 				}
@@ -53,8 +54,8 @@ final class KindRules {
 	 * seen a later kind and been granted the lock. A node also keeps its position once it
 	 * has begun to wait, because it could otherwise be moved indefinitely.
 	 */
-	private static boolean mustFit(LockQueue queue, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
-		return queue.declared() != null || (request.owns(leaseNodes) && !request.queued);
+	private static boolean mustMatchKind(LockQueue queue, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
+		return queue.declaredKind() != null || (request.owns(leaseNodes) && !request.hasWaited);
 	}
 
 	/**
@@ -77,7 +78,7 @@ final class KindRules {
 	static @Nullable Step checkKinds(RuleInput input, LeaseNodes leaseNodes, PendingRequest.Acquire request) {
 		for (QueueNode node : leaseNodes.nodes()) {
 			LockQueue queue = input.queue(node);
-			if (!queue.kind().has(node.mode()) && mustFit(queue, leaseNodes, request)) {
+			if (!queue.kind().has(node.mode()) && mustMatchKind(queue, leaseNodes, request)) {
 				return new Step.Refuse(request, new AcquireResult.WrongKind(queue.kind()));
 			}
 			if (queue.isMixed()) {

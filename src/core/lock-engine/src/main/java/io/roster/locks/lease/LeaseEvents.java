@@ -34,7 +34,7 @@ public final class LeaseEvents {
 	 * @param revision the current revision of the ensemble
 	 * @return the event
 	 */
-	public static LockEvent of(Step.EndByOperator end, Queues queues, long now, long revision) {
+	public static LockEvent forOperatorRequest(Step.EndByOperator end, Queues queues, long now, long revision) {
 		QueueNode node = end.nodes()
 			.stream()
 			.filter((each) -> each.lock().equals(end.request().lock))
@@ -44,12 +44,12 @@ public final class LeaseEvents {
 		// A replica that learns of a waiter first regards it as the holder for a while,
 		// so heldSince may be set for a node that is waiting.
 		boolean waits = queue != null && queue.line().containsKey(node.name()) && !queue.holds(node.name());
-		Long since = waits ? null : node.heldSince();
+		Long heldSince = waits ? null : node.heldSince();
 		if (end.request().isForced) {
-			return ended(node, LockEvent.Cause.FORCED, since, end.request(), now, revision);
+			return forEndedNode(node, LockEvent.Cause.FORCED, heldSince, end.request(), now, revision);
 		}
 		return new LockEvent.Revoked(node.lock(), node.name().text(), String.valueOf(node.lease()), node.owner(),
-				node.principal(), end.request().reason, end.request().by);
+				node.principal(), end.request().reason, end.request().operator);
 	}
 
 	/**
@@ -63,7 +63,7 @@ public final class LeaseEvents {
 	 * @param now the current time on the replica's monotonic clock
 	 * @return the events in order, possibly none
 	 */
-	public static List<LockEvent> answered(TrackedLease lease, PendingRequest<?> request, Object result, Queues queues,
+	public static List<LockEvent> forAnswer(TrackedLease lease, PendingRequest<?> request, Object result, Queues queues,
 			long now) {
 		if (request instanceof PendingRequest.Acquire acquire && result instanceof AcquireResult acquired) {
 			if (addsOrReadsClaims(acquired)) {
@@ -71,14 +71,14 @@ public final class LeaseEvents {
 			}
 			List<LockEvent> events = new ArrayList<>();
 			if (acquired instanceof AcquireResult.Held held) {
-				events.addAll(granted(lease, acquire, held.lease(), queues, now));
+				events.addAll(recordGrant(lease, acquire, held.lease(), queues, now));
 			}
 			boolean isCancelled = request.future().isCancelled();
 			LockEvent.Outcome outcome = acquired.outcome();
 			if (request.future().isCompletedExceptionally()) {
 				outcome = isCancelled ? LockEvent.Outcome.ABANDONED : LockEvent.Outcome.UNAVAILABLE;
 			}
-			events.addAll(acquireEnded(request, outcome, now));
+			events.addAll(forAcquireOutcome(request, outcome, now));
 			return events;
 		}
 		boolean isRefused = result instanceof RenewResult && !(result instanceof RenewResult.Renewed);
@@ -120,23 +120,24 @@ public final class LeaseEvents {
 	 * Creates a grant event for each lock of the lease, and marks the grant as reported.
 	 * Returns an empty list if the grant has been reported before.
 	 */
-	private static List<LockEvent> granted(TrackedLease lease, PendingRequest.Acquire request, Lease held,
+	private static List<LockEvent> recordGrant(TrackedLease lease, PendingRequest.Acquire request, Lease held,
 			Queues queues, long now) {
 		List<QueueNode> existing = lease.nodes.stream()
 			.map(queues::find)
 			.filter((node) -> node != null && node.lease() != null)
 			.toList();
-		LeaseNodes nodes = LeaseNodes.of(existing).get(0);
-		if (lease.czxidOfToldGrant == nodes.czxid()) {
+		LeaseNodes nodes = LeaseNodes.groupByTransaction(existing).get(0);
+		if (lease.czxidOfReportedGrant == nodes.czxid()) {
 			return List.of();
 		}
-		lease.czxidOfToldGrant = nodes.czxid();
+		lease.czxidOfReportedGrant = nodes.czxid();
 		Duration waited = Duration.ofNanos(Math.max(now - request.arrival(), nanosInQueue(nodes)));
 		List<LockEvent> events = new ArrayList<>();
 		for (QueueNode node : nodes.nodes()) {
-			Lease its = new Lease(node.lock(), held.lease(), held.owner(), held.mode(), held.state(), 0,
+			Lease leaseOfLock = new Lease(node.lock(), held.lease(), held.owner(), held.mode(), held.state(), 0,
 					held.fencingToken(), held.ttl(), held.expiresInMs(), held.locks());
-			events.add(new LockEvent.Granted(its, node.principal(), request.queued, waited, queues.revision()));
+			events.add(
+					new LockEvent.Granted(leaseOfLock, node.principal(), request.hasWaited, waited, queues.revision()));
 		}
 		return events;
 	}
@@ -163,7 +164,7 @@ public final class LeaseEvents {
 	 * @param now the current time on the replica's monotonic clock
 	 * @return a list with the event, or an empty list if the request is not an acquire
 	 */
-	public static List<LockEvent> acquireEnded(PendingRequest<?> request, LockEvent.Outcome outcome, long now) {
+	public static List<LockEvent> forAcquireOutcome(PendingRequest<?> request, LockEvent.Outcome outcome, long now) {
 		if (!(request instanceof PendingRequest.Acquire)) {
 			return List.of();
 		}
@@ -173,16 +174,16 @@ public final class LeaseEvents {
 
 	/**
 	 * Creates the event that reports the end of a node.
-	 * @param since the time at which the node began to hold its lock, or {@code null} if
-	 * it was not a holder
-	 * @param order the operator's request that ended the node, if any
+	 * @param heldSince the time at which the node began to hold its lock, or {@code null}
+	 * if it was not a holder
+	 * @param operatorRequest the operator's request that ended the node, if any
 	 */
-	static LockEvent.Ended ended(QueueNode node, LockEvent.Cause cause, @Nullable Long since,
-			PendingRequest.@Nullable End order, long now, long revision) {
+	static LockEvent.Ended forEndedNode(QueueNode node, LockEvent.Cause cause, @Nullable Long heldSince,
+			PendingRequest.@Nullable End operatorRequest, long now, long revision) {
 		String leaseId = Objects.toString(node.lease(), null);
-		Duration heldFor = (since != null) ? Duration.ofNanos(now - since) : null;
-		String reason = (order != null) ? order.reason : null;
-		String operator = (order != null) ? order.by : null;
+		Duration heldFor = (heldSince != null) ? Duration.ofNanos(now - heldSince) : null;
+		String reason = (operatorRequest != null) ? operatorRequest.reason : null;
+		String operator = (operatorRequest != null) ? operatorRequest.operator : null;
 		return new LockEvent.Ended(node.lock(), node.name().text(), leaseId, node.owner(), node.principal(), cause,
 				heldFor, reason, operator, revision);
 	}

@@ -24,35 +24,35 @@ record LeaseNodes(List<QueueNode> nodes) {
 	 * @return the groups, oldest first. There is more than one if two replicas each
 	 * created nodes before seeing those of the other
 	 */
-	static List<LeaseNodes> of(List<QueueNode> nodes) {
+	static List<LeaseNodes> groupByTransaction(List<QueueNode> nodes) {
 		if (nodes.isEmpty()) {
 			return List.of();
 		}
 		if (nodes.size() == 1) {
 			return List.of(new LeaseNodes(nodes));
 		}
-		List<LeaseNodes> all = new ArrayList<>();
-		List<QueueNode> left = new ArrayList<>(nodes);
-		left.sort(Comparator.comparing(QueueNode::lock).thenComparing(QueueNode::name));
-		while (!left.isEmpty()) {
-			QueueNode first = left.get(0);
-			List<QueueNode> together = left.stream().filter((node) -> isTogether(first, node)).toList();
-			left.removeIf((node) -> isTogether(first, node));
-			all.add(new LeaseNodes(together));
+		List<LeaseNodes> groups = new ArrayList<>();
+		List<QueueNode> remaining = new ArrayList<>(nodes);
+		remaining.sort(Comparator.comparing(QueueNode::lock).thenComparing(QueueNode::name));
+		while (!remaining.isEmpty()) {
+			QueueNode first = remaining.get(0);
+			List<QueueNode> group = remaining.stream().filter((node) -> isSameGroup(first, node)).toList();
+			remaining.removeIf((node) -> isSameGroup(first, node));
+			groups.add(new LeaseNodes(group));
 		}
-		all.sort(LeaseNodes::byAge);
-		return all;
+		groups.sort(LeaseNodes::compareByAge);
+		return groups;
 	}
 
 	/**
 	 * Returns whether the two nodes are the same node, or were created together for a
 	 * lease of several locks.
 	 */
-	private static boolean isTogether(QueueNode one, QueueNode other) {
-		if (one.lock().equals(other.lock())) {
-			return one.name().equals(other.name());
+	private static boolean isSameGroup(QueueNode node, QueueNode other) {
+		if (node.lock().equals(other.lock())) {
+			return node.name().equals(other.name());
 		}
-		return one.czxid() == other.czxid() && one.locks().size() > 1 && one.locks().equals(other.locks());
+		return node.czxid() == other.czxid() && node.locks().size() > 1 && node.locks().equals(other.locks());
 	}
 
 	/**
@@ -60,15 +60,15 @@ record LeaseNodes(List<QueueNode> nodes) {
 	 * the czxid late, so the sequence numbers are compared instead if the groups share a
 	 * queue.
 	 */
-	private static int byAge(LeaseNodes one, LeaseNodes other) {
-		for (QueueNode node : one.nodes) {
-			for (QueueNode its : other.nodes) {
-				if (its.lock().equals(node.lock())) {
-					return node.name().compareTo(its.name());
+	private static int compareByAge(LeaseNodes group, LeaseNodes other) {
+		for (QueueNode node : group.nodes) {
+			for (QueueNode otherNode : other.nodes) {
+				if (otherNode.lock().equals(node.lock())) {
+					return node.name().compareTo(otherNode.name());
 				}
 			}
 		}
-		return Long.compare(one.czxid(), other.czxid());
+		return Long.compare(group.czxid(), other.czxid());
 	}
 
 	/**
@@ -108,7 +108,7 @@ record LeaseNodes(List<QueueNode> nodes) {
 	/**
 	 * Returns whether the lease is for exactly the given locks.
 	 */
-	boolean areIn(Set<String> locks) {
+	boolean hasExactlyLocks(Set<String> locks) {
 		List<String> own = first().locks();
 		return locks.containsAll(own) && own.containsAll(locks);
 	}

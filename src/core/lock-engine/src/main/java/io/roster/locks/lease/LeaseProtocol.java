@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 
 import io.roster.locks.AcquireResult;
 import io.roster.locks.LocksUnavailableException;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockConfig;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
 import io.roster.locks.store.StoreRequest;
@@ -62,10 +62,10 @@ public final class LeaseProtocol {
 
 	private static final List<Function<RuleInput, @Nullable Step>> RULES = List.of(
 			// One store request at a time
-			LeaseProtocol::failLate, LeaseProtocol::awaitReplyOrResync,
+			LeaseProtocol::failTimedOut, LeaseProtocol::awaitReplyOrResync,
 			// Ownership of the lease
 			OwnershipRules::deleteYounger, withNodes(OwnershipRules::readOwner), ReleaseRules::endForOperator,
-			withNodes(OwnershipRules::refuseOtherLocks), withNodes(OwnershipRules::refuseStrangers),
+			withNodes(OwnershipRules::refuseOtherLocks), withNodes(OwnershipRules::refuseOtherPrincipals),
 			withNodes(AcquireRules::refuseOtherMode),
 			// Releases and refused requests
 			AcquireRules::answerRefused, withNodes(ReleaseRules::release), withNodes(AcquireRules::deleteRefused),
@@ -119,14 +119,14 @@ public final class LeaseProtocol {
 			}
 		}
 		// A rule may apply later without any event. A timer then wakes the lease.
-		return sleepUntil(first(ExpiryRules.nextTime(input), AcquireRules.nextTime(input)), input);
+		return sleepUntil(earlier(ExpiryRules.nextWakeTime(input), AcquireRules.nextWakeTime(input)), input);
 	}
 
 	/**
 	 * Fails a request whose deadline has passed. Whether the request has taken effect is
 	 * unknown.
 	 */
-	private static @Nullable Step failLate(RuleInput input) {
+	private static @Nullable Step failTimedOut(RuleInput input) {
 		for (PendingRequest<?> request : input.lease().requests()) {
 			if (input.conditions().isPast(request.deadline())) {
 				return new Step.Fail(request, LocksUnavailableException
@@ -147,7 +147,7 @@ public final class LeaseProtocol {
 	private static @Nullable Step awaitReplyOrResync(RuleInput input) {
 		TrackedLease lease = input.lease();
 		boolean isBusy = lease.awaitsReply() || !input.conditions().isInSync()
-				|| lease.resyncsAtLostReply == input.conditions().resyncs();
+				|| lease.resyncsAtLostReply == input.conditions().resyncCount();
 		return isBusy ? sleepUntil(null, input) : null;
 	}
 
@@ -156,25 +156,25 @@ public final class LeaseProtocol {
 	 * deadline of the lease's requests, whichever is earlier.
 	 */
 	static Step sleepUntil(@Nullable Long time, RuleInput input) {
-		Long first = time;
+		Long wakeTime = time;
 		for (PendingRequest<?> request : input.lease().requests()) {
-			first = first(first, request.deadline());
+			wakeTime = earlier(wakeTime, request.deadline());
 		}
-		return new Step.Sleep(first);
+		return new Step.Sleep(wakeTime);
 	}
 
 	/**
 	 * Returns the earlier of two times, ignoring a time that is {@code null}. Compares by
 	 * difference, because a monotonic clock may overflow.
 	 */
-	static @Nullable Long first(@Nullable Long one, @Nullable Long other) {
-		if (one == null) {
+	static @Nullable Long earlier(@Nullable Long time, @Nullable Long other) {
+		if (time == null) {
 			return other;
 		}
 		if (other == null) {
-			return one;
+			return time;
 		}
-		return (other - one < 0) ? other : one;
+		return (other - time < 0) ? other : time;
 	}
 
 	/**
@@ -182,14 +182,14 @@ public final class LeaseProtocol {
 	 *
 	 * @param time the time on the replica's monotonic clock, in nanoseconds
 	 * @param isInSync whether the queues are in sync with the ensemble
-	 * @param resyncs the number of times that the queues have been fully reloaded
+	 * @param resyncCount the number of times that the queues have been fully reloaded
 	 * @param quota the limits for new nodes
 	 * @param tokens the source of the fencing tokens
 	 * @param isRefused tests whether this replica has refused the request of a node, and
 	 * is deleting the node
 	 */
-	public record Conditions(long time, boolean isInSync, int resyncs, LockQuota quota, FencingTokens tokens,
-			Predicate<NodeName> isRefused) {
+	public record Conditions(long time, boolean isInSync, int resyncCount, LockQuota quota,
+			FencingTokenCalculator tokens, Predicate<QueueNodeName> isRefused) {
 
 		/**
 		 * Returns whether the given time has been reached. Compares by difference,
@@ -228,7 +228,7 @@ public final class LeaseProtocol {
 			 * or else with the result that the lease is gone.
 			 */
 			static <R> Step ended(PendingRequest<R> request) {
-				return new Answer<>(request, request.resultAtEnd());
+				return new Answer<>(request, request.resultIfGone());
 			}
 
 			/**
@@ -236,7 +236,7 @@ public final class LeaseProtocol {
 			 * or else with the result that the lease belongs to another principal.
 			 */
 			static <R> Step notYours(PendingRequest<R> request) {
-				return new Answer<>(request, request.notYours());
+				return new Answer<>(request, request.resultIfNotOwner());
 			}
 
 		}
@@ -280,7 +280,7 @@ public final class LeaseProtocol {
 			 * @param queues the queues, which supply the paths
 			 * @return the request to send
 			 */
-			StoreRequest toStore(Queues queues);
+			StoreRequest toStoreRequest(Queues queues);
 
 		}
 
@@ -294,7 +294,7 @@ public final class LeaseProtocol {
 		record Sync(List<PendingRequest<?>> requests, long czxid) implements StoreStep {
 
 			@Override
-			public StoreRequest toStore(Queues queues) {
+			public StoreRequest toStoreRequest(Queues queues) {
 				return new StoreRequest.Sync();
 			}
 
@@ -311,7 +311,7 @@ public final class LeaseProtocol {
 				PendingRequest.@Nullable Acquire refused) implements StoreStep {
 
 			@Override
-			public StoreRequest toStore(Queues queues) {
+			public StoreRequest toStoreRequest(Queues queues) {
 				List<String> paths = new ArrayList<>(this.nodes.stream().map(queues::path).toList());
 				this.locks.forEach((lock) -> paths.add(queues.path(lock)));
 				return new StoreRequest.Read(paths);
@@ -328,8 +328,8 @@ public final class LeaseProtocol {
 		record ListNames(String lock) implements StoreStep {
 
 			@Override
-			public StoreRequest toStore(Queues queues) {
-				return new StoreRequest.Names(queues.path(this.lock));
+			public StoreRequest toStoreRequest(Queues queues) {
+				return new StoreRequest.ListChildren(queues.path(this.lock));
 			}
 
 		}
@@ -346,7 +346,7 @@ public final class LeaseProtocol {
 				Map<String, String> prefixes) implements StoreStep {
 
 			@Override
-			public StoreRequest toStore(Queues queues) {
+			public StoreRequest toStoreRequest(Queues queues) {
 				List<NewNode> nodes = this.prefixes.entrySet()
 					.stream()
 					.map((node) -> new NewNode(queues.path(node.getKey()), node.getValue()))
@@ -366,7 +366,7 @@ public final class LeaseProtocol {
 		record Renew(QueueNode node, LeaseData data, List<PendingRequest<?>> requests) implements StoreStep {
 
 			@Override
-			public StoreRequest toStore(Queues queues) {
+			public StoreRequest toStoreRequest(Queues queues) {
 				return new StoreRequest.Commit(
 						List.of(new Change.Update(queues.path(this.node), this.data.bytes(), this.node.version())),
 						false);
@@ -386,11 +386,11 @@ public final class LeaseProtocol {
 				List<PendingRequest.Release> releases) implements StoreStep {
 
 			@Override
-			public StoreRequest toStore(Queues queues) {
+			public StoreRequest toStoreRequest(Queues queues) {
 				List<Change> deletes = new ArrayList<>();
 				for (QueueNode node : this.nodes) {
 					boolean isFirst = deletes.isEmpty();
-					int expectedVersion = isFirst ? this.version : StoreRequest.ANY;
+					int expectedVersion = isFirst ? this.version : StoreRequest.ANY_VERSION;
 					deletes.add(new Change.Remove(queues.path(node), expectedVersion));
 				}
 				// All replicas try to delete an expired node, and one of them succeeds.
@@ -409,8 +409,9 @@ public final class LeaseProtocol {
 		record EndByOperator(PendingRequest.End request, List<QueueNode> nodes) implements StoreStep {
 
 			@Override
-			public StoreRequest.Commit toStore(Queues queues) {
-				return new StoreRequest.Commit(this.nodes.stream().map((node) -> change(queues, node)).toList(), false);
+			public StoreRequest.Commit toStoreRequest(Queues queues) {
+				return new StoreRequest.Commit(this.nodes.stream().map((node) -> createChange(queues, node)).toList(),
+						false);
 			}
 
 			/**
@@ -418,11 +419,11 @@ public final class LeaseProtocol {
 			 * the node has no lease data, and otherwise a write that marks the node as
 			 * revoked. A node that is already revoked only has its version checked.
 			 */
-			private Change change(Queues queues, QueueNode node) {
+			private Change createChange(Queues queues, QueueNode node) {
 				String path = queues.path(node);
 				LeaseData data = node.data();
 				if (this.request.isForced || data == null) {
-					return new Change.Remove(path, StoreRequest.ANY);
+					return new Change.Remove(path, StoreRequest.ANY_VERSION);
 				}
 				if (data.revoked() != null) {
 					// Keep the first reason, because another write would restart the TTL.

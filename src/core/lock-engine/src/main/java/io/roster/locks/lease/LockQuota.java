@@ -32,28 +32,28 @@ public final class LockQuota {
 	 * The bytes reserved for one node in a list. A name has up to 58 bytes and a
 	 * four-byte prefix.
 	 */
-	private static final int NODE = 64;
+	private static final int BYTES_PER_NODE = 64;
 
 	private final int maxLocks;
 
-	private final int maxOwnLocks;
+	private final int maxLocksPerPrincipal;
 
 	private final int maxWaiters;
 
 	/**
 	 * The creates that are in flight, by lock name.
 	 */
-	private final Map<String, Creates> underway = new HashMap<>();
+	private final Map<String, PendingCreates> pendingCreates = new HashMap<>();
 
 	/**
 	 * The number and size of the new locks that the creates in flight will add.
 	 */
-	private LockNamesSize added = LockNamesSize.NONE;
+	private LockNamesSize pendingLocks = LockNamesSize.NONE;
 
 	/**
-	 * The share of each principal in {@link #added}.
+	 * The share of each principal in {@link #pendingLocks}.
 	 */
-	private final Map<String, LockNamesSize> addedBy = new HashMap<>();
+	private final Map<String, LockNamesSize> pendingLocksByPrincipal = new HashMap<>();
 
 	/**
 	 * Creates a quota with the given limits.
@@ -62,7 +62,7 @@ public final class LockQuota {
 	 */
 	public LockQuota(int maxLocks, int maxWaiters) {
 		this.maxLocks = maxLocks;
-		this.maxOwnLocks = maxLocks - maxLocks / 4;
+		this.maxLocksPerPrincipal = maxLocks - maxLocks / 4;
 		this.maxWaiters = maxWaiters;
 	}
 
@@ -70,7 +70,7 @@ public final class LockQuota {
 	 * Checks whether a new node in the given lock would exceed a limit.
 	 * @return the refusal for the request, or {@code null} if the node may be created
 	 */
-	@Nullable AcquireResult refusal(Queues queues, String lock, @Nullable String principal) {
+	@Nullable AcquireResult checkLimits(Queues queues, String lock, @Nullable String principal) {
 		LockQueue queue = queues.find(lock);
 		boolean isUsed = queue != null && queue.isUsed();
 		if (!isUsed && queues.used() >= this.maxLocks) {
@@ -79,53 +79,53 @@ public final class LockQuota {
 		if (queue != null && queue.waiters() >= this.maxWaiters) {
 			return new AcquireResult.QueueFull(this.maxWaiters);
 		}
-		Creates others = this.underway.get(lock);
-		int nodes = 0;
+		PendingCreates inFlight = this.pendingCreates.get(lock);
+		int nodeCount = 0;
 		if (queue != null) {
-			nodes += queue.line().size() + queue.released().size();
+			nodeCount += queue.line().size() + queue.released().size();
 		}
-		if (others != null) {
-			nodes += others.count;
+		if (inFlight != null) {
+			nodeCount += inFlight.count;
 		}
-		if (nodes >= MAX_BYTES / NODE) {
-			return new AcquireResult.QueueFull(MAX_BYTES / NODE);
+		if (nodeCount >= MAX_BYTES / BYTES_PER_NODE) {
+			return new AcquireResult.QueueFull(MAX_BYTES / BYTES_PER_NODE);
 		}
-		if (isUsed || others != null) {
+		if (isUsed || inFlight != null) {
 			return null;
 		}
 		// Count the pending locks twice: another replica may add as many concurrently.
-		LockNamesSize all = queues.listed().plus(this.added).plus(this.added);
+		LockNamesSize all = queues.listed().plus(this.pendingLocks).plus(this.pendingLocks);
 		if (queue == null && all.plus(lock).bytes() > MAX_BYTES) {
 			return new AcquireResult.TooManyLocks(all.count());
 		}
 		LockNamesSize own = LockNamesSize.NONE;
 		if (principal != null) {
-			own = queues.share(principal).plus(addedBy(principal));
+			own = queues.share(principal).plus(pendingLocksOf(principal));
 		}
-		boolean isOverShare = own.count() >= this.maxOwnLocks || own.plus(lock).bytes() > MAX_BYTES / 4 * 3;
+		boolean isOverShare = own.count() >= this.maxLocksPerPrincipal || own.plus(lock).bytes() > MAX_BYTES / 4 * 3;
 		return isOverShare ? new AcquireResult.TooManyOwnLocks(own.count()) : null;
 	}
 
-	private LockNamesSize addedBy(String principal) {
-		return this.addedBy.getOrDefault(principal, LockNamesSize.NONE);
+	private LockNamesSize pendingLocksOf(String principal) {
+		return this.pendingLocksByPrincipal.getOrDefault(principal, LockNamesSize.NONE);
 	}
 
 	/**
-	 * Counts a create that is about to be sent against the quota, until {@link #end} is
-	 * called.
+	 * Counts a create that is about to be sent against the quota, until
+	 * {@link #endCreate} is called.
 	 * @param queues the queues
 	 * @param step the create step
 	 */
-	public void begin(Queues queues, Step.Create step) {
+	public void beginCreate(Queues queues, Step.Create step) {
 		for (String lock : step.prefixes().keySet()) {
 			LockQueue queue = queues.find(lock);
-			Creates creates = this.underway.computeIfAbsent(lock,
-					(name) -> new Creates(step.data().principal(), queue == null || !queue.isUsed()));
+			PendingCreates creates = this.pendingCreates.computeIfAbsent(lock,
+					(name) -> new PendingCreates(step.data().principal(), queue == null || !queue.isUsed()));
 			creates.count++;
 			if (creates.count == 1 && creates.isNew) {
-				this.added = this.added.plus(lock);
+				this.pendingLocks = this.pendingLocks.plus(lock);
 				if (creates.principal != null) {
-					this.addedBy.put(creates.principal, addedBy(creates.principal).plus(lock));
+					this.pendingLocksByPrincipal.put(creates.principal, pendingLocksOf(creates.principal).plus(lock));
 				}
 			}
 		}
@@ -135,15 +135,15 @@ public final class LockQuota {
 	 * Stops counting a create as in flight, after its reply has arrived.
 	 * @param step the create step
 	 */
-	public void end(Step.Create step) {
+	public void endCreate(Step.Create step) {
 		for (String lock : step.prefixes().keySet()) {
-			Creates creates = this.underway.get(lock);
+			PendingCreates creates = this.pendingCreates.get(lock);
 			if (creates == null) {
 				continue;
 			}
 			creates.count--;
 			if (creates.count == 0) {
-				this.underway.remove(lock);
+				this.pendingCreates.remove(lock);
 				if (creates.isNew) {
 					subtractPendingLock(lock, creates.principal);
 				}
@@ -153,23 +153,23 @@ public final class LockQuota {
 
 	/** Subtracts a new lock from the pending total and from its principal's share. */
 	private void subtractPendingLock(String lock, @Nullable String principal) {
-		this.added = this.added.minus(lock);
+		this.pendingLocks = this.pendingLocks.minus(lock);
 		if (principal == null) {
 			return;
 		}
-		LockNamesSize share = addedBy(principal);
+		LockNamesSize share = pendingLocksOf(principal);
 		if (share.count() > 1) {
-			this.addedBy.put(principal, share.minus(lock));
+			this.pendingLocksByPrincipal.put(principal, share.minus(lock));
 		}
 		else {
-			this.addedBy.remove(principal);
+			this.pendingLocksByPrincipal.remove(principal);
 		}
 	}
 
 	/**
 	 * The creates that are in flight for one lock.
 	 */
-	private static final class Creates {
+	private static final class PendingCreates {
 
 		/**
 		 * The principal of the first create.
@@ -183,7 +183,7 @@ public final class LockQuota {
 
 		private int count;
 
-		Creates(@Nullable String principal, boolean isNew) {
+		PendingCreates(@Nullable String principal, boolean isNew) {
 			this.principal = principal;
 			this.isNew = isNew;
 		}

@@ -30,7 +30,7 @@ final class OwnershipRules {
 	static @Nullable Step deleteYounger(RuleInput input) {
 		for (int i = 1; i < input.nodesByTransaction().size(); i++) {
 			LeaseNodes younger = input.nodesByTransaction().get(i);
-			if (younger.czxid() == input.lease().czxidMadeHere) {
+			if (younger.czxid() == input.lease().czxidCreatedHere) {
 				return new Step.Delete(younger.nodes(), StoreRequest.NEVER_WRITTEN, Step.Reason.YOUNGER, List.of());
 			}
 		}
@@ -47,7 +47,7 @@ final class OwnershipRules {
 		if (!input.lease().hasRequests()) {
 			return null;
 		}
-		if (input.lease().isInDoubt) {
+		if (input.lease().needsReread) {
 			return input.read(input.nodes());
 		}
 		if (leaseNodes.isRead() && leaseNodes.first().locks().size() == 1) {
@@ -65,13 +65,13 @@ final class OwnershipRules {
 	 */
 	static @Nullable Step refuseOtherLocks(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest<?> request : input.lease().requests()) {
-			if (!request.locks().isEmpty() && !leaseNodes.areIn(request.locks())) {
-				boolean isRefused = request instanceof PendingRequest.Acquire || leaseNodes.locks().size() > 1;
+			if (!request.locks().isEmpty() && !leaseNodes.hasExactlyLocks(request.locks())) {
+				boolean isInvalid = request instanceof PendingRequest.Acquire || leaseNodes.locks().size() > 1;
 				if (!request.isSynced) {
 					return input.sync();
 				}
-				if (isRefused) {
-					return new Step.Fail(request, otherLocks(input.lease().id(), leaseNodes));
+				if (isInvalid) {
+					return new Step.Fail(request, createIdInUseException(input.lease().id(), leaseNodes));
 				}
 				return Step.Answer.ended(request);
 			}
@@ -79,7 +79,7 @@ final class OwnershipRules {
 		return null;
 	}
 
-	private static InvalidLockRequestException otherLocks(@Nullable UUID id, LeaseNodes nodes) {
+	private static InvalidLockRequestException createIdInUseException(@Nullable UUID id, LeaseNodes nodes) {
 		return new InvalidLockRequestException("lease",
 				"a lease is for one acquisition, and its id is in use: lease %s is one of %s. ".formatted(id,
 						nodes.first().locks()) + "A lease of several locks is found at /multi-locks");
@@ -90,7 +90,7 @@ final class OwnershipRules {
 	 * nothing else. A result that was already decided is kept, because it concerned the
 	 * caller's own nodes. Operators' requests to end the lease are exempt.
 	 */
-	static @Nullable Step refuseStrangers(RuleInput input, LeaseNodes leaseNodes) {
+	static @Nullable Step refuseOtherPrincipals(RuleInput input, LeaseNodes leaseNodes) {
 		if (leaseNodes.first().principal() != null) {
 			for (PendingRequest<?> request : input.lease().requests()) {
 				if (!(request instanceof PendingRequest.End) && isFromOtherPrincipal(request, leaseNodes.first())) {
@@ -120,7 +120,7 @@ final class OwnershipRules {
 		if (input.lease().czxidSynced != leaseNodes.czxid()) {
 			return new Step.Sync(input.lease().requests(), leaseNodes.czxid());
 		}
-		return new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY, Step.Reason.INCOMPLETE, List.of());
+		return new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY_VERSION, Step.Reason.INCOMPLETE, List.of());
 	}
 
 }

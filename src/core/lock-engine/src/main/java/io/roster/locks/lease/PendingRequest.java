@@ -17,7 +17,7 @@ import io.roster.locks.FindResult;
 import io.roster.locks.OnDeadlock;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.QueueNode;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class PendingRequest<R> {
 
-	private static final long NOTHING = Long.MIN_VALUE;
+	private static final long NOT_WRITTEN = Long.MIN_VALUE;
 
 	private final CompletableFuture<R> future = new CompletableFuture<>();
 
@@ -43,16 +43,16 @@ public abstract sealed class PendingRequest<R> {
 
 	private final Duration maxWait;
 
-	private final R gone;
+	private final R goneResult;
 
-	private final R notYours;
+	private final R notYoursResult;
 
 	/**
 	 * The answer that has already been decided, regardless of what happens to the lease:
 	 * the refusal of an acquire, or {@code RELEASED} after a delete that succeeded or
 	 * whose reply was lost.
 	 */
-	@Nullable R decided;
+	@Nullable R decidedResult;
 
 	private long arrival;
 
@@ -66,7 +66,7 @@ public abstract sealed class PendingRequest<R> {
 	boolean isSynced;
 
 	/** The czxid of the node that was created or renewed for this request. */
-	private long writtenCzxid = NOTHING;
+	private long writtenCzxid = NOT_WRITTEN;
 
 	/**
 	 * Creates a request.
@@ -74,21 +74,21 @@ public abstract sealed class PendingRequest<R> {
 	 * @param principal the caller's principal
 	 * @param principalType the type of the principal's credentials
 	 * @param maxWait the maximum time to wait for the locks
-	 * @param gone the answer if the lease is gone
-	 * @param notYours the answer if the lease belongs to another principal
+	 * @param goneResult the answer if the lease is gone
+	 * @param notYoursResult the answer if the lease belongs to another principal
 	 */
 	PendingRequest(Collection<String> locks, @Nullable String principal, @Nullable String principalType,
-			Duration maxWait, R gone, R notYours) {
+			Duration maxWait, R goneResult, R notYoursResult) {
 		this.locks = (locks.size() > 1) ? new TreeSet<>(locks) : Set.copyOf(locks);
 		this.principal = principal;
 		this.principalType = principalType;
 		this.maxWait = maxWait;
-		this.gone = gone;
-		this.notYours = notYours;
+		this.goneResult = goneResult;
+		this.notYoursResult = notYoursResult;
 	}
 
-	private PendingRequest(Claim claim, R gone, R notYours) {
-		this(locksOf(claim), claim.principal(), claim.principalType(), Duration.ZERO, gone, notYours);
+	private PendingRequest(Claim claim, R goneResult, R notYoursResult) {
+		this(locksOf(claim), claim.principal(), claim.principalType(), Duration.ZERO, goneResult, notYoursResult);
 	}
 
 	private static List<String> locksOf(Claim claim) {
@@ -101,7 +101,7 @@ public abstract sealed class PendingRequest<R> {
 	 * @param answerWithin the time allowed for the answer, in addition to the maximum
 	 * wait
 	 */
-	public void arrive(long now, Duration answerWithin) {
+	public void recordArrival(long now, Duration answerWithin) {
 		this.arrival = now;
 		this.deadline = now + answerWithin.plus(this.maxWait).toNanos();
 	}
@@ -112,23 +112,23 @@ public abstract sealed class PendingRequest<R> {
 	 */
 	void abandon() {
 		this.isAbandoned = true;
-		this.deadline = this.arrival + LeaseData.LONGEST_TTL.toNanos();
+		this.deadline = this.arrival + LeaseData.MAX_TTL.toNanos();
 	}
 
 	/**
 	 * Returns the result that was already decided, or else the answer that the lease is
 	 * gone.
 	 */
-	R resultAtEnd() {
-		return (this.decided != null) ? this.decided : this.gone;
+	R resultIfGone() {
+		return (this.decidedResult != null) ? this.decidedResult : this.goneResult;
 	}
 
 	/**
 	 * Returns the result that was already decided, or else the answer that the lease
 	 * belongs to another principal.
 	 */
-	R notYours() {
-		return (this.decided != null) ? this.decided : this.notYours;
+	R resultIfNotOwner() {
+		return (this.decidedResult != null) ? this.decidedResult : this.notYoursResult;
 	}
 
 	/**
@@ -173,11 +173,11 @@ public abstract sealed class PendingRequest<R> {
 	/**
 	 * Records that the ensemble has confirmed a renewal for this request.
 	 * @param czxid the czxid of the renewed nodes
-	 * @param before the version of the first node before the renewal
+	 * @param previousVersion the version of the first node before the renewal
 	 * @param version the version of the first node after the renewal
 	 * @param isOnlyCall whether the renewal served only this request
 	 */
-	void renewed(long czxid, int before, int version, boolean isOnlyCall) {
+	void recordRenewal(long czxid, int previousVersion, int version, boolean isOnlyCall) {
 		this.writtenCzxid = czxid;
 	}
 
@@ -185,14 +185,14 @@ public abstract sealed class PendingRequest<R> {
 	 * Discards the record that nodes were created or renewed for this request.
 	 */
 	void forgetWrite() {
-		this.writtenCzxid = NOTHING;
+		this.writtenCzxid = NOT_WRITTEN;
 	}
 
 	/**
 	 * Returns whether any nodes have been created or renewed for this request.
 	 */
 	boolean hasWritten() {
-		return this.writtenCzxid != NOTHING;
+		return this.writtenCzxid != NOT_WRITTEN;
 	}
 
 	/**
@@ -225,12 +225,12 @@ public abstract sealed class PendingRequest<R> {
 		 * Whether the nodes were created for an earlier request, and renewed for this
 		 * one.
 		 */
-		boolean joined;
+		boolean hasJoinedExistingNodes;
 
 		/**
 		 * Whether this request has had to wait behind other nodes.
 		 */
-		boolean queued;
+		boolean hasWaited;
 
 		/**
 		 * The resync count when this request began to wait, or -1 if it has not begun.
@@ -240,7 +240,7 @@ public abstract sealed class PendingRequest<R> {
 		/**
 		 * Whether the deadlock search has finished, or is not required.
 		 */
-		boolean isSearched;
+		boolean isDeadlockSearchDone;
 
 		/**
 		 * The deadlock that the search has found, if any.
@@ -294,11 +294,11 @@ public abstract sealed class PendingRequest<R> {
 		 * @param result the answer that the request will receive
 		 */
 		public void refuse(AcquireResult result) {
-			this.decided = result;
+			this.decidedResult = result;
 		}
 
 		boolean isRefused() {
-			return this.decided != null;
+			return this.decidedResult != null;
 		}
 
 		/**
@@ -307,9 +307,9 @@ public abstract sealed class PendingRequest<R> {
 		 * @param resyncs the current resync count
 		 */
 		public void beginWait(int resyncs) {
-			this.queued = true;
+			this.hasWaited = true;
 			this.waitBegunAtResync = resyncs;
-			this.isSearched = this.request.onDeadlock() == OnDeadlock.WAIT;
+			this.isDeadlockSearchDone = this.request.onDeadlock() == OnDeadlock.WAIT;
 		}
 
 		/**
@@ -317,8 +317,8 @@ public abstract sealed class PendingRequest<R> {
 		 * @param found the cycle in which the owner waits for itself, or {@code null} if
 		 * there is none
 		 */
-		public void searched(@Nullable Deadlock found) {
-			this.isSearched = true;
+		public void completeDeadlockSearch(@Nullable Deadlock found) {
+			this.isDeadlockSearchDone = true;
 			this.cycle = found;
 		}
 
@@ -327,20 +327,20 @@ public abstract sealed class PendingRequest<R> {
 		 * @param czxid the czxid of the nodes
 		 * @param isOnlyCall whether the nodes were created only for this request
 		 */
-		void created(long czxid, boolean isOnlyCall) {
-			beginAnew(false);
+		void recordCreation(long czxid, boolean isOnlyCall) {
+			resetProgress(false);
 			super.writtenCzxid = czxid;
 			this.ownVersion = isOnlyCall ? 0 : NOT_OWN;
 		}
 
 		@Override
-		void renewed(long czxid, int before, int version, boolean isOnlyCall) {
+		void recordRenewal(long czxid, int previousVersion, int version, boolean isOnlyCall) {
 			if (super.writtenCzxid != czxid) {
-				beginAnew(true);
+				resetProgress(true);
 			}
-			boolean isStillOwn = isOnlyCall && this.ownVersion == before;
+			boolean isStillOwn = isOnlyCall && this.ownVersion == previousVersion;
 			this.ownVersion = isStillOwn ? version : NOT_OWN;
-			super.renewed(czxid, before, version, isOnlyCall);
+			super.recordRenewal(czxid, previousVersion, version, isOnlyCall);
 		}
 
 		/**
@@ -348,10 +348,10 @@ public abstract sealed class PendingRequest<R> {
 		 * have different nodes in front of them, so the deadlock search must be repeated.
 		 * @param joins whether the nodes were created for an earlier request
 		 */
-		private void beginAnew(boolean joins) {
-			this.joined = joins;
+		private void resetProgress(boolean joins) {
+			this.hasJoinedExistingNodes = joins;
 			this.waitBegunAtResync = -1;
-			this.isSearched = false;
+			this.isDeadlockSearchDone = false;
 			this.cycle = null;
 			this.holdersRead = false;
 			this.ownVersion = NOT_OWN;
@@ -372,8 +372,8 @@ public abstract sealed class PendingRequest<R> {
 		 * @param other the node to compare with
 		 * @return {@code true} if this request counts as the later one
 		 */
-		public boolean follows(QueueNode own, QueueNode other) {
-			if (this.joined || other.czxid() < own.czxid()) {
+		public boolean beganWaitingAfter(QueueNode own, QueueNode other) {
+			if (this.hasJoinedExistingNodes || other.czxid() < own.czxid()) {
 				return true;
 			}
 			if (Objects.equals(other.name().lease(), own.name().lease())) {
@@ -418,7 +418,7 @@ public abstract sealed class PendingRequest<R> {
 		public Renew(AcquireRequest request) {
 			super(request.locks(), request.principal(), request.principalType(), Duration.ZERO, new RenewResult.Gone(),
 					new RenewResult.NotYours());
-			this.token = FencingTokens.parse(request.fencingToken());
+			this.token = FencingTokenCalculator.parse(request.fencingToken());
 			this.request = request;
 			this.endAfter = null;
 		}
@@ -494,7 +494,7 @@ public abstract sealed class PendingRequest<R> {
 
 		final String reason;
 
-		final @Nullable String by;
+		final @Nullable String operator;
 
 		final boolean isForced;
 
@@ -504,15 +504,15 @@ public abstract sealed class PendingRequest<R> {
 		 * Creates a request to end a lease.
 		 * @param lock the name of one of the lease's locks
 		 * @param reason the operator's reason
-		 * @param by the principal of the operator, or {@code null} if unknown
+		 * @param operator the principal of the operator, or {@code null} if unknown
 		 * @param isForced {@code true} to delete the nodes immediately, {@code false} to
 		 * revoke the lease
 		 */
-		public End(String lock, String reason, @Nullable String by, boolean isForced) {
+		public End(String lock, String reason, @Nullable String operator, boolean isForced) {
 			super(List.of(), null, null, Duration.ZERO, EndResult.GONE, EndResult.GONE);
 			this.lock = lock;
 			this.reason = reason;
-			this.by = by;
+			this.operator = operator;
 			this.isForced = isForced;
 		}
 

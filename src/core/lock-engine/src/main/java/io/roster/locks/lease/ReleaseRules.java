@@ -25,10 +25,10 @@ final class ReleaseRules {
 	 * is gone if it has no node in the named lock.
 	 */
 	static @Nullable Step endForOperator(RuleInput input) {
-		if (input.lease().ends.isEmpty()) {
+		if (input.lease().operatorRequests.isEmpty()) {
 			return null;
 		}
-		PendingRequest.End request = input.lease().ends.get(0);
+		PendingRequest.End request = input.lease().operatorRequests.get(0);
 		List<QueueNode> nodes = input.nodes();
 		if (request.isDone) {
 			return new Step.Answer<>(request, EndResult.DONE);
@@ -55,7 +55,8 @@ final class ReleaseRules {
 		if (releases.isEmpty()) {
 			return null;
 		}
-		return new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY, Step.Reason.RELEASED, List.copyOf(releases));
+		return new Step.Delete(leaseNodes.nodes(), StoreRequest.ANY_VERSION, Step.Reason.RELEASED,
+				List.copyOf(releases));
 	}
 
 	/**
@@ -68,7 +69,7 @@ final class ReleaseRules {
 		if (lease.releases.isEmpty()) {
 			return null;
 		}
-		if (lease.releases.stream().anyMatch((release) -> release.decided == null && !release.isSynced)) {
+		if (lease.releases.stream().anyMatch((release) -> release.decidedResult == null && !release.isSynced)) {
 			return input.sync();
 		}
 		for (PendingRequest<?> request : lease.requests()) {

@@ -20,7 +20,7 @@ final class ReleasedLeases {
 	 * The maximum number of claims, which take about 10 MB. Calls are only delayed by
 	 * seconds.
 	 */
-	private static final int MOST = 50_000;
+	private static final int MAX_CLAIMS = 50_000;
 
 	/**
 	 * The claims by lease id, oldest first.
@@ -29,7 +29,7 @@ final class ReleasedLeases {
 
 		@Override
 		protected boolean removeEldestEntry(Map.Entry<UUID, Claim> eldest) {
-			return size() > MOST;
+			return size() > MAX_CLAIMS;
 		}
 
 	};
@@ -50,7 +50,7 @@ final class ReleasedLeases {
 	 * Returns whether the lease of the given acquire has already been released with the
 	 * same claim.
 	 */
-	boolean isLate(PendingRequest.Acquire request) {
+	boolean isAlreadyReleased(PendingRequest.Acquire request) {
 		return Objects.equals(find(request.request().lease()), request.request().claim());
 	}
 

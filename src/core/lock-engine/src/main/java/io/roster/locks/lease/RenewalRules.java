@@ -42,13 +42,13 @@ final class RenewalRules {
 	 * token is already known to be a holder.
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
-		boolean isAsked = !input.lease().finds.isEmpty();
+		boolean needsAllNames = !input.lease().finds.isEmpty();
 		for (PendingRequest.Renew request : input.lease().renewals) {
 			if (request.token == null) {
-				isAsked = true;
+				needsAllNames = true;
 			}
 		}
-		return isAsked ? input.listNames(leaseNodes) : null;
+		return needsAllNames ? input.listNames(leaseNodes) : null;
 	}
 
 	/**
@@ -69,7 +69,7 @@ final class RenewalRules {
 		if (!leaseNodes.first().isDataCurrent()) {
 			return input.read(List.of(leaseNodes.first()));
 		}
-		return new Step.Answer<>(request, new FindResult.Found(input.found(leaseNodes)));
+		return new Step.Answer<>(request, new FindResult.Found(input.toFoundLease(leaseNodes)));
 	}
 
 	/**
@@ -81,7 +81,7 @@ final class RenewalRules {
 	static @Nullable Step refuseOtherTokenOrMode(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Renew request : input.lease().renewals) {
 			Long token = request.token;
-			if (token != null && !input.conditions().tokens().isOf(token, leaseNodes.czxid())) {
+			if (token != null && !input.conditions().tokens().matchesNode(token, leaseNodes.czxid())) {
 				if (!request.isSynced) {
 					return input.sync();
 				}
@@ -89,7 +89,7 @@ final class RenewalRules {
 			}
 			if (request.asksForOtherMode(leaseNodes.data())) {
 				// AcquireResult.of turns a lease of another mode into the refusal.
-				return renewed(request, input, leaseNodes);
+				return createRenewalAnswer(request, input, leaseNodes);
 			}
 		}
 		return null;
@@ -101,9 +101,9 @@ final class RenewalRules {
 	 * call.
 	 */
 	static @Nullable Step renew(RuleInput input, LeaseNodes leaseNodes) {
-		boolean isWanted = input.isWriteMissing(input.lease().renewals, leaseNodes)
+		boolean needsWrite = input.isWriteMissing(input.lease().renewals, leaseNodes)
 				|| input.isWriteMissing(input.openAcquires(), leaseNodes);
-		return isWanted ? stepToRenew(input, leaseNodes) : null;
+		return needsWrite ? stepToRenew(input, leaseNodes) : null;
 	}
 
 	/**
@@ -150,7 +150,7 @@ final class RenewalRules {
 	static @Nullable Step answerRenewed(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Renew request : input.lease().renewals) {
 			if (request.hasWrittenTo(leaseNodes)) {
-				return renewed(request, input, leaseNodes);
+				return createRenewalAnswer(request, input, leaseNodes);
 			}
 		}
 		return null;
@@ -161,17 +161,17 @@ final class RenewalRules {
 	 * renewal with the holder's token is reported as held regardless of its position in
 	 * the queue, because this replica may still see a released node in front.
 	 */
-	private static Step renewed(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
+	private static Step createRenewalAnswer(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
 		Long token = request.token;
 		Lease lease;
 		if (token != null) {
-			lease = input.heldWith(token, leaseNodes, request.arrival());
+			lease = input.toHeldLeaseWithToken(token, leaseNodes, request.arrival());
 		}
 		else if (input.holds(leaseNodes)) {
-			lease = input.held(leaseNodes, request.arrival());
+			lease = input.toHeldLease(leaseNodes, request.arrival());
 		}
 		else {
-			lease = input.waiting(leaseNodes, request.arrival());
+			lease = input.toWaitingLease(leaseNodes, request.arrival());
 		}
 		return new Step.Answer<>(request, new RenewResult.Renewed(lease));
 	}

@@ -18,7 +18,7 @@ import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.Numbering;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
@@ -47,7 +47,7 @@ public final class ReplicaState {
 
 	private final LongSupplier ticker;
 
-	private final Consumer<QueueNode> changed;
+	private final Consumer<QueueNode> changeListener;
 
 	private final Map<UUID, TrackedLease> leases = new HashMap<>();
 
@@ -56,7 +56,7 @@ public final class ReplicaState {
 	 */
 	private final Set<TrackedLease> withoutLease = new HashSet<>();
 
-	private final ReleasedLeases released = new ReleasedLeases();
+	private final ReleasedLeases releasedLeases = new ReleasedLeases();
 
 	/**
 	 * The leases whose next step must be chosen, in the order in which they were woken.
@@ -69,13 +69,13 @@ public final class ReplicaState {
 	 * Creates an empty state.
 	 * @param root the parent path of the locks
 	 * @param ticker the replica's monotonic clock
-	 * @param changed the callback for each node that has changed, become a holder or been
-	 * removed
+	 * @param changeListener the callback for each node that has changed, become a holder
+	 * or been removed
 	 */
-	public ReplicaState(String root, LongSupplier ticker, Consumer<QueueNode> changed) {
-		this.queues = Queues.none(root);
+	public ReplicaState(String root, LongSupplier ticker, Consumer<QueueNode> changeListener) {
+		this.queues = Queues.empty(root);
 		this.ticker = ticker;
-		this.changed = changed;
+		this.changeListener = changeListener;
 	}
 
 	/**
@@ -99,7 +99,7 @@ public final class ReplicaState {
 		return this.leases.get(id);
 	}
 
-	private @Nullable TrackedLease leaseOf(NodeName node) {
+	private @Nullable TrackedLease leaseOf(QueueNodeName node) {
 		return (node.lease() != null) ? find(node.lease()) : null;
 	}
 
@@ -119,16 +119,16 @@ public final class ReplicaState {
 	 * @param node the name of the node
 	 * @return whether the node is about to be deleted
 	 */
-	public boolean isRefused(NodeName node) {
+	public boolean isRefused(QueueNodeName node) {
 		TrackedLease lease = leaseOf(node);
-		return lease != null && lease.refused() != null;
+		return lease != null && lease.findRefusedAcquire() != null;
 	}
 
 	/**
 	 * Removes and returns the first lease that is awake.
 	 * @return the lease, or {@code null} if none is awake
 	 */
-	public @Nullable TrackedLease nextAwake() {
+	public @Nullable TrackedLease pollAwake() {
 		if (this.awake.isEmpty()) {
 			return null;
 		}
@@ -149,7 +149,7 @@ public final class ReplicaState {
 	 * Stops tracking an idle lease.
 	 * @param lease the lease
 	 */
-	public void forget(TrackedLease lease) {
+	public void stopTracking(TrackedLease lease) {
 		if (lease.id() != null) {
 			this.leases.remove(lease.id(), lease);
 		}
@@ -167,7 +167,7 @@ public final class ReplicaState {
 	 */
 	public void add(UUID id, PendingRequest<?> request) {
 		TrackedLease lease = this.leases.computeIfAbsent(id, TrackedLease::new);
-		if (request instanceof PendingRequest.Acquire acquire && this.released.isLate(acquire)) {
+		if (request instanceof PendingRequest.Acquire acquire && this.releasedLeases.isAlreadyReleased(acquire)) {
 			releaseAgain(lease);
 		}
 		if (request instanceof PendingRequest.Acquire) {
@@ -188,9 +188,9 @@ public final class ReplicaState {
 		if (queue == null) {
 			return;
 		}
-		QueueNode firstHolder = queue.holding().stream().findFirst().orElse(null);
+		QueueNode firstHolder = queue.holderNodes().stream().findFirst().orElse(null);
 		if (firstHolder != null && firstHolder.isHidden() && firstHolder.name().lease() == null) {
-			this.queues = this.queues.with(queue.withNumbering(queue.numbering().listed(false)));
+			this.queues = this.queues.with(queue.withNumbering(queue.numbering().withComplete(false)));
 		}
 	}
 
@@ -200,13 +200,13 @@ public final class ReplicaState {
 	 * before it has deleted anything.
 	 */
 	private void releaseAgain(TrackedLease lease) {
-		Claim claim = (lease.id() != null) ? this.released.find(lease.id()) : null;
+		Claim claim = (lease.id() != null) ? this.releasedLeases.find(lease.id()) : null;
 		if (claim != null && lease.releases.stream().noneMatch((release) -> release.isAbandoned)) {
-			PendingRequest.Release again = new PendingRequest.Release(claim);
-			again.arrive(now(), Duration.ZERO);
+			PendingRequest.Release repeatedRelease = new PendingRequest.Release(claim);
+			repeatedRelease.recordArrival(now(), Duration.ZERO);
 			// No client waits for the answer, so the release has no deadline.
-			again.abandon();
-			lease.add(again);
+			repeatedRelease.abandon();
+			lease.add(repeatedRelease);
 		}
 	}
 
@@ -215,8 +215,8 @@ public final class ReplicaState {
 	 * appear for the lease later are released as well.
 	 * @param claim the claim to the lease
 	 */
-	public void released(Claim claim) {
-		this.released.add(claim);
+	public void recordRelease(Claim claim) {
+		this.releasedLeases.add(claim);
 	}
 
 	/**
@@ -249,7 +249,7 @@ public final class ReplicaState {
 	 * is ending.
 	 * @return a copy
 	 */
-	public List<TrackedLease> all() {
+	public List<TrackedLease> trackedLeases() {
 		List<TrackedLease> all = new ArrayList<>(this.leases.values());
 		all.addAll(this.withoutLease);
 		return all;
@@ -259,7 +259,7 @@ public final class ReplicaState {
 	 * Replaces the queues after a resync, reassigns all nodes to their leases, and wakes
 	 * every lease.
 	 */
-	void replace(Queues queues) {
+	void replaceQueues(Queues queues) {
 		this.queues = queues;
 		for (TrackedLease lease : this.leases.values()) {
 			if (lease.nodes.stream().anyMatch((key) -> queues.find(key) == null)) {
@@ -268,16 +268,16 @@ public final class ReplicaState {
 			lease.nodes.clear();
 		}
 		for (LockQueue queue : queues.locks().values()) {
-			queue.line().values().forEach(this::join);
+			queue.line().values().forEach(this::assignToLease);
 		}
-		all().forEach(this::wake);
+		trackedLeases().forEach(this::wake);
 	}
 
 	/**
 	 * Sets the revision of the queues, which is the latest known transaction.
 	 */
 	void setRevision(long revision) {
-		this.queues = this.queues.at(revision);
+		this.queues = this.queues.withRevision(revision);
 	}
 
 	/**
@@ -300,7 +300,7 @@ public final class ReplicaState {
 	 * current one
 	 */
 	void add(QueueNode node, @Nullable Numbering numbering) {
-		join(node);
+		assignToLease(node);
 		put(node, numbering);
 	}
 
@@ -308,7 +308,7 @@ public final class ReplicaState {
 	 * Assigns a node to the lease in its name, if any, tracking the lease if necessary.
 	 * If that lease has been released before, it is released again.
 	 */
-	private void join(QueueNode node) {
+	private void assignToLease(QueueNode node) {
 		UUID id = node.name().lease();
 		if (id != null) {
 			TrackedLease lease = this.leases.computeIfAbsent(id, TrackedLease::new);
@@ -339,7 +339,7 @@ public final class ReplicaState {
 		}
 		replaceAndWakeHolders(queue.with(node, now()));
 		wakeLeaseOf(node);
-		this.changed.accept(node);
+		this.changeListener.accept(node);
 	}
 
 	/**
@@ -362,7 +362,7 @@ public final class ReplicaState {
 		this.queues = this.queues.with(queue);
 		for (QueueNode holder : queue.newHolders(before)) {
 			wakeLeaseOf(holder);
-			this.changed.accept(holder);
+			this.changeListener.accept(holder);
 		}
 	}
 
@@ -374,8 +374,8 @@ public final class ReplicaState {
 	 */
 	void remove(QueueNode node) {
 		LockQueue queue = this.queues.find(node.lock());
-		QueueNode there = (queue != null) ? queue.find(node.name()) : null;
-		if (queue == null || there == null || !there.isSame(node.czxid())) {
+		QueueNode existing = (queue != null) ? queue.find(node.name()) : null;
+		if (queue == null || existing == null || !existing.matchesCzxid(node.czxid())) {
 			return;
 		}
 		TrackedLease lease = leaseOf(node.name());
@@ -384,22 +384,22 @@ public final class ReplicaState {
 			lease.nodeGoneAt = now();
 			wakeLeaseOf(node);
 		}
-		boolean wasEndScheduled = there.data() != null && there.data().ends();
+		boolean wasEndScheduled = existing.data() != null && existing.data().ends();
 		if (lease != null && lease.id() != null && wasEndScheduled) {
-			String lock = (there.locks().size() == 1) ? there.lock() : null;
-			released(new Claim(lock, lease.id(), there.principal(), there.principalType()));
-			if (lease.nodes.stream().anyMatch((key) -> key.lock().equals(there.lock()))) {
+			String lock = (existing.locks().size() == 1) ? existing.lock() : null;
+			recordRelease(new Claim(lock, lease.id(), existing.principal(), existing.principalType()));
+			if (lease.nodes.stream().anyMatch((key) -> key.lock().equals(existing.lock()))) {
 				// An older call of the client created another node before this end.
 				releaseAgain(lease);
 			}
 		}
-		this.changed.accept(there);
-		LockQueue rest = queue.without(node.name(), now());
-		if (there.isHidden()) {
+		this.changeListener.accept(existing);
+		LockQueue remaining = queue.without(node.name(), now());
+		if (existing.isHidden()) {
 			// Its client may have created another hidden node in front of the others.
-			rest = rest.withNumbering(rest.numbering().listed(false));
+			remaining = remaining.withNumbering(remaining.numbering().withComplete(false));
 		}
-		replaceAndWakeHolders(rest);
+		replaceAndWakeHolders(remaining);
 	}
 
 	/**
@@ -415,7 +415,7 @@ public final class ReplicaState {
 		for (QueueNode node : nodes) {
 			LockQueue queue = this.queues.find(node.lock());
 			if (queue != null && !queue.isMixed() && queue.line().containsKey(node.name())) {
-				this.changed.accept(node);
+				this.changeListener.accept(node);
 				replaceAndWakeHolders(queue.handedOver(node.name(), now()));
 			}
 		}
@@ -425,12 +425,12 @@ public final class ReplicaState {
 	 * Reverts {@link #handOver} after a lost or refused delete, so that the nodes count
 	 * in their queues again.
 	 */
-	void countAgain(Collection<QueueNode> nodes) {
+	void revertHandOver(Collection<QueueNode> nodes) {
 		for (QueueNode node : nodes) {
 			LockQueue queue = this.queues.find(node.lock());
 			if (queue != null && queue.released().containsKey(node.name())) {
-				replaceAndWakeHolders(queue.countingAgain(node.name(), now()));
-				this.changed.accept(node);
+				replaceAndWakeHolders(queue.undoHandOver(node.name(), now()));
+				this.changeListener.accept(node);
 			}
 		}
 	}
@@ -442,18 +442,18 @@ public final class ReplicaState {
 	 * @param locks the locks that were requested
 	 * @param read the znodes in the reply, including those that are marked as missing
 	 */
-	public void takeZnodes(Collection<QueueNode> nodes, Collection<String> locks, List<StoredZnode> read) {
+	public void applyRead(Collection<QueueNode> nodes, Collection<String> locks, List<StoredZnode> read) {
 		Map<String, StoredZnode> found = new HashMap<>();
 		read.forEach((znode) -> found.put(znode.path(), znode));
 		for (QueueNode node : nodes) {
 			StoredZnode znode = found.get(this.queues.path(node));
-			QueueNode there = this.queues.find(node.key());
-			if (znode != null && there != null && there.isSame(node.czxid())) {
-				if (znode.isMissing() || !there.isSame(znode.czxid())) {
-					remove(there);
+			QueueNode existing = this.queues.find(node.key());
+			if (znode != null && existing != null && existing.matchesCzxid(node.czxid())) {
+				if (znode.isMissing() || !existing.matchesCzxid(znode.czxid())) {
+					remove(existing);
 				}
 				else {
-					put(there.withData(znode.czxid(), znode.version(), znode.isEphemeral(),
+					put(existing.withData(znode.czxid(), znode.version(), znode.isEphemeral(),
 							LeaseData.parse(znode.data()), now()));
 				}
 			}
@@ -462,7 +462,7 @@ public final class ReplicaState {
 			StoredZnode znode = found.get(this.queues.path(lock));
 			if (znode != null) {
 				long czxid = znode.isMissing() ? QueueNode.UNKNOWN_CZXID : znode.czxid();
-				takeLockConfig(lock, czxid, LockConfig.parse(znode.data()));
+				applyLockConfig(lock, czxid, LockConfig.parse(znode.data()));
 			}
 		}
 	}
@@ -474,7 +474,7 @@ public final class ReplicaState {
 	 * @param czxid the transaction that created the znode
 	 * @param config the configuration in the znode
 	 */
-	public void takeLockConfig(String lock, long czxid, LockConfig config) {
+	public void applyLockConfig(String lock, long czxid, LockConfig config) {
 		LockQueue queue = this.queues.find(lock);
 		if (queue != null) {
 			replaceAndWakeHolders(queue.withConfig(czxid, config, now()));
@@ -484,15 +484,15 @@ public final class ReplicaState {
 	/**
 	 * Returns the current state of the given nodes, omitting those that no longer exist.
 	 */
-	List<QueueNode> nodes(Collection<QueueNode> nodes) {
-		List<QueueNode> there = new ArrayList<>();
+	List<QueueNode> findExisting(Collection<QueueNode> nodes) {
+		List<QueueNode> existing = new ArrayList<>();
 		for (QueueNode node : nodes) {
-			QueueNode now = this.queues.find(node.key());
-			if (now != null && now.isSame(node.czxid())) {
-				there.add(now);
+			QueueNode current = this.queues.find(node.key());
+			if (current != null && current.matchesCzxid(node.czxid())) {
+				existing.add(current);
 			}
 		}
-		return there;
+		return existing;
 	}
 
 	/**

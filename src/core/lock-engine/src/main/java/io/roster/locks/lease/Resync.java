@@ -6,7 +6,7 @@ import java.util.Map;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.Numbering;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
@@ -30,19 +30,19 @@ final class Resync {
 	 * @param lastContactAt the time of the last contact with the ensemble, as of which
 	 * the TTLs were paused
 	 */
-	static Queues of(Queues before, StoreEvent.Resynced event, long lastContactAt, long now) {
-		Queues known = event.isRebuilt() ? Queues.none(before.root()) : before;
+	static Queues rebuildQueues(Queues before, StoreEvent.Resynced event, long lastContactAt, long now) {
+		Queues known = event.isRebuilt() ? Queues.empty(before.root()) : before;
 		Map<String, LockQueue> locks = new HashMap<>();
 		for (StoreEvent.Znode znode : event.znodes()) {
-			NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
+			QueueNodeName name = (znode.node() != null) ? QueueNodeName.parse(znode.node()) : null;
 			if (znode.node() == null) {
-				locks.put(znode.lock(), lock(znode, known.find(znode.lock()), now));
+				locks.put(znode.lock(), createQueue(znode, known.find(znode.lock()), now));
 			}
 			else if (name != null) {
 				QueueNode old = known.find(new NodeKey(znode.lock(), name));
 				QueueNode node;
-				if (old != null && old.isSame(znode.czxid())) {
-					node = old.reconnected(lastContactAt, now);
+				if (old != null && old.matchesCzxid(znode.czxid())) {
+					node = old.afterReconnect(lastContactAt, now);
 				}
 				else {
 					node = QueueNode.created(znode.lock(), name, znode.czxid(), now);
@@ -50,7 +50,7 @@ final class Resync {
 				locks.computeIfPresent(znode.lock(), (lock, queue) -> queue.with(node, now));
 			}
 		}
-		Queues after = Queues.none(before.root()).at(event.revision());
+		Queues after = Queues.empty(before.root()).withRevision(event.revision());
 		for (LockQueue queue : locks.values()) {
 			after = after.with(queue);
 		}
@@ -62,9 +62,9 @@ final class Resync {
 	 * configuration if the znode is still the same. The configuration of a semaphore is
 	 * marked as outdated.
 	 */
-	private static LockQueue lock(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
+	private static LockQueue createQueue(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
 		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now)
-			.withNumbering(new Numbering(znode.created(), znode.created() != null));
+			.withNumbering(new Numbering(znode.createdChildren(), znode.createdChildren() != null));
 		if (known == null) {
 			return queue;
 		}

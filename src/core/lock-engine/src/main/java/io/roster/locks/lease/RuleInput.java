@@ -9,7 +9,7 @@ import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
 import io.roster.locks.lease.LeaseProtocol.Conditions;
 import io.roster.locks.lease.LeaseProtocol.Step;
-import io.roster.locks.queue.Durations;
+import io.roster.locks.queue.ApiDurations;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
@@ -49,7 +49,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 				openAcquires.add(request);
 			}
 		}
-		return new RuleInput(lease, queues, conditions, nodes, LeaseNodes.of(nodes), openAcquires);
+		return new RuleInput(lease, queues, conditions, nodes, LeaseNodes.groupByTransaction(nodes), openAcquires);
 	}
 
 	/**
@@ -69,7 +69,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	boolean holds(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {
 			LockQueue queue = queue(node);
-			if (!queue.holds(node.name()) || (queue.declared() != null && !queue.fits(node))) {
+			if (!queue.holds(node.name()) || (queue.declaredKind() != null && !queue.isCompatible(node))) {
 				return false;
 			}
 		}
@@ -79,7 +79,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	/**
 	 * Returns the nodes that do not hold their locks.
 	 */
-	List<QueueNode> blocked(LeaseNodes nodes) {
+	List<QueueNode> blockedNodes(LeaseNodes nodes) {
 		return nodes.nodes().stream().filter((node) -> !this.queues.holds(node)).toList();
 	}
 
@@ -106,8 +106,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	 * Returns whether the given fraction of the TTL has passed since the given time. Uses
 	 * the TTL of this replica's last write.
 	 */
-	boolean hasElapsed(long since, double ofTtl) {
-		return this.conditions.time() - since >= this.lease.lastOwnWrite.ttlNanos() * ofTtl;
+	boolean hasElapsed(long since, double ttlFraction) {
+		return this.conditions.time() - since >= this.lease.lastOwnWrite.ttlNanos() * ttlFraction;
 	}
 
 	/**
@@ -154,23 +154,23 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	 * Returns the lease as held, with its fencing token. The remaining TTL counts from
 	 * the given time.
 	 */
-	Lease held(LeaseNodes nodes, long since) {
-		return heldWith(this.conditions.tokens().of(nodes.first()), nodes, since);
+	Lease toHeldLease(LeaseNodes nodes, long since) {
+		return toHeldLeaseWithToken(this.conditions.tokens().tokenFor(nodes.first()), nodes, since);
 	}
 
 	/**
 	 * Returns the lease as held, with the token that the holder has presented. A holder
 	 * keeps its token even if the floor of the tokens rises.
 	 */
-	Lease heldWith(long token, LeaseNodes nodes, long since) {
-		return lease(nodes, token, rest(nodes, since));
+	Lease toHeldLeaseWithToken(long token, LeaseNodes nodes, long since) {
+		return createLease(nodes, token, remainingMillis(nodes, since));
 	}
 
 	/**
 	 * Returns the lease as waiting. The remaining TTL counts from the given time.
 	 */
-	Lease waiting(LeaseNodes nodes, long since) {
-		return lease(nodes, null, rest(nodes, since));
+	Lease toWaitingLease(LeaseNodes nodes, long since) {
+		return createLease(nodes, null, remainingMillis(nodes, since));
 	}
 
 	/**
@@ -178,37 +178,38 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	 * remaining TTL of its last call at this replica, which is zero if there was no such
 	 * call. The node of a waiter is kept for one TTL after the last write by any replica.
 	 */
-	Lease found(LeaseNodes nodes) {
+	Lease toFoundLease(LeaseNodes nodes) {
 		if (!holds(nodes)) {
-			return waiting(nodes, nodes.first().ttlStart());
+			return toWaitingLease(nodes, nodes.first().ttlStart());
 		}
-		long token = this.conditions.tokens().of(nodes.first());
+		long token = this.conditions.tokens().tokenFor(nodes.first());
 		TrackedLease.OwnWrite write = this.lease.lastOwnWrite;
 		if (write.czxid() != nodes.czxid()) {
-			return lease(nodes, token, 0);
+			return createLease(nodes, token, 0);
 		}
 		long ttl = Math.min(write.ttlNanos(), nodes.data().ttlNanos());
-		return lease(nodes, token, Durations.restMillis(ttl - (this.conditions.time() - write.arrival())));
+		return createLease(nodes, token,
+				ApiDurations.toNonNegativeMillis(ttl - (this.conditions.time() - write.arrival())));
 	}
 
 	/**
 	 * Returns the remaining milliseconds of a TTL that started at the given time.
 	 */
-	private long rest(LeaseNodes nodes, long since) {
-		return Durations.restMillis(nodes.data().ttlNanos() - (this.conditions.time() - since));
+	private long remainingMillis(LeaseNodes nodes, long since) {
+		return ApiDurations.toNonNegativeMillis(nodes.data().ttlNanos() - (this.conditions.time() - since));
 	}
 
 	/**
 	 * Creates the lease for an answer: held if a token is given, and otherwise waiting,
 	 * with its position in the queue.
 	 */
-	private Lease lease(LeaseNodes nodes, @Nullable Long token, long expiresInMs) {
+	private Lease createLease(LeaseNodes nodes, @Nullable Long token, long expiresInMs) {
 		QueueNode first = nodes.first();
 		LeaseData data = nodes.data();
 		LeaseState state = (token != null) ? LeaseState.HELD : LeaseState.WAITING;
 		int position = (token != null) ? 0 : queue(first).position(first.name());
 		return new Lease(first.lock(), String.valueOf(first.lease()), data.owner(), data.mode(), state, position,
-				Objects.toString(token, null), Durations.text(data.ttl()), expiresInMs, first.locks());
+				Objects.toString(token, null), ApiDurations.format(data.ttl()), expiresInMs, first.locks());
 	}
 
 }

@@ -2,7 +2,7 @@ package io.roster.locks.lease;
 
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.Numbering;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
@@ -78,8 +78,8 @@ public final class StoreEventHandler {
 			this.state.replaceAndWakeHolders(queue.withNumbering(Numbering.NEW));
 			return;
 		}
-		NodeName name = NodeName.parse(znode.node());
-		Numbering numbering = (queue != null) ? queue.numbering().created(name) : null;
+		QueueNodeName name = QueueNodeName.parse(znode.node());
+		Numbering numbering = (queue != null) ? queue.numbering().afterCreate(name) : null;
 		if (name != null) {
 			this.state.add(QueueNode.created(znode.lock(), name, znode.czxid(), this.state.now()), numbering);
 		}
@@ -107,11 +107,11 @@ public final class StoreEventHandler {
 			return;
 		}
 		if (node.czxid() == QueueNode.UNKNOWN_CZXID) {
-			node = node.identified(znode.czxid());
+			node = node.withCzxid(znode.czxid());
 		}
 		boolean isVersionKnown = version != null && node.version() == version;
 		if (!isVersionKnown) {
-			node = node.outdated(this.state.now());
+			node = node.asOutdated(this.state.now());
 		}
 		this.state.put(node);
 	}
@@ -141,12 +141,12 @@ public final class StoreEventHandler {
 	 * {@code null} if there is none.
 	 */
 	private @Nullable QueueNode find(StoreEvent.Znode znode) {
-		NodeName name = (znode.node() != null) ? NodeName.parse(znode.node()) : null;
+		QueueNodeName name = (znode.node() != null) ? QueueNodeName.parse(znode.node()) : null;
 		if (name == null) {
 			return null;
 		}
 		QueueNode node = queues().find(new NodeKey(znode.lock(), name));
-		if (node == null || !node.isSame(znode.czxid())) {
+		if (node == null || !node.matchesCzxid(znode.czxid())) {
 			return null;
 		}
 		return node;
@@ -157,8 +157,8 @@ public final class StoreEventHandler {
 	 * as synced, and reports the steps that took effect although their replies were lost.
 	 */
 	private void onResynced(StoreEvent.Resynced event) {
-		this.state.replace(Resync.of(queues(), event, this.lastContactAt, this.state.now()));
-		this.state.all().forEach((lease) -> markSynced(lease, event.isRebuilt()));
+		this.state.replaceQueues(Resync.rebuildQueues(queues(), event, this.lastContactAt, this.state.now()));
+		this.state.trackedLeases().forEach((lease) -> markSynced(lease, event.isRebuilt()));
 		this.replyHandler.resolveLostSteps();
 	}
 
@@ -170,9 +170,9 @@ public final class StoreEventHandler {
 		lease.requests().forEach((request) -> request.isSynced = true);
 		if (isRebuilt) {
 			lease.requests().forEach(PendingRequest::forgetWrite);
-			lease.czxidMadeHere = TrackedLease.NEVER;
+			lease.czxidCreatedHere = TrackedLease.NEVER;
 			lease.czxidSynced = TrackedLease.NEVER;
-			lease.czxidOfToldGrant = TrackedLease.NEVER;
+			lease.czxidOfReportedGrant = TrackedLease.NEVER;
 			lease.lastOwnWrite = TrackedLease.OwnWrite.NONE;
 		}
 	}

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.LockEvent;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
@@ -16,7 +16,7 @@ import io.roster.locks.lease.TrackedLease.SentStep;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.Queues;
 import io.roster.locks.store.StoreReply;
@@ -43,36 +43,36 @@ public final class StoreReplyHandler {
 	 * The time for which expiry is paused after the ensemble has refused a step, in
 	 * nanoseconds.
 	 */
-	private static final long RETRY_AFTER = 1_000_000_000;
+	private static final long RETRY_DELAY_NANOS = 1_000_000_000;
 
 	private final ReplicaState state;
 
-	private final Consumer<LockEvent> events;
+	private final Consumer<LockEvent> eventPublisher;
 
-	private final EndingNodes ending;
+	private final EndingNodes endingNodes;
 
 	/**
 	 * The steps whose replies were lost. The next resync shows whether they took effect.
 	 */
-	private final List<Step.StoreStep> lost = new ArrayList<>();
+	private final List<Step.StoreStep> lostSteps = new ArrayList<>();
 
 	/** The locks whose expired nodes the ensemble refuses to delete. */
-	private final Set<String> undeletable = new HashSet<>();
+	private final Set<String> locksWithUndeletableNodes = new HashSet<>();
 
 	/**
 	 * The locks for which a hidden node has already been logged.
 	 */
-	private final Set<String> withHiddenNodes = new HashSet<>();
+	private final Set<String> locksWithHiddenNodes = new HashSet<>();
 
 	/**
 	 * Creates a handler for one replica.
 	 * @param state the state to update
-	 * @param events receives an event for each lease that this replica ends
+	 * @param eventPublisher receives an event for each lease that this replica ends
 	 */
-	public StoreReplyHandler(ReplicaState state, Consumer<LockEvent> events) {
+	public StoreReplyHandler(ReplicaState state, Consumer<LockEvent> eventPublisher) {
 		this.state = state;
-		this.events = events;
-		this.ending = new EndingNodes(state);
+		this.eventPublisher = eventPublisher;
+		this.endingNodes = new EndingNodes(state);
 	}
 
 	/**
@@ -82,8 +82,8 @@ public final class StoreReplyHandler {
 	 * @param resyncs the current resync count
 	 */
 	public void beforeSend(TrackedLease lease, Step.StoreStep step, int resyncs) {
-		lease.onItsWay = new SentStep(step, this.state.now(), resyncs);
-		this.ending.sending(step);
+		lease.stepInFlight = new SentStep(step, this.state.now(), resyncs);
+		this.endingNodes.beforeSend(step);
 	}
 
 	/**
@@ -96,13 +96,13 @@ public final class StoreReplyHandler {
 	 * {@code null} if they can proceed
 	 */
 	public @Nullable RuntimeException handle(TrackedLease lease, StoreReply reply, boolean wasDisconnected) {
-		SentStep sent = Objects.requireNonNull(lease.onItsWay);
+		SentStep sent = Objects.requireNonNull(lease.stepInFlight);
 		Step.StoreStep step = sent.step();
-		lease.onItsWay = null;
+		lease.stepInFlight = null;
 		this.state.wake(lease);
 		if (reply.isLost()) {
-			lease.resyncsAtLostReply = sent.resyncs();
-			this.lost.add(step);
+			lease.resyncsAtLostReply = sent.resyncCount();
+			this.lostSteps.add(step);
 		}
 		if (step instanceof Step.Sync sync && reply.isDone()) {
 			sync.requests().forEach((request) -> request.isSynced = true);
@@ -111,9 +111,9 @@ public final class StoreReplyHandler {
 			}
 		}
 		else if (step instanceof Step.Read read) {
-			this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
+			this.state.applyRead(read.nodes(), read.locks(), reply.znodes());
 			if (reply.isDone()) {
-				lease.isInDoubt = false;
+				lease.needsReread = false;
 			}
 			if (read.refused() != null && !reply.isLost()) {
 				read.refused().holdersRead = true;
@@ -125,14 +125,14 @@ public final class StoreReplyHandler {
 			afterList(list.lock(), reply.znodes().stream().map(StoredZnode::name).toList());
 		}
 		else if (step instanceof Step.Create create && reply.isDone()) {
-			boolean isShown = afterCreate(lease, create, sent.at(), reply);
-			if (!isShown && !wasDisconnected) {
+			boolean isInQueues = afterCreate(lease, create, sent.sentAt(), reply);
+			if (!isInQueues && !wasDisconnected) {
 				// Fail, because retrying the create indefinitely would fill the queue.
 				return new IllegalStateException("the queues do not show " + reply.znodes().get(0).path());
 			}
 		}
 		else if (step instanceof Step.Renew renew) {
-			afterRenew(lease, renew, sent.at(), reply);
+			afterRenew(lease, renew, sent.sentAt(), reply);
 		}
 		else if (step instanceof Step.Delete delete) {
 			afterDelete(lease, delete, reply);
@@ -140,7 +140,7 @@ public final class StoreReplyHandler {
 		else if (step instanceof Step.EndByOperator end) {
 			afterEnd(lease, end, reply);
 		}
-		this.ending.answered(step, reply.isLost());
+		this.endingNodes.afterReply(step, reply.isLost());
 		boolean isRefused = pauseIfRefused(lease, step, reply);
 		return isRefused ? reply.failure() : null;
 	}
@@ -158,12 +158,12 @@ public final class StoreReplyHandler {
 		if (mayBeRepeated) {
 			return false;
 		}
-		lease.pausedUntil = this.state.now() + RETRY_AFTER;
+		lease.pausedUntil = this.state.now() + RETRY_DELAY_NANOS;
 		if (step instanceof Step.Delete delete && delete.reason() == Step.Reason.EXPIRED) {
-			boolean isFirstRefusal = this.undeletable.addAll(locks(delete.nodes()));
+			boolean isFirstRefusal = this.locksWithUndeletableNodes.addAll(lockNames(delete.nodes()));
 			if (isFirstRefusal) {
 				log.warn("Lease {} of {} has expired and cannot be deleted. Further tries are not logged. {}",
-						lease.id(), locks(delete.nodes()), reason(reply));
+						lease.id(), lockNames(delete.nodes()), failureMessage(reply));
 			}
 		}
 		return true;
@@ -190,7 +190,7 @@ public final class StoreReplyHandler {
 		else if (isRefused && !lease.isUnreadable) {
 			lease.isUnreadable = true;
 			log.warn("Lease {} of {} cannot be read, and cannot expire. Further tries are not logged. {}", lease.id(),
-					locks(step.nodes()), reason(reply));
+					lockNames(step.nodes()), failureMessage(reply));
 		}
 	}
 
@@ -199,11 +199,11 @@ public final class StoreReplyHandler {
 	 * because clients of other programs may hold many locks under ACLs that deny Roster
 	 * read access.
 	 */
-	private static @Nullable String reason(StoreReply reply) {
+	private static @Nullable String failureMessage(StoreReply reply) {
 		return (reply.failure() != null) ? reply.failure().getMessage() : null;
 	}
 
-	private static List<String> locks(List<QueueNode> nodes) {
+	private static List<String> lockNames(List<QueueNode> nodes) {
 		return nodes.stream().map(QueueNode::lock).toList();
 	}
 
@@ -221,14 +221,14 @@ public final class StoreReplyHandler {
 		if (queue == null) {
 			return;
 		}
-		this.state.replaceAndWakeHolders(queue.withNumbering(queue.numbering().listed(true)));
+		this.state.replaceAndWakeHolders(queue.withNumbering(queue.numbering().withComplete(true)));
 		for (QueueNode node : this.state.hiddenNodes(lock)) {
 			if (!names.contains(node.name().text())) {
 				this.state.remove(node);
 			}
 		}
 		for (String text : names) {
-			NodeName name = NodeName.parse(text);
+			QueueNodeName name = QueueNodeName.parse(text);
 			if (name != null && queue.find(name) == null) {
 				QueueNode hidden = QueueNode.created(lock, name, QueueNode.UNKNOWN_CZXID, this.state.now());
 				logHidden(hidden);
@@ -242,7 +242,7 @@ public final class StoreReplyHandler {
 	 * create a node every second.
 	 */
 	private void logHidden(QueueNode node) {
-		if (this.withHiddenNodes.add(node.lock())) {
+		if (this.locksWithHiddenNodes.add(node.lock())) {
 			log.warn(
 					"Node {} of lock {} cannot be read. It counts in the queue. Further ones are not logged. "
 							+ "Let the lock service read the znodes of all clients of the lock: see their ACLs",
@@ -256,35 +256,35 @@ public final class StoreReplyHandler {
 	 * @return {@code false} if the queues unexpectedly contain none of the new nodes, in
 	 * which case the write is not recorded
 	 */
-	private boolean afterCreate(TrackedLease lease, Step.Create step, long sent, StoreReply reply) {
+	private boolean afterCreate(TrackedLease lease, Step.Create step, long sentAt, StoreReply reply) {
 		Queues queues = queues();
 		for (StoredZnode lock : reply.locks()) {
 			String name = lock.path().substring(queues.root().length() + 1);
 			// This replica has just made the znode of the lock. The znode declares
 			// nothing, so readLocks is not necessary.
-			this.state.takeLockConfig(name, lock.czxid(), LockConfig.NONE);
+			this.state.applyLockConfig(name, lock.czxid(), LockConfig.NONE);
 		}
 		long czxid = reply.znodes().get(0).czxid();
 		// The event of the create came before this reply, and has added the nodes.
-		boolean isShown = false;
+		boolean isInQueues = false;
 		for (QueueNode node : lease.nodes.stream().map(queues::find).toList()) {
 			if (node == null) {
 				continue;
 			}
 			String path = queues.path(node);
 			if (reply.znodes().stream().anyMatch((created) -> created.path().equals(path))) {
-				isShown = true;
+				isInQueues = true;
 				this.state.put(node.withData(czxid, 0, false, step.data(), this.state.now()));
 			}
 		}
 		// Servers before 3.9 do not report the czxid of a node that is already deleted.
-		if (!isShown && czxid != QueueNode.UNKNOWN_CZXID) {
+		if (!isInQueues && czxid != QueueNode.UNKNOWN_CZXID) {
 			return false;
 		}
 		boolean isOnlyCall = step.requests().size() == 1;
-		step.requests().forEach((request) -> request.created(czxid, isOnlyCall));
-		lease.czxidMadeHere = czxid;
-		lease.lastOwnWrite = new OwnWrite(czxid, latestArrival(step.requests()), sent, this.state.now(), 0,
+		step.requests().forEach((request) -> request.recordCreation(czxid, isOnlyCall));
+		lease.czxidCreatedHere = czxid;
+		lease.lastOwnWrite = new OwnWrite(czxid, latestArrival(step.requests()), sentAt, this.state.now(), 0,
 				step.data().ttlNanos());
 		return true;
 	}
@@ -292,7 +292,7 @@ public final class StoreReplyHandler {
 	private static long latestArrival(List<? extends PendingRequest<?>> requests) {
 		return requests.stream()
 			.map(PendingRequest::arrival)
-			.max((one, other) -> Long.signum(one - other))
+			.max((time, other) -> Long.signum(time - other))
 			.orElseThrow();
 	}
 
@@ -301,27 +301,27 @@ public final class StoreReplyHandler {
 	 * write in the lease and its requests. Removes the node if it has been deleted or
 	 * replaced, and marks it as outdated after a version conflict.
 	 */
-	private void afterRenew(TrackedLease lease, Step.Renew step, long sent, StoreReply reply) {
-		List<QueueNode> there = this.state.nodes(List.of(step.node()));
-		if (there.isEmpty()) {
+	private void afterRenew(TrackedLease lease, Step.Renew step, long sentAt, StoreReply reply) {
+		List<QueueNode> existing = this.state.findExisting(List.of(step.node()));
+		if (existing.isEmpty()) {
 			return;
 		}
-		QueueNode node = there.get(0);
+		QueueNode node = existing.get(0);
 		StoredZnode znode = reply.isDone() ? reply.znodes().get(0) : null;
-		if (znode != null && node.isSame(znode.czxid())) {
+		if (znode != null && node.matchesCzxid(znode.czxid())) {
 			this.state.put(node.withData(znode.czxid(), znode.version(), false, step.data(), this.state.now()));
-			lease.lastOwnWrite = new OwnWrite(znode.czxid(), latestArrival(step.requests()), sent, this.state.now(),
+			lease.lastOwnWrite = new OwnWrite(znode.czxid(), latestArrival(step.requests()), sentAt, this.state.now(),
 					znode.version(), step.data().ttlNanos());
 			boolean isOnlyCall = step.requests().size() == 1;
 			for (PendingRequest<?> request : step.requests()) {
-				request.renewed(znode.czxid(), step.node().version(), znode.version(), isOnlyCall);
+				request.recordRenewal(znode.czxid(), step.node().version(), znode.version(), isOnlyCall);
 			}
 		}
-		else if (reply.isDone() || reply.outcome() == Outcome.NO_NODE) {
+		else if (reply.isDone() || reply.outcome() == RequestOutcome.NO_NODE) {
 			this.state.remove(node);
 		}
-		else if (reply.outcome() == Outcome.BAD_VERSION) {
-			this.state.put(node.outdated(this.state.now()));
+		else if (reply.outcome() == RequestOutcome.BAD_VERSION) {
+			this.state.put(node.asOutdated(this.state.now()));
 		}
 	}
 
@@ -332,29 +332,30 @@ public final class StoreReplyHandler {
 	 * successful even if the reply was lost.
 	 */
 	private void afterDelete(TrackedLease lease, Step.Delete step, StoreReply reply) {
-		boolean isOne = step.nodes().size() == 1;
+		boolean isSingleNode = step.nodes().size() == 1;
 		if (reply.isDone() || reply.isLost()) {
-			step.releases().forEach((release) -> release.decided = ReleaseResult.RELEASED);
+			step.releases().forEach((release) -> release.decidedResult = ReleaseResult.RELEASED);
 		}
 		if (step.reason() == Step.Reason.MISPLACED) {
 			// The acquires continue with new nodes, whether or not the delete succeeded.
 			lease.acquires.forEach(PendingRequest::forgetWrite);
 		}
 		if (reply.isDone()) {
-			tell(step);
-			boolean wasUndeletable = !this.undeletable.isEmpty() && this.undeletable.removeAll(locks(step.nodes()));
+			reportEnd(step);
+			boolean wasUndeletable = !this.locksWithUndeletableNodes.isEmpty()
+					&& this.locksWithUndeletableNodes.removeAll(lockNames(step.nodes()));
 			if (wasUndeletable) {
-				log.info("Leases of {} can be deleted again", locks(step.nodes()));
+				log.info("Leases of {} can be deleted again", lockNames(step.nodes()));
 			}
 		}
-		if (reply.isDone() || (isOne && reply.outcome() == Outcome.NO_NODE)) {
+		if (reply.isDone() || (isSingleNode && reply.outcome() == RequestOutcome.NO_NODE)) {
 			// Expired nodes stay in their queues until this reply: see EndingNodes.
 			// Other nodes are usually removed by the event, but a replica that missed
 			// the event would otherwise repeat the delete forever.
 			step.nodes().forEach(this.state::remove);
 			return;
 		}
-		this.state.countAgain(step.nodes());
+		this.state.revertHandOver(step.nodes());
 		if (reply.isLost()) {
 			return;
 		}
@@ -364,20 +365,20 @@ public final class StoreReplyHandler {
 		}
 		if (step.reason() == Step.Reason.YOUNGER) {
 			// Another replica has adopted the nodes.
-			lease.czxidMadeHere = TrackedLease.NEVER;
+			lease.czxidCreatedHere = TrackedLease.NEVER;
 		}
-		if (!isOne) {
-			lease.isInDoubt = true;
+		if (!isSingleNode) {
+			lease.needsReread = true;
 		}
-		if (reply.outcome() == Outcome.BAD_VERSION || !isOne) {
+		if (reply.outcome() == RequestOutcome.BAD_VERSION || !isSingleNode) {
 			markOutdated(step.nodes());
 		}
 	}
 
 	/** Marks the data of those nodes that still exist as outdated. */
 	private void markOutdated(List<QueueNode> nodes) {
-		for (QueueNode node : this.state.nodes(nodes)) {
-			this.state.put(node.outdated(this.state.now()));
+		for (QueueNode node : this.state.findExisting(nodes)) {
+			this.state.put(node.asOutdated(this.state.now()));
 		}
 	}
 
@@ -385,7 +386,7 @@ public final class StoreReplyHandler {
 	 * Publishes an event for each node that was released or has expired, except for the
 	 * claims of tasks. An expiry that the client had scheduled is reported as a release.
 	 */
-	private void tell(Step.Delete step) {
+	private void reportEnd(Step.Delete step) {
 		boolean isExpired = step.reason() == Step.Reason.EXPIRED;
 		if (isExpired || step.reason() == Step.Reason.RELEASED) {
 			LeaseData data = step.nodes().get(0).data();
@@ -394,8 +395,8 @@ public final class StoreReplyHandler {
 			long revision = this.state.queues().revision();
 			for (QueueNode node : step.nodes()) {
 				if (LeaseEvents.reportsEndOf(node)) {
-					this.events
-						.accept(LeaseEvents.ended(node, cause, node.heldSince(), null, this.state.now(), revision));
+					this.eventPublisher.accept(
+							LeaseEvents.forEndedNode(node, cause, node.heldSince(), null, this.state.now(), revision));
 				}
 			}
 		}
@@ -408,13 +409,13 @@ public final class StoreReplyHandler {
 	 */
 	private void afterEnd(TrackedLease lease, Step.EndByOperator step, StoreReply reply) {
 		if (reply.isDone()) {
-			tell(step);
+			reportEnd(step);
 			if (step.request().isForced) {
 				step.nodes().forEach(this.state::remove);
 			}
 		}
 		else if (!reply.isLost()) {
-			lease.isInDoubt = true;
+			lease.needsReread = true;
 			markOutdated(step.nodes());
 		}
 	}
@@ -422,9 +423,10 @@ public final class StoreReplyHandler {
 	/**
 	 * Marks an operator's request as done, and publishes its event.
 	 */
-	private void tell(Step.EndByOperator step) {
+	private void reportEnd(Step.EndByOperator step) {
 		step.request().isDone = true;
-		this.events.accept(LeaseEvents.of(step, queues(), this.state.now(), queues().revision()));
+		this.eventPublisher
+			.accept(LeaseEvents.forOperatorRequest(step, queues(), this.state.now(), queues().revision()));
 	}
 
 	/**
@@ -432,7 +434,7 @@ public final class StoreReplyHandler {
 	 * @return {@code true} if the node must stay in its queue until the reply arrives
 	 */
 	boolean retainUntilReply(QueueNode node) {
-		return this.ending.holdsBack(node);
+		return this.endingNodes.retainUntilReply(node);
 	}
 
 	/**
@@ -440,9 +442,9 @@ public final class StoreReplyHandler {
 	 * lock to be logged again.
 	 */
 	void onLockDeleted(String lock) {
-		this.ending.deletedLock(lock);
-		this.undeletable.remove(lock);
-		this.withHiddenNodes.remove(lock);
+		this.endingNodes.onLockDeleted(lock);
+		this.locksWithUndeletableNodes.remove(lock);
+		this.locksWithHiddenNodes.remove(lock);
 	}
 
 	/**
@@ -450,21 +452,21 @@ public final class StoreReplyHandler {
 	 * all lost steps. Must be called after a resync has replaced the queues.
 	 */
 	void resolveLostSteps() {
-		this.lost.forEach(this::tellIfDone);
-		this.lost.clear();
+		this.lostSteps.forEach(this::reportIfApplied);
+		this.lostSteps.clear();
 	}
 
 	/**
 	 * Reports a delete or a forced removal whose reply was lost, if its nodes are gone.
 	 * As far as can be determined, this replica has then deleted them.
 	 */
-	private void tellIfDone(Step.StoreStep step) {
-		if (step instanceof Step.Delete delete && this.state.nodes(delete.nodes()).isEmpty()) {
-			tell(delete);
+	private void reportIfApplied(Step.StoreStep step) {
+		if (step instanceof Step.Delete delete && this.state.findExisting(delete.nodes()).isEmpty()) {
+			reportEnd(delete);
 		}
 		else if (step instanceof Step.EndByOperator end && end.request().isForced
-				&& this.state.nodes(end.nodes()).isEmpty()) {
-			tell(end);
+				&& this.state.findExisting(end.nodes()).isEmpty()) {
+			reportEnd(end);
 		}
 	}
 

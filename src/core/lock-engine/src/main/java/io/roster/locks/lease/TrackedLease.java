@@ -41,7 +41,7 @@ public final class TrackedLease {
 
 	final List<PendingRequest.Find> finds = new ArrayList<>(0);
 
-	final List<PendingRequest.End> ends = new ArrayList<>(0);
+	final List<PendingRequest.End> operatorRequests = new ArrayList<>(0);
 
 	/**
 	 * The pending requests of all types.
@@ -51,7 +51,7 @@ public final class TrackedLease {
 	/**
 	 * The step that is waiting for its reply. A lease has at most one.
 	 */
-	@Nullable SentStep onItsWay;
+	@Nullable SentStep stepInFlight;
 
 	/**
 	 * The resync count at the time of sending the last step whose reply was lost.
@@ -68,7 +68,7 @@ public final class TrackedLease {
 	 * The czxid of the nodes that this replica created last. Reset once it is known that
 	 * they must not be deleted as duplicates.
 	 */
-	long czxidMadeHere = NEVER;
+	long czxidCreatedHere = NEVER;
 
 	/**
 	 * The czxid of the incomplete group of nodes for which a sync has completed.
@@ -84,12 +84,12 @@ public final class TrackedLease {
 	/**
 	 * The czxid of the nodes whose grant has been reported to the listeners.
 	 */
-	long czxidOfToldGrant = NEVER;
+	long czxidOfReportedGrant = NEVER;
 
 	/**
 	 * Whether the known state of the nodes may be wrong, so that they must be read again.
 	 */
-	boolean isInDoubt;
+	boolean needsReread;
 
 	/**
 	 * Whether the ensemble has refused the read of a node, and this has been logged.
@@ -133,7 +133,7 @@ public final class TrackedLease {
 	 * @return whether this replica has answered an acquire of the node as held
 	 */
 	public boolean wasGrantedHere(QueueNode node) {
-		return this.czxidOfToldGrant == node.czxid();
+		return this.czxidOfReportedGrant == node.czxid();
 	}
 
 	boolean hasRequests() {
@@ -148,7 +148,7 @@ public final class TrackedLease {
 		all.addAll(this.renewals);
 		all.addAll(this.releases);
 		all.addAll(this.finds);
-		all.addAll(this.ends);
+		all.addAll(this.operatorRequests);
 		this.requests = all;
 	}
 
@@ -158,7 +158,7 @@ public final class TrackedLease {
 	 * @return whether the lease no longer needs to be tracked
 	 */
 	public boolean isIdle() {
-		return (this.nodes.isEmpty() || this.id == null) && this.onItsWay == null && !hasRequests();
+		return (this.nodes.isEmpty() || this.id == null) && this.stepInFlight == null && !hasRequests();
 	}
 
 	/**
@@ -167,7 +167,7 @@ public final class TrackedLease {
 	 * other call has written to, because only the client knows which of its calls was the
 	 * last.
 	 */
-	PendingRequest.@Nullable Acquire refused() {
+	PendingRequest.@Nullable Acquire findRefusedAcquire() {
 		if (this.acquires.isEmpty()) {
 			return null;
 		}
@@ -181,8 +181,8 @@ public final class TrackedLease {
 	 * being created or no other call has written to them.
 	 */
 	private boolean mayDelete(PendingRequest.Acquire request) {
-		boolean isBeingMade = this.onItsWay != null && this.onItsWay.step() instanceof Step.Create;
-		return isBeingMade || request.ownVersion != PendingRequest.Acquire.NOT_OWN;
+		boolean isBeingCreated = this.stepInFlight != null && this.stepInFlight.step() instanceof Step.Create;
+		return isBeingCreated || request.ownVersion != PendingRequest.Acquire.NOT_OWN;
 	}
 
 	/**
@@ -191,7 +191,7 @@ public final class TrackedLease {
 	 * @return whether a store request is in flight
 	 */
 	public boolean awaitsReply() {
-		return this.onItsWay != null;
+		return this.stepInFlight != null;
 	}
 
 	/**
@@ -219,7 +219,7 @@ public final class TrackedLease {
 	 * @return {@code true} if the request stays pending, {@code false} if the caller must
 	 * remove it
 	 */
-	public boolean abandon(PendingRequest<?> request) {
+	public boolean keepForCleanup(PendingRequest<?> request) {
 		if (!(request instanceof PendingRequest.Acquire acquire)) {
 			return false;
 		}
@@ -249,7 +249,7 @@ public final class TrackedLease {
 			this.finds.add(find);
 		}
 		else if (request instanceof PendingRequest.End end) {
-			this.ends.add(end);
+			this.operatorRequests.add(end);
 		}
 		collectRequests();
 	}
@@ -259,7 +259,7 @@ public final class TrackedLease {
 	 */
 	boolean remove(PendingRequest<?> request) {
 		boolean isRemoved = this.acquires.remove(request) || this.renewals.remove(request)
-				|| this.releases.remove(request) || this.finds.remove(request) || this.ends.remove(request);
+				|| this.releases.remove(request) || this.finds.remove(request) || this.operatorRequests.remove(request);
 		collectRequests();
 		return isRemoved;
 	}
@@ -288,10 +288,10 @@ public final class TrackedLease {
 	 * A step that was sent to the ensemble.
 	 *
 	 * @param step the step
-	 * @param at the time at which the step was sent
-	 * @param resyncs the resync count at that time
+	 * @param sentAt the time at which the step was sent
+	 * @param resyncCount the resync count at that time
 	 */
-	record SentStep(Step.StoreStep step, long at, int resyncs) {
+	record SentStep(Step.StoreStep step, long sentAt, int resyncCount) {
 	}
 
 }

@@ -34,19 +34,19 @@ public record FencingFloor(int epoch, long base) {
 	/**
 	 * The number of leader elections that increase a token as much as one epoch does.
 	 */
-	static final long ELECTIONS = 1L << 16;
+	static final long ELECTIONS_PER_EPOCH = 1L << 16;
 
-	private static final String BASE = " fencing-base-";
+	private static final String BASE_PREFIX = " fencing-base-";
 
 	/**
 	 * The name of the znode whose children store the epochs. Older replicas interpret it
 	 * as a base.
 	 */
-	public static final String EPOCHS = BASE + "0";
+	public static final String EPOCHS = BASE_PREFIX + "0";
 
-	private static final Pattern NAME = Pattern.compile(BASE + "(\\d{1,10})(?:/epoch-(\\d{1,5})|/.*)?");
+	private static final Pattern NAME = Pattern.compile(BASE_PREFIX + "(\\d{1,10})(?:/epoch-(\\d{1,5})|/.*)?");
 
-	private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
+	private static final Instant CLOCK_ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
 
 	/**
 	 * Checks the epoch.
@@ -64,8 +64,8 @@ public record FencingFloor(int epoch, long base) {
 	 * @param name the path of the znode relative to the lock root, without a leading
 	 * slash
 	 */
-	public static boolean isStoredIn(String name) {
-		return name.startsWith(BASE) && NAME.matcher(name).matches();
+	public static boolean isFloorZnode(String name) {
+		return name.startsWith(BASE_PREFIX) && NAME.matcher(name).matches();
 	}
 
 	/**
@@ -86,8 +86,8 @@ public record FencingFloor(int epoch, long base) {
 		if (!parts.matches()) {
 			return this;
 		}
-		int named = (parts.group(2) != null) ? Integer.parseInt(parts.group(2)) : 0;
-		return atLeast(new FencingFloor(Math.min(named, Short.MAX_VALUE), Long.parseLong(parts.group(1))));
+		int parsedEpoch = (parts.group(2) != null) ? Integer.parseInt(parts.group(2)) : 0;
+		return atLeast(new FencingFloor(Math.min(parsedEpoch, Short.MAX_VALUE), Long.parseLong(parts.group(1))));
 	}
 
 	/**
@@ -103,8 +103,8 @@ public record FencingFloor(int epoch, long base) {
 	 * <p>
 	 * The base is chosen so that the base plus the election count equals the seconds
 	 * since 2026, plus a margin. That sum then grows by one per election, and so more
-	 * slowly than the clock. The margin of {@link #ELECTIONS} covers the bases of
-	 * 0.1.0-preview.2, which are the seconds without the election count subtracted.
+	 * slowly than the clock. The margin of {@link #ELECTIONS_PER_EPOCH} covers the bases
+	 * of 0.1.0-preview.2, which are the seconds without the election count subtracted.
 	 * @param now the wall-clock time
 	 * @param zxid a transaction of this ensemble, preferably the latest
 	 * @param before the highest known earlier floor, which protects against a wrong clock
@@ -112,11 +112,11 @@ public record FencingFloor(int epoch, long base) {
 	 * @return the new floor. The base is not raised if the tokens would exceed 63 bits
 	 */
 	public FencingFloor raised(Instant now, long zxid, FencingFloor before, long zxidBefore) {
-		long requiredByClock = Duration.between(BEGIN, now).toSeconds() + ELECTIONS;
+		long requiredByClock = Duration.between(CLOCK_ORIGIN, now).toSeconds() + ELECTIONS_PER_EPOCH;
 		long requiredByHistory = before.base + elections(zxidBefore) + 1;
-		long top = Math.max(requiredByClock, requiredByHistory);
+		long required = Math.max(requiredByClock, requiredByHistory);
 		FencingFloor known = atLeast(before);
-		FencingFloor raised = new FencingFloor(known.epoch, Math.max(known.base + 1, top - elections(zxid)));
+		FencingFloor raised = new FencingFloor(known.epoch, Math.max(known.base + 1, required - elections(zxid)));
 		return raised.fits() ? raised : known;
 	}
 
@@ -126,14 +126,14 @@ public record FencingFloor(int epoch, long base) {
 	 * second.
 	 */
 	public Instant date() {
-		return BEGIN.plusSeconds(this.base - ELECTIONS);
+		return CLOCK_ORIGIN.plusSeconds(this.base - ELECTIONS_PER_EPOCH);
 	}
 
 	/**
 	 * Returns whether tokens with this floor fit into 63 bits.
 	 */
 	public boolean fits() {
-		return height() + ELECTIONS <= 1L << (Long.SIZE - 1 - ELECTION_BITS);
+		return height() + ELECTIONS_PER_EPOCH <= 1L << (Long.SIZE - 1 - ELECTION_BITS);
 	}
 
 	/**
@@ -147,7 +147,7 @@ public record FencingFloor(int epoch, long base) {
 	 * Returns the offset that this floor adds to a token, in units of 2^32.
 	 */
 	long height() {
-		return this.epoch * ELECTIONS + this.base;
+		return this.epoch * ELECTIONS_PER_EPOCH + this.base;
 	}
 
 	/**
@@ -161,7 +161,7 @@ public record FencingFloor(int epoch, long base) {
 	public List<String> paths(String root) {
 		List<String> paths = new ArrayList<>();
 		if (this.base > 0 && fits()) {
-			paths.add(root + "/" + BASE + this.base);
+			paths.add(root + "/" + BASE_PREFIX + this.base);
 		}
 		if (this.epoch > 0 && fits()) {
 			paths.add(root + "/" + EPOCHS + "/epoch-" + this.epoch);

@@ -20,12 +20,12 @@ public final class FloorHistory {
 	/**
 	 * The maximum number of bases that are retained for old leases.
 	 */
-	static final int MOST_BASES = 100;
+	static final int MAX_BASES = 100;
 
-	private final Map<String, Raise> raises;
+	private final Map<String, FloorZnode> znodes;
 
-	private FloorHistory(Map<String, Raise> raises) {
-		this.raises = raises;
+	private FloorHistory(Map<String, FloorZnode> znodes) {
+		this.znodes = znodes;
 	}
 
 	/**
@@ -35,8 +35,8 @@ public final class FloorHistory {
 	 * {@link QueueNode#UNKNOWN_CZXID}
 	 */
 	public FloorHistory with(String name, long czxid) {
-		Map<String, Raise> all = new HashMap<>(this.raises);
-		all.put(name, new Raise(name, FencingFloor.NONE.with(name), czxid));
+		Map<String, FloorZnode> all = new HashMap<>(this.znodes);
+		all.put(name, new FloorZnode(name, FencingFloor.NONE.with(name), czxid));
 		return new FloorHistory(all);
 	}
 
@@ -45,7 +45,7 @@ public final class FloorHistory {
 	 * @param name the path of the znode relative to the lock root
 	 */
 	public FloorHistory without(String name) {
-		Map<String, Raise> all = new HashMap<>(this.raises);
+		Map<String, FloorZnode> all = new HashMap<>(this.znodes);
 		all.remove(name);
 		return new FloorHistory(all);
 	}
@@ -55,7 +55,7 @@ public final class FloorHistory {
 	 * @return the highest floor of all znodes
 	 */
 	public FencingFloor highest() {
-		return this.raises.values().stream().map(Raise::floor).reduce(FencingFloor.NONE, FencingFloor::atLeast);
+		return this.znodes.values().stream().map(FloorZnode::floor).reduce(FencingFloor.NONE, FencingFloor::atLeast);
 	}
 
 	/**
@@ -63,11 +63,11 @@ public final class FloorHistory {
 	 * @param zxid the transaction
 	 * @return the highest floor of the znodes that are known to be older
 	 */
-	public FencingFloor atLeastAt(long zxid) {
+	public FencingFloor lowerBoundAt(long zxid) {
 		FencingFloor floor = FencingFloor.NONE;
-		for (Raise raise : this.raises.values()) {
-			if (raise.isDated() && raise.czxid() <= zxid) {
-				floor = floor.atLeast(raise.floor());
+		for (FloorZnode znode : this.znodes.values()) {
+			if (znode.hasKnownCzxid() && znode.czxid() <= zxid) {
+				floor = floor.atLeast(znode.floor());
 			}
 		}
 		return floor;
@@ -80,8 +80,8 @@ public final class FloorHistory {
 	 * @return the base, or {@code null} if the stored znodes do not show it
 	 */
 	public @Nullable Long baseAt(long zxid) {
-		long base = atLeastAt(zxid).base();
-		if (base > 0 && this.raises.values().stream().allMatch(Raise::isDated)) {
+		long base = lowerBoundAt(zxid).base();
+		if (base > 0 && this.znodes.values().stream().allMatch(FloorZnode::hasKnownCzxid)) {
 			return base;
 		}
 		return null;
@@ -90,24 +90,24 @@ public final class FloorHistory {
 	/**
 	 * Returns the bases that can be deleted. The releases up to 0.1.0-preview.4 renew a
 	 * lease only if they have seen the base of its token. So the bases since the creation
-	 * of the oldest lease stay, up to {@link #MOST_BASES}.
+	 * of the oldest lease stay, up to {@link #MAX_BASES}.
 	 * @param oldestLease the czxid of the oldest lease, or {@link Long#MAX_VALUE} if
 	 * there is none
 	 * @return the names of the znodes, in the order in which they must be deleted
 	 */
-	public List<String> obsolete(long oldestLease) {
-		long lowestInUse = atLeastAt(oldestLease).base();
-		List<Raise> bases = this.raises.values()
+	public List<String> obsoleteBases(long oldestLease) {
+		long lowestInUse = lowerBoundAt(oldestLease).base();
+		List<FloorZnode> bases = this.znodes.values()
 			.stream()
-			.filter((raise) -> raise.floor().base() > 0)
-			.sorted(Comparator.comparingLong((raise) -> raise.floor().base()))
+			.filter((znode) -> znode.floor().base() > 0)
+			.sorted(Comparator.comparingLong((znode) -> znode.floor().base()))
 			.toList();
-		int excess = bases.size() - MOST_BASES;
+		int excess = bases.size() - MAX_BASES;
 		List<String> names = new ArrayList<>();
 		for (int i = 0; i < bases.size(); i++) {
-			Raise raise = bases.get(i);
-			if (i < excess || raise.floor().base() < lowestInUse) {
-				names.add(raise.name());
+			FloorZnode znode = bases.get(i);
+			if (i < excess || znode.floor().base() < lowestInUse) {
+				names.add(znode.name());
 			}
 		}
 		return List.copyOf(names);
@@ -117,9 +117,9 @@ public final class FloorHistory {
 	 * A floor znode, with the floor that its name encodes and the transaction that
 	 * created it.
 	 */
-	private record Raise(String name, FencingFloor floor, long czxid) {
+	private record FloorZnode(String name, FencingFloor floor, long czxid) {
 
-		boolean isDated() {
+		boolean hasKnownCzxid() {
 			return this.czxid != QueueNode.UNKNOWN_CZXID;
 		}
 

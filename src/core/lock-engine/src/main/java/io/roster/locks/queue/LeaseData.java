@@ -46,7 +46,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 * The maximum TTL, which keeps 64-bit nanosecond values and their sums far from
 	 * overflow.
 	 */
-	public static final Duration LONGEST_TTL = Duration.ofDays(36_500);
+	public static final Duration MAX_TTL = Duration.ofDays(36_500);
 
 	/** By default, Jackson ignores the fields that a later version adds. */
 	private static final JsonMapper JSON = JsonMapper.shared();
@@ -81,8 +81,7 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 		}
 		try {
 			LeaseData data = JSON.readValue(bytes, LeaseData.class);
-			boolean isLease = data != null && data.mode != null && data.ttlMs > 0
-					&& data.ttlMs <= LONGEST_TTL.toMillis();
+			boolean isLease = data != null && data.mode != null && data.ttlMs > 0 && data.ttlMs <= MAX_TTL.toMillis();
 			return isLease ? data : null;
 		}
 		catch (JacksonException ex) {
@@ -120,12 +119,12 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	 * principal, locks and ending flag are preserved. The TTL may grow but never shrinks,
 	 * because a delayed duplicate of an earlier request must not shorten the time that a
 	 * holder relies on.
-	 * @param node the data that is currently stored
+	 * @param stored the data that is currently stored
 	 * @return the data to write
 	 */
-	public LeaseData mergedInto(LeaseData node) {
-		return new LeaseData(this.owner, this.mode, Math.max(this.ttlMs, node.ttlMs), this.metadata, this.revoked,
-				node.principal, node.locks, node.ending, node.principalType);
+	public LeaseData mergedInto(LeaseData stored) {
+		return new LeaseData(this.owner, this.mode, Math.max(this.ttlMs, stored.ttlMs), this.metadata, this.revoked,
+				stored.principal, stored.locks, stored.ending, stored.principalType);
 	}
 
 	/**

@@ -31,7 +31,7 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	/** By default, Jackson ignores the fields that a later version adds. */
 	private static final JsonMapper JSON = JsonMapper.shared();
 
-	private static final byte[] NOTHING = JSON.writeValueAsBytes(NONE);
+	private static final byte[] UNDECLARED_JSON = JSON.writeValueAsBytes(NONE);
 
 	/**
 	 * Normalizes the permits: at least 1 for a semaphore, even if the stored value is
@@ -67,7 +67,7 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	 * Returns whether the data of a lock's znode was written by Roster, rather than by a
 	 * ZooKeeper client that created the lock itself.
 	 */
-	public static boolean isOwn(byte @Nullable [] bytes) {
+	public static boolean isWrittenByRoster(byte @Nullable [] bytes) {
 		return Arrays.equals(NONE.bytes(), bytes) || parse(bytes).declared();
 	}
 
@@ -76,7 +76,7 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	 * object, so that Roster can recognize its own znodes.
 	 */
 	public byte[] bytes() {
-		return declared() ? JSON.writeValueAsBytes(this) : NOTHING.clone();
+		return declared() ? JSON.writeValueAsBytes(this) : UNDECLARED_JSON.clone();
 	}
 
 	/**
@@ -97,10 +97,10 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 	/**
 	 * Returns whether this configuration only increases the permits of a semaphore. Such
 	 * a change is allowed while the queue is not empty.
-	 * @param now the current configuration of the lock
+	 * @param current the current configuration of the lock
 	 */
-	public boolean raises(LockConfig now) {
-		return semaphore() && now.semaphore() && permitsOrOne() > now.permitsOrOne();
+	public boolean increasesPermitsOf(LockConfig current) {
+		return semaphore() && current.semaphore() && permitsOrOne() > current.permitsOrOne();
 	}
 
 	/**

@@ -18,20 +18,20 @@ public record LockNamesSize(int count, int bytes) {
 	/**
 	 * The size of the length prefix that ZooKeeper sends before each name.
 	 */
-	private static final int LENGTH = 4;
+	private static final int LENGTH_PREFIX_BYTES = 4;
 
 	/**
 	 * Returns the size after adding the given lock name.
 	 */
 	public LockNamesSize plus(String lock) {
-		return new LockNamesSize(this.count + 1, this.bytes + bytes(lock));
+		return new LockNamesSize(this.count + 1, this.bytes + serializedSize(lock));
 	}
 
 	/**
 	 * Returns the size after removing the given lock name.
 	 */
 	public LockNamesSize minus(String lock) {
-		return new LockNamesSize(this.count - 1, this.bytes - bytes(lock));
+		return new LockNamesSize(this.count - 1, this.bytes - serializedSize(lock));
 	}
 
 	/**
@@ -44,8 +44,8 @@ public record LockNamesSize(int count, int bytes) {
 	/**
 	 * Returns the size of a name in UTF-8, including its length prefix.
 	 */
-	private static int bytes(String lock) {
-		return LENGTH + lock.getBytes(StandardCharsets.UTF_8).length;
+	private static int serializedSize(String lock) {
+		return LENGTH_PREFIX_BYTES + lock.getBytes(StandardCharsets.UTF_8).length;
 	}
 
 }

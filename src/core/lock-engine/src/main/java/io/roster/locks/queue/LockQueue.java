@@ -36,15 +36,15 @@ import org.pcollections.TreePMap;
  * @param holders the number of nodes that hold the lock
  * @param lastHolder the name of the last holder in the line, or {@code null} if there is
  * none
- * @param readWrites the number of nodes, including released ones, whose names have the
- * format of a read-write lock
+ * @param readWriteNodes the number of nodes, including released ones, whose names have
+ * the format of a read-write lock
  * @param idleSince the time at which the queue became empty. Only meaningful while it is
  * empty
  * @param numbering the state of the sequence numbers that this replica has observed
  */
 public record LockQueue(String lock, long czxid, @Nullable LockConfig config, boolean isConfigCurrent,
-		TreePMap<NodeName, QueueNode> line, TreePMap<NodeName, QueueNode> released, int holders,
-		@Nullable NodeName lastHolder, int readWrites, long idleSince, Numbering numbering) {
+		TreePMap<QueueNodeName, QueueNode> line, TreePMap<QueueNodeName, QueueNode> released, int holders,
+		@Nullable QueueNodeName lastHolder, int readWriteNodes, long idleSince, Numbering numbering) {
 
 	/**
 	 * Creates an empty queue whose configuration has not been read.
@@ -67,7 +67,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		boolean isSameZnode = this.czxid == znodeCzxid && znodeCzxid != QueueNode.UNKNOWN_CZXID;
 		LockConfig retainedConfig = isSameZnode ? this.config : null;
 		return new LockQueue(this.lock, znodeCzxid, retainedConfig, false, this.line, this.released, this.holders,
-				this.lastHolder, this.readWrites, this.idleSince, this.numbering);
+				this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering);
 	}
 
 	/**
@@ -75,19 +75,19 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * permits. Called after the lock's znode has been read or created. Returns this queue
 	 * if the czxid belongs to a different znode.
 	 * @param znodeCzxid the transaction that created the znode
-	 * @param read the configuration in the znode
+	 * @param newConfig the configuration in the znode
 	 * @param now the current time
 	 */
-	public LockQueue withConfig(long znodeCzxid, LockConfig read, long now) {
+	public LockQueue withConfig(long znodeCzxid, LockConfig newConfig, long now) {
 		boolean isKnown = znodeCzxid != QueueNode.UNKNOWN_CZXID;
 		boolean isOtherZnode = isKnown && this.czxid != QueueNode.UNKNOWN_CZXID && this.czxid != znodeCzxid;
 		if (isOtherZnode) {
 			return this;
 		}
 		long newCzxid = isKnown ? znodeCzxid : this.czxid;
-		LockQueue queue = new LockQueue(this.lock, newCzxid, read, true, this.line, this.released, this.holders,
-				this.lastHolder, this.readWrites, this.idleSince, this.numbering);
-		if (read.permitsOrOne() < permits()) {
+		LockQueue queue = new LockQueue(this.lock, newCzxid, newConfig, true, this.line, this.released, this.holders,
+				this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering);
+		if (newConfig.permitsOrOne() < permits()) {
 			return queue.admitWaiters(0, null, now);
 		}
 		return queue.admitWaiters(this.holders, this.lastHolder, now);
@@ -100,21 +100,21 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	public LockQueue with(QueueNode node, long now) {
 		if (this.released.containsKey(node.name())) {
 			return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line,
-					this.released.plus(node.name(), node), this.holders, this.lastHolder, this.readWrites,
+					this.released.plus(node.name(), node), this.holders, this.lastHolder, this.readWriteNodes,
 					this.idleSince, this.numbering);
 		}
 		boolean isNew = !this.line.containsKey(node.name());
-		int addedReadWrites = isNew ? readWrite(node) : 0;
+		int addedReadWrites = isNew ? countIfReadWrite(node) : 0;
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent,
 				this.line.plus(node.name(), node), this.released, this.holders, this.lastHolder,
-				this.readWrites + addedReadWrites, this.idleSince, this.numbering);
+				this.readWriteNodes + addedReadWrites, this.idleSince, this.numbering);
 		if (!isNew) {
 			return queue;
 		}
 		// When Curator downgrades a write lock, it creates a node ahead of existing
 		// nodes.
-		boolean isBehind = this.lastHolder == null || this.lastHolder.compareTo(node.name()) < 0;
-		if (isBehind) {
+		boolean isBehindHolders = this.lastHolder == null || this.lastHolder.compareTo(node.name()) < 0;
+		if (isBehindHolders) {
 			return queue.admitWaiters(this.holders, this.lastHolder, now);
 		}
 		return queue.admitWaiters(0, null, now);
@@ -124,12 +124,12 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns a copy without the given deleted node, in which eligible waiters have
 	 * become holders. Returns this queue if the node is unknown.
 	 */
-	public LockQueue without(NodeName name, long now) {
+	public LockQueue without(QueueNodeName name, long now) {
 		QueueNode node = find(name);
 		if (node == null) {
 			return this;
 		}
-		return outOfLine(name, this.released.minus(name), this.readWrites - readWrite(node), now);
+		return removeFromLine(name, this.released.minus(name), this.readWriteNodes - countIfReadWrite(node), now);
 	}
 
 	/**
@@ -138,12 +138,12 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * node and the delete is in flight. Returns this queue if the node is not in the
 	 * line.
 	 */
-	public LockQueue handedOver(NodeName name, long now) {
+	public LockQueue handedOver(QueueNodeName name, long now) {
 		QueueNode node = this.line.get(name);
 		if (node == null) {
 			return this;
 		}
-		return outOfLine(name, this.released.plus(name, node), this.readWrites, now);
+		return removeFromLine(name, this.released.plus(name, node), this.readWriteNodes, now);
 	}
 
 	/**
@@ -151,13 +151,13 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * recomputed. Called when the delete of the node was lost or rejected. Returns this
 	 * queue if the node is not among the released nodes.
 	 */
-	public LockQueue countingAgain(NodeName name, long now) {
+	public LockQueue undoHandOver(QueueNodeName name, long now) {
 		QueueNode node = this.released.get(name);
 		if (node == null) {
 			return this;
 		}
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent,
-				this.line.plus(name, node), this.released.minus(name), 0, null, this.readWrites, this.idleSince,
+				this.line.plus(name, node), this.released.minus(name), 0, null, this.readWriteNodes, this.idleSince,
 				this.numbering);
 		return queue.admitWaiters(0, null, now);
 	}
@@ -165,9 +165,9 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	/**
 	 * Returns a copy with the given state of the sequence numbers.
 	 */
-	public LockQueue withNumbering(Numbering seen) {
+	public LockQueue withNumbering(Numbering newNumbering) {
 		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line, this.released,
-				this.holders, this.lastHolder, this.readWrites, this.idleSince, seen);
+				this.holders, this.lastHolder, this.readWriteNodes, this.idleSince, newNumbering);
 	}
 
 	/**
@@ -176,52 +176,53 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * @param released the released nodes of the copy
 	 * @param readWrites the number of read-write nodes in the copy
 	 */
-	private LockQueue outOfLine(NodeName name, TreePMap<NodeName, QueueNode> released, int readWrites, long now) {
+	private LockQueue removeFromLine(QueueNodeName name, TreePMap<QueueNodeName, QueueNode> released, int readWrites,
+			long now) {
 		boolean held = holds(name);
-		TreePMap<NodeName, QueueNode> rest = this.line.minus(name);
+		TreePMap<QueueNodeName, QueueNode> rest = this.line.minus(name);
 		boolean wasLastHolder = held && name.equals(this.lastHolder);
-		NodeName border = wasLastHolder ? rest.lowerKey(name) : this.lastHolder;
+		QueueNodeName lastKnownHolder = wasLastHolder ? rest.lowerKey(name) : this.lastHolder;
 		int remainingHolders = held ? this.holders - 1 : this.holders;
 		boolean isIdle = rest.isEmpty() && released.isEmpty();
 		long idleSince = isIdle ? now : this.idleSince;
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, rest, released, 0,
 				null, readWrites, idleSince, this.numbering);
-		return queue.admitWaiters(remainingHolders, border, now);
+		return queue.admitWaiters(remainingHolders, lastKnownHolder, now);
 	}
 
 	/**
 	 * Returns a copy in which the nodes after the known holders become holders, in order,
 	 * until one of them has to wait.
 	 * @param count the number of known holders, or 0 to recompute all holders
-	 * @param border the last known holder, or {@code null} to start at the head of the
-	 * line
+	 * @param lastKnownHolder the last known holder, or {@code null} to start at the head
+	 * of the line
 	 */
-	private LockQueue admitWaiters(int count, @Nullable NodeName border, long now) {
-		TreePMap<NodeName, QueueNode> nodes = this.line;
-		int holding = count;
-		NodeName end = border;
-		while (holding < nodes.size()) {
-			NodeName next = (end != null) ? nodes.higherKey(end) : nodes.firstKey();
+	private LockQueue admitWaiters(int count, @Nullable QueueNodeName lastKnownHolder, long now) {
+		TreePMap<QueueNodeName, QueueNode> nodes = this.line;
+		int holderCount = count;
+		QueueNodeName lastAdmitted = lastKnownHolder;
+		while (holderCount < nodes.size()) {
+			QueueNodeName next = (lastAdmitted != null) ? nodes.higherKey(lastAdmitted) : nodes.firstKey();
 			QueueNode node = (next != null) ? nodes.get(next) : null;
-			if (next == null || node == null || !joins(holding, next.shared())) {
+			if (next == null || node == null || !canJoinHolders(holderCount, next.shared())) {
 				break;
 			}
 			if (node.heldSince() == null) {
-				nodes = nodes.plus(next, node.holding(now));
+				nodes = nodes.plus(next, node.withHeldSince(now));
 			}
-			end = next;
-			holding++;
+			lastAdmitted = next;
+			holderCount++;
 		}
-		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, nodes, this.released, holding,
-				end, this.readWrites, this.idleSince, this.numbering);
+		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, nodes, this.released,
+				holderCount, lastAdmitted, this.readWriteNodes, this.idleSince, this.numbering);
 	}
 
 	/**
 	 * Returns whether the next node can join the given number of holders, because a
 	 * permit is free or because the node and the holders are all shared.
 	 */
-	private boolean joins(int holding, boolean isShared) {
-		if (holding < permits()) {
+	private boolean canJoinHolders(int holderCount, boolean isShared) {
+		if (holderCount < permits()) {
 			return true;
 		}
 		return permits() == 1 && isShared && this.line.firstKey().shared();
@@ -232,13 +233,13 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * far as this replica knows.
 	 */
 	public boolean isFree(Mode mode) {
-		return waiters() == 0 && joins(this.holders, mode == Mode.SHARED);
+		return waiters() == 0 && canJoinHolders(this.holders, mode == Mode.SHARED);
 	}
 
 	/**
 	 * Returns 1 if the node's name has the format of a read-write lock, and 0 otherwise.
 	 */
-	private static int readWrite(QueueNode node) {
+	private static int countIfReadWrite(QueueNode node) {
 		return (node.name().kind() == LockKind.READ_WRITE) ? 1 : 0;
 	}
 
@@ -246,7 +247,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns the node with the given name from the line or the released nodes, or
 	 * {@code null} if there is none.
 	 */
-	public @Nullable QueueNode find(NodeName name) {
+	public @Nullable QueueNode find(QueueNodeName name) {
 		QueueNode node = this.line.get(name);
 		return (node != null) ? node : this.released.get(name);
 	}
@@ -254,7 +255,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	/**
 	 * Returns whether the node with the given name holds the lock.
 	 */
-	public boolean holds(NodeName name) {
+	public boolean holds(QueueNodeName name) {
 		return this.lastHolder != null && name.compareTo(this.lastHolder) <= 0 && this.line.containsKey(name);
 	}
 
@@ -264,7 +265,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public List<QueueNode> newHolders(@Nullable LockQueue before) {
 		List<QueueNode> nodes = new ArrayList<>();
-		for (NodeName name = this.lastHolder; name != null; name = this.line.lowerKey(name)) {
+		for (QueueNodeName name = this.lastHolder; name != null; name = this.line.lowerKey(name)) {
 			QueueNode node = this.line.get(name);
 			if (node == null || (before != null && before.holds(name))) {
 				break;
@@ -278,7 +279,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	/**
 	 * Returns the number of holders and waiters ahead of the given node.
 	 */
-	public int position(NodeName name) {
+	public int position(QueueNodeName name) {
 		return this.line.headMap(name).size();
 	}
 
@@ -300,7 +301,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	/**
 	 * Returns the nodes that hold the lock, in queue order.
 	 */
-	public Collection<QueueNode> holding() {
+	public Collection<QueueNode> holderNodes() {
 		if (this.lastHolder == null) {
 			return List.of();
 		}
@@ -316,7 +317,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		if (!ClaimedTask.mayHaveClaims(this.lock)) {
 			return null;
 		}
-		return holding().stream()
+		return holderNodes().stream()
 			.flatMap((node) -> ClaimedTask.of(this.lock, node.mode(), node.owner()).stream())
 			.max(Comparator.comparing(ClaimedTask::due))
 			.orElse(null);
@@ -325,7 +326,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	/**
 	 * Returns the waiting nodes, in queue order.
 	 */
-	public Collection<QueueNode> waiting() {
+	public Collection<QueueNode> waiterNodes() {
 		if (this.lastHolder == null) {
 			return this.line.values();
 		}
@@ -334,10 +335,10 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 
 	/**
 	 * Returns the first holders followed by the first waiters, in queue order.
-	 * @param most the limit, which applies separately to holders and waiters
+	 * @param limit the limit, which applies separately to holders and waiters
 	 */
-	public List<QueueNode> first(int most) {
-		return Stream.concat(holding().stream().limit(most), waiting().stream().limit(most)).toList();
+	public List<QueueNode> firstHoldersAndWaiters(int limit) {
+		return Stream.concat(holderNodes().stream().limit(limit), waiterNodes().stream().limit(limit)).toList();
 	}
 
 	/**
@@ -352,7 +353,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * nodes or is declared.
 	 */
 	public boolean isUsed() {
-		return !isEmpty() || declared() != null;
+		return !isEmpty() || declaredKind() != null;
 	}
 
 	/**
@@ -371,7 +372,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns the declared kind, or {@code null} if the lock is undeclared or its
 	 * configuration has not been read.
 	 */
-	public @Nullable LockKind declared() {
+	public @Nullable LockKind declaredKind() {
 		return (this.config != null) ? this.config.kind() : null;
 	}
 
@@ -380,18 +381,18 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * first node. An empty, undeclared lock is a mutex.
 	 */
 	public LockKind kind() {
-		LockKind declared = declared();
+		LockKind declared = declaredKind();
 		if (declared != null) {
 			return declared;
 		}
 		if (!isMixed()) {
-			return (this.readWrites > 0) ? LockKind.READ_WRITE : LockKind.MUTEX;
+			return (this.readWriteNodes > 0) ? LockKind.READ_WRITE : LockKind.MUTEX;
 		}
 		return Stream.of(this.line, this.released)
 			.filter((nodes) -> !nodes.isEmpty())
 			.map(TreePMap::firstKey)
-			.min(NodeName::compareTo)
-			.map(NodeName::kind)
+			.min(QueueNodeName::compareTo)
+			.map(QueueNodeName::kind)
 			.orElseThrow();
 	}
 
@@ -399,7 +400,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns whether the queue contains both mutex nodes and read-write nodes.
 	 */
 	public boolean isMixed() {
-		return this.readWrites > 0 && this.readWrites < this.line.size() + this.released.size();
+		return this.readWriteNodes > 0 && this.readWriteNodes < this.line.size() + this.released.size();
 	}
 
 	/**
@@ -408,7 +409,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * otherwise.
 	 */
 	public LockKind kindFor(Mode mode) {
-		LockKind declared = declared();
+		LockKind declared = declaredKind();
 		if (declared != null) {
 			return declared;
 		}
@@ -419,7 +420,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 * Returns whether a node is compatible with the kind of the lock: its mode is
 	 * supported, and a new node with that mode would get the same name format.
 	 */
-	public boolean fits(QueueNode node) {
+	public boolean isCompatible(QueueNode node) {
 		LockKind wanted = kindFor(node.mode());
 		return wanted.named() == node.name().kind() && wanted.has(node.mode());
 	}

@@ -6,5 +6,5 @@ package io.roster.locks.queue;
  * @param lock the name of the lock
  * @param name the name of the node
  */
-public record NodeKey(String lock, NodeName name) {
+public record NodeKey(String lock, QueueNodeName name) {
 }

@@ -13,8 +13,9 @@ public interface NodeReader {
 	 * Reads the data of nodes and the configurations of locks asynchronously.
 	 * @param nodes the nodes to read
 	 * @param locks the names of the locks whose configurations to read
-	 * @param then receives whether the ensemble replied. Is called in the serial executor
+	 * @param callback receives whether the ensemble replied. Is called in the serial
+	 * executor
 	 */
-	void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> then);
+	void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> callback);
 
 }

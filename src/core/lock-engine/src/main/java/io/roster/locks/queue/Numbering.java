@@ -30,7 +30,7 @@ public record Numbering(@Nullable Long next, boolean isComplete) {
 	 * if a number was skipped or the expected number was unknown.
 	 * @param name the name of the node, or {@code null} if it has no sequence number
 	 */
-	public Numbering created(@Nullable NodeName name) {
+	public Numbering afterCreate(@Nullable QueueNodeName name) {
 		Long expected = this.next;
 		// Curator's downgrade gives a node the number of an older one.
 		if (expected != null && (name == null || name.sequence() <= expected)) {
@@ -47,7 +47,7 @@ public record Numbering(@Nullable Long next, boolean isComplete) {
 	 * @param isListed {@code true} if the children have been listed, {@code false} if
 	 * they still need to be listed
 	 */
-	public Numbering listed(boolean isListed) {
+	public Numbering withComplete(boolean isListed) {
 		return new Numbering(this.next, isListed);
 	}
 

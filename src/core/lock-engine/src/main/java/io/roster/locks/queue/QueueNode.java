@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param heldSince the time at which the node became a holder, or {@code null} if it
  * never did
  */
-public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt, long ttlStart,
+public record QueueNode(String lock, QueueNodeName name, long czxid, long firstSeenAt, long ttlStart,
 		@Nullable KnownVersion lastKnownVersion, int version, Type type, @Nullable LeaseData data,
 		@Nullable Long heldSince) {
 
@@ -53,7 +53,7 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * @param czxid the transaction that created the znode
 	 * @param now the time at which the creation event arrived
 	 */
-	public static QueueNode created(String lock, NodeName name, long czxid, long now) {
+	public static QueueNode created(String lock, QueueNodeName name, long czxid, long now) {
 		return new QueueNode(lock, name, czxid, now, now, null, OUTDATED, Type.UNREAD, null, null);
 	}
 
@@ -78,7 +78,7 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * Returns whether the given czxid may belong to this node, rather than to a later
 	 * znode with the same path. An unknown czxid on either side counts as a match.
 	 */
-	public boolean isSame(long otherCzxid) {
+	public boolean matchesCzxid(long otherCzxid) {
 		return this.czxid == otherCzxid || this.czxid == UNKNOWN_CZXID || otherCzxid == UNKNOWN_CZXID;
 	}
 
@@ -145,8 +145,8 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * if the lease has a single lock or has not been read.
 	 */
 	public List<String> locks() {
-		List<String> several = (this.data != null) ? this.data.locks() : null;
-		return (several != null) ? several : List.of(this.lock);
+		List<String> multiLocks = (this.data != null) ? this.data.locks() : null;
+		return (multiLocks != null) ? multiLocks : List.of(this.lock);
 	}
 
 	/**
@@ -154,8 +154,8 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * modified. The TTL restarts, until a read shows that the lease was not renewed.
 	 * @param now the time at which the possible write was detected
 	 */
-	public QueueNode outdated(long now) {
-		return outdated(now, this.lastKnownVersion);
+	public QueueNode asOutdated(long now) {
+		return asOutdated(now, this.lastKnownVersion);
 	}
 
 	/**
@@ -166,18 +166,18 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * connection was lost
 	 * @param now the time of the reconnect
 	 */
-	public QueueNode reconnected(long lastContactAt, long now) {
+	public QueueNode afterReconnect(long lastContactAt, long now) {
 		if (this.lastKnownVersion == null) {
-			return outdated(now, null);
+			return asOutdated(now, null);
 		}
-		return outdated(now, this.lastKnownVersion.delayed(now - lastContactAt));
+		return asOutdated(now, this.lastKnownVersion.delayed(now - lastContactAt));
 	}
 
 	/**
 	 * Returns an outdated copy with a restarted TTL and the given last known version.
 	 */
-	private QueueNode outdated(long now, @Nullable KnownVersion seen) {
-		return new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt, now, seen, OUTDATED, this.type,
+	private QueueNode asOutdated(long now, @Nullable KnownVersion knownVersion) {
+		return new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt, now, knownVersion, OUTDATED, this.type,
 				this.data, this.heldSince);
 	}
 
@@ -185,7 +185,7 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * Returns a copy with the given czxid, which older servers do not include in their
 	 * events.
 	 */
-	public QueueNode identified(long czxid) {
+	public QueueNode withCzxid(long czxid) {
 		return new QueueNode(this.lock, this.name, czxid, this.firstSeenAt, this.ttlStart, this.lastKnownVersion,
 				this.version, this.type, this.data, this.heldSince);
 	}
@@ -214,7 +214,7 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 		boolean isRevoked = leaseData != null && leaseData.revoked() != null;
 		long notRenewedSince = now;
 		if (this.lastKnownVersion != null && !this.lastKnownVersion.isRenewed(version, isRevoked)) {
-			notRenewedSince = this.lastKnownVersion.at;
+			notRenewedSince = this.lastKnownVersion.receivedAt;
 		}
 		boolean isBeforeTtlStart = notRenewedSince - this.ttlStart < 0;
 		long newTtlStart = isBeforeTtlStart ? notRenewedSince : this.ttlStart;
@@ -226,7 +226,7 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * Returns a copy that has held its lock since the given time, or this node if such a
 	 * time is already set.
 	 */
-	public QueueNode holding(long now) {
+	public QueueNode withHeldSince(long now) {
 		if (this.heldSince != null) {
 			return this;
 		}
@@ -270,24 +270,24 @@ public record QueueNode(String lock, NodeName name, long czxid, long firstSeenAt
 	 * events.
 	 *
 	 * @param version the data version
-	 * @param at the time at which the first reply arrived
+	 * @param receivedAt the time at which the first reply arrived
 	 */
-	public record KnownVersion(int version, long at) {
+	public record KnownVersion(int version, long receivedAt) {
 
 		/**
 		 * Returns whether a later version implies a renewal. Any write counts as a
 		 * renewal, except for the single write of a revocation.
 		 */
-		private boolean isRenewed(int later, boolean isRevoked) {
-			boolean isOnlyRevocation = isRevoked && later == this.version + 1;
-			return later != this.version && !isOnlyRevocation;
+		private boolean isRenewed(int laterVersion, boolean isRevoked) {
+			boolean isOnlyRevocation = isRevoked && laterVersion == this.version + 1;
+			return laterVersion != this.version && !isOnlyRevocation;
 		}
 
 		/**
 		 * Returns a copy whose time is later by the given number of nanoseconds.
 		 */
-		private KnownVersion delayed(long by) {
-			return new KnownVersion(this.version, this.at + by);
+		private KnownVersion delayed(long nanos) {
+			return new KnownVersion(this.version, this.receivedAt + nanos);
 		}
 
 	}

@@ -42,7 +42,7 @@ public final class QueueViews {
 
 	private final Queues queues;
 
-	private final FencingTokens tokens;
+	private final FencingTokenCalculator tokens;
 
 	private final long now;
 
@@ -58,7 +58,7 @@ public final class QueueViews {
 	 * @param tokens the source of the fencing tokens
 	 * @param now the time of the snapshot on the replica's monotonic clock
 	 */
-	public QueueViews(Queues queues, FencingTokens tokens, long now) {
+	public QueueViews(Queues queues, FencingTokenCalculator tokens, long now) {
 		this.queues = queues;
 		this.tokens = tokens;
 		this.now = now;
@@ -69,35 +69,35 @@ public final class QueueViews {
 	 */
 	public LockList locks() {
 		return new LockList(revision(),
-				new LazyList<>(this.queues.locks().values(), (queue, index) -> summary(queue, null)));
+				new LazyList<>(this.queues.locks().values(), (queue, index) -> summarize(queue, null)));
 	}
 
 	/**
 	 * Returns the summaries of the locks that match a search text, ignoring case.
 	 * @param owner the text to find in the owner or principal of any holder or waiter, or
 	 * {@code null} for all locks
-	 * @param orName whether a lock also matches if its name contains the text
-	 * @param most the maximum number of locks. If more match, the result has the locks
+	 * @param searchLockNames whether a lock also matches if its name contains the text
+	 * @param limit the maximum number of locks. If more match, the result has the locks
 	 * with the longest waits, and the totals of all matches
 	 */
-	public LockList locks(@Nullable String owner, boolean orName, int most) {
-		String part = (owner != null) ? owner.toLowerCase(Locale.ROOT) : null;
-		String partOfLock = null;
-		if (orName && part != null) {
-			partOfLock = LockNames.stored(part).toLowerCase(Locale.ROOT);
+	public LockList locks(@Nullable String owner, boolean searchLockNames, int limit) {
+		String searchText = (owner != null) ? owner.toLowerCase(Locale.ROOT) : null;
+		String lockSearchText = null;
+		if (searchLockNames && searchText != null) {
+			lockSearchText = LockNames.stored(searchText).toLowerCase(Locale.ROOT);
 		}
 		List<LockSummary> found = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
-			LockSummary.Match match = (part != null) ? match(queue, part) : null;
-			boolean matchesLockName = partOfLock != null && contains(queue.lock(), partOfLock);
-			if (part == null || match != null || matchesLockName) {
-				found.add(summary(queue, match));
+			LockSummary.Match match = (searchText != null) ? findClosestMatch(queue, searchText) : null;
+			boolean matchesLockName = lockSearchText != null && contains(queue.lock(), lockSearchText);
+			if (searchText == null || match != null || matchesLockName) {
+				found.add(summarize(queue, match));
 			}
 		}
-		if (found.size() <= most) {
+		if (found.size() <= limit) {
 			return new LockList(revision(), found);
 		}
-		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(most).toList(), countInUse(found));
+		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(limit).toList(), countInUse(found));
 	}
 
 	/**
@@ -115,12 +115,12 @@ public final class QueueViews {
 	 * Returns the shortest owner or principal name in a queue that contains the search
 	 * text, with its position (0 for a holder). Returns {@code null} if no name matches.
 	 */
-	private static LockSummary.@Nullable Match match(LockQueue queue, String part) {
+	private static LockSummary.@Nullable Match findClosestMatch(LockQueue queue, String searchText) {
 		LockSummary.Match closest = null;
 		int position = 0;
 		for (QueueNode node : queue.line().values()) {
-			String name = contains(node.owner(), part) ? node.owner() : node.principal();
-			if (name != null && contains(name, part)) {
+			String name = contains(node.owner(), searchText) ? node.owner() : node.principal();
+			if (name != null && contains(name, searchText)) {
 				boolean isCloser = closest == null || name.length() < closest.owner().length();
 				if (isCloser) {
 					int reportedPosition = (position < queue.holders()) ? 0 : position;
@@ -136,27 +136,27 @@ public final class QueueViews {
 	 * Returns whether a name contains the given lower-case text, ignoring the case of the
 	 * name.
 	 */
-	private static boolean contains(@Nullable String name, String part) {
-		return name != null && name.toLowerCase(Locale.ROOT).contains(part);
+	private static boolean contains(@Nullable String name, String searchText) {
+		return name != null && name.toLowerCase(Locale.ROOT).contains(searchText);
 	}
 
 	/**
 	 * Creates the summary of a lock, with its counts, the name and age of its first
 	 * holder, and the age of its first waiter.
 	 */
-	private LockSummary summary(LockQueue queue, LockSummary.@Nullable Match match) {
-		List<QueueNode> first = queue.first(1);
+	private LockSummary summarize(LockQueue queue, LockSummary.@Nullable Match match) {
+		List<QueueNode> first = queue.firstHoldersAndWaiters(1);
 		String holderName = null;
 		Long heldMs = null;
 		if (queue.holders() > 0) {
 			QueueNode holder = first.get(0);
 			holderName = (holder.owner() != null) ? holder.owner() : holder.principal();
-			heldMs = age(holder, true);
+			heldMs = ageMillis(holder, true);
 		}
 		Long waitingMs = null;
 		if (queue.waiters() > 0) {
 			QueueNode waiter = first.get(first.size() - 1);
-			waitingMs = age(waiter, false);
+			waitingMs = ageMillis(waiter, false);
 		}
 		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(), holderName, heldMs,
 				waitingMs, match, queue.task());
@@ -166,12 +166,12 @@ public final class QueueViews {
 	 * Returns the milliseconds since a holder was granted the lock, or since this replica
 	 * first saw a waiter.
 	 */
-	private long age(QueueNode node, boolean holds) {
+	private long ageMillis(QueueNode node, boolean holds) {
 		Long since = node.heldSince();
 		if (holds && since != null) {
-			return Durations.restMillis(this.now - since);
+			return ApiDurations.toNonNegativeMillis(this.now - since);
 		}
-		return Durations.restMillis(this.now - node.firstSeenAt());
+		return ApiDurations.toNonNegativeMillis(this.now - node.firstSeenAt());
 	}
 
 	/**
@@ -181,11 +181,11 @@ public final class QueueViews {
 	 * waiter of each lock. Possible claims of a task are always included, because any of
 	 * them may have the last due time
 	 */
-	public List<QueueNode> unnamed(boolean all) {
+	public List<QueueNode> unreadLeaseNodes(boolean all) {
 		List<QueueNode> unread = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
 			boolean includeAll = all || ClaimedTask.mayHaveClaims(queue.lock());
-			Collection<QueueNode> candidates = includeAll ? queue.line().values() : queue.first(1);
+			Collection<QueueNode> candidates = includeAll ? queue.line().values() : queue.firstHoldersAndWaiters(1);
 			for (QueueNode node : candidates) {
 				if (node.type() == QueueNode.Type.UNREAD && node.lease() != null) {
 					unread.add(node);
@@ -199,16 +199,16 @@ public final class QueueViews {
 	 * Returns the view of one lock with its holders and waiters. An unknown lock is shown
 	 * as an empty mutex.
 	 * @param lock the name of the lock
-	 * @param most the limit, which applies separately to holders and waiters
+	 * @param limit the limit, which applies separately to holders and waiters
 	 */
-	public LockView lock(String lock, int most) {
+	public LockView lock(String lock, int limit) {
 		LockQueue queue = this.queues.find(lock);
 		if (queue == null) {
 			return new LockView(lock, LockKind.MUTEX, 1, revision(), List.of(), List.of());
 		}
 		return new LockView(lock, queue.kind(), queue.permits(), revision(),
-				new LazyList<>(first(queue.holding(), most), (node, index) -> place(node, true, 0)),
-				new LazyList<>(first(queue.waiting(), most),
+				new LazyList<>(truncate(queue.holderNodes(), limit), (node, index) -> place(node, true, 0)),
+				new LazyList<>(truncate(queue.waiterNodes(), limit),
 						(node, index) -> place(node, false, queue.holders() + index)),
 				queue.task());
 	}
@@ -217,11 +217,11 @@ public final class QueueViews {
 	 * Returns the first nodes up to the limit. The collection is not copied if it is
 	 * within the limit.
 	 */
-	private static Collection<QueueNode> first(Collection<QueueNode> nodes, int most) {
-		if (nodes.size() <= most) {
+	private static Collection<QueueNode> truncate(Collection<QueueNode> nodes, int limit) {
+		if (nodes.size() <= limit) {
 			return nodes;
 		}
-		return nodes.stream().limit(most).toList();
+		return nodes.stream().limit(limit).toList();
 	}
 
 	private String revision() {
@@ -244,13 +244,13 @@ public final class QueueViews {
 			}
 			lock = node.lock();
 			LockQueue queue = this.queues.find(lock);
-			QueueNode there = (queue != null) ? queue.line().get(node.name()) : null;
-			if (queue != null && there != null && there.isSame(node.czxid())) {
+			QueueNode current = (queue != null) ? queue.line().get(node.name()) : null;
+			if (queue != null && current != null && current.matchesCzxid(node.czxid())) {
 				if (queue.holds(node.name())) {
-					places.add(place(there, true, 0));
+					places.add(place(current, true, 0));
 				}
 				else {
-					places.add(place(there, false, queue.holders() + waiters));
+					places.add(place(current, false, queue.holders() + waiters));
 					waiters++;
 				}
 			}
@@ -273,26 +273,26 @@ public final class QueueViews {
 		int reportedPosition = holds ? 0 : position;
 		String token = null;
 		if (holds && node.czxid() != QueueNode.UNKNOWN_CZXID) {
-			token = Long.toString(this.tokens.of(node));
+			token = Long.toString(this.tokens.tokenFor(node));
 		}
 		String ttl = null;
 		Long expiresInMs = null;
 		String revocationReason = null;
 		if (data != null) {
-			ttl = Durations.text(data.ttl());
-			long elapsedNanos = this.now - keptAt(node);
-			expiresInMs = Durations.restMillis(data.ttlNanos() - elapsedNanos);
+			ttl = ApiDurations.format(data.ttl());
+			long elapsedNanos = this.now - leaseTtlStart(node);
+			expiresInMs = ApiDurations.toNonNegativeMillis(data.ttlNanos() - elapsedNanos);
 			revocationReason = data.revoked();
 		}
 		return new Place(node.lock(), leaseId, node.owner(), node.mode(), state, reportedPosition, token, ttl,
-				expiresInMs, node.name().text(), client(node), age(node, holds), revocationReason, node.principal(),
-				node.principalType());
+				expiresInMs, node.name().text(), clientKind(node), ageMillis(node, holds), revocationReason,
+				node.principal(), node.principalType());
 	}
 
 	/**
 	 * Infers the kind of client that created a node from the node's type and name format.
 	 */
-	private static ClientKind client(QueueNode node) {
+	private static ClientKind clientKind(QueueNode node) {
 		return switch (node.type()) {
 			case LEASE -> ClientKind.REST;
 			case UNREAD -> (node.name().lease() != null) ? ClientKind.REST : ClientKind.FOREIGN;
@@ -306,19 +306,19 @@ public final class QueueViews {
 	 * lease, the time comes from the node of the alphabetically first lock, because
 	 * renewals write only to that node.
 	 */
-	private long keptAt(QueueNode node) {
+	private long leaseTtlStart(QueueNode node) {
 		String firstLock = Collections.min(node.locks());
 		if (node.lock().equals(firstLock)) {
 			return node.ttlStart();
 		}
-		QueueNode first = this.firstNodes.computeIfAbsent(firstLock, this::byTransaction).get(node.czxid());
+		QueueNode first = this.firstNodes.computeIfAbsent(firstLock, this::indexByCzxid).get(node.czxid());
 		return (first != null) ? first.ttlStart() : node.ttlStart();
 	}
 
 	/**
 	 * Returns the holders and waiters of a lock, keyed by czxid.
 	 */
-	private Map<Long, QueueNode> byTransaction(String lock) {
+	private Map<Long, QueueNode> indexByCzxid(String lock) {
 		Map<Long, QueueNode> nodes = new HashMap<>();
 		LockQueue queue = this.queues.find(lock);
 		if (queue != null) {
@@ -333,14 +333,14 @@ public final class QueueViews {
 	 * Returns those of the first holders and waiters of a lock whose data is unread or
 	 * outdated.
 	 * @param lock the name of the lock
-	 * @param most the number of holders, and the number of waiters, to examine
+	 * @param limit the number of holders, and the number of waiters, to examine
 	 */
-	public List<QueueNode> outdatedNodes(String lock, int most) {
+	public List<QueueNode> outdatedNodes(String lock, int limit) {
 		LockQueue queue = this.queues.find(lock);
 		if (queue == null) {
 			return List.of();
 		}
-		return queue.first(most).stream().filter((node) -> !node.isDataCurrent()).toList();
+		return queue.firstHoldersAndWaiters(limit).stream().filter((node) -> !node.isDataCurrent()).toList();
 	}
 
 	/**

@@ -28,14 +28,14 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	/**
 	 * Creates a snapshot without locks for the given root path.
 	 */
-	public static Queues none(String root) {
+	public static Queues empty(String root) {
 		return new Queues(root, 0, TreePMap.empty(), 0, LockNamesSize.NONE, TreePMap.empty(), 0, 0);
 	}
 
 	/**
 	 * Returns a copy with the given revision.
 	 */
-	public Queues at(long revision) {
+	public Queues withRevision(long revision) {
 		return new Queues(this.root, revision, this.locks, this.used, this.listed, this.shares, this.held,
 				this.waiting);
 	}
@@ -45,14 +45,14 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	 * its lock.
 	 */
 	public Queues with(LockQueue queue) {
-		return counted(this.locks.plus(queue.lock(), queue), this.locks.get(queue.lock()), queue);
+		return withChange(this.locks.plus(queue.lock(), queue), this.locks.get(queue.lock()), queue);
 	}
 
 	/**
 	 * Returns a copy without the given lock.
 	 */
 	public Queues without(String lock) {
-		return counted(this.locks.minus(lock), this.locks.get(lock), null);
+		return withChange(this.locks.minus(lock), this.locks.get(lock), null);
 	}
 
 	/**
@@ -61,7 +61,8 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	 * @param before the previous queue, or {@code null} if the lock was added
 	 * @param after the new queue, or {@code null} if the lock was removed
 	 */
-	private Queues counted(TreePMap<String, LockQueue> locks, @Nullable LockQueue before, @Nullable LockQueue after) {
+	private Queues withChange(TreePMap<String, LockQueue> locks, @Nullable LockQueue before,
+			@Nullable LockQueue after) {
 		int used = this.used;
 		int held = this.held;
 		int waiting = this.waiting;
@@ -79,15 +80,15 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 			held += after.holders();
 			waiting += after.waiters();
 		}
-		return new Queues(this.root, this.revision, locks, used, listed(before, after), shares(before, after), held,
-				waiting);
+		return new Queues(this.root, this.revision, locks, used, namesSizeAfter(before, after),
+				sharesAfter(before, after), held, waiting);
 	}
 
 	/**
 	 * Returns the size of all lock names after a queue has been added, replaced or
 	 * removed.
 	 */
-	private LockNamesSize listed(@Nullable LockQueue before, @Nullable LockQueue after) {
+	private LockNamesSize namesSizeAfter(@Nullable LockQueue before, @Nullable LockQueue after) {
 		if (before == null && after != null) {
 			return this.listed.plus(after.lock());
 		}
@@ -102,24 +103,24 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	 * first node differs, the lock moves from the old principal's share to the new
 	 * principal's.
 	 */
-	private TreePMap<String, LockNamesSize> shares(@Nullable LockQueue before, @Nullable LockQueue after) {
-		String left = (before != null) ? before.principal() : null;
-		String came = (after != null) ? after.principal() : null;
+	private TreePMap<String, LockNamesSize> sharesAfter(@Nullable LockQueue before, @Nullable LockQueue after) {
+		String oldPrincipal = (before != null) ? before.principal() : null;
+		String newPrincipal = (after != null) ? after.principal() : null;
 		TreePMap<String, LockNamesSize> shares = this.shares;
-		if (Objects.equals(left, came)) {
+		if (Objects.equals(oldPrincipal, newPrincipal)) {
 			return shares;
 		}
-		if (before != null && left != null) {
-			LockNamesSize rest = share(left).minus(before.lock());
+		if (before != null && oldPrincipal != null) {
+			LockNamesSize rest = share(oldPrincipal).minus(before.lock());
 			if (rest.count() > 0) {
-				shares = shares.plus(left, rest);
+				shares = shares.plus(oldPrincipal, rest);
 			}
 			else {
-				shares = shares.minus(left);
+				shares = shares.minus(oldPrincipal);
 			}
 		}
-		if (after != null && came != null) {
-			shares = shares.plus(came, share(came).plus(after.lock()));
+		if (after != null && newPrincipal != null) {
+			shares = shares.plus(newPrincipal, share(newPrincipal).plus(after.lock()));
 		}
 		return shares;
 	}
@@ -199,7 +200,7 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	public Duration longestWait(long now) {
 		long longest = 0;
 		for (LockQueue queue : this.locks.values()) {
-			for (QueueNode waiter : queue.waiting()) {
+			for (QueueNode waiter : queue.waiterNodes()) {
 				if (waiter.isWaitMeasured()) {
 					longest = Math.max(longest, now - waiter.firstSeenAt());
 					break;

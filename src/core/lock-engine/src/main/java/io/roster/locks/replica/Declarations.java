@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.DeclareResult;
 import io.roster.locks.LockKind;
 import io.roster.locks.LocksUnavailableException;
@@ -44,34 +44,34 @@ final class Declarations {
 	 * The maximum number of attempts of a declaration. An increase of the permits only
 	 * succeeds if a node stays in the queue for a whole round trip.
 	 */
-	private static final int TRIES = 20;
+	private static final int MAX_ATTEMPTS = 20;
 
 	/**
 	 * The time for which the replacement of a foreign znode is restored if it is deleted.
 	 * Longer than ZooKeeper takes to delete the containers that it has listed.
 	 */
-	private static final Duration SWEPT_FOR = Duration.ofMinutes(5);
+	private static final Duration RESTORE_PERIOD = Duration.ofMinutes(5);
 
 	private final Replica replica;
 
 	/**
 	 * The sequence number from which the counter of an empty queue is reset.
 	 */
-	private final long highCounter;
+	private final long counterResetThreshold;
 
 	/**
 	 * The declarations that have recently replaced another client's znode, by lock name.
 	 */
-	private final Map<String, LockConfig> replaced = new HashMap<>();
+	private final Map<String, LockConfig> recentReplacements = new HashMap<>();
 
 	/**
 	 * The locks whose sequence counters are due for a reset.
 	 */
-	private final Set<String> high = new HashSet<>();
+	private final Set<String> locksToReset = new HashSet<>();
 
-	Declarations(Replica replica, long highCounter) {
+	Declarations(Replica replica, long counterResetThreshold) {
 		this.replica = replica;
-		this.highCounter = highCounter;
+		this.counterResetThreshold = counterResetThreshold;
 	}
 
 	/**
@@ -79,20 +79,21 @@ final class Declarations {
 	 * result. Idempotent, so the caller may retry.
 	 */
 	void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call) {
-		declare(lock, wanted, call, TRIES);
+		attemptDeclaration(lock, wanted, call, MAX_ATTEMPTS);
 	}
 
 	/**
 	 * Starts an attempt to declare a lock by syncing and reading its znode, unless the
 	 * call has already completed.
 	 */
-	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries) {
+	private void attemptDeclaration(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
+			int attemptsLeft) {
 		if (call.isDone()) {
 			return;
 		}
 		this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
 			StoreRequest request = new StoreRequest.Read(List.of(path(lock)));
-			this.replica.store.send(request, (read) -> declare(lock, wanted, call, tries, read));
+			this.replica.store.send(request, (read) -> writeDeclaration(lock, wanted, call, attemptsLeft, read));
 		});
 	}
 
@@ -101,33 +102,34 @@ final class Declarations {
 	 * missing znode, completes the call if the configuration already matches, increases
 	 * the permits of a semaphore in use, or else replaces the znode.
 	 */
-	private void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, int tries,
-			StoreReply read) {
+	private void writeDeclaration(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
+			int attemptsLeft, StoreReply read) {
 		if (!read.isDone()) {
 			fail(call, read);
 			return;
 		}
 		StoredZnode znode = read.znodes().get(0);
-		LockConfig stands = LockConfig.parse(znode.data());
+		LockConfig stored = LockConfig.parse(znode.data());
 		// A node may be created between this read and the write. An increase of the
 		// permits is allowed even then.
-		boolean mayBeUsed = wanted.raises(stands);
-		QueueNode witness = witness(lock);
-		Consumer<StoreReply> then = (reply) -> written(lock, wanted, call, reply, mayBeUsed, tries);
+		boolean isAllowedInUse = wanted.increasesPermitsOf(stored);
+		QueueNode witness = findYoungestNode(lock);
+		Consumer<StoreReply> callback = (reply) -> handleWriteReply(lock, wanted, call, reply, isAllowedInUse,
+				attemptsLeft);
 		if (znode.isMissing()) {
-			commit(declaration(lock, wanted), then);
+			commit(changesToCreate(lock, wanted), callback);
 		}
-		else if (stands.equals(wanted)) {
-			call.complete(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
+		else if (stored.equals(wanted)) {
+			call.complete(new DeclareResult.Declared(kindOrMutex(wanted), wanted.permitsOrOne()));
 		}
-		else if (witness != null && mayBeUsed) {
-			raise(lock, witness, wanted, znode, then);
+		else if (witness != null && isAllowedInUse) {
+			increasePermits(lock, witness, wanted, znode, callback);
 		}
-		else if (LockConfig.isOwn(znode.data())) {
-			commit(anew(lock, wanted, znode.version()), then);
+		else if (LockConfig.isWrittenByRoster(znode.data())) {
+			commit(changesToRecreate(lock, wanted, znode.version()), callback);
 		}
 		else {
-			replaceForeign(lock, znode.version(), wanted, then);
+			replaceForeign(lock, znode.version(), wanted, callback);
 		}
 	}
 
@@ -135,8 +137,8 @@ final class Declarations {
 		return this.replica.queues().path(lock);
 	}
 
-	private void commit(List<Change> changes, Consumer<StoreReply> then) {
-		this.replica.store.send(new StoreRequest.Commit(changes, false), then);
+	private void commit(List<Change> changes, Consumer<StoreReply> callback) {
+		this.replica.store.send(new StoreRequest.Commit(changes, false), callback);
 	}
 
 	/**
@@ -144,7 +146,7 @@ final class Declarations {
 	 * is also updated in the same transaction, so that no replica mistakes it for an idle
 	 * lock.
 	 */
-	private List<Change> declaration(String lock, LockConfig config) {
+	private List<Change> changesToCreate(String lock, LockConfig config) {
 		Change create = new Change.CreateLock(path(lock), config.bytes());
 		if (!config.declared()) {
 			return List.of(create);
@@ -156,9 +158,9 @@ final class Declarations {
 	 * Returns the changes that delete and recreate the znode of a lock, which also resets
 	 * its sequence counter. They only succeed if the queue is empty.
 	 */
-	private List<Change> anew(String lock, LockConfig config, int version) {
+	private List<Change> changesToRecreate(String lock, LockConfig config, int version) {
 		List<Change> changes = new ArrayList<>(List.of(new Change.Remove(path(lock), version)));
-		changes.addAll(declaration(lock, config));
+		changes.addAll(changesToCreate(lock, config));
 		return changes;
 	}
 
@@ -170,14 +172,14 @@ final class Declarations {
 	 * from other znodes. ZooKeeper lists the empty containers and then deletes them one
 	 * by one by path, even if a znode has been replaced in the meantime.
 	 */
-	private void replaceForeign(String lock, int version, LockConfig wanted, Consumer<StoreReply> then) {
-		this.replaced.put(lock, wanted);
-		this.replica.after(SWEPT_FOR, () -> this.replaced.remove(lock, wanted));
-		commit(anew(lock, wanted, version), (reply) -> {
+	private void replaceForeign(String lock, int version, LockConfig wanted, Consumer<StoreReply> callback) {
+		this.recentReplacements.put(lock, wanted);
+		this.replica.schedule(RESTORE_PERIOD, () -> this.recentReplacements.remove(lock, wanted));
+		commit(changesToRecreate(lock, wanted, version), (reply) -> {
 			if (!reply.isDone() && !reply.isLost()) {
-				this.replaced.remove(lock, wanted);
+				this.recentReplacements.remove(lock, wanted);
 			}
-			then.accept(reply);
+			callback.accept(reply);
 		});
 	}
 
@@ -185,10 +187,10 @@ final class Declarations {
 	 * Recreates the deleted znode of a lock if its declaration has recently replaced
 	 * another client's znode.
 	 */
-	void deleted(String lock) {
-		LockConfig config = this.replaced.get(lock);
+	void restoreIfReplaced(String lock) {
+		LockConfig config = this.recentReplacements.get(lock);
 		if (config != null) {
-			commit(declaration(lock, config), (reply) -> {
+			commit(changesToCreate(lock, config), (reply) -> {
 				if (reply.isDone()) {
 					log.info("Lock {} was declared again: ZooKeeper had deleted it as an empty container", lock);
 				}
@@ -200,11 +202,11 @@ final class Declarations {
 	 * Restores the recent replacements that are missing after a resync, because their
 	 * delete events may have been missed.
 	 */
-	void resynced() {
+	void onResync() {
 		Queues queues = this.replica.queues();
-		for (String lock : List.copyOf(this.replaced.keySet())) {
+		for (String lock : List.copyOf(this.recentReplacements.keySet())) {
 			if (queues.find(lock) == null) {
-				deleted(lock);
+				restoreIfReplaced(lock);
 			}
 		}
 	}
@@ -213,7 +215,7 @@ final class Declarations {
 	 * Returns the youngest node of a lock, which is the most likely to still exist, or
 	 * {@code null} if the queue is empty.
 	 */
-	private @Nullable QueueNode witness(String lock) {
+	private @Nullable QueueNode findYoungestNode(String lock) {
 		LockQueue queue = this.replica.queues().find(lock);
 		if (queue == null || queue.line().isEmpty()) {
 			return null;
@@ -230,24 +232,25 @@ final class Declarations {
 	 * read and still exists proves that the znode is the same, because a znode with
 	 * children cannot be deleted, and no node is created twice.
 	 */
-	private void raise(String lock, QueueNode witness, LockConfig wanted, StoredZnode read, Consumer<StoreReply> then) {
-		commit(List.of(new Change.Check(this.replica.queues().path(witness), StoreRequest.ANY),
-				new Change.Update(path(lock), wanted.bytes(), read.version())), then);
+	private void increasePermits(String lock, QueueNode witness, LockConfig wanted, StoredZnode read,
+			Consumer<StoreReply> callback) {
+		commit(List.of(new Change.Check(this.replica.queues().path(witness), StoreRequest.ANY_VERSION),
+				new Change.Update(path(lock), wanted.bytes(), read.version())), callback);
 	}
 
 	/**
 	 * Handles the reply to the write of a declaration. Completes the call if the lock was
 	 * declared or is in use, and otherwise retries. Fails the call if the reply was lost
 	 * or no attempts are left.
-	 * @param mayBeUsed whether the change is allowed while the lock has nodes
+	 * @param isAllowedInUse whether the change is allowed while the lock has nodes
 	 */
-	private void written(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call, StoreReply reply,
-			boolean mayBeUsed, int tries) {
+	private void handleWriteReply(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
+			StoreReply reply, boolean isAllowedInUse, int attemptsLeft) {
 		if (reply.isDone()) {
 			log.info("Lock {} was declared a {} of {}", lock, wanted.kind(), wanted.permitsOrOne());
-			call.complete(new DeclareResult.Declared(kind(wanted), wanted.permitsOrOne()));
+			call.complete(new DeclareResult.Declared(kindOrMutex(wanted), wanted.permitsOrOne()));
 		}
-		else if (reply.outcome() == Outcome.NOT_EMPTY && !mayBeUsed) {
+		else if (reply.outcome() == RequestOutcome.NOT_EMPTY && !isAllowedInUse) {
 			this.replica.reader.read(List.of(), List.of(lock), (answered) -> {
 				LockQueue queue = this.replica.queues().find(lock);
 				if (queue != null) {
@@ -258,16 +261,16 @@ final class Declarations {
 				}
 			});
 		}
-		else if (!reply.isLost() && tries > 1) {
+		else if (!reply.isLost() && attemptsLeft > 1) {
 			// Another client has created, deleted or modified the znode since the read.
-			declare(lock, wanted, call, tries - 1);
+			attemptDeclaration(lock, wanted, call, attemptsLeft - 1);
 		}
 		else {
 			fail(call, reply);
 		}
 	}
 
-	private static LockKind kind(LockConfig config) {
+	private static LockKind kindOrMutex(LockConfig config) {
 		return (config.kind() != null) ? config.kind() : LockKind.MUTEX;
 	}
 
@@ -288,9 +291,9 @@ final class Declarations {
 	 * Marks the lock of a changed node for a counter reset if the node's sequence number
 	 * has reached the threshold.
 	 */
-	void changed(QueueNode node) {
-		if (node.name().sequence() >= this.highCounter) {
-			this.high.add(node.lock());
+	void onNodeChanged(QueueNode node) {
+		if (node.name().sequence() >= this.counterResetThreshold) {
+			this.locksToReset.add(node.lock());
 		}
 	}
 
@@ -299,15 +302,15 @@ final class Declarations {
 	 * counter is a signed 32-bit number and would overflow. Any replica may do so. A
 	 * queue that is no longer empty is left alone.
 	 */
-	void startOver() {
-		if (this.high.isEmpty()) {
+	void resetHighCounters() {
+		if (this.locksToReset.isEmpty()) {
 			return;
 		}
-		for (String lock : List.copyOf(this.high)) {
+		for (String lock : List.copyOf(this.locksToReset)) {
 			LockQueue queue = this.replica.queues().find(lock);
 			if (queue == null || queue.isEmpty()) {
-				this.high.remove(lock);
-				startOver(lock);
+				this.locksToReset.remove(lock);
+				resetCounter(lock);
 			}
 		}
 	}
@@ -316,12 +319,12 @@ final class Declarations {
 	 * Reads the znode of a lock and, if the queue is still empty, recreates it with the
 	 * same configuration.
 	 */
-	private void startOver(String lock) {
+	private void resetCounter(String lock) {
 		this.replica.store.send(new StoreRequest.Read(List.of(path(lock))), (read) -> {
 			LockQueue queue = this.replica.queues().find(lock);
 			StoredZnode znode = read.isDone() ? read.znodes().get(0) : null;
 			if (znode != null && !znode.isMissing() && queue != null && queue.isEmpty()) {
-				commit(anew(lock, LockConfig.parse(znode.data()), znode.version()), (reply) -> {
+				commit(changesToRecreate(lock, LockConfig.parse(znode.data()), znode.version()), (reply) -> {
 					if (reply.isDone()) {
 						log.info("The sequence numbers of lock {} start over", lock);
 					}

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DelayedRequests {
 
-	static final Duration LONGEST = Duration.ofSeconds(2);
+	static final Duration MAX_DELAY = Duration.ofSeconds(2);
 
 	private final Replica replica;
 
@@ -24,28 +24,28 @@ final class DelayedRequests {
 	/**
 	 * The timer that ends the delay, or {@code null} if requests are not being delayed.
 	 */
-	private SerialExecutor.@Nullable Timer end;
+	private SerialExecutor.@Nullable Timer endTimer;
 
 	DelayedRequests(Replica replica) {
 		this.replica = replica;
 	}
 
 	/**
-	 * Starts delaying requests, for at most {@link #LONGEST}. Called when a replica that
-	 * was in sync loses its connection.
+	 * Starts delaying requests, for at most {@link #MAX_DELAY}. Called when a replica
+	 * that was in sync loses its connection.
 	 * @param answerWithin a further upper bound for the delay
 	 */
-	void begin(Duration answerWithin) {
-		Duration delay = (answerWithin.compareTo(LONGEST) < 0) ? answerWithin : LONGEST;
-		this.end = this.replica.after(delay, this::end);
+	void startDelaying(Duration answerWithin) {
+		Duration delay = (answerWithin.compareTo(MAX_DELAY) < 0) ? answerWithin : MAX_DELAY;
+		this.endTimer = this.replica.schedule(delay, this::stopDelaying);
 	}
 
 	/**
 	 * Runs the action that accepts or refuses a request, or queues it until
-	 * {@link #end()} if requests are being delayed.
+	 * {@link #stopDelaying()} if requests are being delayed.
 	 */
-	void take(Runnable request) {
-		if (this.end != null) {
+	void runOrDelay(Runnable request) {
+		if (this.endTimer != null) {
 			this.delayed.add(request);
 		}
 		else {
@@ -56,11 +56,11 @@ final class DelayedRequests {
 	/**
 	 * Stops delaying, and runs the delayed requests in their order of arrival.
 	 */
-	void end() {
-		if (this.end != null) {
-			this.end.cancel();
-			this.end = null;
-			this.delayed.forEach(SerialExecutor::isolated);
+	void stopDelaying() {
+		if (this.endTimer != null) {
+			this.endTimer.cancel();
+			this.endTimer = null;
+			this.delayed.forEach(SerialExecutor::runLoggingFailure);
 			this.delayed.clear();
 		}
 	}

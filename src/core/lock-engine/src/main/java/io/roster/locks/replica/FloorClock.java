@@ -27,19 +27,19 @@ final class FloorClock {
 	 * The latest plausible date. The 63 bits of a token run out in 2094, and the
 	 * remaining years are reserved for raises without a clock.
 	 */
-	private static final Instant LATEST = Instant.parse("2080-01-01T00:00:00Z");
+	private static final Instant LATEST_DATE = Instant.parse("2080-01-01T00:00:00Z");
 
 	/**
 	 * The longest plausible time since the last raise. Every start and every election
 	 * raises the floor, so longer gaps are rare.
 	 */
-	private static final Duration LONGEST_PAUSE = Duration.ofDays(2 * 365);
+	private static final Duration MAX_TIME_SINCE_RAISE = Duration.ofDays(2 * 365);
 
 	/**
 	 * The maximum time by which the floor may be ahead of the clock. Clocks differ, and
 	 * many consecutive raises move the floor ahead of them.
 	 */
-	private static final Duration LONGEST_LEAD = Duration.ofHours(1);
+	private static final Duration MAX_FLOOR_LEAD = Duration.ofHours(1);
 
 	private final Clock clock;
 
@@ -58,11 +58,12 @@ final class FloorClock {
 	 * @return the clock's date, or {@link #NO_DATE} if it is too far ahead of or behind
 	 * the floor
 	 */
-	Instant now(FencingFloor floor, boolean isLossKnown) {
+	Instant dateForRaise(FencingFloor floor, boolean isLossKnown) {
 		Instant now = this.clock.instant();
 		boolean isFloorRecent = floor.base() > 0 && !isLossKnown;
-		boolean isAhead = now.isAfter(LATEST) || (isFloorRecent && now.isAfter(floor.date().plus(LONGEST_PAUSE)));
-		boolean isWrong = isAhead || now.plus(LONGEST_LEAD).isBefore(floor.date());
+		boolean isAhead = now.isAfter(LATEST_DATE)
+				|| (isFloorRecent && now.isAfter(floor.date().plus(MAX_TIME_SINCE_RAISE)));
+		boolean isWrong = isAhead || now.plus(MAX_FLOOR_LEAD).isBefore(floor.date());
 		if (isWrong && !this.wasWrong) {
 			log.warn(
 					"The fencing tokens do not follow the clock: it shows {}, and the last raise was at {}. "

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.roster.locks.queue.FencingFloor;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.FloorHistory;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.store.StoreEvent;
@@ -44,7 +44,7 @@ final class FloorKeeper {
 
 	private final FloorClock clock;
 
-	private FencingTokens tokens;
+	private FencingTokenCalculator tokens;
 
 	/**
 	 * The latest transaction of the ensemble that an event has reported.
@@ -54,13 +54,13 @@ final class FloorKeeper {
 	/**
 	 * The latest transaction seen before the reconnections that the pending raise covers.
 	 */
-	private long zxidBefore;
+	private long zxidBeforeReconnect;
 
 	/**
 	 * Whether the floor must be raised. Remains set until the ensemble confirms the
 	 * raise.
 	 */
-	private boolean isOwed;
+	private boolean isRaisePending;
 
 	/**
 	 * Whether the pending raise is due to a detected loss of data or a new epoch, rather
@@ -80,10 +80,10 @@ final class FloorKeeper {
 	FloorKeeper(Replica replica, int epoch, Clock clock) {
 		this.replica = replica;
 		this.clock = new FloorClock(clock);
-		this.tokens = new FencingTokens(epoch);
+		this.tokens = new FencingTokenCalculator(epoch);
 	}
 
-	FencingTokens tokens() {
+	FencingTokenCalculator tokens() {
 		return this.tokens;
 	}
 
@@ -92,20 +92,21 @@ final class FloorKeeper {
 	 * event is applied to the queues.
 	 * @return the event to pass on to the queues, without any znodes of the floor
 	 */
-	StoreEvent take(StoreEvent event) {
+	StoreEvent applyAndFilter(StoreEvent event) {
 		if (event instanceof StoreEvent.Resynced resynced) {
-			return resynced(resynced);
+			return onResync(resynced);
 		}
 		this.zxid = Math.max(this.zxid, event.revision());
-		if (event instanceof StoreEvent.Created created && isOfFloor(created.znode())) {
-			store(created.znode());
+		if (event instanceof StoreEvent.Created created && isFloorZnode(created.znode())) {
+			addToHistory(created.znode());
 		}
-		else if (event instanceof StoreEvent.Written written && isOfFloor(written.znode())) {
+		else if (event instanceof StoreEvent.Written written && isFloorZnode(written.znode())) {
 			// Servers older than 3.9 report the czxid only now.
-			store(written.znode());
+			addToHistory(written.znode());
 		}
-		else if (event instanceof StoreEvent.Deleted deleted && isOfFloor(deleted.znode())) {
-			this.tokens = this.tokens.with(this.tokens.history().without(name(deleted.znode())), this.replica.queues());
+		else if (event instanceof StoreEvent.Deleted deleted && isFloorZnode(deleted.znode())) {
+			this.tokens = this.tokens.withHistory(this.tokens.history().without(relativePath(deleted.znode())),
+					this.replica.queues());
 		}
 		else {
 			return event;
@@ -116,8 +117,9 @@ final class FloorKeeper {
 	/**
 	 * Adds a znode of the floor to the history from which tokens are computed.
 	 */
-	private void store(StoreEvent.Znode znode) {
-		this.tokens = this.tokens.with(this.tokens.history().with(name(znode), znode.czxid()), this.replica.queues());
+	private void addToHistory(StoreEvent.Znode znode) {
+		this.tokens = this.tokens.withHistory(this.tokens.history().with(relativePath(znode), znode.czxid()),
+				this.replica.queues());
 	}
 
 	/**
@@ -126,34 +128,34 @@ final class FloorKeeper {
 	 * raising.
 	 * @return the event without the znodes of the floor
 	 */
-	private StoreEvent resynced(StoreEvent.Resynced event) {
+	private StoreEvent onResync(StoreEvent.Resynced event) {
 		List<StoreEvent.Znode> locks = new ArrayList<>();
 		FloorHistory history = FloorHistory.NONE;
 		for (StoreEvent.Znode znode : event.znodes()) {
-			if (isOfFloor(znode)) {
-				history = history.with(name(znode), znode.czxid());
+			if (isFloorZnode(znode)) {
+				history = history.with(relativePath(znode), znode.czxid());
 			}
 			else {
 				locks.add(znode);
 			}
 		}
-		this.tokens = this.tokens.with(history, this.replica.queues());
+		this.tokens = this.tokens.withHistory(history, this.replica.queues());
 		FencingFloor stored = history.highest();
 		if (event.isRebuilt() || !stored.equals(this.tokens.floor())) {
 			this.isLossKnown = true;
 		}
 		if (this.isLossKnown || stored.base() > 0 || event.isUnused()) {
-			long zxidOfPendingRaise = this.isOwed ? this.zxidBefore : 0;
-			this.zxidBefore = Math.max(this.zxid, zxidOfPendingRaise);
-			this.isOwed = true;
+			long zxidOfPendingRaise = this.isRaisePending ? this.zxidBeforeReconnect : 0;
+			this.zxidBeforeReconnect = Math.max(this.zxid, zxidOfPendingRaise);
+			this.isRaisePending = true;
 		}
-		else if (!this.isOwed && !this.hasWarnedOfNoFloor) {
+		else if (!this.isRaisePending && !this.hasWarnedOfNoFloor) {
 			this.hasWarnedOfNoFloor = true;
 			log.warn("The fencing tokens are not protected against a rollback of ZooKeeper's disks. "
 					+ "Run 'roster raise-tokens' once, when no lock-service of 0.1.0-preview will run again");
 		}
 		this.zxid = event.revision();
-		raiseIfOwed();
+		raiseIfPending();
 		return new StoreEvent.Resynced(event.revision(), locks, event.isRebuilt(), event.isUnused());
 	}
 
@@ -161,7 +163,7 @@ final class FloorKeeper {
 	 * Determines the tokens of the current holders. Must be called after the resync has
 	 * been applied to the queues.
 	 */
-	void recallTokens(StoreEvent.Resynced event) {
+	void restoreHolderTokens(StoreEvent.Resynced event) {
 		Map<String, Long> changedAt = new HashMap<>();
 		for (StoreEvent.Znode znode : event.znodes()) {
 			if (znode.changedAt() != null) {
@@ -171,14 +173,14 @@ final class FloorKeeper {
 		this.tokens = this.tokens.withHolders(this.replica.queues(), changedAt);
 	}
 
-	private static boolean isOfFloor(StoreEvent.Znode znode) {
-		return FencingFloor.isStoredIn(znode.lock());
+	private static boolean isFloorZnode(StoreEvent.Znode znode) {
+		return FencingFloor.isFloorZnode(znode.lock());
 	}
 
 	/**
 	 * Returns the path of a znode relative to the root of the locks.
 	 */
-	private static String name(StoreEvent.Znode znode) {
+	private static String relativePath(StoreEvent.Znode znode) {
 		return (znode.node() != null) ? znode.lock() + "/" + znode.node() : znode.lock();
 	}
 
@@ -187,12 +189,12 @@ final class FloorKeeper {
 	 * ensemble stores the floor before any node that this replica creates afterwards.
 	 * Only logs an error if the configured epoch is too large.
 	 */
-	private void raiseIfOwed() {
+	private void raiseIfPending() {
 		if (this.retry != null) {
 			this.retry.cancel();
 			this.retry = null;
 		}
-		if (!this.isOwed) {
+		if (!this.isRaisePending) {
 			return;
 		}
 		FencingFloor known = this.tokens.floor();
@@ -200,9 +202,10 @@ final class FloorKeeper {
 			log.error("No lock is granted: fencing-epoch {} is too great for this ensemble. Remove it", known.epoch());
 			return;
 		}
-		FencingFloor raised = known.raised(this.clock.now(known, this.isLossKnown), this.zxid, known, this.zxidBefore);
+		FencingFloor raised = known.raised(this.clock.dateForRaise(known, this.isLossKnown), this.zxid, known,
+				this.zxidBeforeReconnect);
 		if (raised.equals(known)) {
-			raised = known.raised(FloorClock.NO_DATE, this.zxid, known, this.zxidBefore);
+			raised = known.raised(FloorClock.NO_DATE, this.zxid, known, this.zxidBeforeReconnect);
 		}
 		if (raised.equals(known)) {
 			log.warn("The fencing tokens cannot be raised: higher ones would not fit into 63 bits");
@@ -214,7 +217,7 @@ final class FloorKeeper {
 				replies.add(reply);
 				if (replies.size() == paths.size()) {
 					Optional<StoreReply> firstFailure = replies.stream().filter((each) -> !each.isDone()).findFirst();
-					written(firstFailure.orElse(reply));
+					handleRaiseReply(firstFailure.orElse(reply));
 				}
 			});
 		}
@@ -226,7 +229,7 @@ final class FloorKeeper {
 	 * A refusal, for example by an exhausted quota, does not stop the locks, because most
 	 * raises are only a precaution.
 	 */
-	private void written(StoreReply reply) {
+	private void handleRaiseReply(StoreReply reply) {
 		if (reply.isLost()) {
 			return;
 		}
@@ -238,11 +241,11 @@ final class FloorKeeper {
 			if (this.isLossKnown) {
 				log.info("The fencing tokens were raised: the ensemble has gone back, or fencing-epoch is new");
 			}
-			this.isOwed = false;
+			this.isRaisePending = false;
 			this.isLossKnown = false;
 		}
 		else {
-			this.retry = this.replica.after(RETRY_AFTER, this::raiseIfOwed);
+			this.retry = this.replica.schedule(RETRY_AFTER, this::raiseIfPending);
 		}
 		deleteObsolete();
 	}
@@ -261,7 +264,7 @@ final class FloorKeeper {
 			.mapToLong(QueueNode::czxid)
 			.min()
 			.orElse(Long.MAX_VALUE);
-		for (String name : this.tokens.history().obsolete(oldestLease)) {
+		for (String name : this.tokens.history().obsoleteBases(oldestLease)) {
 			this.replica.store.delete(this.replica.store.root() + "/" + name);
 		}
 	}

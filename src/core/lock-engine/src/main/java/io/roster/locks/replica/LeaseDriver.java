@@ -45,7 +45,7 @@ final class LeaseDriver {
 	/**
 	 * The delay before a lease is retried after its step has failed, in nanoseconds.
 	 */
-	private static final long RETRY_AFTER = 1_000_000_000;
+	private static final long RETRY_DELAY_NANOS = 1_000_000_000;
 
 	private final Replica replica;
 
@@ -55,7 +55,7 @@ final class LeaseDriver {
 
 	private final LockOptions options;
 
-	private final AuditRecords records;
+	private final AuditRecords auditRecords;
 
 	private final Protocol protocol;
 
@@ -66,15 +66,15 @@ final class LeaseDriver {
 	/**
 	 * The timers that wake the sleeping leases.
 	 */
-	private final Map<TrackedLease, SerialExecutor.Timer> alarms = new HashMap<>();
+	private final Map<TrackedLease, SerialExecutor.Timer> wakeTimers = new HashMap<>();
 
-	LeaseDriver(Replica replica, StoreReplyHandler replyHandler, LockOptions options, AuditRecords records,
+	LeaseDriver(Replica replica, StoreReplyHandler replyHandler, LockOptions options, AuditRecords auditRecords,
 			Protocol protocol) {
 		this.replica = replica;
 		this.executor = replica.executor;
 		this.state = replica.state;
 		this.options = options;
-		this.records = records;
+		this.auditRecords = auditRecords;
 		this.protocol = protocol;
 		this.quota = new LockQuota(options.limits().maxLocks(), options.limits().maxWaiters());
 		this.replyHandler = replyHandler;
@@ -84,8 +84,8 @@ final class LeaseDriver {
 	 * Submits a request for a lease, and returns the future of its answer. Thread-safe.
 	 */
 	<R> CompletableFuture<R> submit(UUID lease, PendingRequest<R> request) {
-		request.arrive(this.replica.now(), this.options.answerWithin());
-		return add(lease, request);
+		request.recordArrival(this.replica.now(), this.options.answerWithin());
+		return enqueue(lease, request);
 	}
 
 	/**
@@ -93,11 +93,11 @@ final class LeaseDriver {
 	 * The result is {@code GONE} if the node does not exist. Thread-safe.
 	 */
 	CompletableFuture<EndResult> submit(NodeKey key, PendingRequest.End request) {
-		request.arrive(this.replica.now(), this.options.answerWithin());
+		request.recordArrival(this.replica.now(), this.options.answerWithin());
 		return this.replica.reader.locate(key).thenCompose((node) -> {
 			UUID lease = node.map(QueueNode::lease).orElse(null);
 			if (lease != null) {
-				return add(lease, request);
+				return enqueue(lease, request);
 			}
 			if (node.isEmpty()) {
 				return CompletableFuture.completedFuture(EndResult.GONE);
@@ -111,8 +111,8 @@ final class LeaseDriver {
 	 * Passes a request to the serial executor, where it may be delayed during a
 	 * reconnection, and returns its future. Cancelling the future abandons the request.
 	 */
-	private <R> CompletableFuture<R> add(UUID lease, PendingRequest<R> request) {
-		this.executor.execute(() -> this.replica.delayed.take(() -> takeUp(lease, request)));
+	private <R> CompletableFuture<R> enqueue(UUID lease, PendingRequest<R> request) {
+		this.executor.execute(() -> this.replica.delayedRequests.runOrDelay(() -> acceptOrReject(lease, request)));
 		CompletableFuture<R> unused = request.future().whenComplete((answer, failure) -> {
 			if (request.future().isCancelled()) {
 				this.executor.execute(() -> abandon(lease, request));
@@ -125,8 +125,8 @@ final class LeaseDriver {
 	 * Adds a request to its lease, or fails it if this replica is unavailable. A
 	 * cancelled request is dropped.
 	 */
-	private void takeUp(UUID lease, PendingRequest<?> request) {
-		RuntimeException reason = this.replica.whyUnavailable();
+	private void acceptOrReject(UUID lease, PendingRequest<?> request) {
+		RuntimeException reason = this.replica.unavailableException();
 		if (reason != null) {
 			this.executor.afterUnlock(() -> request.future().completeExceptionally(reason));
 		}
@@ -145,14 +145,14 @@ final class LeaseDriver {
 		if (lease == null) {
 			return;
 		}
-		boolean staysPending = lease.abandon(request);
+		boolean staysPending = lease.keepForCleanup(request);
 		if (staysPending) {
 			this.state.wake(lease);
 			return;
 		}
 		boolean wasPending = this.state.remove(lease, request);
 		if (wasPending) {
-			tell(LeaseEvents.acquireEnded(request, LockEvent.Outcome.ABANDONED, this.replica.now()));
+			publishEvents(LeaseEvents.forAcquireOutcome(request, LockEvent.Outcome.ABANDONED, this.replica.now()));
 		}
 	}
 
@@ -162,7 +162,7 @@ final class LeaseDriver {
 	 * calls this method after each task of the serial executor.
 	 */
 	void driveAllAwake() {
-		for (TrackedLease lease = this.state.nextAwake(); lease != null; lease = this.state.nextAwake()) {
+		for (TrackedLease lease = this.state.pollAwake(); lease != null; lease = this.state.pollAwake()) {
 			try {
 				drive(lease);
 				lease.setFailed(false);
@@ -173,7 +173,7 @@ final class LeaseDriver {
 				}
 				lease.setFailed(true);
 				failAll(lease, new IllegalStateException("the next step for the lease failed", ex));
-				sleep(lease, this.replica.now() + RETRY_AFTER);
+				sleep(lease, this.replica.now() + RETRY_DELAY_NANOS);
 			}
 		}
 	}
@@ -182,26 +182,26 @@ final class LeaseDriver {
 	 * Executes the steps of a lease until the protocol lets it sleep.
 	 */
 	private void drive(TrackedLease lease) {
-		Step step = next(lease);
+		Step step = chooseNextStep(lease);
 		while (!(step instanceof Step.Sleep)) {
-			carryOut(lease, step);
-			step = next(lease);
+			executeStep(lease, step);
+			step = chooseNextStep(lease);
 		}
 		sleep(lease, ((Step.Sleep) step).until());
 	}
 
-	private Step next(TrackedLease lease) {
+	private Step chooseNextStep(TrackedLease lease) {
 		return this.protocol.next(lease, this.state.queues(),
-				new LeaseProtocol.Conditions(this.replica.now(), this.replica.isInSync(), this.replica.resyncs(),
+				new LeaseProtocol.Conditions(this.replica.now(), this.replica.isInSync(), this.replica.resyncCount(),
 						this.quota, this.replica.tokens(), this.state::isRefused));
 	}
 
-	private void carryOut(TrackedLease lease, Step step) {
+	private void executeStep(TrackedLease lease, Step step) {
 		if (step instanceof Step.Answer<?> answer) {
 			answer(lease, answer);
 		}
 		else if (step instanceof Step.Fail fail) {
-			if (lease.abandon(fail.request())) {
+			if (lease.keepForCleanup(fail.request())) {
 				this.executor.afterUnlock(() -> fail.request().future().completeExceptionally(fail.failure()));
 			}
 			else {
@@ -226,10 +226,10 @@ final class LeaseDriver {
 	 */
 	private <R> void answer(TrackedLease lease, Step.Answer<R> step) {
 		PendingRequest<R> request = step.request();
-		tell(LeaseEvents.answered(lease, request, step.result(), this.state.queues(), this.replica.now()));
+		publishEvents(LeaseEvents.forAnswer(lease, request, step.result(), this.state.queues(), this.replica.now()));
 		this.state.remove(lease, request);
 		if (request instanceof PendingRequest.Release release && step.result() != ReleaseResult.NOT_YOURS) {
-			this.state.released(release.claim());
+			this.state.recordRelease(release.claim());
 		}
 		this.executor.afterUnlock(() -> request.future().complete(step.result()));
 	}
@@ -239,7 +239,7 @@ final class LeaseDriver {
 	 * executor. An acquire is reported to the listeners as unavailable.
 	 */
 	private void fail(TrackedLease lease, PendingRequest<?> request, RuntimeException failure) {
-		tell(LeaseEvents.acquireEnded(request, LockEvent.Outcome.UNAVAILABLE, this.replica.now()));
+		publishEvents(LeaseEvents.forAcquireOutcome(request, LockEvent.Outcome.UNAVAILABLE, this.replica.now()));
 		this.state.remove(lease, request);
 		this.executor.afterUnlock(() -> request.future().completeExceptionally(failure));
 	}
@@ -248,7 +248,7 @@ final class LeaseDriver {
 	 * Fails the pending requests of all leases.
 	 */
 	void failAll(RuntimeException failure) {
-		this.state.all().forEach((lease) -> failAll(lease, failure));
+		this.state.trackedLeases().forEach((lease) -> failAll(lease, failure));
 	}
 
 	private void failAll(TrackedLease lease, RuntimeException failure) {
@@ -258,8 +258,8 @@ final class LeaseDriver {
 	/**
 	 * Publishes events to the listeners, such as the metrics and the audit trail.
 	 */
-	private void tell(List<LockEvent> events) {
-		events.forEach(this.replica::tell);
+	private void publishEvents(List<LockEvent> events) {
+		events.forEach(this.replica::publishEvent);
 	}
 
 	/**
@@ -268,11 +268,11 @@ final class LeaseDriver {
 	 */
 	private void beginWait(TrackedLease lease, Step.BeginWait step) {
 		PendingRequest.Acquire request = step.request();
-		request.beginWait(this.replica.resyncs());
+		request.beginWait(this.replica.resyncCount());
 		if (request.request().onDeadlock() == OnDeadlock.REFUSE) {
 			QueueNode own = step.blocked().get(0);
-			this.replica.deadlocks.check(step.blocked(), (other) -> request.follows(own, other), (cycle) -> {
-				request.searched(cycle);
+			this.replica.deadlocks.check(step.blocked(), (other) -> request.beganWaitingAfter(own, other), (cycle) -> {
+				request.completeDeadlockSearch(cycle);
 				this.state.wake(lease);
 			});
 		}
@@ -286,21 +286,21 @@ final class LeaseDriver {
 	private void send(TrackedLease lease, Step.StoreStep step) {
 		StoreRequest request = createStoreRequest(step);
 		if (step instanceof Step.Create create) {
-			this.quota.begin(this.state.queues(), create);
+			this.quota.beginCreate(this.state.queues(), create);
 		}
-		int resyncs = this.replica.resyncs();
+		int resyncs = this.replica.resyncCount();
 		this.replyHandler.beforeSend(lease, step, resyncs);
 		this.replica.store.send(request, (reply) -> {
 			if (step instanceof Step.Create create) {
-				this.quota.end(create);
+				this.quota.endCreate(create);
 			}
-			boolean wasDisconnected = !this.replica.isInSync() || this.replica.resyncs() != resyncs;
+			boolean wasDisconnected = !this.replica.isInSync() || this.replica.resyncCount() != resyncs;
 			RuntimeException failure = this.replyHandler.handle(lease, reply, wasDisconnected);
 			if (failure != null) {
 				failAll(lease, failure);
 			}
 			if (step instanceof Step.EndByOperator && reply.isDone()) {
-				this.records.trim();
+				this.auditRecords.trim();
 			}
 		});
 		handOverIfReleased(lease, step);
@@ -313,11 +313,11 @@ final class LeaseDriver {
 	private StoreRequest createStoreRequest(Step.StoreStep step) {
 		Queues queues = this.state.queues();
 		if (step instanceof Step.EndByOperator end) {
-			StoreRequest.Commit commit = end.toStore(queues);
-			LockEvent event = LeaseEvents.of(end, queues, this.replica.now(), 0);
-			return commit.with(this.records.toChange(event));
+			StoreRequest.Commit commit = end.toStoreRequest(queues);
+			LockEvent event = LeaseEvents.forOperatorRequest(end, queues, this.replica.now(), 0);
+			return commit.with(this.auditRecords.toChange(event));
 		}
-		return step.toStore(queues);
+		return step.toStoreRequest(queues);
 	}
 
 	/**
@@ -366,7 +366,7 @@ final class LeaseDriver {
 		if (!(step instanceof Step.Delete delete) || delete.reason() != Step.Reason.RELEASED) {
 			return;
 		}
-		boolean mayHandOver = this.options.handToHand() && this.replica.isInSync() && this.replica.store.connected();
+		boolean mayHandOver = this.options.handToHand() && this.replica.isInSync() && this.replica.store.isConnected();
 		if (mayHandOver && delete.nodes().stream().allMatch(lease::wasGrantedHere)) {
 			this.state.handOver(delete.nodes());
 		}
@@ -378,25 +378,25 @@ final class LeaseDriver {
 	 */
 	private void sleep(TrackedLease lease, @Nullable Long until) {
 		if (lease.isIdle()) {
-			this.state.forget(lease);
-			cancelAlarm(lease);
+			this.state.stopTracking(lease);
+			cancelWakeTimer(lease);
 			return;
 		}
-		SerialExecutor.Timer alarm = this.alarms.get(lease);
+		SerialExecutor.Timer timer = this.wakeTimers.get(lease);
 		// Keep an earlier timer: waking the lease too early is cheaper than a new timer.
-		if (until != null && (alarm == null || !alarm.isDueBy(until))) {
-			cancelAlarm(lease);
-			this.alarms.put(lease, this.executor.at(until, () -> {
-				this.alarms.remove(lease);
+		if (until != null && (timer == null || !timer.isDueBy(until))) {
+			cancelWakeTimer(lease);
+			this.wakeTimers.put(lease, this.executor.scheduleAt(until, () -> {
+				this.wakeTimers.remove(lease);
 				this.state.wake(lease);
 			}));
 		}
 	}
 
-	private void cancelAlarm(TrackedLease lease) {
-		SerialExecutor.Timer alarm = this.alarms.remove(lease);
-		if (alarm != null) {
-			alarm.cancel();
+	private void cancelWakeTimer(TrackedLease lease) {
+		SerialExecutor.Timer timer = this.wakeTimers.remove(lease);
+		if (timer != null) {
+			timer.cancel();
 		}
 	}
 
@@ -407,7 +407,7 @@ final class LeaseDriver {
 	@FunctionalInterface
 	interface Protocol {
 
-		Step next(TrackedLease lease, Queues queues, LeaseProtocol.Conditions now);
+		Step next(TrackedLease lease, Queues queues, LeaseProtocol.Conditions conditions);
 
 	}
 

@@ -10,7 +10,7 @@ import io.roster.locks.Claim;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LockNames;
 import io.roster.locks.lease.LockQuota;
-import io.roster.locks.queue.Durations;
+import io.roster.locks.queue.ApiDurations;
 import io.roster.locks.queue.LeaseData;
 import org.jspecify.annotations.Nullable;
 
@@ -48,9 +48,9 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 					"the TTL range must be ascending and start at 1 ms or more, and the wait must not be negative, "
 							+ "but they are %s to %s and %s".formatted(minTtl, maxTtl, maxWait));
 		}
-		if (maxTtl.compareTo(LeaseData.LONGEST_TTL) > 0 || maxWait.compareTo(LeaseData.LONGEST_TTL) > 0) {
+		if (maxTtl.compareTo(LeaseData.MAX_TTL) > 0 || maxWait.compareTo(LeaseData.MAX_TTL) > 0) {
 			throw new IllegalArgumentException("TTLs and waits must not exceed %d days, but the limits are %s and %s"
-				.formatted(LeaseData.LONGEST_TTL.toDays(), maxTtl, maxWait));
+				.formatted(LeaseData.MAX_TTL.toDays(), maxTtl, maxWait));
 		}
 		if (maxNameChars > LockNames.MAX_LENGTH) {
 			throw new IllegalArgumentException("the limit for the name of a lock is from 1 to %d characters, not %d"
@@ -85,7 +85,7 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 			checkNewLock(locks.get(0));
 		}
 		else {
-			checkSeveral(locks);
+			checkLockList(locks);
 		}
 		checkPrincipal(request.principal());
 		checkRange("ttl", request.ttl(), this.minTtl, this.maxTtl);
@@ -98,7 +98,7 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	 * Validates the number of locks in a request, and that their names are valid and
 	 * distinct.
 	 */
-	private void checkSeveral(List<String> locks) {
+	private void checkLockList(List<String> locks) {
 		if (locks.isEmpty() || locks.size() > AcquireRequest.MAX_LOCKS) {
 			throw new InvalidLockRequestException("locks", "a request must name from 1 to " + AcquireRequest.MAX_LOCKS
 					+ " locks, this one names " + locks.size());
@@ -130,7 +130,7 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	/**
 	 * Validates that the time until a lease ends is between zero and the longest TTL.
 	 */
-	void checkEnd(Duration endAfter) {
+	void checkEndAfter(Duration endAfter) {
 		checkRange("endAfter", endAfter, Duration.ZERO, this.maxTtl);
 	}
 
@@ -180,19 +180,19 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 
 	private static void checkRange(String field, Duration value, Duration from, Duration to) {
 		if (value.compareTo(from) < 0 || value.compareTo(to) > 0) {
-			throw new InvalidLockRequestException(field, "the " + field + " is from " + Durations.text(from) + " to "
-					+ Durations.text(to) + ", this one is " + value);
+			throw new InvalidLockRequestException(field, "the " + field + " is from " + ApiDurations.format(from)
+					+ " to " + ApiDurations.format(to) + ", this one is " + value);
 		}
 	}
 
-	private static void checkLength(String field, int length, int most) {
-		checkLength(field, length, most, "");
+	private static void checkLength(String field, int length, int maxLength) {
+		checkLength(field, length, maxLength, "");
 	}
 
-	private static void checkLength(String field, int length, int most, String counted) {
-		if (length > most) {
-			throw new InvalidLockRequestException(field,
-					"the %s has at most %d characters%s, this one has %d".formatted(field, most, counted, length));
+	private static void checkLength(String field, int length, int maxLength, String messageDetail) {
+		if (length > maxLength) {
+			throw new InvalidLockRequestException(field, "the %s has at most %d characters%s, this one has %d"
+				.formatted(field, maxLength, messageDetail, length));
 		}
 	}
 

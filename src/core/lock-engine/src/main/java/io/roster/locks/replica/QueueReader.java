@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.DeadlockList;
 import io.roster.locks.LockList;
 import io.roster.locks.LockView;
@@ -42,7 +42,7 @@ final class QueueReader implements NodeReader {
 	 * {@code false} if any reply was lost.
 	 */
 	@Override
-	public void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> then) {
+	public void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> callback) {
 		this.replica.executor.execute(() -> {
 			List<Step.Read> reads = new ArrayList<>();
 			if (!nodes.isEmpty()) {
@@ -51,15 +51,15 @@ final class QueueReader implements NodeReader {
 			// Read each lock separately: other clients may store much data in its znode.
 			locks.forEach((lock) -> reads.add(new Step.Read(List.of(), List.of(lock), null)));
 			if (reads.isEmpty()) {
-				then.accept(true);
+				callback.accept(true);
 			}
-			List<Outcome> outcomes = new ArrayList<>();
+			List<RequestOutcome> outcomes = new ArrayList<>();
 			for (Step.Read read : reads) {
-				this.replica.store.send(read.toStore(this.state.queues()), (reply) -> {
-					this.state.takeZnodes(read.nodes(), read.locks(), reply.znodes());
+				this.replica.store.send(read.toStoreRequest(this.state.queues()), (reply) -> {
+					this.state.applyRead(read.nodes(), read.locks(), reply.znodes());
 					outcomes.add(reply.outcome());
 					if (outcomes.size() == reads.size()) {
-						then.accept(!outcomes.contains(Outcome.LOST));
+						callback.accept(!outcomes.contains(RequestOutcome.LOST));
 					}
 				});
 			}
@@ -72,7 +72,7 @@ final class QueueReader implements NodeReader {
 	 * @return a future with the node, or with an empty result if the node does not exist
 	 */
 	CompletableFuture<Optional<QueueNode>> locate(NodeKey key) {
-		return this.replica.call((call) -> this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
+		return this.replica.callWithTimeout((call) -> this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
 			Consumer<Boolean> complete = (answered) -> {
 				if (answered) {
 					call.complete(Optional.ofNullable(this.state.queues().find(key)));
@@ -95,16 +95,17 @@ final class QueueReader implements NodeReader {
 	 * Returns the queue of a lock, with at most the given number of holders and of
 	 * waiters.
 	 */
-	CompletableFuture<LockView> view(String lock, int most) {
-		return look((views) -> views.outdatedNodes(lock, most), lock, (views) -> views.lock(lock, most));
+	CompletableFuture<LockView> view(String lock, int limit) {
+		return readAndBuildView((views) -> views.outdatedNodes(lock, limit), lock, (views) -> views.lock(lock, limit));
 	}
 
 	/**
 	 * Lists the locks that have holders or waiters, optionally filtered by a part of the
 	 * owner or, if requested, of the lock name.
 	 */
-	CompletableFuture<LockList> locks(@Nullable String owner, boolean orName, int most) {
-		return look((views) -> views.unnamed(owner != null), null, (views) -> views.locks(owner, orName, most));
+	CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
+		return readAndBuildView((views) -> views.unreadLeaseNodes(owner != null), null,
+				(views) -> views.locks(owner, matchLockName, limit));
 	}
 
 	/**
@@ -112,7 +113,7 @@ final class QueueReader implements NodeReader {
 	 * ensemble.
 	 */
 	CompletableFuture<DeadlockList> deadlocks() {
-		return look((views) -> List.of(), "", (views) -> this.replica.deadlocks.found());
+		return readAndBuildView((views) -> List.of(), "", (views) -> this.replica.deadlocks.latestResult());
 	}
 
 	/**
@@ -124,9 +125,9 @@ final class QueueReader implements NodeReader {
 	 * locks, or an empty string for none
 	 * @param view builds the view
 	 */
-	private <T> CompletableFuture<T> look(Function<QueueViews, List<QueueNode>> outdated, @Nullable String lock,
-			Function<QueueViews, T> view) {
-		RuntimeException reason = this.replica.whyUnavailable();
+	private <T> CompletableFuture<T> readAndBuildView(Function<QueueViews, List<QueueNode>> outdated,
+			@Nullable String lock, Function<QueueViews, T> view) {
+		RuntimeException reason = this.replica.unavailableException();
 		if (reason != null) {
 			if (!this.replica.isLoaded()) {
 				return CompletableFuture.failedFuture(reason);
@@ -139,7 +140,7 @@ final class QueueReader implements NodeReader {
 		if (nodes.isEmpty() && locks.isEmpty()) {
 			return CompletableFuture.completedFuture(view.apply(views));
 		}
-		return this.replica.<Boolean>call((call) -> read(nodes, locks, call::complete))
+		return this.replica.<Boolean>callWithTimeout((call) -> read(nodes, locks, call::complete))
 			.thenApply((answered) -> view.apply(this.replica.views()));
 	}
 

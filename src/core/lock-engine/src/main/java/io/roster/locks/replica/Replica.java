@@ -16,7 +16,7 @@ import io.roster.locks.deadlock.DeadlockSearch;
 import io.roster.locks.lease.ReplicaState;
 import io.roster.locks.lease.StoreEventHandler;
 import io.roster.locks.lease.StoreReplyHandler;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.QueueViews;
@@ -48,11 +48,11 @@ final class Replica {
 	 */
 	final List<Consumer<LockEvent>> listeners = new CopyOnWriteArrayList<>();
 
-	final LeaseEnds leaseEnds = new LeaseEnds();
+	final LeaseEndNotifier leaseEndNotifier = new LeaseEndNotifier();
 
 	final CompletableFuture<Void> started = new CompletableFuture<>();
 
-	final DelayedRequests delayed = new DelayedRequests(this);
+	final DelayedRequests delayedRequests = new DelayedRequests(this);
 
 	final ReplicaState state;
 
@@ -76,17 +76,17 @@ final class Replica {
 
 	private volatile boolean isLoaded;
 
-	private int resyncs;
+	private int resyncCount;
 
 	Replica(LockStore store, LockOptions options, LongSupplier ticker, Clock clock, AuditRecords records,
-			long highCounter, LeaseDriver.Protocol protocol) {
+			long counterResetThreshold, LeaseDriver.Protocol protocol) {
 		this.store = store;
 		this.options = options;
 		this.ticker = ticker;
 		this.floor = new FloorKeeper(this, options.fencingEpoch(), clock);
-		this.declarations = new Declarations(this, highCounter);
-		this.state = new ReplicaState(store.root(), ticker, this::changed);
-		StoreReplyHandler replyHandler = new StoreReplyHandler(this.state, this::tell);
+		this.declarations = new Declarations(this, counterResetThreshold);
+		this.state = new ReplicaState(store.root(), ticker, this::onNodeChanged);
+		StoreReplyHandler replyHandler = new StoreReplyHandler(this.state, this::publishEvent);
 		this.eventHandler = new StoreEventHandler(this.state, replyHandler);
 		this.reader = new QueueReader(this);
 		this.deadlocks = new DeadlockSearch(this.state::queues, this.reader, ticker);
@@ -98,7 +98,7 @@ final class Replica {
 	 * Opens the store, and starts receiving the events of the ensemble.
 	 */
 	void open() {
-		this.store.open(this.executor, this::take);
+		this.store.open(this.executor, this::handleEvent);
 	}
 
 	/**
@@ -107,28 +107,28 @@ final class Replica {
 	 */
 	private void afterEachTask() {
 		this.driver.driveAllAwake();
-		this.declarations.startOver();
-		this.watches.tell();
-		this.leaseEnds.tell(queues(), this.executor);
+		this.declarations.resetHighCounters();
+		this.watches.publishPendingChanges();
+		this.leaseEndNotifier.notifyEndedLeases(queues(), this.executor);
 	}
 
 	/**
 	 * Passes a changed node to the components that track changes.
 	 */
-	private void changed(QueueNode node) {
-		this.watches.changed(node);
-		this.leaseEnds.changed(node);
-		this.declarations.changed(node);
+	private void onNodeChanged(QueueNode node) {
+		this.watches.onNodeChanged(node);
+		this.leaseEndNotifier.onNodeChanged(node);
+		this.declarations.onNodeChanged(node);
 	}
 
 	/**
 	 * Publishes an event to all listeners once the serial executor has been unlocked. A
 	 * failing listener does not affect the others.
 	 */
-	void tell(LockEvent event) {
+	void publishEvent(LockEvent event) {
 		this.executor.afterUnlock(() -> {
 			for (Consumer<LockEvent> listener : this.listeners) {
-				SerialExecutor.isolated(() -> listener.accept(event));
+				SerialExecutor.runLoggingFailure(() -> listener.accept(event));
 			}
 		});
 	}
@@ -138,31 +138,31 @@ final class Replica {
 	 * other components. A disconnection marks this replica as out of sync and starts
 	 * delaying requests. A resync marks it as in sync and resumes them.
 	 */
-	private void take(StoreEvent found) {
-		StoreEvent event = this.floor.take(found);
+	private void handleEvent(StoreEvent received) {
+		StoreEvent event = this.floor.applyAndFilter(received);
 		this.eventHandler.handle(event);
 		if (event instanceof StoreEvent.Disconnected) {
 			if (this.isInSync) {
-				this.delayed.begin(this.options.answerWithin());
+				this.delayedRequests.startDelaying(this.options.answerWithin());
 			}
 			this.isInSync = false;
 		}
 		else if (event instanceof StoreEvent.Resynced resynced) {
-			this.floor.recallTokens(resynced);
-			this.resyncs++;
+			this.floor.restoreHolderTokens(resynced);
+			this.resyncCount++;
 			this.isLoaded = true;
 			this.isInSync = !this.isClosed;
 			this.executor.afterUnlock(() -> this.started.complete(null));
-			this.declarations.resynced();
-			this.watches.resynced();
-			this.leaseEnds.resynced(queues(), this.executor);
-			this.delayed.end();
+			this.declarations.onResync();
+			this.watches.onResync();
+			this.leaseEndNotifier.onResync(queues(), this.executor);
+			this.delayedRequests.stopDelaying();
 		}
 		else if (event instanceof StoreEvent.Deleted deleted && deleted.znode().node() == null) {
-			this.declarations.deleted(deleted.znode().lock());
+			this.declarations.restoreIfReplaced(deleted.znode().lock());
 		}
 		else if (event instanceof StoreEvent.Written written && written.znode().node() == null) {
-			lockWritten(written.znode().lock());
+			onLockWritten(written.znode().lock());
 		}
 	}
 
@@ -170,7 +170,7 @@ final class Replica {
 	 * Reads the modified znode of a lock if the lock has nodes, because additional
 	 * permits may admit waiters.
 	 */
-	private void lockWritten(String lock) {
+	private void onLockWritten(String lock) {
 		LockQueue queue = queues().find(lock);
 		if (queue != null && !queue.isEmpty()) {
 			this.reader.read(List.of(), List.of(lock), (answered) -> {
@@ -183,7 +183,7 @@ final class Replica {
 	 */
 	void tick() {
 		this.executor.execute(() -> {
-			this.executor.runDue(now());
+			this.executor.runDueTimers(now());
 			this.watches.tick(this.isInSync);
 		});
 	}
@@ -191,8 +191,8 @@ final class Replica {
 	/**
 	 * Schedules an action to run in the serial executor after the given delay.
 	 */
-	SerialExecutor.Timer after(Duration pause, Runnable action) {
-		return this.executor.at(now() + pause.toNanos(), action);
+	SerialExecutor.Timer schedule(Duration delay, Runnable action) {
+		return this.executor.scheduleAt(now() + delay.toNanos(), action);
 	}
 
 	/**
@@ -202,18 +202,18 @@ final class Replica {
 	 * @param body runs in the serial executor, and must complete the given future there
 	 * @return a future that completes outside of the serial executor
 	 */
-	<T> CompletableFuture<T> call(Consumer<CompletableFuture<T>> body) {
+	<T> CompletableFuture<T> callWithTimeout(Consumer<CompletableFuture<T>> body) {
 		CompletableFuture<T> call = new CompletableFuture<>();
 		// The empty stage moves both normal and failed completion out of the executor.
 		CompletableFuture<T> answer = Tasks.withCause(call.whenCompleteAsync((result, failure) -> {
 		}, this.executor::afterUnlock));
 		this.executor.execute(() -> {
-			RuntimeException reason = whyUnavailable();
+			RuntimeException reason = unavailableException();
 			if (reason != null) {
 				call.completeExceptionally(reason);
 				return;
 			}
-			SerialExecutor.Timer deadline = after(this.options.answerWithin(),
+			SerialExecutor.Timer deadline = schedule(this.options.answerWithin(),
 					() -> call.completeExceptionally(LocksUnavailableException
 						.because("the ensemble did not answer in time; whether it did what was asked is not known")));
 			CompletableFuture<T> unused = call.whenComplete((result, failure) -> deadline.cancel());
@@ -226,7 +226,7 @@ final class Replica {
 	 * Returns the exception with which new requests are rejected, or {@code null} if this
 	 * replica is in sync and accepts them. Thread-safe.
 	 */
-	@Nullable RuntimeException whyUnavailable() {
+	@Nullable RuntimeException unavailableException() {
 		String refusal = this.store.refusal();
 		if (this.isInSync && !this.isClosed) {
 			return null;
@@ -245,7 +245,7 @@ final class Replica {
 			this.isInSync = false;
 			this.started.completeExceptionally(LocksUnavailableException.because("the lock queues are closed"));
 			this.driver.failAll(LocksUnavailableException.because("this replica of the lock service stops"));
-			this.delayed.end();
+			this.delayedRequests.stopDelaying();
 			this.watches.close();
 		});
 	}
@@ -285,11 +285,11 @@ final class Replica {
 	/**
 	 * Returns the number of times that the queues have been fully loaded.
 	 */
-	int resyncs() {
-		return this.resyncs;
+	int resyncCount() {
+		return this.resyncCount;
 	}
 
-	FencingTokens tokens() {
+	FencingTokenCalculator tokens() {
 		return this.floor.tokens();
 	}
 

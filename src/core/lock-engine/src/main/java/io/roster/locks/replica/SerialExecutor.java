@@ -35,11 +35,11 @@ final class SerialExecutor implements Executor {
 
 	private final Runnable afterEachTask;
 
-	private List<Runnable> afterUnlock = new ArrayList<>();
+	private List<Runnable> deferredActions = new ArrayList<>();
 
 	private final TreeSet<Timer> timers = new TreeSet<>();
 
-	private long timersMade;
+	private long nextTimerNumber;
 
 	/**
 	 * Creates an executor.
@@ -56,20 +56,20 @@ final class SerialExecutor implements Executor {
 			this.tasks.add(task);
 			return;
 		}
-		List<Runnable> after;
+		List<Runnable> deferred;
 		this.lock.lock();
 		try {
 			for (Runnable next = task; next != null; next = this.tasks.poll()) {
-				isolated(next);
-				isolated(this.afterEachTask);
+				runLoggingFailure(next);
+				runLoggingFailure(this.afterEachTask);
 			}
-			after = this.afterUnlock;
-			this.afterUnlock = new ArrayList<>();
+			deferred = this.deferredActions;
+			this.deferredActions = new ArrayList<>();
 		}
 		finally {
 			this.lock.unlock();
 		}
-		after.forEach(SerialExecutor::isolated);
+		deferred.forEach(SerialExecutor::runLoggingFailure);
 	}
 
 	/**
@@ -78,14 +78,14 @@ final class SerialExecutor implements Executor {
 	 * @param action the action to run
 	 */
 	void afterUnlock(Runnable action) {
-		this.afterUnlock.add(action);
+		this.deferredActions.add(action);
 	}
 
 	/**
 	 * Runs a task and logs anything that it throws, so that a failure does not affect the
 	 * subsequent tasks of other callers.
 	 */
-	static void isolated(Runnable task) {
+	static void runLoggingFailure(Runnable task) {
 		try {
 			task.run();
 		}
@@ -100,8 +100,8 @@ final class SerialExecutor implements Executor {
 	 * @param action the action to run
 	 * @return a timer that can be cancelled
 	 */
-	Timer at(long time, Runnable action) {
-		Timer timer = new Timer(this, time, this.timersMade++, action);
+	Timer scheduleAt(long time, Runnable action) {
+		Timer timer = new Timer(this, time, this.nextTimerNumber++, action);
 		this.timers.add(timer);
 		return timer;
 	}
@@ -111,7 +111,7 @@ final class SerialExecutor implements Executor {
 	 * within a task.
 	 * @param now the current time on the owner's monotonic clock
 	 */
-	void runDue(long now) {
+	void runDueTimers(long now) {
 		while (!this.timers.isEmpty() && this.timers.first().isDueBy(now)) {
 			Timer due = this.timers.first();
 			this.timers.remove(due);
@@ -119,7 +119,7 @@ final class SerialExecutor implements Executor {
 		}
 	}
 
-	int timers() {
+	int timerCount() {
 		return this.timers.size();
 	}
 

@@ -23,7 +23,7 @@ final class TimerThreads implements AutoCloseable {
 	/**
 	 * The time without a tick after which the timers are considered to have stopped.
 	 */
-	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+	private static final Duration STALL_TIMEOUT = Duration.ofSeconds(5);
 
 	private final ScheduledThreadPoolExecutor threads;
 
@@ -35,29 +35,29 @@ final class TimerThreads implements AutoCloseable {
 
 	TimerThreads(Replica replica) {
 		this.threads = new ScheduledThreadPoolExecutor(2, new DaemonThreads("roster-locks-timer"));
-		IdleLocks idleLocks = new IdleLocks(replica);
-		every(TICK, () -> {
+		IdleLockCleaner idleLocks = new IdleLockCleaner(replica);
+		schedulePeriodically(TICK, () -> {
 			replica.tick();
 			this.lastTick = System.nanoTime();
 		});
-		every(DeadlockSearch.EVERY, replica.deadlocks::look);
-		every(IdleLocks.EVERY, () -> replica.executor.execute(idleLocks::remove));
+		schedulePeriodically(DeadlockSearch.SCAN_INTERVAL, replica.deadlocks::scan);
+		schedulePeriodically(IdleLockCleaner.INTERVAL, () -> replica.executor.execute(idleLocks::cleanUp));
 	}
 
 	/**
 	 * Schedules a task with a fixed delay. Exceptions are caught and logged, because the
 	 * executor would otherwise never run the task again.
 	 */
-	private void every(Duration pause, Runnable task) {
-		ScheduledFuture<?> unused = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.isolated(task),
-				pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+	private void schedulePeriodically(Duration delay, Runnable task) {
+		ScheduledFuture<?> unused = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.runLoggingFailure(task),
+				delay.toMillis(), delay.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
-	 * Returns whether a tick has completed within {@link #LONGEST_PAUSE}.
+	 * Returns whether a tick has completed within {@link #STALL_TIMEOUT}.
 	 */
-	boolean runs() {
-		return System.nanoTime() - this.lastTick < LONGEST_PAUSE.toNanos();
+	boolean isRunning() {
+		return System.nanoTime() - this.lastTick < STALL_TIMEOUT.toNanos();
 	}
 
 	@Override

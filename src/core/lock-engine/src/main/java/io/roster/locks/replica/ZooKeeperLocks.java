@@ -39,10 +39,10 @@ import io.roster.locks.audit.AuditRecords;
 import io.roster.locks.audit.AuditTrail;
 import io.roster.locks.lease.LeaseProtocol;
 import io.roster.locks.lease.PendingRequest;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.NodeKey;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.store.LockStore;
 import io.roster.locks.watch.Watcher;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * The sequence number from which the counter of an empty queue is reset. A counter
 	 * overflows at 2^31.
 	 */
-	private static final long HIGH_COUNTER = 1L << 30;
+	private static final long COUNTER_RESET_THRESHOLD = 1L << 30;
 
 	private final LockStore store;
 
@@ -83,13 +83,14 @@ public final class ZooKeeperLocks implements Locks {
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	private ZooKeeperLocks(Mirror mirror, Mirror records, Supplier<Znodes> znodes, LockOptions options,
-			LongSupplier ticker, Clock clock, long highCounter) {
+			LongSupplier ticker, Clock clock, long counterResetThreshold) {
 		this.store = new LockStore(mirror, znodes, options.writesTogether());
 		this.mirror = mirror;
 		this.limits = options.limits();
 		this.records = new AuditRecords(new Journal(records, znodes), clock);
 		this.trail = new AuditTrail(clock);
-		this.replica = new Replica(this.store, options, ticker, clock, this.records, highCounter, LeaseProtocol::next);
+		this.replica = new Replica(this.store, options, ticker, clock, this.records, counterResetThreshold,
+				LeaseProtocol::next);
 		this.replica.listeners.add(this.trail);
 		this.replica.open();
 		this.timer = new TimerThreads(this.replica);
@@ -102,16 +103,16 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param options the options
 	 * @return the locks
 	 */
-	public static ZooKeeperLocks over(Coordination coordination, LockOptions options) {
-		return over(coordination, options, System::nanoTime, Clock.systemUTC(), HIGH_COUNTER);
+	public static ZooKeeperLocks create(Coordination coordination, LockOptions options) {
+		return create(coordination, options, System::nanoTime, Clock.systemUTC(), COUNTER_RESET_THRESHOLD);
 	}
 
-	static ZooKeeperLocks over(Coordination coordination, LockOptions options, LongSupplier ticker, Clock clock,
-			long highCounter) {
+	static ZooKeeperLocks create(Coordination coordination, LockOptions options, LongSupplier ticker, Clock clock,
+			long counterResetThreshold) {
 		Mirror mirror = coordination.mirror(options.root(), MirrorOptions.namesOnly());
 		Mirror records = coordination.mirror(AuditRecords.ROOT, MirrorOptions.withData());
 		return new ZooKeeperLocks(mirror, records, () -> Znodes.inStepWith(mirror), options, ticker, clock,
-				highCounter);
+				counterResetThreshold);
 	}
 
 	/**
@@ -123,8 +124,9 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param options the options
 	 * @return the locks
 	 */
-	public static ZooKeeperLocks over(Mirror mirror, Mirror records, Supplier<Znodes> znodes, LockOptions options) {
-		return new ZooKeeperLocks(mirror, records, znodes, options, System::nanoTime, Clock.systemUTC(), HIGH_COUNTER);
+	public static ZooKeeperLocks create(Mirror mirror, Mirror records, Supplier<Znodes> znodes, LockOptions options) {
+		return new ZooKeeperLocks(mirror, records, znodes, options, System::nanoTime, Clock.systemUTC(),
+				COUNTER_RESET_THRESHOLD);
 	}
 
 	Replica replica() {
@@ -148,8 +150,8 @@ public final class ZooKeeperLocks implements Locks {
 	 * wait for the reconnection.
 	 * @return {@code true} if this replica can grant, renew and expire leases
 	 */
-	public boolean available() {
-		return this.replica.isInSync() && !this.mirror.stale() && this.timer.runs();
+	public boolean isAvailable() {
+		return this.replica.isInSync() && !this.mirror.stale() && this.timer.isRunning();
 	}
 
 	/**
@@ -158,8 +160,8 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return a message that contains no password, or {@code null} if no action is
 	 * required
 	 */
-	public @Nullable String refusal() {
-		if (!this.timer.runs()) {
+	public @Nullable String unavailableReason() {
+		if (!this.timer.isRunning()) {
 			return "the timers of this replica have stopped; restart it, and look for the error in its log";
 		}
 		return this.store.refusal();
@@ -172,7 +174,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * handle and must not block
 	 * @return the subscription, to be closed when it is no longer needed
 	 */
-	public Subscription onZnodes(MirrorListener listener) {
+	public Subscription subscribeToZnodes(MirrorListener listener) {
 		return this.mirror.subscribe(listener);
 	}
 
@@ -229,9 +231,10 @@ public final class ZooKeeperLocks implements Locks {
 			@Nullable Duration endAfter) {
 		this.limits.check(claim);
 		if (endAfter != null) {
-			this.limits.checkEnd(endAfter);
+			this.limits.checkEndAfter(endAfter);
 		}
-		return submit(claim.lease(), new PendingRequest.Renew(claim, FencingTokens.parse(fencingToken), endAfter));
+		return submit(claim.lease(),
+				new PendingRequest.Renew(claim, FencingTokenCalculator.parse(fencingToken), endAfter));
 	}
 
 	@Override
@@ -251,7 +254,7 @@ public final class ZooKeeperLocks implements Locks {
 		String name = this.limits.checkNewLock(lock);
 		LockKind.checkDeclared(kind, permits);
 		return this.replica
-			.call((call) -> this.replica.declarations.declare(name, new LockConfig(kind, permits), call));
+			.callWithTimeout((call) -> this.replica.declarations.declare(name, new LockConfig(kind, permits), call));
 	}
 
 	@Override
@@ -264,11 +267,11 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
 	 * @param reason the reason, for the holder and the audit trail
-	 * @param by the principal of the operator, or {@code null} if unknown
+	 * @param operator the principal of the operator, or {@code null} if unknown
 	 * @return a result that shows whether the lease existed
 	 */
-	public CompletableFuture<EndResult> revoke(String lock, UUID lease, String reason, @Nullable String by) {
-		return submit(lease, end(lock, reason, by, false));
+	public CompletableFuture<EndResult> revoke(String lock, UUID lease, String reason, @Nullable String operator) {
+		return submit(lease, createEndRequest(lock, reason, operator, false));
 	}
 
 	@Override
@@ -281,21 +284,22 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
 	 * @param reason the reason, for the audit trail
-	 * @param by the principal of the operator, or {@code null} if unknown
+	 * @param operator the principal of the operator, or {@code null} if unknown
 	 * @return a result that shows whether the lease existed
 	 */
-	public CompletableFuture<EndResult> force(String lock, UUID lease, String reason, @Nullable String by) {
-		return submit(lease, end(lock, reason, by, true));
+	public CompletableFuture<EndResult> force(String lock, UUID lease, String reason, @Nullable String operator) {
+		return submit(lease, createEndRequest(lock, reason, operator, true));
 	}
 
 	/**
 	 * Validates the lock name and the reason, and creates an operator's request to end a
 	 * lease.
 	 */
-	private PendingRequest.End end(String lock, String reason, @Nullable String by, boolean isForced) {
+	private PendingRequest.End createEndRequest(String lock, String reason, @Nullable String operator,
+			boolean isForced) {
 		String name = this.limits.checkLock(lock);
 		this.limits.checkReason(reason);
-		return new PendingRequest.End(name, reason, by, isForced);
+		return new PendingRequest.End(name, reason, operator, isForced);
 	}
 
 	/**
@@ -305,12 +309,12 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param lock the name of the lock
 	 * @param node the name of the znode, as shown in the view of the queue
 	 * @param reason the reason, for the audit trail
-	 * @param by the principal of the operator, or {@code null} if unknown
+	 * @param operator the principal of the operator, or {@code null} if unknown
 	 * @return a result that shows whether the node existed
 	 */
-	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String by) {
-		PendingRequest.End end = end(lock, reason, by, true);
-		NodeName name = NodeName.parse(node);
+	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String operator) {
+		PendingRequest.End end = createEndRequest(lock, reason, operator, true);
+		QueueNodeName name = QueueNodeName.parse(node);
 		if (name == null) {
 			return CompletableFuture.completedFuture(EndResult.GONE);
 		}
@@ -327,7 +331,7 @@ public final class ZooKeeperLocks implements Locks {
 	 */
 	public CompletableFuture<AuditPage> audit(@Nullable String lock, long after, int limit) {
 		String name = (lock != null) ? LockNames.stored(lock) : null;
-		return this.replica.call((call) -> {
+		return this.replica.callWithTimeout((call) -> {
 			long before = this.trail.revision();
 			CompletableFuture<?> unused = this.records.read()
 				.whenComplete((stored, failure) -> this.replica.executor.execute(() -> {
@@ -351,7 +355,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param listener the listener, which is called on the threads that serve the locks
 	 * and must not block
 	 */
-	public void listen(Consumer<LockEvent> listener) {
+	public void addListener(Consumer<LockEvent> listener) {
 		this.replica.listeners.add(listener);
 	}
 
@@ -363,8 +367,8 @@ public final class ZooKeeperLocks implements Locks {
 	 * @param listener receives the lease id on the threads that serve the locks, and must
 	 * not block
 	 */
-	public void onEnd(UUID lease, Consumer<UUID> listener) {
-		this.replica.leaseEnds.listen(lease, listener);
+	public void setLeaseEndListener(UUID lease, Consumer<UUID> listener) {
+		this.replica.leaseEndNotifier.setListener(lease, listener);
 	}
 
 	/**
@@ -372,16 +376,16 @@ public final class ZooKeeperLocks implements Locks {
 	 * the lease.
 	 * @param lease the id of the lease
 	 */
-	public void forget(UUID lease) {
-		this.replica.leaseEnds.forget(lease);
+	public void removeLeaseEndListener(UUID lease) {
+		this.replica.leaseEndNotifier.removeListener(lease);
 	}
 
 	/**
 	 * Removes a listener from all leases, because its client has disconnected.
-	 * @param listener the listener that was passed to {@link #onEnd}
+	 * @param listener the listener that was passed to {@link #setLeaseEndListener}
 	 */
-	public void forget(Consumer<UUID> listener) {
-		this.replica.leaseEnds.forget(listener);
+	public void removeLeaseEndListener(Consumer<UUID> listener) {
+		this.replica.leaseEndNotifier.removeListener(listener);
 	}
 
 	@Override
@@ -392,12 +396,12 @@ public final class ZooKeeperLocks implements Locks {
 	/**
 	 * Returns the queue of a lock like {@link #view(String)}, but only its first entries.
 	 * @param lock the name of the lock
-	 * @param most the maximum number of holders, and the maximum number of waiters
+	 * @param limit the maximum number of holders, and the maximum number of waiters
 	 * @return the queue
 	 */
-	public CompletableFuture<LockView> view(String lock, int most) {
+	public CompletableFuture<LockView> view(String lock, int limit) {
 		String name = this.limits.checkLock(lock);
-		return this.replica.reader.view(name, most);
+		return this.replica.reader.view(name, limit);
 	}
 
 	@Override
@@ -409,13 +413,13 @@ public final class ZooKeeperLocks implements Locks {
 	 * Lists the locks that have holders or waiters.
 	 * @param owner text that an owner or a principal must contain, or {@code null} for
 	 * all locks
-	 * @param orName whether a lock also matches if its name contains the text
-	 * @param most the maximum number of locks. If more match, those with the longest
+	 * @param matchLockName whether a lock also matches if its name contains the text
+	 * @param limit the maximum number of locks. If more match, those with the longest
 	 * waits are returned
 	 * @return the locks, ordered by name
 	 */
-	public CompletableFuture<LockList> locks(@Nullable String owner, boolean orName, int most) {
-		return this.replica.reader.locks(owner, orName, most);
+	public CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
+		return this.replica.reader.locks(owner, matchLockName, limit);
 	}
 
 	/**
@@ -447,7 +451,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return the number of deadlocks
 	 */
 	public int deadlockCount() {
-		return this.replica.deadlocks.found().deadlocks().size();
+		return this.replica.deadlocks.latestResult().deadlocks().size();
 	}
 
 	/**
@@ -456,21 +460,21 @@ public final class ZooKeeperLocks implements Locks {
 	 * another whenever changes may have been missed. While a queue is watched, each of
 	 * its nodes is read once, and again after each write by another replica.
 	 * @param lock the name of the lock, or {@code null} for all locks
-	 * @param seen the revision that the listener already has. If it is current, the
-	 * initial snapshot is omitted
+	 * @param knownRevision the revision that the listener already has. If it is current,
+	 * the initial snapshot is omitted
 	 * @param listener the listener, which must not block, because one thread notifies all
 	 * listeners
 	 * @return the subscription, to be closed when it is no longer needed
 	 * @throws LocksUnavailableException if this replica has never been in sync with the
 	 * ensemble
 	 */
-	public Subscription watch(@Nullable String lock, @Nullable String seen, Consumer<QueueEvent> listener) {
+	public Subscription watch(@Nullable String lock, @Nullable String knownRevision, Consumer<QueueEvent> listener) {
 		String name = (lock != null) ? this.limits.checkLock(lock) : null;
 		if (!this.replica.isLoaded()) {
 			throw LocksUnavailableException.because("the queues have not been read yet");
 		}
 		Watcher watcher = new Watcher(name, listener);
-		this.replica.executor.execute(() -> this.replica.watches.add(watcher, seen, this.replica.isInSync()));
+		this.replica.executor.execute(() -> this.replica.watches.add(watcher, knownRevision, this.replica.isInSync()));
 		return () -> this.replica.executor.execute(() -> this.replica.watches.remove(watcher));
 	}
 

@@ -17,7 +17,7 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.Node;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.LocksUnavailableException;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * produced. This holds because every request is sent through {@link Znodes} that are
  * synchronized with the mirror.
  * <p>
- * Writes to single nodes go through {@link WriteBatches}, which combines concurrent
+ * Writes to single nodes go through {@link WriteBatcher}, which combines concurrent
  * writes into one transaction and replies to each of them separately.
  */
 public final class LockStore implements AutoCloseable {
@@ -52,19 +52,19 @@ public final class LockStore implements AutoCloseable {
 	 * The maximum number of znodes to read in one request, if their data fits into one
 	 * reply.
 	 */
-	private static final int MOST_READS = 16;
+	private static final int MAX_READS_PER_REQUEST = 16;
 
 	/**
 	 * Half of ZooKeeper's default {@code jute.maxbuffer}, which limits the size of a
 	 * reply.
 	 */
-	private static final int MAX_ANSWER = 512 * 1024;
+	private static final int MAX_REPLY_BYTES = 512 * 1024;
 
 	/**
-	 * The size limit of {@link #suspects}. Paths of deleted znodes are never read again,
-	 * and would otherwise accumulate.
+	 * The size limit of {@link #possiblyOversized}. Paths of deleted znodes are never
+	 * read again, and would otherwise accumulate.
 	 */
-	private static final int MOST_SUSPECTS = 10_000;
+	private static final int MAX_POSSIBLY_OVERSIZED = 10_000;
 
 	/**
 	 * The retry delay after access is denied, when an operator has to correct credentials
@@ -76,7 +76,7 @@ public final class LockStore implements AutoCloseable {
 
 	private final Supplier<Znodes> znodes;
 
-	private final WriteBatches batches;
+	private final WriteBatcher batches;
 
 	private Executor executor = (task) -> {
 		throw new IllegalStateException("the store is not open");
@@ -89,25 +89,25 @@ public final class LockStore implements AutoCloseable {
 	 * oversized reply closes the connection, so these znodes are next read individually,
 	 * which reveals the size of their data.
 	 */
-	private final Set<String> suspects = new HashSet<>();
+	private final Set<String> possiblyOversized = new HashSet<>();
 
 	/**
 	 * The largest data size, in bytes, of all znodes that were read together with others.
 	 */
-	private int largestData = 1;
+	private int largestDataSize = 1;
 
 	/**
 	 * Creates a store for the znodes below the root of a mirror.
 	 * @param mirror the mirror, which is closed together with this store
 	 * @param znodes the supplier of the {@link Znodes} that are synchronized with the
 	 * mirror
-	 * @param writesTogether whether to combine writes into one transaction while other
+	 * @param batchWrites whether to combine writes into one transaction while other
 	 * writes are in flight
 	 */
-	public LockStore(Mirror mirror, Supplier<Znodes> znodes, boolean writesTogether) {
+	public LockStore(Mirror mirror, Supplier<Znodes> znodes, boolean batchWrites) {
 		this.mirror = mirror;
 		this.znodes = znodes;
-		this.batches = new WriteBatches(mirror, znodes, (task) -> this.executor.execute(task), writesTogether);
+		this.batches = new WriteBatcher(mirror, znodes, (task) -> this.executor.execute(task), batchWrites);
 	}
 
 	/**
@@ -126,9 +126,9 @@ public final class LockStore implements AutoCloseable {
 	 */
 	public void open(Executor executor, Consumer<StoreEvent> events) {
 		this.executor = executor;
-		MirrorEvents translated = new MirrorEvents(this.mirror);
+		MirrorEventTranslator translator = new MirrorEventTranslator(this.mirror);
 		this.subscription = this.mirror
-			.subscribe((event) -> executor.execute(() -> events.accept(translated.translate(event))));
+			.subscribe((event) -> executor.execute(() -> events.accept(translator.translate(event))));
 	}
 
 	/**
@@ -137,21 +137,21 @@ public final class LockStore implements AutoCloseable {
 	 * @param reply the callback, which is called once with the reply
 	 */
 	public void send(StoreRequest request, Consumer<StoreReply> reply) {
-		Consumer<Reply> then = (answer) -> reply.accept(reply(answer));
+		Consumer<Reply> replyHandler = (answer) -> reply.accept(toStoreReply(answer));
 		if (request instanceof StoreRequest.Create create) {
 			create(create, CREATE_TRIES, List.of(), reply);
 		}
 		else if (request instanceof StoreRequest.Read read) {
 			read(read.paths(), new ArrayList<>(), null, reply);
 		}
-		else if (request instanceof StoreRequest.Names list) {
-			take(znodes().list(list.path()), then);
+		else if (request instanceof StoreRequest.ListChildren list) {
+			deliverReply(znodes().list(list.path()), replyHandler);
 		}
 		else if (request instanceof StoreRequest.Commit commit) {
-			commit(commit, then);
+			commit(commit, replyHandler);
 		}
 		else {
-			take(znodes().sync(), then);
+			deliverReply(znodes().sync(), replyHandler);
 		}
 	}
 
@@ -163,7 +163,7 @@ public final class LockStore implements AutoCloseable {
 	 * @param reply the callback, which is called once with the reply
 	 */
 	public void ensure(String path, byte[] data, Consumer<StoreReply> reply) {
-		take(znodes().ensure(path, data, ZnodeGrant.SHARED), (answer) -> reply.accept(reply(answer)));
+		deliverReply(znodes().ensure(path, data, ZnodeGrant.SHARED), (answer) -> reply.accept(toStoreReply(answer)));
 	}
 
 	/**
@@ -184,17 +184,18 @@ public final class LockStore implements AutoCloseable {
 	 * thread at its next event. A reply that is already complete therefore cannot have
 	 * overtaken an event.
 	 */
-	private <T> void take(CompletableFuture<T> reply, Consumer<T> then) {
-		CompletableFuture<Void> unused = reply.thenAccept((answer) -> this.executor.execute(() -> then.accept(answer)));
+	private <T> void deliverReply(CompletableFuture<T> reply, Consumer<T> replyHandler) {
+		CompletableFuture<Void> unused = reply
+			.thenAccept((answer) -> this.executor.execute(() -> replyHandler.accept(answer)));
 	}
 
 	/**
 	 * Converts a ZooKeeper reply to a {@link StoreReply} with either the znodes or the
 	 * failure.
 	 */
-	private StoreReply reply(Reply answer) {
+	private StoreReply toStoreReply(Reply answer) {
 		if (!answer.isDone()) {
-			return new StoreReply(answer.outcome(), failure(answer));
+			return new StoreReply(answer.outcome(), toException(answer));
 		}
 		return StoreReply.done(answer.nodes().stream().map(StoredZnode::of).toList());
 	}
@@ -204,9 +205,9 @@ public final class LockStore implements AutoCloseable {
 	 * {@code null} if there was no error or the connection was lost. Denied access
 	 * becomes a {@link LocksUnavailableException}, because a later retry may succeed.
 	 */
-	private @Nullable RuntimeException failure(Reply answer) {
+	private @Nullable RuntimeException toException(Reply answer) {
 		KeeperException failure = answer.failure();
-		if (failure == null || answer.outcome() == Outcome.LOST) {
+		if (failure == null || answer.outcome() == RequestOutcome.LOST) {
 			return null;
 		}
 		if (failure instanceof KeeperException.NoAuthException) {
@@ -220,37 +221,37 @@ public final class LockStore implements AutoCloseable {
 	 * Creates the requested queue nodes in one transaction. If a lock has no znode yet,
 	 * creates that znode and retries.
 	 * @param tries the number of remaining attempts, including this one
-	 * @param made the replies to the creation of lock znodes in earlier attempts
+	 * @param lockCreations the replies to the creation of lock znodes in earlier attempts
 	 */
-	private void create(StoreRequest.Create request, int tries, List<CompletableFuture<Reply>> made,
+	private void create(StoreRequest.Create request, int tries, List<CompletableFuture<Reply>> lockCreations,
 			Consumer<StoreReply> reply) {
 		Znodes znodes = znodes();
 		List<Op> nodes = request.nodes()
 			.stream()
-			.map((node) -> znodes.creation(node.lock() + "/" + node.prefix(), request.data(), ZnodeGrant.READABLE,
+			.map((node) -> znodes.createOp(node.lock() + "/" + node.prefix(), request.data(), ZnodeGrant.READABLE,
 					CreateMode.PERSISTENT_SEQUENTIAL))
 			.toList();
-		Consumer<Reply> then = (answer) -> {
-			Reply because = answer.becauseOf(made);
-			if (because.outcome() == Outcome.NO_NODE && tries > 1) {
-				List<CompletableFuture<Reply>> locks = new ArrayList<>(made);
+		Consumer<Reply> replyHandler = (answer) -> {
+			Reply effectiveReply = answer.orRootCause(lockCreations);
+			if (effectiveReply.outcome() == RequestOutcome.NO_NODE && tries > 1) {
+				List<CompletableFuture<Reply>> locks = new ArrayList<>(lockCreations);
 				for (StoreRequest.NewNode node : request.nodes()) {
 					locks.add(znodes().ensure(node.lock(), request.lockData(), ZnodeGrant.SHARED));
 				}
 				create(request, tries - 1, locks, reply);
 			}
-			else if (because.isDone()) {
-				created(because.nodes(), made, reply);
+			else if (effectiveReply.isDone()) {
+				completeCreate(effectiveReply.nodes(), lockCreations, reply);
 			}
 			else {
-				reply.accept(reply(because));
+				reply.accept(toStoreReply(effectiveReply));
 			}
 		};
 		if (nodes.size() == 1) {
-			this.batches.send(new NodeWrite(nodes.get(0), request.data().length, false, then));
+			this.batches.send(new NodeWrite(nodes.get(0), request.data().length, false, replyHandler));
 		}
 		else {
-			take(znodes.commit(nodes), then);
+			deliverReply(znodes.commit(nodes), replyHandler);
 		}
 	}
 
@@ -262,35 +263,36 @@ public final class LockStore implements AutoCloseable {
 	 * the mirror. Servers older than 3.9 omit it from events, in which case the first
 	 * node is read. The czxid remains unknown if that node has already been deleted.
 	 */
-	private void created(List<Node> nodes, List<CompletableFuture<Reply>> made, Consumer<StoreReply> reply) {
+	private void completeCreate(List<Node> nodes, List<CompletableFuture<Reply>> lockCreations,
+			Consumer<StoreReply> reply) {
 		Node first = nodes.get(0);
-		List<StoredZnode> locks = made.stream()
+		List<StoredZnode> locks = lockCreations.stream()
 			.flatMap((lock) -> lock.getNow(Reply.done(List.of())).nodes().stream())
 			.map(StoredZnode::of)
 			.toList();
-		LongConsumer identified = (czxid) -> {
+		LongConsumer replyWithCzxid = (czxid) -> {
 			List<StoredZnode> createdNodes = nodes.stream()
 				.map((node) -> new StoredZnode(node.path(), czxid, 0, false, null))
 				.toList();
-			reply.accept(new StoreReply(Outcome.DONE, createdNodes, locks, null));
+			reply.accept(new StoreReply(RequestOutcome.DONE, createdNodes, locks, null));
 		};
 		long czxid = first.czxid();
 		if (czxid == Node.UNKNOWN) {
 			czxid = this.mirror.snapshot().node(first.path()).map(Node::czxid).orElse(Node.UNKNOWN);
 		}
 		if (czxid != Node.UNKNOWN) {
-			identified.accept(czxid);
+			replyWithCzxid.accept(czxid);
 			return;
 		}
-		take(znodes().read(first.path()), (read) -> {
+		deliverReply(znodes().read(first.path()), (read) -> {
 			if (read.isDone()) {
-				identified.accept(read.node().czxid());
+				replyWithCzxid.accept(read.node().czxid());
 			}
-			else if (read.outcome() == Outcome.NO_NODE) {
-				identified.accept(Node.UNKNOWN);
+			else if (read.outcome() == RequestOutcome.NO_NODE) {
+				replyWithCzxid.accept(Node.UNKNOWN);
 			}
 			else {
-				reply.accept(reply(read));
+				reply.accept(toStoreReply(read));
 			}
 		});
 	}
@@ -299,24 +301,24 @@ public final class LockStore implements AutoCloseable {
 	 * Sends the changes as one transaction, creating missing parents of new znodes. A
 	 * single update, delete or check may be batched with other writes.
 	 */
-	private void commit(StoreRequest.Commit request, Consumer<Reply> then) {
+	private void commit(StoreRequest.Commit request, Consumer<Reply> replyHandler) {
 		Znodes znodes = znodes();
 		List<Op> ops = new ArrayList<>();
-		Map<String, ZnodeGrant> above = new HashMap<>();
-		int written = 0;
+		Map<String, ZnodeGrant> parents = new HashMap<>();
+		int dataSize = 0;
 		for (Change change : request.changes()) {
 			if (change instanceof Change.CreateLock create) {
-				ops.add(znodes.creation(create.path(), create.data(), ZnodeGrant.SHARED, CreateMode.PERSISTENT));
-				above.put(this.mirror.root(), ZnodeGrant.SHARED);
+				ops.add(znodes.createOp(create.path(), create.data(), ZnodeGrant.SHARED, CreateMode.PERSISTENT));
+				parents.put(this.mirror.root(), ZnodeGrant.SHARED);
 			}
 			else if (change instanceof Change.CreateRecord create) {
 				String path = create.op().getPath();
 				ops.add(create.op());
-				above.put(path.substring(0, path.lastIndexOf('/')), ZnodeGrant.PRIVATE);
+				parents.put(path.substring(0, path.lastIndexOf('/')), ZnodeGrant.PRIVATE);
 			}
 			else if (change instanceof Change.Update update) {
 				ops.add(Op.setData(update.path(), update.data(), update.version()));
-				written = update.data().length;
+				dataSize = update.data().length;
 			}
 			else if (change instanceof Change.Remove remove) {
 				ops.add(Op.delete(remove.path(), remove.version()));
@@ -325,14 +327,14 @@ public final class LockStore implements AutoCloseable {
 				ops.add(Op.check(check.path(), check.version()));
 			}
 		}
-		if (!above.isEmpty()) {
-			take(znodes.commit(ops, above), then);
+		if (!parents.isEmpty()) {
+			deliverReply(znodes.commit(ops, parents), replyHandler);
 		}
 		else if (ops.size() > 1) {
-			take(znodes.commit(ops), then);
+			deliverReply(znodes.commit(ops), replyHandler);
 		}
 		else {
-			this.batches.send(new NodeWrite(ops.get(0), written, request.isRaced(), then));
+			this.batches.send(new NodeWrite(ops.get(0), dataSize, request.isRaced(), replyHandler));
 		}
 	}
 
@@ -342,44 +344,45 @@ public final class LockStore implements AutoCloseable {
 	 * cannot be read is omitted, and the last such error becomes the failure of the
 	 * reply.
 	 * @param paths the paths that remain to be read
-	 * @param read the znodes read so far, to which this method adds
-	 * @param refused the last failed reply so far, or {@code null}
+	 * @param results the znodes read so far, to which this method adds
+	 * @param earlierFailure the last failed reply so far, or {@code null}
 	 */
-	private void read(List<String> paths, List<StoredZnode> read, @Nullable Reply refused, Consumer<StoreReply> reply) {
-		List<String> group = paths.subList(0, together(paths));
-		boolean isAlone = paths.size() == 1 && read.isEmpty();
-		take(readGroup(group), (answers) -> {
-			Reply failed = refused;
+	private void read(List<String> paths, List<StoredZnode> results, @Nullable Reply earlierFailure,
+			Consumer<StoreReply> reply) {
+		List<String> group = paths.subList(0, nextGroupSize(paths));
+		boolean isSingleRead = paths.size() == 1 && results.isEmpty();
+		deliverReply(readGroup(group), (answers) -> {
+			Reply failed = earlierFailure;
 			for (int i = 0; i < group.size(); i++) {
 				Reply answer = answers.get(i);
 				if (answer.isDone()) {
-					read.add(StoredZnode.of(answer.node()));
+					results.add(StoredZnode.of(answer.node()));
 				}
-				else if (answer.outcome() == Outcome.NO_NODE) {
-					read.add(StoredZnode.missing(group.get(i)));
+				else if (answer.outcome() == RequestOutcome.NO_NODE) {
+					results.add(StoredZnode.missing(group.get(i)));
 				}
 				else {
 					failed = answer;
 				}
 			}
-			boolean isLost = failed != null && failed.outcome() == Outcome.LOST;
+			boolean isLost = failed != null && failed.outcome() == RequestOutcome.LOST;
 			if (isLost) {
-				suspect(group);
+				markPossiblyOversized(group);
 			}
 			else {
-				boolean wasSuspect = this.suspects.removeAll(group);
-				if (wasSuspect || !isAlone) {
-					learnSizes(answers);
+				boolean wasSuspect = this.possiblyOversized.removeAll(group);
+				if (wasSuspect || !isSingleRead) {
+					updateLargestDataSize(answers);
 				}
 			}
 			if (group.size() < paths.size() && !isLost) {
-				read(paths.subList(group.size(), paths.size()), read, failed, reply);
+				read(paths.subList(group.size(), paths.size()), results, failed, reply);
 			}
 			else if (failed == null) {
-				reply.accept(StoreReply.done(read));
+				reply.accept(StoreReply.done(results));
 			}
 			else {
-				reply.accept(new StoreReply(failed.outcome(), read, List.of(), failure(failed)));
+				reply.accept(new StoreReply(failed.outcome(), results, List.of(), toException(failed)));
 			}
 		});
 	}
@@ -397,11 +400,11 @@ public final class LockStore implements AutoCloseable {
 	 * is limited by the expected reply size, and ends before a path that must be read
 	 * individually.
 	 */
-	private int together(List<String> paths) {
-		int znodesPerReply = Math.max(1, Math.min(MOST_READS, MAX_ANSWER / this.largestData));
-		int most = Math.min(paths.size(), znodesPerReply);
+	private int nextGroupSize(List<String> paths) {
+		int znodesPerReply = Math.max(1, Math.min(MAX_READS_PER_REQUEST, MAX_REPLY_BYTES / this.largestDataSize));
+		int limit = Math.min(paths.size(), znodesPerReply);
 		int count = 0;
-		while (count < most && !this.suspects.contains(paths.get(count))) {
+		while (count < limit && !this.possiblyOversized.contains(paths.get(count))) {
 			count++;
 		}
 		return Math.max(1, count);
@@ -411,24 +414,24 @@ public final class LockStore implements AutoCloseable {
 	 * Marks the paths of a group to be read individually, unless the group has only one
 	 * path. Discards the earlier marks if there are too many.
 	 */
-	private void suspect(List<String> group) {
-		if (this.suspects.size() > MOST_SUSPECTS) {
-			this.suspects.clear();
+	private void markPossiblyOversized(List<String> group) {
+		if (this.possiblyOversized.size() > MAX_POSSIBLY_OVERSIZED) {
+			this.possiblyOversized.clear();
 		}
 		if (group.size() > 1) {
-			this.suspects.addAll(group);
+			this.possiblyOversized.addAll(group);
 		}
 	}
 
 	/**
-	 * Raises {@link #largestData} to the largest data size in the given replies.
+	 * Raises {@link #largestDataSize} to the largest data size in the given replies.
 	 */
-	private void learnSizes(List<Reply> answers) {
+	private void updateLargestDataSize(List<Reply> answers) {
 		for (Reply answer : answers) {
 			for (Node node : answer.nodes()) {
 				byte[] data = node.data();
 				if (data != null) {
-					this.largestData = Math.max(this.largestData, data.length);
+					this.largestDataSize = Math.max(this.largestDataSize, data.length);
 				}
 			}
 		}
@@ -437,7 +440,7 @@ public final class LockStore implements AutoCloseable {
 	/**
 	 * Returns whether there is a connection on which requests can be sent.
 	 */
-	public boolean connected() {
+	public boolean isConnected() {
 		return znodes().session() != 0;
 	}
 

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param dataSize the size of the data in bytes
  * @param isRaced whether the write often fails because other replicas send it
  * concurrently. Such a failure would abort the other writes in the transaction
- * @param then the callback that receives the reply in the serial executor
+ * @param callback the callback that receives the reply in the serial executor
  */
-record NodeWrite(Op op, int dataSize, boolean isRaced, Consumer<Reply> then) {
+record NodeWrite(Op op, int dataSize, boolean isRaced, Consumer<Reply> callback) {
 
 	/**
 	 * The estimated size of an operation in bytes, excluding its path and data.
@@ -27,7 +27,7 @@ record NodeWrite(Op op, int dataSize, boolean isRaced, Consumer<Reply> then) {
 	/**
 	 * Returns the approximate number of bytes that this write adds to a request.
 	 */
-	int bytes() {
+	int estimatedBytes() {
 		return OVERHEAD + this.op.getPath().length() + this.dataSize;
 	}
 
@@ -35,7 +35,7 @@ record NodeWrite(Op op, int dataSize, boolean isRaced, Consumer<Reply> then) {
 	 * Returns the path of the lock below which this write creates a node, or {@code null}
 	 * if the write is not a create.
 	 */
-	@Nullable String createsIn() {
+	@Nullable String lockPathIfCreate() {
 		if (this.op.getType() != OpCode.create) {
 			return null;
 		}

@@ -80,12 +80,13 @@ public sealed interface StoreEvent {
 	 * @param lock the name of the lock, directly below the root
 	 * @param node the name of the queue node, or {@code null} for the lock's znode
 	 * @param czxid the transaction that created the znode, or -1 if it is not known yet
-	 * @param created the number of children ever created below a lock's znode, or
+	 * @param createdChildren the number of children ever created below a lock's znode, or
 	 * {@code null} if unknown
 	 * @param changedAt the last transaction that changed a lock's znode or its queue, or
 	 * {@code null} if unknown
 	 */
-	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long created, @Nullable Long changedAt) {
+	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long createdChildren,
+			@Nullable Long changedAt) {
 
 		/**
 		 * Creates a znode with only the information in a watch event, so that the number

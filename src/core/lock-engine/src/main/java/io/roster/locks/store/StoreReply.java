@@ -3,7 +3,7 @@ package io.roster.locks.store;
 import java.util.List;
 
 import io.roster.coordination.Node;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param locks the lock znodes that were created for a {@link StoreRequest.Create}
  * @param failure the exception to report to the caller if the request was rejected
  */
-public record StoreReply(Outcome outcome, List<StoredZnode> znodes, List<StoredZnode> locks,
+public record StoreReply(RequestOutcome outcome, List<StoredZnode> znodes, List<StoredZnode> locks,
 		@Nullable RuntimeException failure) {
 
 	/**
 	 * Creates a reply without znodes.
 	 */
-	public StoreReply(Outcome outcome, @Nullable RuntimeException failure) {
+	public StoreReply(RequestOutcome outcome, @Nullable RuntimeException failure) {
 		this(outcome, List.of(), List.of(), failure);
 	}
 
@@ -30,14 +30,14 @@ public record StoreReply(Outcome outcome, List<StoredZnode> znodes, List<StoredZ
 	 * Creates a successful reply with the znodes that the request read, wrote or created.
 	 */
 	public static StoreReply done(List<StoredZnode> znodes) {
-		return new StoreReply(Outcome.DONE, znodes, List.of(), null);
+		return new StoreReply(RequestOutcome.DONE, znodes, List.of(), null);
 	}
 
 	/**
 	 * Returns whether the request succeeded.
 	 */
 	public boolean isDone() {
-		return this.outcome == Outcome.DONE;
+		return this.outcome == RequestOutcome.DONE;
 	}
 
 	/**
@@ -45,7 +45,7 @@ public record StoreReply(Outcome outcome, List<StoredZnode> znodes, List<StoredZ
 	 * took effect.
 	 */
 	public boolean isLost() {
-		return this.outcome == Outcome.LOST;
+		return this.outcome == RequestOutcome.LOST;
 	}
 
 	/**

@@ -14,7 +14,7 @@ public sealed interface StoreRequest {
 	/**
 	 * The expected version that matches any data version.
 	 */
-	int ANY = -1;
+	int ANY_VERSION = -1;
 
 	/**
 	 * The data version of a znode that has not been modified since its creation.
@@ -62,7 +62,7 @@ public sealed interface StoreRequest {
 	 *
 	 * @param path the path of the parent
 	 */
-	record Names(String path) implements StoreRequest {
+	record ListChildren(String path) implements StoreRequest {
 	}
 
 	/**
@@ -92,7 +92,7 @@ public sealed interface StoreRequest {
 		 * Checks that a znode exists with the expected version.
 		 *
 		 * @param path the path of the znode
-		 * @param version the expected data version, or {@link StoreRequest#ANY}
+		 * @param version the expected data version, or {@link StoreRequest#ANY_VERSION}
 		 */
 		record Check(String path, int version) implements Change {
 		}
@@ -119,7 +119,7 @@ public sealed interface StoreRequest {
 		 *
 		 * @param path the path of the znode
 		 * @param data the data to store
-		 * @param version the expected data version, or {@link StoreRequest#ANY}
+		 * @param version the expected data version, or {@link StoreRequest#ANY_VERSION}
 		 */
 		record Update(String path, byte[] data, int version) implements Change {
 		}
@@ -128,7 +128,7 @@ public sealed interface StoreRequest {
 		 * Deletes a znode.
 		 *
 		 * @param path the path of the znode
-		 * @param version the expected data version, or {@link StoreRequest#ANY}
+		 * @param version the expected data version, or {@link StoreRequest#ANY_VERSION}
 		 */
 		record Remove(String path, int version) implements Change {
 		}

@@ -26,15 +26,15 @@ final class WriteBatch {
 	 */
 	static final int MAX_TRANSACTIONS = 100;
 
-	private final List<Transaction> common = new ArrayList<>();
+	private final List<Transaction> sharedTransactions = new ArrayList<>();
 
-	private final List<List<NodeWrite>> alone = new ArrayList<>();
+	private final List<List<NodeWrite>> singleWrites = new ArrayList<>();
 
 	/**
 	 * Map from a lock path to the index of the first transaction that may contain the
 	 * lock's next create.
 	 */
-	private final Map<String, Integer> creates = new HashMap<>();
+	private final Map<String, Integer> nextCreateIndex = new HashMap<>();
 
 	private WriteBatch() {
 	}
@@ -43,14 +43,14 @@ final class WriteBatch {
 	 * Packs writes into transactions, placing each write in the first transaction that
 	 * can accept it. A create for an unknown lock gets its own transaction, because it
 	 * fails if the lock has no znode yet, which would abort the other writes.
-	 * @param collected the pending writes in arrival order. Packed writes are removed
-	 * @param known tests whether the znode of a lock is known to exist
+	 * @param pendingWrites the pending writes in arrival order. Packed writes are removed
+	 * @param lockExists tests whether the znode of a lock is known to exist
 	 * @return at least one transaction, in sending order
 	 */
-	static List<List<NodeWrite>> of(Deque<NodeWrite> collected, Predicate<String> known) {
+	static List<List<NodeWrite>> pack(Deque<NodeWrite> pendingWrites, Predicate<String> lockExists) {
 		WriteBatch batch = new WriteBatch();
-		while (!collected.isEmpty() && batch.add(collected.peek(), known)) {
-			collected.remove();
+		while (!pendingWrites.isEmpty() && batch.add(pendingWrites.peek(), lockExists)) {
+			pendingWrites.remove();
 		}
 		return batch.transactions();
 	}
@@ -61,29 +61,29 @@ final class WriteBatch {
 	 * for the same lock.
 	 * @return {@code false} if the batch is full and the write was not added
 	 */
-	private boolean add(NodeWrite write, Predicate<String> known) {
-		boolean full = this.common.size() + this.alone.size() >= MAX_TRANSACTIONS;
-		String lock = write.createsIn();
-		if (lock != null && !known.test(lock)) {
+	private boolean add(NodeWrite write, Predicate<String> lockExists) {
+		boolean full = this.sharedTransactions.size() + this.singleWrites.size() >= MAX_TRANSACTIONS;
+		String lock = write.lockPathIfCreate();
+		if (lock != null && !lockExists.test(lock)) {
 			if (full) {
 				return false;
 			}
-			this.alone.add(List.of(write));
+			this.singleWrites.add(List.of(write));
 			return true;
 		}
-		int place = (lock != null) ? this.creates.getOrDefault(lock, 0) : 0;
-		while (place < this.common.size() && !this.common.get(place).hasRoomFor(write)) {
-			place++;
+		int index = (lock != null) ? this.nextCreateIndex.getOrDefault(lock, 0) : 0;
+		while (index < this.sharedTransactions.size() && !this.sharedTransactions.get(index).hasRoomFor(write)) {
+			index++;
 		}
-		if (place == this.common.size()) {
+		if (index == this.sharedTransactions.size()) {
 			if (full) {
 				return false;
 			}
-			this.common.add(new Transaction());
+			this.sharedTransactions.add(new Transaction());
 		}
-		this.common.get(place).add(write);
+		this.sharedTransactions.get(index).add(write);
 		if (lock != null) {
-			this.creates.put(lock, place + 1);
+			this.nextCreateIndex.put(lock, index + 1);
 		}
 		return true;
 	}
@@ -92,11 +92,11 @@ final class WriteBatch {
 	 * Returns the shared transactions, followed by the writes that are sent alone.
 	 */
 	private List<List<NodeWrite>> transactions() {
-		List<List<NodeWrite>> all = new ArrayList<>(this.common.size() + this.alone.size());
-		for (Transaction transaction : this.common) {
+		List<List<NodeWrite>> all = new ArrayList<>(this.sharedTransactions.size() + this.singleWrites.size());
+		for (Transaction transaction : this.sharedTransactions) {
 			all.add(transaction.writes);
 		}
-		all.addAll(this.alone);
+		all.addAll(this.singleWrites);
 		return all;
 	}
 
@@ -114,7 +114,7 @@ final class WriteBatch {
 			if (this.writes.isEmpty()) {
 				return true;
 			}
-			if (this.writes.size() >= MAX_WRITES || this.bytes + write.bytes() > MAX_BYTES) {
+			if (this.writes.size() >= MAX_WRITES || this.bytes + write.estimatedBytes() > MAX_BYTES) {
 				return false;
 			}
 			boolean hasRacedWrites = this.writes.get(0).isRaced();
@@ -126,7 +126,7 @@ final class WriteBatch {
 
 		void add(NodeWrite write) {
 			this.writes.add(write);
-			this.bytes += write.bytes();
+			this.bytes += write.estimatedBytes();
 		}
 
 	}

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangedNodes {
 
-	private static final int READ_TOGETHER = 256;
+	private static final int MAX_NODES_PER_READ = 256;
 
 	private final Supplier<Queues> queues;
 
@@ -38,7 +38,7 @@ final class ChangedNodes {
 	 * The nodes whose read has completed. They are reported even if their data is still
 	 * unknown.
 	 */
-	private final Set<NodeKey> read = new HashSet<>();
+	private final Set<NodeKey> alreadyRead = new HashSet<>();
 
 	private boolean isReading;
 
@@ -54,12 +54,12 @@ final class ChangedNodes {
 	 */
 	void add(QueueNode node) {
 		this.nodes.put(node.key(), node);
-		this.read.remove(node.key());
+		this.alreadyRead.remove(node.key());
 	}
 
 	void clear() {
 		this.nodes.clear();
-		this.read.clear();
+		this.alreadyRead.clear();
 	}
 
 	/**
@@ -75,7 +75,7 @@ final class ChangedNodes {
 	 * @return the last known state of the node, or {@code null} if this queue is empty or
 	 * its first node is not ready
 	 */
-	@Nullable QueueNode next() {
+	@Nullable QueueNode pollReady() {
 		if (this.nodes.isEmpty()) {
 			return null;
 		}
@@ -85,7 +85,7 @@ final class ChangedNodes {
 			return null;
 		}
 		this.nodes.remove(first.key());
-		this.read.remove(first.key());
+		this.alreadyRead.remove(first.key());
 		return first;
 	}
 
@@ -94,8 +94,8 @@ final class ChangedNodes {
 	 * data, or has already been read.
 	 */
 	private boolean isReady(NodeKey key) {
-		QueueNode now = this.queues.get().findInLine(key);
-		return now == null || now.isDataCurrent() || this.read.contains(key);
+		QueueNode current = this.queues.get().findInLine(key);
+		return current == null || current.isDataCurrent() || this.alreadyRead.contains(key);
 	}
 
 	/**
@@ -111,7 +111,7 @@ final class ChangedNodes {
 			.filter((key) -> !isReady(key))
 			.map(this.queues.get()::find)
 			.filter((node) -> node != null && !this.awaitsReply.test(node))
-			.limit(READ_TOGETHER)
+			.limit(MAX_NODES_PER_READ)
 			.toList();
 		if (!outdated.isEmpty()) {
 			this.isReading = true;
@@ -119,7 +119,7 @@ final class ChangedNodes {
 				this.isReading = false;
 				if (answered) {
 					for (QueueNode node : outdated) {
-						this.read.add(node.key());
+						this.alreadyRead.add(node.key());
 					}
 				}
 			});

@@ -17,7 +17,7 @@ import io.roster.locks.queue.NodeReader;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.QueueViews;
 import io.roster.locks.queue.Queues;
-import io.roster.locks.watch.Watcher.Told;
+import io.roster.locks.watch.Watcher.ReportedState;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -39,7 +39,7 @@ public final class QueueWatches {
 	/**
 	 * The maximum number of unreported changes, and of undelivered events.
 	 */
-	private static final int MOST = 10_000;
+	private static final int MAX_BACKLOG = 10_000;
 
 	private static final int SNAPSHOT_TRIES = 3;
 
@@ -62,25 +62,25 @@ public final class QueueWatches {
 	/**
 	 * The watched queues as they were when all changes had last been reported, or when a
 	 * watcher started. This is the reported state of every node without an entry in
-	 * {@link #toldSince}.
+	 * {@link #reportedSinceBaseline}.
 	 */
-	private TreePMap<String, LockQueue> told = TreePMap.empty();
+	private TreePMap<String, LockQueue> baseline = TreePMap.empty();
 
 	/**
-	 * The reported node states that override {@link #told}. A {@code null} value
+	 * The reported node states that override {@link #baseline}. A {@code null} value
 	 * represents an absent node.
 	 */
-	private final Map<NodeKey, @Nullable Told> toldSince = new HashMap<>();
+	private final Map<NodeKey, @Nullable ReportedState> reportedSinceBaseline = new HashMap<>();
 
 	/**
 	 * Whether changes have been discarded, so that all watchers need a new snapshot.
 	 */
-	private boolean isFlooded;
+	private boolean needsSnapshots;
 
 	/**
 	 * The latest revision up to which all changes have been reported.
 	 */
-	private long complete;
+	private long reportedRevision;
 
 	/**
 	 * Creates the watch registry of a replica.
@@ -102,18 +102,19 @@ public final class QueueWatches {
 	 * Registers a watcher. The watcher first receives a snapshot, unless it already has
 	 * the current revision and no changes are pending.
 	 * @param watcher the watcher
-	 * @param seen the last revision that the watcher has received, or {@code null}
+	 * @param lastSeenRevision the last revision that the watcher has received, or
+	 * {@code null}
 	 * @param isInSync whether the queues are in sync with the ensemble
 	 */
-	public void add(Watcher watcher, @Nullable String seen, boolean isInSync) {
+	public void add(Watcher watcher, @Nullable String lastSeenRevision, boolean isInSync) {
 		this.watchers.computeIfAbsent(watcher.lock, (lock) -> new LinkedHashSet<>()).add(watcher);
-		boolean isUpToDate = isInSync && !this.isFlooded && this.changed.keys().isEmpty()
-				&& Long.toString(this.queues.get().revision()).equals(seen);
+		boolean isUpToDate = isInSync && !this.needsSnapshots && this.changed.keys().isEmpty()
+				&& Long.toString(this.queues.get().revision()).equals(lastSeenRevision);
 		if (isUpToDate) {
-			begin(watcher);
+			activate(watcher);
 		}
 		else {
-			snapshot(watcher.lock, List.of(watcher));
+			prepareSnapshot(watcher.lock, List.of(watcher));
 		}
 	}
 
@@ -123,12 +124,12 @@ public final class QueueWatches {
 	 */
 	public void remove(Watcher watcher) {
 		watcher.isClosed = true;
-		Set<Watcher> others = this.watchers.get(watcher.lock);
-		if (others == null) {
+		Set<Watcher> lockWatchers = this.watchers.get(watcher.lock);
+		if (lockWatchers == null) {
 			return;
 		}
-		boolean wasRegistered = others.remove(watcher);
-		if (wasRegistered && others.isEmpty()) {
+		boolean wasRegistered = lockWatchers.remove(watcher);
+		if (wasRegistered && lockWatchers.isEmpty()) {
 			this.watchers.remove(watcher.lock);
 			this.changed.keys().removeIf((key) -> !isWatched(key.lock()));
 		}
@@ -149,18 +150,19 @@ public final class QueueWatches {
 	 * search for outdated nodes can run outside of the serial executor.
 	 * @param lock the name of the lock, or an empty string for all locks
 	 */
-	private void snapshot(String lock, List<Watcher> all) {
-		for (Watcher watcher : all) {
-			watcher.hasBegun = false;
+	private void prepareSnapshot(String lock, List<Watcher> recipients) {
+		for (Watcher watcher : recipients) {
+			watcher.isActive = false;
 		}
 		QueueViews views = this.views.get();
-		this.thread.execute(all, () -> {
+		this.thread.execute(recipients, () -> {
 			if (lock.isEmpty()) {
-				this.reader.read(List.of(), views.outdatedLocks(null), snapshotCallback(lock, all, SNAPSHOT_TRIES));
+				this.reader.read(List.of(), views.outdatedLocks(null),
+						snapshotCallback(lock, recipients, SNAPSHOT_TRIES));
 			}
 			else {
 				this.reader.read(views.outdatedNodes(lock, Integer.MAX_VALUE), views.outdatedLocks(lock),
-						snapshotCallback(lock, all, SNAPSHOT_TRIES));
+						snapshotCallback(lock, recipients, SNAPSHOT_TRIES));
 			}
 		});
 	}
@@ -169,10 +171,10 @@ public final class QueueWatches {
 	 * Returns a callback that sends the snapshot after a read. If the ensemble did not
 	 * reply, no further reads are attempted.
 	 */
-	private Consumer<Boolean> snapshotCallback(String lock, List<Watcher> all, int tries) {
+	private Consumer<Boolean> snapshotCallback(String lock, List<Watcher> recipients, int tries) {
 		return (answered) -> {
 			int allowedReads = answered ? tries : 0;
-			tellSnapshot(lock, all, allowedReads);
+			publishSnapshot(lock, recipients, allowedReads);
 		};
 	}
 
@@ -181,7 +183,7 @@ public final class QueueWatches {
 	 * reads the nodes of the lock that have become outdated in the meantime.
 	 * @param tries the maximum number of further reads before the snapshot is sent anyway
 	 */
-	private void tellSnapshot(String lock, List<Watcher> all, int tries) {
+	private void publishSnapshot(String lock, List<Watcher> recipients, int tries) {
 		List<QueueNode> outdated = this.changed.keys()
 			.stream()
 			.filter((key) -> key.lock().equals(lock))
@@ -189,18 +191,18 @@ public final class QueueWatches {
 			.filter((node) -> node != null && !node.isDataCurrent())
 			.toList();
 		if (tries > 0 && !outdated.isEmpty()) {
-			this.reader.read(outdated, List.of(), snapshotCallback(lock, all, tries - 1));
+			this.reader.read(outdated, List.of(), snapshotCallback(lock, recipients, tries - 1));
 			return;
 		}
-		List<Watcher> listeners = all.stream().filter((watcher) -> !watcher.isClosed).toList();
+		List<Watcher> listeners = recipients.stream().filter((watcher) -> !watcher.isClosed).toList();
 		if (!listeners.isEmpty()) {
-			listeners.forEach(this::begin);
+			listeners.forEach(this::activate);
 			QueueViews views = this.views.get();
 			if (lock.isEmpty()) {
-				tell(listeners, () -> new QueueEvent.AllLocks(views.locks()));
+				publish(listeners, () -> new QueueEvent.AllLocks(views.locks()));
 			}
 			else {
-				tell(listeners, () -> new QueueEvent.Snapshot(views.lock(lock, Integer.MAX_VALUE)));
+				publish(listeners, () -> new QueueEvent.Snapshot(views.lock(lock, Integer.MAX_VALUE)));
 			}
 		}
 	}
@@ -211,26 +213,27 @@ public final class QueueWatches {
 	 * other watchers have not received yet. These are recorded in the watcher, so that it
 	 * does not receive them twice.
 	 */
-	private void begin(Watcher watcher) {
-		watcher.hasBegun = true;
-		watcher.ahead.clear();
-		this.toldSince.keySet().removeIf((key) -> watcher.watches(key.lock()) && !this.changed.keys().contains(key));
+	private void activate(Watcher watcher) {
+		watcher.isActive = true;
+		watcher.initialStates.clear();
+		this.reportedSinceBaseline.keySet()
+			.removeIf((key) -> watcher.watches(key.lock()) && !this.changed.keys().contains(key));
 		for (NodeKey key : this.changed.keys()) {
 			if (watcher.watches(key.lock())) {
-				watcher.ahead.put(key, now(key));
-				this.toldSince.put(key, toldOf(key));
+				watcher.initialStates.put(key, currentState(key));
+				this.reportedSinceBaseline.put(key, reportedState(key));
 			}
 		}
-		TreePMap<String, LockQueue> now = this.queues.get().locks();
-		LockQueue queue = now.get(watcher.lock);
+		TreePMap<String, LockQueue> current = this.queues.get().locks();
+		LockQueue queue = current.get(watcher.lock);
 		if (watcher.lock.isEmpty()) {
-			this.told = now;
+			this.baseline = current;
 		}
 		else if (queue != null) {
-			this.told = this.told.plus(watcher.lock, queue);
+			this.baseline = this.baseline.plus(watcher.lock, queue);
 		}
 		else {
-			this.told = this.told.minus(watcher.lock);
+			this.baseline = this.baseline.minus(watcher.lock);
 		}
 	}
 
@@ -238,19 +241,19 @@ public final class QueueWatches {
 	 * Returns the last reported state of a node, or {@code null} if the node is absent
 	 * from the watchers' point of view.
 	 */
-	private @Nullable Told toldOf(NodeKey key) {
-		if (this.toldSince.containsKey(key)) {
-			return this.toldSince.get(key);
+	private @Nullable ReportedState reportedState(NodeKey key) {
+		if (this.reportedSinceBaseline.containsKey(key)) {
+			return this.reportedSinceBaseline.get(key);
 		}
-		return toldAtFirst(key);
+		return baselineState(key);
 	}
 
 	/**
-	 * Returns the state of a node in the baseline {@link #told}, or {@code null} if it is
-	 * absent there.
+	 * Returns the state of a node in the baseline {@link #baseline}, or {@code null} if
+	 * it is absent there.
 	 */
-	private @Nullable Told toldAtFirst(NodeKey key) {
-		LockQueue queue = this.told.get(key.lock());
+	private @Nullable ReportedState baselineState(NodeKey key) {
+		LockQueue queue = this.baseline.get(key.lock());
 		if (queue == null) {
 			return null;
 		}
@@ -258,19 +261,19 @@ public final class QueueWatches {
 		if (node == null) {
 			return null;
 		}
-		return new Told(node, queue.holds(key.name()));
+		return new ReportedState(node, queue.holds(key.name()));
 	}
 
 	/**
 	 * Records the reported state of a node, where {@code null} means removed. A removed
 	 * node needs no entry if it is also absent from the baseline.
 	 */
-	private void remember(NodeKey key, @Nullable Told now) {
-		if (now != null || toldAtFirst(key) != null) {
-			this.toldSince.put(key, now);
+	private void recordReportedState(NodeKey key, @Nullable ReportedState current) {
+		if (current != null || baselineState(key) != null) {
+			this.reportedSinceBaseline.put(key, current);
 		}
 		else {
-			this.toldSince.remove(key);
+			this.reportedSinceBaseline.remove(key);
 		}
 	}
 
@@ -278,12 +281,12 @@ public final class QueueWatches {
 	 * Returns the current state of a node, or {@code null} if it no longer holds or
 	 * waits.
 	 */
-	private @Nullable Told now(NodeKey key) {
+	private @Nullable ReportedState currentState(NodeKey key) {
 		QueueNode node = this.queues.get().findInLine(key);
 		if (node == null) {
 			return null;
 		}
-		return new Told(node, this.queues.get().holds(node));
+		return new ReportedState(node, this.queues.get().holds(node));
 	}
 
 	private boolean isWatched(String lock) {
@@ -295,21 +298,21 @@ public final class QueueWatches {
 	 * Falls back to snapshots if too many changes are pending.
 	 * @param node the last known state of the node
 	 */
-	public void changed(QueueNode node) {
-		if (this.isFlooded || !isWatched(node.lock())) {
+	public void onNodeChanged(QueueNode node) {
+		if (this.needsSnapshots || !isWatched(node.lock())) {
 			return;
 		}
 		this.changed.add(node);
-		if (this.changed.keys().size() > MOST) {
-			flood();
+		if (this.changed.keys().size() > MAX_BACKLOG) {
+			fallBackToSnapshots();
 		}
 	}
 
 	/**
 	 * Discards the pending changes, and marks all watchers as needing a new snapshot.
 	 */
-	private void flood() {
-		this.isFlooded = true;
+	private void fallBackToSnapshots() {
+		this.needsSnapshots = true;
 		this.changed.clear();
 	}
 
@@ -317,9 +320,9 @@ public final class QueueWatches {
 	 * Marks all watchers as needing a new snapshot, because the queues were reloaded from
 	 * the ensemble.
 	 */
-	public void resynced() {
+	public void onResync() {
 		if (!this.watchers.isEmpty()) {
-			flood();
+			fallBackToSnapshots();
 		}
 	}
 
@@ -329,9 +332,9 @@ public final class QueueWatches {
 	 * @param isInSync whether the queues are in sync with the ensemble
 	 */
 	public void tick(boolean isInSync) {
-		if (this.isFlooded && this.thread.isIdle() && isInSync) {
-			this.isFlooded = false;
-			this.watchers.forEach((lock, all) -> snapshot(lock, List.copyOf(all)));
+		if (this.needsSnapshots && this.thread.isIdle() && isInSync) {
+			this.needsSnapshots = false;
+			this.watchers.forEach((lock, recipients) -> prepareSnapshot(lock, List.copyOf(recipients)));
 		}
 	}
 
@@ -340,14 +343,14 @@ public final class QueueWatches {
 	 * read, and starts that read. Advances the baseline if no change remains. Must be
 	 * called when the serial executor has finished its other work.
 	 */
-	public void tell() {
-		for (QueueNode last = this.changed.next(); last != null; last = this.changed.next()) {
-			tell(last);
+	public void publishPendingChanges() {
+		for (QueueNode lastKnown = this.changed.pollReady(); lastKnown != null; lastKnown = this.changed.pollReady()) {
+			publishChange(lastKnown);
 		}
 		if (this.changed.keys().isEmpty()) {
-			this.complete = this.queues.get().revision();
-			this.told = this.queues.get().locks();
-			this.toldSince.clear();
+			this.reportedRevision = this.queues.get().revision();
+			this.baseline = this.queues.get().locks();
+			this.reportedSinceBaseline.clear();
 		}
 	}
 
@@ -356,24 +359,24 @@ public final class QueueWatches {
 	 * For a watcher that started while the change was pending, the node is compared with
 	 * the state that the watcher started from.
 	 */
-	private void tell(QueueNode last) {
-		NodeKey key = last.key();
-		Told now = now(key);
-		Told before = toldOf(key);
-		remember(key, now);
+	private void publishChange(QueueNode lastKnown) {
+		NodeKey key = lastKnown.key();
+		ReportedState current = currentState(key);
+		ReportedState before = reportedState(key);
+		recordReportedState(key, current);
 		List<Watcher> others = new ArrayList<>();
 		for (String lock : List.of(key.lock(), "")) {
 			for (Watcher watcher : this.watchers.getOrDefault(lock, Set.of())) {
-				if (watcher.hasBegun && watcher.ahead.containsKey(key)) {
-					tell(List.of(watcher), watcher.ahead.remove(key), now, last);
+				if (watcher.isActive && watcher.initialStates.containsKey(key)) {
+					publishDifference(List.of(watcher), watcher.initialStates.remove(key), current, lastKnown);
 				}
-				else if (watcher.hasBegun) {
+				else if (watcher.isActive) {
 					others.add(watcher);
 				}
 			}
 		}
 		if (!others.isEmpty()) {
-			tell(others, before, now, last);
+			publishDifference(others, before, current, lastKnown);
 		}
 	}
 
@@ -382,44 +385,45 @@ public final class QueueWatches {
 	 * added or updated. A node that was recreated under the same name is reported as
 	 * removed and then added.
 	 * @param before the previously reported state, or {@code null} if the node was absent
-	 * @param now the current state, or {@code null} if the node is gone
-	 * @param last the last known state, which is used for a removal event
+	 * @param current the current state, or {@code null} if the node is gone
+	 * @param lastKnown the last known state, which is used for a removal event
 	 */
-	private void tell(List<Watcher> listeners, @Nullable Told before, @Nullable Told now, QueueNode last) {
+	private void publishDifference(List<Watcher> listeners, @Nullable ReportedState before,
+			@Nullable ReportedState current, QueueNode lastKnown) {
 		// While other changes are pending, the watchers have not reached the current
 		// revision.
 		boolean isLastChange = this.changed.keys().isEmpty();
-		long reachedRevision = isLastChange ? this.queues.get().revision() : this.complete;
+		long reachedRevision = isLastChange ? this.queues.get().revision() : this.reportedRevision;
 		String revision = Long.toString(reachedRevision);
 		QueueViews views = this.views.get();
-		boolean isSame = before != null && now != null && before.node().isSame(now.node().czxid());
+		boolean isSame = before != null && current != null && before.node().matchesCzxid(current.node().czxid());
 		if (before != null && !isSame) {
-			LockQueue queue = this.queues.get().find(last.lock());
-			int position = (queue != null) ? queue.position(last.name()) : 0;
-			tell(listeners, new QueueEvent.Removed(revision, views.place(last, before.isHolding(), position)));
+			LockQueue queue = this.queues.get().find(lastKnown.lock());
+			int position = (queue != null) ? queue.position(lastKnown.name()) : 0;
+			publish(listeners, new QueueEvent.Removed(revision, views.place(lastKnown, before.isHolding(), position)));
 		}
-		if (now != null && !isSame) {
-			tell(listeners, new QueueEvent.Added(revision, views.places(List.of(now.node())).get(0)));
+		if (current != null && !isSame) {
+			publish(listeners, new QueueEvent.Added(revision, views.places(List.of(current.node())).get(0)));
 		}
-		else if (now != null && before != null && now.differsFrom(before)) {
-			tell(listeners, new QueueEvent.Updated(revision, views.places(List.of(now.node())).get(0)));
+		else if (current != null && before != null && current.differsFrom(before)) {
+			publish(listeners, new QueueEvent.Updated(revision, views.places(List.of(current.node())).get(0)));
 		}
 	}
 
 	/**
 	 * Queues an event for delivery on the watch thread.
 	 */
-	private void tell(List<Watcher> listeners, QueueEvent event) {
-		tell(listeners, () -> event);
+	private void publish(List<Watcher> listeners, QueueEvent event) {
+		publish(listeners, () -> event);
 	}
 
 	/**
 	 * Queues a lazily created event for delivery on the watch thread. Falls back to
 	 * snapshots if the backlog is full.
 	 */
-	private void tell(List<Watcher> listeners, Supplier<QueueEvent> event) {
-		if (!this.thread.tell(listeners, event, MOST)) {
-			flood();
+	private void publish(List<Watcher> listeners, Supplier<QueueEvent> event) {
+		if (!this.thread.offer(listeners, event, MAX_BACKLOG)) {
+			fallBackToSnapshots();
 		}
 	}
 

@@ -19,33 +19,33 @@ final class WatchThread implements AutoCloseable {
 
 	private final TaskThread thread = new TaskThread("roster-locks-watch");
 
-	private final AtomicInteger untold = new AtomicInteger();
+	private final AtomicInteger queuedEvents = new AtomicInteger();
 
 	/**
 	 * Returns whether no events are queued for delivery.
 	 */
 	boolean isIdle() {
-		return this.untold.get() == 0;
+		return this.queuedEvents.get() == 0;
 	}
 
 	/**
 	 * Queues an event for delivery after all earlier events.
 	 * @param listeners the watchers to notify
 	 * @param event the supplier of the event, which is called on the watch thread
-	 * @param most the maximum number of queued events
+	 * @param maxQueued the maximum number of queued events
 	 * @return {@code false} if the event was rejected because that limit is reached
 	 */
-	boolean tell(List<Watcher> listeners, Supplier<QueueEvent> event, int most) {
-		if (this.untold.incrementAndGet() > most) {
-			this.untold.decrementAndGet();
+	boolean offer(List<Watcher> listeners, Supplier<QueueEvent> event, int maxQueued) {
+		if (this.queuedEvents.incrementAndGet() > maxQueued) {
+			this.queuedEvents.decrementAndGet();
 			return false;
 		}
 		this.thread.execute(() -> {
-			this.untold.decrementAndGet();
-			if (isThere(listeners)) {
-				QueueEvent made = event.get();
+			this.queuedEvents.decrementAndGet();
+			if (isAnyOpen(listeners)) {
+				QueueEvent createdEvent = event.get();
 				for (Watcher listener : listeners) {
-					tell(listener, made);
+					deliver(listener, createdEvent);
 				}
 			}
 		});
@@ -58,13 +58,13 @@ final class WatchThread implements AutoCloseable {
 	 */
 	void execute(List<Watcher> listeners, Runnable task) {
 		this.thread.execute(() -> {
-			if (isThere(listeners)) {
+			if (isAnyOpen(listeners)) {
 				task.run();
 			}
 		});
 	}
 
-	private static boolean isThere(List<Watcher> listeners) {
+	private static boolean isAnyOpen(List<Watcher> listeners) {
 		return listeners.stream().anyMatch((listener) -> !listener.isClosed);
 	}
 
@@ -72,7 +72,7 @@ final class WatchThread implements AutoCloseable {
 	 * Passes an event to a watcher unless it is closed. Logs any exception that the
 	 * listener throws.
 	 */
-	private static void tell(Watcher watcher, QueueEvent event) {
+	private static void deliver(Watcher watcher, QueueEvent event) {
 		try {
 			if (!watcher.isClosed) {
 				watcher.listener.accept(event);

@@ -26,12 +26,12 @@ public final class Watcher {
 	 * The node states in this watcher's snapshot that had not yet been reported to other
 	 * watchers.
 	 */
-	final Map<NodeKey, @Nullable Told> ahead = new HashMap<>();
+	final Map<NodeKey, @Nullable ReportedState> initialStates = new HashMap<>();
 
 	/**
 	 * Whether the watcher has its initial state and receives change events.
 	 */
-	boolean hasBegun;
+	boolean isActive;
 
 	volatile boolean isClosed;
 
@@ -48,8 +48,8 @@ public final class Watcher {
 	/**
 	 * Returns whether this watcher covers the lock with the given name.
 	 */
-	boolean watches(String other) {
-		return this.lock.isEmpty() || this.lock.equals(other);
+	boolean watches(String lockName) {
+		return this.lock.isEmpty() || this.lock.equals(lockName);
 	}
 
 	/**
@@ -58,14 +58,14 @@ public final class Watcher {
 	 * @param node the node
 	 * @param isHolding whether the node holds its lock
 	 */
-	record Told(QueueNode node, boolean isHolding) {
+	record ReportedState(QueueNode node, boolean isHolding) {
 
 		/**
 		 * Returns whether an update must be reported, because the node has gained or lost
 		 * the lock, or its lease data has changed. A plain renewal and the first read of
 		 * the data do not count.
 		 */
-		boolean differsFrom(Told before) {
+		boolean differsFrom(ReportedState before) {
 			boolean gainedLock = this.isHolding && !before.isHolding;
 			boolean lostLock = !this.isHolding && before.isHolding;
 			if (gainedLock || lostLock) {

@@ -25,8 +25,8 @@ class DurationTextFuzzTests {
 	void isADurationOrRefused(byte[] data) {
 		String text = new String(data, StandardCharsets.UTF_8);
 		try {
-			Duration read = RequestText.duration("ttl", text, Duration.ZERO);
-			assertThat(RequestText.duration("ttl", read.toString(), Duration.ZERO)).isEqualTo(read);
+			Duration read = RequestText.parseDuration("ttl", text, Duration.ZERO);
+			assertThat(RequestText.parseDuration("ttl", read.toString(), Duration.ZERO)).isEqualTo(read);
 		}
 		catch (InvalidLockRequestException ex) {
 			assertThat(ex.getMessage()).contains("ttl is a duration");

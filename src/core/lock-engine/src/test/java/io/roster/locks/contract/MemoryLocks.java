@@ -21,7 +21,7 @@ public final class MemoryLocks {
 	public static ZooKeeperLocks over(MemoryEnsemble ensemble) {
 		LockOptions options = LockOptions.defaults();
 		MemoryConnection connection = new MemoryConnection(ensemble, false);
-		return ZooKeeperLocks.over(connection.mirror(options.root(), MirrorOptions.namesOnly()),
+		return ZooKeeperLocks.create(connection.mirror(options.root(), MirrorOptions.namesOnly()),
 				connection.mirror(AuditRecords.ROOT), connection::znodes, options);
 	}
 

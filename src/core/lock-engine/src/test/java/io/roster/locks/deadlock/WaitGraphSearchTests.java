@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 import io.roster.locks.Deadlock;
 import io.roster.locks.deadlock.WaitLine.Owner;
-import io.roster.locks.deadlock.WaitLine.Spot;
+import io.roster.locks.deadlock.WaitLine.QueueEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +46,7 @@ class WaitGraphSearchTests {
 			graph.deadlocks().forEach((deadlock) -> search.verify(deadlock, lines));
 			deadlocks += found.size();
 			for (WaitLine line : lines) {
-				for (Spot spot : line.places()) {
+				for (QueueEntry spot : line.entries()) {
 					alone += verifyClosedBy(graph, search, spot, line, lines);
 				}
 			}
@@ -55,11 +55,12 @@ class WaitGraphSearchTests {
 		assertThat(alone).isGreaterThan(GRAPHS / 20);
 	}
 
-	private static int verifyClosedBy(WaitGraph graph, Search search, Spot spot, WaitLine line, List<WaitLine> lines) {
+	private static int verifyClosedBy(WaitGraph graph, Search search, QueueEntry spot, WaitLine line,
+			List<WaitLine> lines) {
 		if (spot.owner() == null) {
 			return 0;
 		}
-		Deadlock cycle = graph.closedBy(spot.owner(), line.lock());
+		Deadlock cycle = graph.findCycle(spot.owner(), line.lock());
 		assertThat(cycle != null).as("%s for %s in %s", spot.owner(), line.lock(), lines)
 			.isEqualTo(search.closes(spot.owner().name(), line.lock()));
 		if (cycle == null) {
@@ -75,10 +76,10 @@ class WaitGraphSearchTests {
 		int owners = 2 + random.nextInt(4);
 		for (int lock = 1 + random.nextInt(4); lock > 0; lock--) {
 			int kind = random.nextInt(3);
-			List<Spot> spots = new ArrayList<>();
+			List<QueueEntry> spots = new ArrayList<>();
 			for (int place = 1 + random.nextInt(4); place > 0; place--) {
 				boolean stranger = random.nextInt(12) == 0;
-				spots.add(new Spot(stranger ? null : new Owner("o" + random.nextInt(owners), null),
+				spots.add(new QueueEntry(stranger ? null : new Owner("o" + random.nextInt(owners), null),
 						kind == 1 && random.nextBoolean()));
 			}
 			lines.add(new WaitLine("l" + lock, (kind == 2) ? 1 + random.nextInt(3) : 1, spots));
@@ -120,7 +121,7 @@ class WaitGraphSearchTests {
 			List<List<Player>> queues = new ArrayList<>();
 			for (int line = 0; line < this.lines.size(); line++) {
 				List<Player> queue = new ArrayList<>();
-				List<Spot> places = this.lines.get(line).places();
+				List<QueueEntry> places = this.lines.get(line).entries();
 				for (int place = 0; place < places.size(); place++) {
 					Owner owner = places.get(place).owner();
 					String name = (owner != null) ? owner.name() : "stranger-" + line + "-" + place;

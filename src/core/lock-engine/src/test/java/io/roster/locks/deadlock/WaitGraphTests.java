@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import io.roster.locks.Deadlock;
 import io.roster.locks.Deadlock.Wait;
 import io.roster.locks.deadlock.WaitLine.Owner;
-import io.roster.locks.deadlock.WaitLine.Spot;
+import io.roster.locks.deadlock.WaitLine.QueueEntry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -47,13 +47,15 @@ class WaitGraphTests {
 				line("two", 2, writer("c"), writer("d"), writer("c"), writer("d")),
 				line("three", 1, reader("e"), writer("f"), reader("e"), writer("f")));
 		assertThat(new WaitGraph(ordinary).deadlocks()).hasSize(3);
-		assertThat(new WaitGraph(ordinary.stream().map(WaitLine::ofThreads).toList()).deadlocks()).isEmpty();
+		assertThat(new WaitGraph(ordinary.stream().map(WaitLine::anonymizeRepeatedOwners).toList()).deadlocks())
+			.isEmpty();
 	}
 
 	@Test
 	void whoHoldsAllPermitsAndWaitsElsewhereIsStillOne() {
 		List<WaitLine> lines = List.of(line("one", 2, writer("a"), writer("a"), writer("b")), mutex("two", "b", "a"));
-		assertThat(new WaitGraph(lines.stream().map(WaitLine::ofThreads).toList()).deadlocks()).singleElement()
+		assertThat(new WaitGraph(lines.stream().map(WaitLine::anonymizeRepeatedOwners).toList()).deadlocks())
+			.singleElement()
 			.extracting(Deadlock::owners)
 			.isEqualTo(List.of("a", "b"));
 	}
@@ -123,30 +125,30 @@ class WaitGraphTests {
 
 	@Test
 	void whoIsNotKnownWaitsInOnePlaceAndIsNotTold() {
-		Spot stranger = new Spot(null, false);
+		QueueEntry stranger = new QueueEntry(null, false);
 		assertThat(deadlocks(new WaitLine("one", 1, List.of(stranger, writer("a"))),
 				new WaitLine("two", 1, List.of(writer("a"), stranger))))
 			.isEmpty();
 		// Behind a stranger who waits for itself.
 		WaitGraph graph = new WaitGraph(List.of(new WaitLine("one", 1, List.of(reader("a"), stranger, reader("a")))));
 		assertThat(graph.deadlocks()).isEmpty();
-		assertThat(graph.closedBy(new Owner("a", null), "one")).isNotNull();
+		assertThat(graph.findCycle(new Owner("a", null), "one")).isNotNull();
 	}
 
 	@Test
 	void theCycleThatAWaitClosesIsTheShortest() {
 		WaitGraph graph = new WaitGraph(List.of(mutex("one", "a", "b", "c", "d"), mutex("two", "b"),
 				mutex("three", "d", "a"), mutex("four", "c")));
-		assertThat(graph.closedBy(new Owner("a", null), "three"))
+		assertThat(graph.findCycle(new Owner("a", null), "three"))
 			.isEqualTo(new Deadlock(List.of("a", "d"), List.of("one", "three"),
 					List.of(new Wait("a", "three", List.of("d")), new Wait("d", "one", List.of("a")))));
-		assertThat(graph.closedBy(new Owner("a", null), "one")).isNull();
-		assertThat(graph.closedBy(new Owner("c", null), "four")).isNull();
+		assertThat(graph.findCycle(new Owner("a", null), "one")).isNull();
+		assertThat(graph.findCycle(new Owner("c", null), "four")).isNull();
 	}
 
 	@Test
 	void anOwnerMayCloseACycleAlone() {
-		assertThat(new WaitGraph(List.of(mutex("one", "a", "a"))).closedBy(new Owner("a", null), "one"))
+		assertThat(new WaitGraph(List.of(mutex("one", "a", "a"))).findCycle(new Owner("a", null), "one"))
 			.isEqualTo(new Deadlock(List.of("a"), List.of("one"), List.of(new Wait("a", "one", List.of("a")))));
 	}
 
@@ -176,23 +178,23 @@ class WaitGraphTests {
 	}
 
 	private static WaitLine mutex(String lock, String... owners) {
-		return line(lock, 1, Arrays.stream(owners).map(WaitGraphTests::writer).toArray(Spot[]::new));
+		return line(lock, 1, Arrays.stream(owners).map(WaitGraphTests::writer).toArray(QueueEntry[]::new));
 	}
 
-	private static WaitLine line(String lock, int permits, Spot... spots) {
+	private static WaitLine line(String lock, int permits, QueueEntry... spots) {
 		return new WaitLine(lock, permits, List.of(spots));
 	}
 
-	private static Spot writer(String owner) {
+	private static QueueEntry writer(String owner) {
 		return spot(owner, null);
 	}
 
-	private static Spot reader(String owner) {
-		return new Spot(new Owner(owner, null), true);
+	private static QueueEntry reader(String owner) {
+		return new QueueEntry(new Owner(owner, null), true);
 	}
 
-	private static Spot spot(String owner, @Nullable String principal) {
-		return new Spot(new Owner(owner, principal), false);
+	private static QueueEntry spot(String owner, @Nullable String principal) {
+		return new QueueEntry(new Owner(owner, principal), false);
 	}
 
 }

@@ -16,11 +16,11 @@ import io.roster.locks.Lease;
 import io.roster.locks.LockKind;
 import io.roster.locks.Mode;
 import io.roster.locks.lease.LeaseProtocol.Step;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.store.StoreEvent;
 import io.roster.locks.store.StoreReply;
@@ -83,7 +83,7 @@ abstract class AbstractOneLeaseTests {
 
 	Step next() {
 		return LeaseProtocol.next(this.lease, this.state.queues(), new LeaseProtocol.Conditions(this.now, this.isInSync,
-				this.resyncs, this.quota, new FencingTokens(0), this.state::isRefused));
+				this.resyncs, this.quota, new FencingTokenCalculator(0), this.state::isRefused));
 	}
 
 	<S extends Step.StoreStep> S ask(Class<S> type) {
@@ -172,7 +172,7 @@ abstract class AbstractOneLeaseTests {
 	}
 
 	void declare(String lock, LockConfig config) {
-		this.state.takeLockConfig(lock, QueueNode.UNKNOWN_CZXID, config);
+		this.state.applyLockConfig(lock, QueueNode.UNKNOWN_CZXID, config);
 	}
 
 	/** The lease is there, and known. */
@@ -187,7 +187,7 @@ abstract class AbstractOneLeaseTests {
 	void node(UUID id, List<String> locks, @Nullable LeaseData data) {
 		this.zxid++;
 		for (String lock : locks) {
-			String name = NodeName.prefix(id, LockKind.MUTEX, Mode.EXCLUSIVE) + "%010d".formatted(number(lock));
+			String name = QueueNodeName.prefix(id, LockKind.MUTEX, Mode.EXCLUSIVE) + "%010d".formatted(number(lock));
 			this.eventHandler.handle(new StoreEvent.Created(this.zxid, new StoreEvent.Znode(lock, name, this.zxid)));
 			if (data != null) {
 				QueueNode node = lastOf(lock);
@@ -216,7 +216,7 @@ abstract class AbstractOneLeaseTests {
 	}
 
 	<T extends PendingRequest<?>> T add(T request) {
-		request.arrive(this.now, Duration.ofSeconds(65));
+		request.recordArrival(this.now, Duration.ofSeconds(65));
 		if (this.state.find(this.id) == null || this.lease.id() == null || this.lease.id().equals(this.id)) {
 			this.state.add(this.id, request);
 			this.lease = lease(this.id);

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.LockKind;
@@ -16,7 +16,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockConfig;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.store.StoreEvent;
 import io.roster.locks.store.StoreReply;
@@ -34,8 +34,8 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		PendingRequest.Acquire request = add(
 				new PendingRequest.Acquire(AcquireRequest.exclusive("a", this.id, null, TTL, Duration.ZERO)));
 		request.ownVersion = 0;
-		assertThat(this.lease.abandon(request)).isTrue();
-		assertThat(this.lease.abandon(request)).isFalse();
+		assertThat(this.lease.keepForCleanup(request)).isTrue();
+		assertThat(this.lease.keepForCleanup(request)).isFalse();
 	}
 
 	@Test
@@ -72,7 +72,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		PendingRequest.Acquire refused = refuse();
 		Step.Delete delete = ask(Step.Delete.class);
 		write(last());
-		reply(delete, new StoreReply(Outcome.BAD_VERSION, null));
+		reply(delete, new StoreReply(RequestOutcome.BAD_VERSION, null));
 		assertStillWaits(refused);
 	}
 
@@ -133,7 +133,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		this.replyHandler.beforeSend(this.lease, delete, this.resyncs);
 		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		held(List.of("a"));
-		reply(delete, new StoreReply(Outcome.NO_NODE, null));
+		reply(delete, new StoreReply(RequestOutcome.NO_NODE, null));
 		assertStillWaits(refused);
 	}
 
@@ -259,7 +259,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	@Test
 	void aNodeToWhichAnotherReplicaHasWrittenIsWrittenToBeforeItIsGranted() {
 		waiting();
-		QueueNode holder = Objects.requireNonNull(this.state.queues().find("a")).first(1).get(0);
+		QueueNode holder = Objects.requireNonNull(this.state.queues().find("a")).firstHoldersAndWaiters(1).get(0);
 		write(last());
 		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(holder)));
 		read(ask(Step.Read.class));
@@ -277,7 +277,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		reply(list, listed(hidden, last().name().text()));
 		Step.Read holders = ask(Step.Read.class);
 		assertThat(holders.nodes()).singleElement().hasToString("a/" + hidden);
-		reply(holders, new StoreReply(Outcome.REFUSED, new IllegalStateException("an ACL")));
+		reply(holders, new StoreReply(RequestOutcome.REFUSED, new IllegalStateException("an ACL")));
 		assertThat(next()).isInstanceOf(Step.Refuse.class);
 	}
 
@@ -293,7 +293,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		number("a");
 		acquire(Duration.ofSeconds(1), "a");
 		created(ask(Step.Create.class));
-		String hidden = NodeName.prefix(new UUID(0, 8), LockKind.MUTEX, Mode.EXCLUSIVE) + "0000000000";
+		String hidden = QueueNodeName.prefix(new UUID(0, 8), LockKind.MUTEX, Mode.EXCLUSIVE) + "0000000000";
 		reply(ask(Step.ListNames.class), listed(hidden, last().name().text()));
 		acquire(Duration.ofSeconds(1), "a");
 		written(ask(Step.Renew.class));
@@ -306,7 +306,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		acquire(Duration.ZERO, "a");
 		created(ask(Step.Create.class));
 		Step.Read holders = ask(Step.Read.class);
-		reply(holders, new StoreReply(Outcome.REFUSED, new IllegalStateException("an ACL")));
+		reply(holders, new StoreReply(RequestOutcome.REFUSED, new IllegalStateException("an ACL")));
 		assertThat(((Step.Refuse) next()).refusal()).isInstanceOfSatisfying(AcquireResult.Refused.class,
 				(refused) -> assertThat(refused.holderCount()).isOne());
 	}
@@ -330,7 +330,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		acquire(Duration.ZERO, "a");
 		created(ask(Step.Create.class));
 		assertThat(next()).isInstanceOf(Step.Sleep.class);
-		answerDelete(refused, new StoreReply(Outcome.BAD_VERSION, null));
+		answerDelete(refused, new StoreReply(RequestOutcome.BAD_VERSION, null));
 		this.state.remove(refused, refused.acquires.get(0));
 		read(ask(Step.Read.class));
 		assertThat(next()).isInstanceOf(Step.Refuse.class);
@@ -393,7 +393,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		QueueNode node = foreign("_c_" + other + "-" + prefix);
 		this.state.put(node.withData(this.zxid, 0, false, data("a"), this.now));
 		PendingRequest.Acquire request = new PendingRequest.Acquire(request(Duration.ZERO, "a"));
-		request.created(this.zxid, true);
+		request.recordCreation(this.zxid, true);
 		request.refuse(new AcquireResult.Gone());
 		this.state.add(other, request);
 		return lease(other);
@@ -407,7 +407,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	private List<TrackedLease> awake() {
 		List<TrackedLease> leases = new ArrayList<>();
-		for (TrackedLease next = this.state.nextAwake(); next != null; next = this.state.nextAwake()) {
+		for (TrackedLease next = this.state.pollAwake(); next != null; next = this.state.pollAwake()) {
 			leases.add(next);
 		}
 		return leases;
@@ -423,7 +423,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		assertThat(next()).isEqualTo(new Step.Sleep(this.now + TTL.toNanos() / 3));
 		this.resyncs++;
 		((Step.BeginWait) next()).request().beginWait(this.resyncs);
-		acquire.searched(null);
+		acquire.completeDeadlockSearch(null);
 		this.resyncs++;
 		assertThat(next()).isEqualTo(new Step.Sleep(this.now + TTL.toNanos() / 3));
 		this.now += 10 * SECOND;
@@ -438,7 +438,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 				new PendingRequest.Acquire(request(Duration.ofMinutes(5), "a").refusingDeadlocks()));
 		created(ask(Step.Create.class));
 		((Step.BeginWait) next()).request().beginWait(this.resyncs);
-		acquire.searched(null);
+		acquire.completeDeadlockSearch(null);
 		this.now += TTL.toNanos();
 		written(ask(Step.Renew.class));
 		this.now += TTL.toNanos();
@@ -448,7 +448,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 		assertThat(next()).isInstanceOf(Step.BeginWait.class);
 		node(new UUID(0, 9), "a", null);
 		QueueNode later = Objects.requireNonNull(this.state.queues().find("a")).line().lastEntry().getValue();
-		assertThat(acquire.follows(own, later)).isFalse();
+		assertThat(acquire.beganWaitingAfter(own, later)).isFalse();
 	}
 
 	@Test

@@ -7,12 +7,12 @@ import java.util.UUID;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.LockKind;
 import io.roster.locks.Loggers;
 import io.roster.locks.Mode;
 import io.roster.locks.lease.LeaseProtocol.Step;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.store.StoreReply;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Leases that nobody keeps, when the ensemble cannot be asked. */
 class ExpiryRulesTests extends AbstractOneLeaseTests {
 
-	private static final StoreReply REFUSED = new StoreReply(Outcome.REFUSED, new IllegalStateException("an ACL"));
+	private static final StoreReply REFUSED = new StoreReply(RequestOutcome.REFUSED,
+			new IllegalStateException("an ACL"));
 
 	private final Logger logger = Loggers.of(StoreReplyHandler.class);
 
@@ -38,7 +39,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 			this.now += 9 * SECOND;
 			reconnectAfter(2 * SECOND);
 			end += 2 * SECOND;
-			this.now += ExpiryRules.READ_AFTER;
+			this.now += ExpiryRules.READ_DELAY_NANOS;
 			read(ask(Step.Read.class), 0, (node) -> data("a"));
 		}
 		assertThat(next()).isEqualTo(new Step.Sleep(end));
@@ -52,7 +53,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 		this.now += 25 * SECOND;
 		reconnectAfter(2 * SECOND);
 		long end = this.now + TTL.toNanos();
-		this.now += ExpiryRules.READ_AFTER;
+		this.now += ExpiryRules.READ_DELAY_NANOS;
 		read(ask(Step.Read.class), 1, (node) -> data("a"));
 		assertThat(next()).isEqualTo(new Step.Sleep(end));
 	}
@@ -64,7 +65,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 		read(new Step.Read(List.of(last()), List.of(), null), 1, (node) -> data("a"));
 		long end = this.now + TTL.toNanos();
 		reconnectAfter(0);
-		this.now += ExpiryRules.READ_AFTER;
+		this.now += ExpiryRules.READ_DELAY_NANOS;
 		read(ask(Step.Read.class), 1, (node) -> data("a"));
 		assertThat(next()).isEqualTo(new Step.Sleep(end));
 	}
@@ -75,7 +76,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 		long end = this.now + TTL.toNanos();
 		this.now += 9 * SECOND;
 		reconnectAfter(0);
-		this.now += ExpiryRules.READ_AFTER;
+		this.now += ExpiryRules.READ_DELAY_NANOS;
 		read(ask(Step.Read.class), 1, (node) -> data("a").revoked("why"));
 		assertThat(next()).isEqualTo(new Step.Sleep(end));
 	}
@@ -87,7 +88,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 		this.now += 25 * SECOND;
 		reconnectAfter(2 * SECOND, "a");
 		long end = this.now + TTL.toNanos();
-		this.now += ExpiryRules.READ_AFTER;
+		this.now += ExpiryRules.READ_DELAY_NANOS;
 		read(ask(Step.Read.class), 0, (node) -> data("a", "b"));
 		assertThat(next()).isEqualTo(new Step.Sleep(end));
 	}
@@ -95,7 +96,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 	@Test
 	void aReadThatTheEnsembleRefusesIsTriedAgainAndLoggedOnce() {
 		node(this.id, "a", null);
-		this.now += ExpiryRules.READ_AFTER;
+		this.now += ExpiryRules.READ_DELAY_NANOS;
 		for (int i = 0; i < 3; i++) {
 			reply(ask(Step.Read.class), REFUSED);
 			assertThat(next()).isEqualTo(new Step.Sleep(this.now + SECOND));
@@ -132,9 +133,9 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 	void hiddenNodesAreLoggedOnceForTheirLock() {
 		for (int i = 0; i < 3; i++) {
 			UUID client = new UUID(1, i);
-			String name = NodeName.prefix(client, LockKind.MUTEX, Mode.EXCLUSIVE) + "%010d".formatted(number("a"));
-			this.state.add(QueueNode.created("a", Objects.requireNonNull(NodeName.parse(name)), QueueNode.UNKNOWN_CZXID,
-					this.now));
+			String name = QueueNodeName.prefix(client, LockKind.MUTEX, Mode.EXCLUSIVE) + "%010d".formatted(number("a"));
+			this.state.add(QueueNode.created("a", Objects.requireNonNull(QueueNodeName.parse(name)),
+					QueueNode.UNKNOWN_CZXID, this.now));
 			this.lease = lease(client);
 			this.now += SECOND;
 			reply(ask(Step.Read.class), REFUSED);

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.Claim;
 import io.roster.locks.EndResult;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.store.StoreEvent;
 import io.roster.locks.store.StoreReply;
@@ -37,7 +37,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 		Step.StoreStep create = ask(Step.Create.class);
 		this.replyHandler.beforeSend(this.lease, create, this.resyncs);
 		assertThat(next()).isInstanceOf(Step.Sleep.class);
-		reply(create, new StoreReply(Outcome.LOST, null));
+		reply(create, new StoreReply(RequestOutcome.LOST, null));
 		assertThat(next()).isInstanceOf(Step.Sleep.class);
 		this.resyncs++;
 		assertThat(next()).isInstanceOf(Step.Create.class);
@@ -119,7 +119,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 		held(List.of("a"));
 		PendingRequest.Release release = release("a");
 		Step.Delete delete = ask(Step.Delete.class);
-		assertThat(delete.version()).isEqualTo(StoreRequest.ANY);
+		assertThat(delete.version()).isEqualTo(StoreRequest.ANY_VERSION);
 		reply(delete, StoreReply.done(List.of()));
 		assertThat(next()).isEqualTo(new Step.Answer<>(release, ReleaseResult.RELEASED));
 		this.state.remove(this.lease, release);
@@ -155,7 +155,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	@Test
 	void nothingIsLeftOfALockThatIsDeletedAfterItsHiddenNodes() {
 		long lock = Objects.requireNonNull(this.state.queues().find("a")).czxid();
-		NodeName hidden = Objects.requireNonNull(NodeName.parse("hidden-0000000000"));
+		QueueNodeName hidden = Objects.requireNonNull(QueueNodeName.parse("hidden-0000000000"));
 		this.state.add(QueueNode.created("a", hidden, QueueNode.UNKNOWN_CZXID, this.now));
 		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, new StoreEvent.Znode("a", null, lock)));
 		assertThat(this.state.queues().find("a")).isNull();
@@ -171,7 +171,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 		this.replyHandler.beforeSend(this.lease, expiry, this.resyncs);
 		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, new StoreEvent.Znode("a", null, lock)));
-		this.replyHandler.handle(this.lease, new StoreReply(Outcome.NO_NODE, null), false);
+		this.replyHandler.handle(this.lease, new StoreReply(RequestOutcome.NO_NODE, null), false);
 		assertThat(this.state.queues().find("a")).isNull();
 		assertThat(this.lease.isIdle()).isTrue();
 	}

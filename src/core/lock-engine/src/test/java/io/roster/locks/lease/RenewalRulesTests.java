@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import io.roster.coordination.znode.Outcome;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Claim;
@@ -175,19 +175,19 @@ class RenewalRulesTests extends AbstractOneLeaseTests {
 	void aNodeThatNobodyKeepsIsReadSoonAndDeletedByItsVersionAfterItsTtl() {
 		held(List.of("a"));
 		write(last());
-		assertThat(next()).isEqualTo(new Step.Sleep(this.now + ExpiryRules.READ_AFTER));
-		this.now += ExpiryRules.READ_AFTER;
+		assertThat(next()).isEqualTo(new Step.Sleep(this.now + ExpiryRules.READ_DELAY_NANOS));
+		this.now += ExpiryRules.READ_DELAY_NANOS;
 		read(ask(Step.Read.class));
-		assertThat(next()).isEqualTo(new Step.Sleep(this.now - ExpiryRules.READ_AFTER + TTL.toNanos()));
+		assertThat(next()).isEqualTo(new Step.Sleep(this.now - ExpiryRules.READ_DELAY_NANOS + TTL.toNanos()));
 		this.now += TTL.toNanos();
 		Step.Delete delete = ask(Step.Delete.class);
 		assertThat(delete.reason()).isEqualTo(Step.Reason.EXPIRED);
 		assertThat(delete.version()).isEqualTo(7);
-		reply(delete, new StoreReply(Outcome.REFUSED, new IllegalStateException("an ACL")));
+		reply(delete, new StoreReply(RequestOutcome.REFUSED, new IllegalStateException("an ACL")));
 		assertThat(next()).isEqualTo(new Step.Sleep(this.now + SECOND));
 		this.now += SECOND;
-		reply(ask(Step.Delete.class), new StoreReply(Outcome.BAD_VERSION, null));
-		assertThat(next()).isEqualTo(new Step.Sleep(this.now + ExpiryRules.READ_AFTER));
+		reply(ask(Step.Delete.class), new StoreReply(RequestOutcome.BAD_VERSION, null));
+		assertThat(next()).isEqualTo(new Step.Sleep(this.now + ExpiryRules.READ_DELAY_NANOS));
 	}
 
 }

@@ -33,7 +33,7 @@ class LeaseDataFuzzTests {
 			assertThat(lease.ttlNanos()).isPositive();
 			long now = System.nanoTime();
 			assertThat(now + lease.ttlNanos() - now).isPositive();
-			assertThat(Durations.text(lease.ttl())).matches("\\d+m?s");
+			assertThat(ApiDurations.format(lease.ttl())).matches("\\d+m?s");
 			assertThat(LeaseData.parse(lease.bytes())).isEqualTo(lease);
 			assertThat(LeaseData.parse(lease.revoked("why").bytes())).isEqualTo(lease.revoked("why"));
 		}

@@ -30,8 +30,8 @@ class LockQueueTests {
 	}
 
 	private static QueueNode node(int number, LockKind kind, Mode mode) {
-		String name = NodeName.prefix(new UUID(0, number), kind, mode) + "%010d".formatted(number);
-		return QueueNode.created("a", Objects.requireNonNull(NodeName.parse(name)), number + 2, 0);
+		String name = QueueNodeName.prefix(new UUID(0, number), kind, mode) + "%010d".formatted(number);
+		return QueueNode.created("a", Objects.requireNonNull(QueueNodeName.parse(name)), number + 2, 0);
 	}
 
 }

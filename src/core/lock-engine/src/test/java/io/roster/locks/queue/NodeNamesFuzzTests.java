@@ -45,7 +45,7 @@ class NodeNamesFuzzTests {
 			assertThat(ex.field()).isEqualTo("lease");
 		}
 		try {
-			assertThat(FencingTokens.parse(text)).isNotNegative();
+			assertThat(FencingTokenCalculator.parse(text)).isNotNegative();
 		}
 		catch (InvalidLockRequestException ex) {
 			assertThat(ex.field()).isEqualTo("fencingToken");
@@ -53,7 +53,7 @@ class NodeNamesFuzzTests {
 	}
 
 	private static void readPlace(String text) {
-		NodeName name = NodeName.parse(text);
+		QueueNodeName name = QueueNodeName.parse(text);
 		if (name != null) {
 			assertThat(text).endsWith("%010d".formatted(name.sequence()));
 			assertThat(name.lease() == null || text.startsWith("_c_")).isTrue();

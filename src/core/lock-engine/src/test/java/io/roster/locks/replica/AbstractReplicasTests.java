@@ -120,7 +120,7 @@ abstract class AbstractReplicasTests {
 		return this.raw.getChildren()
 			.forPath("/locks")
 			.stream()
-			.filter((name) -> !FencingFloor.isStoredIn(name))
+			.filter((name) -> !FencingFloor.isFloorZnode(name))
 			.toList();
 	}
 

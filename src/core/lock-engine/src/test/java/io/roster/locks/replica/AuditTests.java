@@ -187,10 +187,10 @@ class AuditTests extends AbstractReplicasTests {
 
 	@Test
 	void listenersAreToldEachStepOnceAndOneThatFailsDoesNotMatter() throws Exception {
-		this.a.locks.listen((event) -> {
+		this.a.locks.addListener((event) -> {
 			throw new StackOverflowError("an error that this test makes");
 		});
-		this.a.locks.listen(this.events::add);
+		this.a.locks.addListener(this.events::add);
 		this.a.held(this.lock, this.lease);
 		this.a.held(this.lock, this.lease);
 		UUID second = UUID.randomUUID();
@@ -222,7 +222,7 @@ class AuditTests extends AbstractReplicasTests {
 	@Test
 	void theEndOfALeaseIsToldBeforeTheNextGrant() throws Exception {
 		List<String> told = new CopyOnWriteArrayList<>();
-		this.a.locks.listen((event) -> describe(event).ifPresent(told::add));
+		this.a.locks.addListener((event) -> describe(event).ifPresent(told::add));
 		UUID second = UUID.randomUUID();
 		UUID third = UUID.randomUUID();
 		this.a.held(this.lock, this.lease);

@@ -22,7 +22,7 @@ class BrokenListenersTests extends AbstractReplicasTests {
 
 	@Test
 	void anErrorOfAListenerStopsNoTimer() throws Exception {
-		this.a.locks.listen((event) -> {
+		this.a.locks.addListener((event) -> {
 			throw new StackOverflowError("an error that this test makes");
 		});
 		this.a.held(this.lock, this.lease);
@@ -73,14 +73,14 @@ class BrokenListenersTests extends AbstractReplicasTests {
 		// the replica is unavailable for a moment before, because its answers were held
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
-			.untilAsserted(() -> assertThat(this.a.locks.refusal()).contains("timer"));
-		assertThat(this.a.locks.available()).isFalse();
+			.untilAsserted(() -> assertThat(this.a.locks.unavailableReason()).contains("timer"));
+		assertThat(this.a.locks.isAvailable()).isFalse();
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> this.a.locks.age().compareTo(Duration.ofSeconds(5)) < 0);
 		mayReturn.countDown();
 		this.a.awaitAvailable();
-		assertThat(this.a.locks.refusal()).isNull();
+		assertThat(this.a.locks.unavailableReason()).isNull();
 	}
 
 	/** A call that the thread of the timers gives up when its time is over. */

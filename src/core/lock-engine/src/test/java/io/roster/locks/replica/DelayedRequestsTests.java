@@ -50,7 +50,7 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 		CompletableFuture<ReleaseResult> released = this.a.locks.release(this.lock, this.before);
 		CompletableFuture<AcquireResult> acquired = this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG);
 		assertThat(acquired).isNotDone();
-		this.a.time.advance(DelayedRequests.LONGEST);
+		this.a.time.advance(DelayedRequests.MAX_DELAY);
 		assertRefused(released);
 		assertRefused(acquired);
 		assertRefused(this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG));
@@ -59,7 +59,7 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 
 	@Test
 	void theyAreRefusedSoonerIfAnswersAreDueSooner() throws Exception {
-		Duration due = DelayedRequests.LONGEST.dividedBy(4);
+		Duration due = DelayedRequests.MAX_DELAY.dividedBy(4);
 		try (TestReplica hasty = TestReplica.start(this.ensemble, TestReplica.options(due, LockLimits.defaults()))) {
 			hasty.time.stop();
 			hasty.link.refuse();

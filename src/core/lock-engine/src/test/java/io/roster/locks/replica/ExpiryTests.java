@@ -65,8 +65,8 @@ class ExpiryTests extends AbstractReplicasTests {
 		this.a.held(this.lock, this.lease);
 		this.a.held("other", other);
 		BlockingQueue<UUID> ended = new LinkedBlockingQueue<>();
-		this.a.locks.onEnd(other, ended::add);
-		this.a.locks.onEnd(this.lease, ended::add);
+		this.a.locks.setLeaseEndListener(other, ended::add);
+		this.a.locks.setLeaseEndListener(this.lease, ended::add);
 		this.a.link.refuse();
 		this.a.awaitUnavailable();
 		assertThat(TestReplica.get(this.b.locks.force(this.lock, this.lease, "why"))).isEqualTo(EndResult.DONE);

@@ -14,7 +14,7 @@ import io.roster.locks.lease.LeaseProtocol;
 import io.roster.locks.lease.LeaseProtocol.Conditions;
 import io.roster.locks.lease.PendingRequest;
 import io.roster.locks.lease.LeaseProtocol.Step;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.QueueNode;
@@ -34,7 +34,7 @@ enum Fault implements LeaseDriver.Protocol {
 		@Override
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			return (super.next(lease, queues, now) instanceof Step.Delete delete)
-					? new Step.Delete(delete.nodes(), StoreRequest.ANY, delete.reason(), delete.releases())
+					? new Step.Delete(delete.nodes(), StoreRequest.ANY_VERSION, delete.reason(), delete.releases())
 					: super.next(lease, queues, now);
 		}
 	},
@@ -45,7 +45,8 @@ enum Fault implements LeaseDriver.Protocol {
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			return (super.next(lease, queues, now) instanceof Step.Delete delete
 					&& delete.reason() == Step.Reason.REFUSED)
-							? new Step.Delete(delete.nodes(), StoreRequest.ANY, delete.reason(), delete.releases())
+							? new Step.Delete(delete.nodes(), StoreRequest.ANY_VERSION, delete.reason(),
+									delete.releases())
 							: super.next(lease, queues, now);
 		}
 	},
@@ -82,7 +83,7 @@ enum Fault implements LeaseDriver.Protocol {
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			Queues wrong = queues;
 			for (LockQueue queue : queues.locks().values()) {
-				wrong = wrong.with(queue.withNumbering(queue.numbering().listed(true)));
+				wrong = wrong.with(queue.withNumbering(queue.numbering().withComplete(true)));
 			}
 			return super.next(lease, wrong, now);
 		}
@@ -104,7 +105,7 @@ enum Fault implements LeaseDriver.Protocol {
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			Step step = super.next(lease, queues, now);
 			Step soon = super.next(lease, queues, new Conditions(now.time() + Simulation.TTL.toNanos() / 2,
-					now.isInSync(), now.resyncs(), now.quota(), now.tokens(), now.isRefused()));
+					now.isInSync(), now.resyncCount(), now.quota(), now.tokens(), now.isRefused()));
 			return (step instanceof Step.Sleep && isExpiry(soon)) ? soon : step;
 		}
 	},
@@ -123,8 +124,8 @@ enum Fault implements LeaseDriver.Protocol {
 	OTHER_EPOCH {
 		@Override
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
-			return super.next(lease, queues, new Conditions(now.time(), now.isInSync(), now.resyncs(), now.quota(),
-					new FencingTokens(Objects.hashCode(lease.id()) & 1), now.isRefused()));
+			return super.next(lease, queues, new Conditions(now.time(), now.isInSync(), now.resyncCount(), now.quota(),
+					new FencingTokenCalculator(Objects.hashCode(lease.id()) & 1), now.isRefused()));
 		}
 	},
 
@@ -162,9 +163,10 @@ enum Fault implements LeaseDriver.Protocol {
 		@Override
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			Step step = super.next(lease, queues, now);
-			if (step instanceof Step.Delete delete && delete.version() == StoreRequest.ANY) {
+			if (step instanceof Step.Delete delete && delete.version() == StoreRequest.ANY_VERSION) {
 				LockQueue queue = Objects.requireNonNull(queues.find(delete.nodes().get(0).lock()));
-				return new Step.Delete(queue.first(1), StoreRequest.ANY, delete.reason(), delete.releases());
+				return new Step.Delete(queue.firstHoldersAndWaiters(1), StoreRequest.ANY_VERSION, delete.reason(),
+						delete.releases());
 			}
 			return step;
 		}
@@ -179,8 +181,8 @@ enum Fault implements LeaseDriver.Protocol {
 				QueueNode node = write.node();
 				return new Step.Answer<>(renewal,
 						new RenewResult.Renewed(new io.roster.locks.Lease(node.lock(), String.valueOf(lease.id()), null,
-								Mode.EXCLUSIVE, LeaseState.HELD, 0, Long.toString(now.tokens().of(node.czxid())), "10s",
-								10_000)));
+								Mode.EXCLUSIVE, LeaseState.HELD, 0, Long.toString(now.tokens().tokenFor(node.czxid())),
+								"10s", 10_000)));
 			}
 			return step;
 		}

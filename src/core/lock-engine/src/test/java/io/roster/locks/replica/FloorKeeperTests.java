@@ -234,7 +234,7 @@ class FloorKeeperTests {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			.untilAsserted(
-					() -> assertThat(this.raw.getChildren().forPath(this.root)).filteredOn(FencingFloor::isStoredIn)
+					() -> assertThat(this.raw.getChildren().forPath(this.root)).filteredOn(FencingFloor::isFloorZnode)
 						.hasSize(count));
 	}
 

@@ -117,7 +117,7 @@ class HiddenNodesTests extends AbstractReplicasTests {
 		this.a.awaitUnavailable();
 		// The floor's znodes would be read in one request with the lock.
 		for (String name : this.raw.getChildren().forPath("/locks")) {
-			if (FencingFloor.isStoredIn(name)) {
+			if (FencingFloor.isFloorZnode(name)) {
 				this.raw.delete().forPath("/locks/" + name);
 			}
 		}

@@ -93,7 +93,7 @@ class LargeDataTests extends AbstractReplicasTests {
 			});
 			mirror.firstSnapshot().get(30, TimeUnit.SECONDS);
 			this.a.link.refuse();
-			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !store.connected());
+			Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !store.isConnected());
 			for (int i = 0; i < 5; i++) {
 				assertThat(read(store, executor, paths).isLost()).isTrue();
 				assertThat(read(store, executor, paths.subList(0, 1)).isLost()).isTrue();
@@ -101,7 +101,7 @@ class LargeDataTests extends AbstractReplicasTests {
 			this.a.link.accepting();
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(30))
-				.until(() -> store.connected() && read(store, executor, paths).isDone());
+				.until(() -> store.isConnected() && read(store, executor, paths).isDone());
 			this.a.link.takeRequests();
 			assertThat(read(store, executor, paths).znodes()).hasSize(COUNT);
 			assertThat(this.a.link.requests()).doesNotContain(Link.READ);
@@ -123,7 +123,7 @@ class LargeDataTests extends AbstractReplicasTests {
 			});
 			mirror.firstSnapshot().get(30, TimeUnit.SECONDS);
 			assertThat(read(store, executor, paths).isLost()).isTrue();
-			Awaitility.await().atMost(Duration.ofSeconds(30)).until(store::connected);
+			Awaitility.await().atMost(Duration.ofSeconds(30)).until(store::isConnected);
 			assertThat(read(store, executor, paths).znodes()).hasSize(16);
 			assertThat(read(store, executor, paths).isDone()).isTrue();
 		}

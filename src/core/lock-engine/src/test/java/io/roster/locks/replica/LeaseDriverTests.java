@@ -111,7 +111,7 @@ class LeaseDriverTests {
 	private PendingRequest.Acquire acquire(String lock, UUID lease) {
 		PendingRequest.Acquire request = new PendingRequest.Acquire(
 				AcquireRequest.exclusive(lock, lease, "alice", Duration.ofSeconds(30), Duration.ZERO));
-		request.arrive(this.replica.now(), Duration.ofSeconds(10));
+		request.recordArrival(this.replica.now(), Duration.ofSeconds(10));
 		return request;
 	}
 

@@ -24,7 +24,7 @@ import io.roster.locks.Locks;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LeaseData;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ final class LocksModel implements Locks {
 			return thread;
 		});
 		ScheduledFuture<?> unused = this.timer.scheduleWithFixedDelay(
-				() -> this.executor.execute(() -> this.executor.runDue(ticker.getAsLong())), TICK.toMillis(),
+				() -> this.executor.execute(() -> this.executor.runDueTimers(ticker.getAsLong())), TICK.toMillis(),
 				TICK.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
@@ -80,8 +80,8 @@ final class LocksModel implements Locks {
 		this.limits.check(request);
 		if (request.fencingToken() != null) {
 			return on(request.claim(), new AcquireResult.Gone(), new AcquireResult.NotYours(),
-					(place, arrival) -> AcquireResult.of(
-							renew(place, arrival, FencingTokens.parse(request.fencingToken()), LeaseData.of(request)),
+					(place, arrival) -> AcquireResult.of(renew(place, arrival,
+							FencingTokenCalculator.parse(request.fencingToken()), LeaseData.of(request)),
 							request.mode()));
 		}
 		ModelCall call = new ModelCall(now(), request);
@@ -98,7 +98,7 @@ final class LocksModel implements Locks {
 
 	@Override
 	public CompletableFuture<RenewResult> renew(Claim claim, @Nullable String fencingToken) {
-		Long token = FencingTokens.parse(fencingToken);
+		Long token = FencingTokenCalculator.parse(fencingToken);
 		return on(claim, new RenewResult.Gone(), new RenewResult.NotYours(),
 				(place, arrival) -> renew(place, arrival, token, place.data()));
 	}
@@ -232,7 +232,7 @@ final class LocksModel implements Locks {
 				return;
 			}
 			// What has expired is gone, also when the timer is late.
-			this.executor.runDue(now());
+			this.executor.runDueTimers(now());
 			try {
 				body.run();
 			}

@@ -23,7 +23,7 @@ import io.roster.locks.contract.Results;
 import io.roster.locks.lease.LeaseProtocol;
 import io.roster.locks.lease.PendingRequest;
 import io.roster.locks.queue.NodeKey;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,7 +189,7 @@ class LostRepliesTests {
 	}
 
 	private CompletableFuture<EndResult> force(String place) {
-		NodeName name = Objects.requireNonNull(NodeName.parse(place));
+		QueueNodeName name = Objects.requireNonNull(QueueNodeName.parse(place));
 		return this.replica.driver.submit(new NodeKey(LOCK, name), new PendingRequest.End(LOCK, "hangs", null, true));
 	}
 

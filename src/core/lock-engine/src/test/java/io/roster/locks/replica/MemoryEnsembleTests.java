@@ -69,7 +69,7 @@ class MemoryEnsembleTests {
 				(proxy, method, arguments) -> method.getName().equals("caughtUp") ? caughtUp
 						: method.invoke(records, arguments));
 		LockOptions options = LockOptions.defaults();
-		try (ZooKeeperLocks locks = ZooKeeperLocks.over(connection.mirror(options.root(), MirrorOptions.namesOnly()),
+		try (ZooKeeperLocks locks = ZooKeeperLocks.create(connection.mirror(options.root(), MirrorOptions.namesOnly()),
 				slow, connection::znodes, options)) {
 			CompletableFuture<AuditPage> first = locks.audit(null, -1, 10);
 			UUID lease = UUID.randomUUID();

@@ -14,9 +14,9 @@ import io.roster.locks.LeaseState;
 import io.roster.locks.LockKind;
 import io.roster.locks.Mode;
 import io.roster.locks.Place;
-import io.roster.locks.queue.Durations;
+import io.roster.locks.queue.ApiDurations;
 import io.roster.locks.queue.LeaseData;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,8 +174,8 @@ final class ModelPlace {
 		boolean holds = holds();
 		return new Lease(this.queue.lock(), this.lease.toString(), data().owner(), mode(),
 				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : this.queue.position(this),
-				holds ? token() : null, Durations.text(data().ttl()),
-				Durations.restMillis(since + data().ttlNanos() - now),
+				holds ? token() : null, ApiDurations.format(data().ttl()),
+				ApiDurations.toNonNegativeMillis(since + data().ttlNanos() - now),
 				(data().locks() != null) ? data().locks() : List.of(this.queue.lock()));
 	}
 
@@ -188,9 +188,10 @@ final class ModelPlace {
 		boolean holds = this.queue.holds(this);
 		return new Place(this.queue.lock(), this.lease.toString(), data().owner(), mode(),
 				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : this.queue.position(this),
-				holds ? token() : null, Durations.text(data().ttl()), Durations.restMillis(expiresAt() - now),
-				"%s%010d".formatted(NodeName.prefix(this.lease, this.kind, mode()), this.sequence), ClientKind.REST,
-				Durations.restMillis(now - this.seenAt), revoked(), data().principal());
+				holds ? token() : null, ApiDurations.format(data().ttl()),
+				ApiDurations.toNonNegativeMillis(expiresAt() - now),
+				"%s%010d".formatted(QueueNodeName.prefix(this.lease, this.kind, mode()), this.sequence),
+				ClientKind.REST, ApiDurations.toNonNegativeMillis(now - this.seenAt), revoked(), data().principal());
 	}
 
 	String token() {

@@ -145,7 +145,7 @@ final class ModelQueues {
 		}
 		else {
 			place.calls.add(call);
-			call.waitEnd = this.executor.at(call.arrival() + call.request().maxWait().toNanos(),
+			call.waitEnd = this.executor.scheduleAt(call.arrival() + call.request().maxWait().toNanos(),
 					() -> waitIsOver(place, call));
 		}
 	}
@@ -181,7 +181,7 @@ final class ModelQueues {
 		if (place.expiry != null) {
 			place.expiry.cancel();
 		}
-		place.expiry = this.executor.at(place.expiresAt(), () -> expire(place));
+		place.expiry = this.executor.scheduleAt(place.expiresAt(), () -> expire(place));
 	}
 
 	/** While a call waits in it, a place is kept. */

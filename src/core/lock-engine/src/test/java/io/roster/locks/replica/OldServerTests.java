@@ -39,7 +39,7 @@ class OldServerTests extends AbstractReplicasTests {
 				Coordination coordination = Coordination.over(client);
 				Mirror queues = coordination.mirror("/locks", MirrorOptions.namesOnly());
 				Mirror records = coordination.mirror(AuditRecords.ROOT, MirrorOptions.withData());
-				ZooKeeperLocks locks = ZooKeeperLocks.over(queues, records, () -> Znodes.inStepWith(queues),
+				ZooKeeperLocks locks = ZooKeeperLocks.create(queues, records, () -> Znodes.inStepWith(queues),
 						TestReplica.patient())) {
 			locks.started().get(30, TimeUnit.SECONDS);
 			// A read of this mirror would hold back all requests behind it.

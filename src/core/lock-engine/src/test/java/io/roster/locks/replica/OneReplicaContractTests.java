@@ -34,7 +34,7 @@ class OneReplicaContractTests {
 	static void start() throws Exception {
 		ensemble = LocalEnsemble.start(1);
 		coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(30));
-		locks = ZooKeeperLocks.over(coordination, TestReplica.patient());
+		locks = ZooKeeperLocks.create(coordination, TestReplica.patient());
 		locks.started().get(30, TimeUnit.SECONDS);
 	}
 

@@ -16,9 +16,9 @@ import io.roster.locks.LeaseState;
 import io.roster.locks.LockNames;
 import io.roster.locks.Mode;
 import io.roster.locks.Place;
-import io.roster.locks.queue.Durations;
+import io.roster.locks.queue.ApiDurations;
 import io.roster.locks.queue.FencingFloor;
-import io.roster.locks.queue.FencingTokens;
+import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.FloorHistory;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.Queues;
@@ -43,43 +43,44 @@ class PartsTests {
 
 	@Test
 	void tokensGrowWithTheTransactionAndWithTheEpoch() {
-		FencingTokens first = new FencingTokens(0);
-		assertThat(first.of(4294967311L)).isEqualTo(4294967311L);
-		assertThat(new FencingTokens(1).of(1)).isGreaterThan(first.of((1L << 48) - 1));
-		assertThat(new FencingTokens(32_767).of((1L << 48) - 1)).isEqualTo(Long.MAX_VALUE);
-		assertThat(first.isOf(new FencingTokens(7).of(42), 42)).isTrue();
-		assertThat(first.isOf(new FencingTokens(7).of(42), 43)).isFalse();
+		FencingTokenCalculator first = new FencingTokenCalculator(0);
+		assertThat(first.tokenFor(4294967311L)).isEqualTo(4294967311L);
+		assertThat(new FencingTokenCalculator(1).tokenFor(1)).isGreaterThan(first.tokenFor((1L << 48) - 1));
+		assertThat(new FencingTokenCalculator(32_767).tokenFor((1L << 48) - 1)).isEqualTo(Long.MAX_VALUE);
+		assertThat(first.matchesNode(new FencingTokenCalculator(7).tokenFor(42), 42)).isTrue();
+		assertThat(first.matchesNode(new FencingTokenCalculator(7).tokenFor(42), 43)).isFalse();
 	}
 
 	@Test
 	void tokensGrowWithARestoreAndNeverFall() {
-		FencingTokens before = new FencingTokens(2);
-		FencingTokens restored = withBase(before, 100);
-		assertThat(restored.of(1)).isGreaterThan(before.of((99L << 32) + 7));
-		assertThat(restored.isOf(restored.of(42), 42)).isTrue();
-		assertThat(restored.isOf(before.of(42), 42)).isTrue();
-		assertThat(restored.isOf(before.of(43), 42)).isFalse();
-		assertThat(withBase(restored, 99).of(1)).isEqualTo(restored.of(1));
+		FencingTokenCalculator before = new FencingTokenCalculator(2);
+		FencingTokenCalculator restored = withBase(before, 100);
+		assertThat(restored.tokenFor(1)).isGreaterThan(before.tokenFor((99L << 32) + 7));
+		assertThat(restored.matchesNode(restored.tokenFor(42), 42)).isTrue();
+		assertThat(restored.matchesNode(before.tokenFor(42), 42)).isTrue();
+		assertThat(restored.matchesNode(before.tokenFor(43), 42)).isFalse();
+		assertThat(withBase(restored, 99).tokenFor(1)).isEqualTo(restored.tokenFor(1));
 		assertThat(List.of("fencing-base-200", " fencing-base-", " fencing-base-2x", "lock"))
-			.noneMatch(FencingFloor::isStoredIn);
-		FencingTokens last = withBase(new FencingTokens(32_767), 1_000_000_000);
-		assertThatIllegalStateException().isThrownBy(() -> last.of(1)).withMessageContaining("fencing epoch 32767");
+			.noneMatch(FencingFloor::isFloorZnode);
+		FencingTokenCalculator last = withBase(new FencingTokenCalculator(32_767), 1_000_000_000);
+		assertThatIllegalStateException().isThrownBy(() -> last.tokenFor(1))
+			.withMessageContaining("fencing epoch 32767");
 	}
 
-	private static FencingTokens withBase(FencingTokens tokens, long base) {
-		return tokens.with(tokens.history().with(" fencing-base-" + base, 1), Queues.none("/locks"));
+	private static FencingTokenCalculator withBase(FencingTokenCalculator tokens, long base) {
+		return tokens.withHistory(tokens.history().with(" fencing-base-" + base, 1), Queues.empty("/locks"));
 	}
 
 	/** Each election begins to count the lower half of the zxid again. */
 	@Test
 	void theTokenOfAnOlderNodeWithTheSameLowerHalfIsRefused() {
-		FencingTokens before = withBase(new FencingTokens(0), 100);
-		FencingTokens after = withBase(before, 101);
+		FencingTokenCalculator before = withBase(new FencingTokenCalculator(0), 100);
+		FencingTokenCalculator after = withBase(before, 101);
 		long older = (1L << 32) + 7;
 		long newer = (2L << 32) + 7;
-		assertThat(after.isOf(after.of(newer), newer)).isTrue();
-		assertThat(after.isOf(before.of(older), newer)).isFalse();
-		assertThat(after.isOf(after.of(older), newer)).isFalse();
+		assertThat(after.matchesNode(after.tokenFor(newer), newer)).isTrue();
+		assertThat(after.matchesNode(before.tokenFor(older), newer)).isFalse();
+		assertThat(after.matchesNode(after.tokenFor(older), newer)).isFalse();
 	}
 
 	@Test
@@ -102,15 +103,15 @@ class PartsTests {
 	}
 
 	private static long first(FencingFloor floor, long czxid) {
-		return new FencingTokens(floor, FloorHistory.NONE, Map.of()).of(czxid);
+		return new FencingTokenCalculator(floor, FloorHistory.NONE, Map.of()).tokenFor(czxid);
 	}
 
 	@Test
 	void tokensEndAt63Bits() {
-		FencingTokens tokens = new FencingTokens(1);
-		assertThat(tokens.of(1L << 48)).isEqualTo(tokens.of((1L << 48) - 1) + 1);
-		assertThatIllegalStateException().isThrownBy(() -> new FencingTokens(32_767).of(1L << 48));
-		assertThatIllegalArgumentException().isThrownBy(() -> new FencingTokens(32_768));
+		FencingTokenCalculator tokens = new FencingTokenCalculator(1);
+		assertThat(tokens.tokenFor(1L << 48)).isEqualTo(tokens.tokenFor((1L << 48) - 1) + 1);
+		assertThatIllegalStateException().isThrownBy(() -> new FencingTokenCalculator(32_767).tokenFor(1L << 48));
+		assertThatIllegalArgumentException().isThrownBy(() -> new FencingTokenCalculator(32_768));
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new LockOptions("/locks", -1, Duration.ofSeconds(4), LockLimits.defaults(), true, true));
 		assertThatIllegalArgumentException().isThrownBy(() -> TestReplica.below("/"));
@@ -137,8 +138,8 @@ class PartsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "x", "-1", "1.5", "9223372036854775808" })
 	void aTokenThatIsNoNumberIsRefused(String token) {
-		assertThatThrownBy(() -> FencingTokens.parse(token)).isInstanceOfSatisfying(InvalidLockRequestException.class,
-				(refused) -> assertThat(refused.field()).isEqualTo("fencingToken"));
+		assertThatThrownBy(() -> FencingTokenCalculator.parse(token)).isInstanceOfSatisfying(
+				InvalidLockRequestException.class, (refused) -> assertThat(refused.field()).isEqualTo("fencingToken"));
 	}
 
 	@ParameterizedTest
@@ -158,32 +159,32 @@ class PartsTests {
 	void whatIsDueRunsInTheOrderOfItsTimeAndWhatIsCancelledDoesNot() {
 		SerialExecutor executor = new SerialExecutor(() -> {
 		});
-		executor.at(30, () -> this.done.add("30"));
-		executor.at(10, () -> this.done.add("10"));
-		SerialExecutor.Timer cancelled = executor.at(20, () -> this.done.add("20"));
-		executor.at(10, () -> {
+		executor.scheduleAt(30, () -> this.done.add("30"));
+		executor.scheduleAt(10, () -> this.done.add("10"));
+		SerialExecutor.Timer cancelled = executor.scheduleAt(20, () -> this.done.add("20"));
+		executor.scheduleAt(10, () -> {
 			this.done.add("10 too");
-			executor.at(5, () -> this.done.add("planned in the past"));
+			executor.scheduleAt(5, () -> this.done.add("planned in the past"));
 		});
 		cancelled.cancel();
-		executor.runDue(9);
+		executor.runDueTimers(9);
 		assertThat(this.done).isEmpty();
-		executor.runDue(29);
+		executor.runDueTimers(29);
 		assertThat(this.done).containsExactly("10", "10 too", "planned in the past");
-		executor.runDue(30);
+		executor.runDueTimers(30);
 		assertThat(this.done).endsWith("30");
-		assertThat(executor.timers()).isZero();
+		assertThat(executor.timerCount()).isZero();
 	}
 
 	@Test
 	void timersOutliveAClockThatRunsOver() {
 		SerialExecutor executor = new SerialExecutor(() -> {
 		});
-		executor.at(Long.MAX_VALUE - 5, () -> this.done.add("before"));
-		executor.at(Long.MIN_VALUE + 5, () -> this.done.add("after"));
-		executor.runDue(Long.MAX_VALUE);
+		executor.scheduleAt(Long.MAX_VALUE - 5, () -> this.done.add("before"));
+		executor.scheduleAt(Long.MIN_VALUE + 5, () -> this.done.add("after"));
+		executor.runDueTimers(Long.MAX_VALUE);
 		assertThat(this.done).containsExactly("before");
-		executor.runDue(Long.MIN_VALUE + 10);
+		executor.runDueTimers(Long.MIN_VALUE + 10);
 		assertThat(this.done).containsExactly("before", "after");
 	}
 
@@ -226,7 +227,7 @@ class PartsTests {
 	@Test
 	void aLeaseIsWrittenAsTheContractSays() {
 		JsonNode held = tree(new Lease("bike-7", "id", "alice", Mode.EXCLUSIVE, LeaseState.HELD, 0, "4294967311",
-				Durations.text(Duration.ofSeconds(30)), 29_990));
+				ApiDurations.format(Duration.ofSeconds(30)), 29_990));
 		assertThat(held).isEqualTo(JSON.readTree("""
 				{"lock":"bike-7","lease":"id","owner":"alice","mode":"EXCLUSIVE","state":"HELD","position":0,
 				"fencingToken":"4294967311","ttl":"30s","expiresInMs":29990}"""));
@@ -239,9 +240,9 @@ class PartsTests {
 
 	@Test
 	void durationsAreWrittenShort() {
-		assertThat(Durations.text(Duration.ofSeconds(30))).isEqualTo("30s");
-		assertThat(Durations.text(Duration.ofMillis(1500))).isEqualTo("1500ms");
-		assertThat(Durations.restMillis(-1)).isZero();
+		assertThat(ApiDurations.format(Duration.ofSeconds(30))).isEqualTo("30s");
+		assertThat(ApiDurations.format(Duration.ofMillis(1500))).isEqualTo("1500ms");
+		assertThat(ApiDurations.toNonNegativeMillis(-1)).isZero();
 	}
 
 	private static JsonNode tree(Object value) {

@@ -33,7 +33,7 @@ import io.roster.locks.lease.TrackedLease;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.LockQueue;
-import io.roster.locks.queue.NodeName;
+import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.Queues;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -351,12 +351,12 @@ final class Simulation {
 					.locks()
 					.stream()
 					.map((lock) -> withoutRefused(Objects.requireNonNull(queues.find(lock)), now))
-					.allMatch((queue) -> queue.holding()
+					.allMatch((queue) -> queue.holderNodes()
 						.stream()
 						.anyMatch((node) -> Objects.equals(node.name().lease(), lease.id())));
 				boolean namesRefused = refused.holders()
 					.stream()
-					.map((holder) -> NodeName.parse(Objects.requireNonNull(holder.node())))
+					.map((holder) -> QueueNodeName.parse(Objects.requireNonNull(holder.node())))
 					.anyMatch((node) -> now.isRefused().test(Objects.requireNonNull(node)));
 				if (isFree || namesRefused) {
 					note("%s is refused for nothing: %s", String.valueOf(lease.id()), refused);
@@ -368,7 +368,7 @@ final class Simulation {
 
 		private static LockQueue withoutRefused(LockQueue queue, Conditions now) {
 			LockQueue rest = queue;
-			for (NodeName node : queue.line().keySet()) {
+			for (QueueNodeName node : queue.line().keySet()) {
 				rest = now.isRefused().test(node) ? rest.without(node, now.time()) : rest;
 			}
 			return rest;
@@ -691,7 +691,7 @@ final class Simulation {
 		void leave() {
 			if (this.node != null) {
 				note("a stranger deletes %s", this.node);
-				Simulation.this.znodes.commit(List.of(Op.delete(this.node, Znodes.ANY)));
+				Simulation.this.znodes.commit(List.of(Op.delete(this.node, Znodes.ANY_VERSION)));
 				this.node = null;
 			}
 		}

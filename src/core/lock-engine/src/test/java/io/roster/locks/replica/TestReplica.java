@@ -48,7 +48,7 @@ final class TestReplica implements AutoCloseable {
 		this.date.pass(later);
 		this.link = new Link(ensemble.connectString(ensemble.memberIds().get(0)));
 		this.coordination = Coordination.connect(this.link.connectString(), session);
-		this.locks = ZooKeeperLocks.over(this.coordination, options, this.time, this.date, highCounter);
+		this.locks = ZooKeeperLocks.create(this.coordination, options, this.time, this.date, highCounter);
 		this.locks.started().get(30, TimeUnit.SECONDS);
 		// The replica raises the floor, and then deletes its old znodes.
 		awaitReplies();
@@ -153,7 +153,7 @@ final class TestReplica implements AutoCloseable {
 		Awaitility.await()
 			.pollInterval(Duration.ofMillis(5))
 			.atMost(Duration.ofSeconds(30))
-			.until(this.locks::available);
+			.until(this.locks::isAvailable);
 	}
 
 	void awaitUnavailable() {

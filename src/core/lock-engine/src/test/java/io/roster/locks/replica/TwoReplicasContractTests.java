@@ -44,7 +44,7 @@ class TwoReplicasContractTests {
 		for (int member : ensemble.followerIds()) {
 			Coordination coordination = Coordination.connect(ensemble.connectString(member), Duration.ofSeconds(30));
 			coordinations.add(coordination);
-			ZooKeeperLocks locks = ZooKeeperLocks.over(coordination, TestReplica.below("/root/lock"));
+			ZooKeeperLocks locks = ZooKeeperLocks.create(coordination, TestReplica.below("/root/lock"));
 			replicas.add(locks);
 			locks.started().get(30, TimeUnit.SECONDS);
 		}

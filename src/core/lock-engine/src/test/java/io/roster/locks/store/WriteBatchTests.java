@@ -116,24 +116,24 @@ class WriteBatchTests {
 		assertThat(writes.size() == 1 || bytes(writes) <= WriteBatch.MAX_BYTES).isTrue();
 		Set<String> created = new HashSet<>();
 		for (NodeWrite write : writes) {
-			String lock = write.createsIn();
+			String lock = write.lockPathIfCreate();
 			assertThat(lock == null || created.add(lock)).as(lock).isTrue();
 		}
 	}
 
 	private static int bytes(List<NodeWrite> writes) {
-		return writes.stream().mapToInt(NodeWrite::bytes).sum();
+		return writes.stream().mapToInt(NodeWrite::estimatedBytes).sum();
 	}
 
 	/** In the order of each lock. */
 	private static Map<String, List<NodeWrite>> creates(List<NodeWrite> writes) {
 		return writes.stream()
-			.filter((write) -> write.createsIn() != null)
-			.collect(Collectors.groupingBy(NodeWrite::createsIn));
+			.filter((write) -> write.lockPathIfCreate() != null)
+			.collect(Collectors.groupingBy(NodeWrite::lockPathIfCreate));
 	}
 
 	private List<List<NodeWrite>> take() {
-		return WriteBatch.of(this.collected, (lock) -> !lock.endsWith("unknown"));
+		return WriteBatch.pack(this.collected, (lock) -> !lock.endsWith("unknown"));
 	}
 
 	private static NodeWrite create(String lock) {
@@ -143,7 +143,7 @@ class WriteBatchTests {
 	}
 
 	private static NodeWrite delete(String lock) {
-		return write(Op.delete("/locks/" + lock + "/place", StoreRequest.ANY), 0, false);
+		return write(Op.delete("/locks/" + lock + "/place", StoreRequest.ANY_VERSION), 0, false);
 	}
 
 	private static NodeWrite update(String lock, int bytes) {

@@ -38,7 +38,7 @@ final class BeanComparison {
 	 */
 	static boolean haveSameContent(Object bean, Object copy) {
 		try {
-			return new BeanComparison().same(bean, copy, 0);
+			return new BeanComparison().areDeeplyEqual(bean, copy, 0);
 		}
 		catch (RuntimeException ex) {
 			// A field is inaccessible, or another thread has changed a collection.
@@ -52,7 +52,7 @@ final class BeanComparison {
 	 * only if they are identical.
 	 */
 	@SuppressWarnings("ReferenceEquality")
-	private boolean same(@Nullable Object live, @Nullable Object fresh, int depth) {
+	private boolean areDeeplyEqual(@Nullable Object live, @Nullable Object fresh, int depth) {
 		if (live == fresh) {
 			return true;
 		}
@@ -70,7 +70,7 @@ final class BeanComparison {
 			return true;
 		}
 		if (live instanceof Collection<?> left && fresh instanceof Collection<?> right) {
-			return same(left.toArray(), right.toArray(), depth);
+			return areDeeplyEqual(left.toArray(), right.toArray(), depth);
 		}
 		if (live instanceof Object[] left && fresh instanceof Object[] right) {
 			return haveSameElements(left, right, depth);
@@ -83,8 +83,9 @@ final class BeanComparison {
 			// Pattern, expose their content only as text.
 			return isLockOrCounter(live) || Objects.deepEquals(live, fresh) || live.toString().equals(fresh.toString());
 		}
-		for (Field field : fields(live.getClass())) {
-			if (!same(ReflectionUtils.getField(field, live), ReflectionUtils.getField(field, fresh), depth + 1)) {
+		for (Field field : accessibleFields(live.getClass())) {
+			if (!areDeeplyEqual(ReflectionUtils.getField(field, live), ReflectionUtils.getField(field, fresh),
+					depth + 1)) {
 				return false;
 			}
 		}
@@ -97,7 +98,7 @@ final class BeanComparison {
 		}
 		for (Map.Entry<?, ?> entry : live.entrySet()) {
 			Object key = entry.getKey();
-			if (!fresh.containsKey(key) || !same(entry.getValue(), fresh.get(key), depth + 1)) {
+			if (!fresh.containsKey(key) || !areDeeplyEqual(entry.getValue(), fresh.get(key), depth + 1)) {
 				return false;
 			}
 		}
@@ -109,7 +110,7 @@ final class BeanComparison {
 			return false;
 		}
 		for (int i = 0; i < live.length; i++) {
-			if (!same(live[i], fresh[i], depth + 1)) {
+			if (!areDeeplyEqual(live[i], fresh[i], depth + 1)) {
 				return false;
 			}
 		}
@@ -125,7 +126,7 @@ final class BeanComparison {
 	 * Returns the instance fields of a class and its superclasses, and makes them
 	 * accessible. Omits the fields that Spring adds to a {@code @Configuration} class.
 	 */
-	private static List<Field> fields(Class<?> type) {
+	private static List<Field> accessibleFields(Class<?> type) {
 		List<Field> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(ClassUtils.getUserClass(type), fields::add,
 				(field) -> !Modifier.isStatic(field.getModifiers()));

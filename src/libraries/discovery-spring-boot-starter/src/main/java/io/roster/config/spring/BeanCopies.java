@@ -34,14 +34,14 @@ final class BeanCopies {
 	 * @return the copy, whose destruction callbacks have already run
 	 * @throws RuntimeException if the copy cannot be created
 	 */
-	static Object make(DefaultListableBeanFactory beans, String name, Collection<String> others) {
+	static Object create(DefaultListableBeanFactory beans, String name, Collection<String> others) {
 		DefaultListableBeanFactory copies = new DefaultListableBeanFactory(beans);
 		copies.addBeanPostProcessor(new BeanPostProcessor() {
 
 			@Override
 			@SuppressWarnings("ReferenceEquality")
 			public Object postProcessBeforeInitialization(Object copy, String beanName) {
-				if (target(beans, beanName) == copy) {
+				if (unwrappedSingleton(beans, beanName) == copy) {
 					throw new IllegalStateException("The definition of " + beanName + " returns the bean in use");
 				}
 				return copy;
@@ -93,7 +93,7 @@ final class BeanCopies {
 	 * Returns the named singleton without its proxies, or {@code null} if it has not been
 	 * created yet.
 	 */
-	static @Nullable Object target(DefaultListableBeanFactory beans, String name) {
+	static @Nullable Object unwrappedSingleton(DefaultListableBeanFactory beans, String name) {
 		if (!beans.containsSingleton(name)) {
 			return null;
 		}

@@ -49,28 +49,28 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Callback that receives the readers of a newly inspected bean. It may change the
 	 * values in use.
 	 */
-	private final Consumer<List<PropertyReader>> onFirst;
+	private final Consumer<List<PropertyReader>> onNewReaders;
 
 	/**
 	 * The inspected beans, by bean name.
 	 */
-	private final Map<String, Known> known = new ConcurrentHashMap<>();
+	private final Map<String, InspectedBean> inspectedBeans = new ConcurrentHashMap<>();
 
 	/**
 	 * The property prefixes of the singletons that can be rebound, by bean name.
 	 */
-	private final Map<String, ConfigurationPropertyName> rebound = new ConcurrentHashMap<>();
+	private final Map<String, ConfigurationPropertyName> rebindablePrefixes = new ConcurrentHashMap<>();
 
 	/**
 	 * The values whose rebinding has failed, by bean name.
 	 */
-	private final Map<String, Set<ValueAddress>> missed = new ConcurrentHashMap<>();
+	private final Map<String, Set<ValueAddress>> failedValues = new ConcurrentHashMap<>();
 
 	/**
 	 * The beans that may differ from a newly created bean, each with the values that have
 	 * changed since the two last matched.
 	 */
-	private final Map<String, Set<ValueAddress>> uncertain = new ConcurrentHashMap<>();
+	private final Map<String, Set<ValueAddress>> uncertainBeans = new ConcurrentHashMap<>();
 
 	final PropertyLookups lookups = new PropertyLookups();
 
@@ -85,16 +85,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private volatile Map<ValueAddress, String> conditionValues = Map.of();
 
 	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Rebinder rebinder,
-			Consumer<List<PropertyReader>> onFirst) {
+			Consumer<List<PropertyReader>> onNewReaders) {
 		this.beans = beans;
 		this.config = config;
 		this.rebinder = rebinder;
-		this.onFirst = onFirst;
+		this.onNewReaders = onNewReaders;
 	}
 
 	@Override
 	public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
-		learn(name, type);
+		inspect(name, type);
 		return null;
 	}
 
@@ -104,7 +104,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	@Override
 	public boolean postProcessAfterInstantiation(Object bean, String name) {
-		learn(name, bean.getClass());
+		inspect(name, bean.getClass());
 		return true;
 	}
 
@@ -113,7 +113,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Called before the first bean is created, so these properties have determined which
 	 * beans exist.
 	 */
-	void learnConditions() {
+	void recordConditionLookups() {
 		this.conditionNames = this.lookups.names();
 		this.conditionValues = this.config.values.used();
 	}
@@ -122,16 +122,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Inspects all beans whose definition matches the filter, including beans that have
 	 * not been created yet.
 	 */
-	void learnAll(Predicate<BeanDefinition> which) {
+	void inspectAll(Predicate<BeanDefinition> filter) {
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			BeanDefinition definition = this.beans.getMergedBeanDefinition(name);
-			if (which.test(definition) && !definition.isAbstract()) {
+			if (filter.test(definition) && !definition.isAbstract()) {
 				// Spring binds properties to a FactoryBean itself, and not to its
 				// product, such as a scoped proxy.
 				String bound = this.beans.isFactoryBean(name) ? BeanFactory.FACTORY_BEAN_PREFIX + name : name;
 				Class<?> type = this.beans.getType(bound, false);
 				if (type != null) {
-					learn(name, type);
+					inspect(name, type);
 				}
 			}
 		}
@@ -142,20 +142,20 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * discards the entries of the beans that do not exist yet, so that each is inspected
 	 * again on creation.
 	 */
-	void checkAhead() {
-		learnAll((bean) -> bean.isSingleton() && !bean.isLazyInit() && bean.getFactoryMethodName() == null);
-		learnAll((bean) -> !bean.isLazyInit());
-		this.known.keySet().removeIf((name) -> !this.beans.containsSingleton(name));
+	void checkEagerBeans() {
+		inspectAll((bean) -> bean.isSingleton() && !bean.isLazyInit() && bean.getFactoryMethodName() == null);
+		inspectAll((bean) -> !bean.isLazyInit());
+		this.inspectedBeans.keySet().removeIf((name) -> !this.beans.containsSingleton(name));
 	}
 
 	/**
-	 * Finds and records the readers of a bean, and passes them to {@link #onFirst}. A
-	 * bean is inspected again only if the given class is more specific than the recorded
-	 * class.
+	 * Finds and records the readers of a bean, and passes them to {@link #onNewReaders}.
+	 * A bean is inspected again only if the given class is more specific than the
+	 * recorded class.
 	 */
-	private void learn(String name, Class<?> made) {
-		Class<?> type = ClassUtils.getUserClass(made);
-		Known before = this.known.get(name);
+	private void inspect(String name, Class<?> beanClass) {
+		Class<?> type = ClassUtils.getUserClass(beanClass);
+		InspectedBean before = this.inspectedBeans.get(name);
 		if (before != null && !isStrictSubtype(type, before.type())) {
 			return;
 		}
@@ -164,15 +164,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			return;
 		}
 		Injections injections = new Injections(this.beans, type, definition.getResolvedFactoryMethod());
-		injections.names().forEach(this.config.asked::add);
-		List<PropertyReader> uses = uses(name, type, definition, injections);
-		boolean goesOn = isRefreshed(definition) && injections.hasSchedules();
-		this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
-		if (!uses.isEmpty()) {
-			this.onFirst.accept(uses);
+		injections.referencedNames().forEach(this.config.requestedNames::add);
+		List<PropertyReader> readers = createReaders(name, type, definition, injections);
+		boolean needsRescheduling = isRefreshScoped(definition) && injections.hasSchedules();
+		this.inspectedBeans.put(name, new InspectedBean(type, readers, needsRescheduling, this.config.values.used()));
+		if (!readers.isEmpty()) {
+			this.onNewReaders.accept(readers);
 
 			// The callback may have changed the values in use.
-			this.known.put(name, new Known(type, uses, goesOn, this.config.values.used()));
+			this.inspectedBeans.put(name,
+					new InspectedBean(type, readers, needsRescheduling, this.config.values.used()));
 		}
 	}
 
@@ -185,49 +186,50 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * one for the whole bean if it is refresh-scoped or has
 	 * {@code @ConfigurationProperties}. Also records whether the bean can be rebound.
 	 */
-	private List<PropertyReader> uses(String name, Class<?> type, RootBeanDefinition definition,
+	private List<PropertyReader> createReaders(String name, Class<?> type, RootBeanDefinition definition,
 			Injections injections) {
-		String user = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
+		String description = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
 		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
-		List<PropertyReader> uses = new ArrayList<>(injections.uses(user, kind).toList());
-		ConfigurationPropertyName prefix = prefix(type, definition);
+		List<PropertyReader> readers = new ArrayList<>(injections.createReaders(description, kind).toList());
+		ConfigurationPropertyName prefix = findPrefix(type, definition);
 		Predicate<ConfigurationPropertyName> isBound = boundPropertyFilter(name, prefix);
-		if (isRefreshed(definition)) {
+		if (isRefreshScoped(definition)) {
 			Predicate<ConfigurationPropertyName> isRead = isBound;
-			for (PropertyReader reader : uses) {
+			for (PropertyReader reader : readers) {
 				isRead = isRead.or(reader.reads());
 			}
 			kind = definition.isLazyInit() ? PropertyReader.Kind.LIVE : PropertyReader.Kind.REFRESHED;
-			uses.add(new PropertyReader(user, isRead, kind,
-					(changes) -> BeanCopies.make(this.beans, name, changeableBeans())));
+			readers.add(new PropertyReader(description, isRead, kind,
+					(changes) -> BeanCopies.create(this.beans, name, changeableBeans())));
 		}
 		else if (prefix != null) {
 			if (this.rebinder.canRebind(name, type, definition, prefix)) {
-				this.rebound.put(name, prefix);
-				kind = isOfApplication(type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
+				this.rebindablePrefixes.put(name, prefix);
+				kind = isApplicationClass(type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
 			}
 			else {
 				// An earlier inspection may have found the declared type rebindable,
 				// although the actual class is not.
-				this.rebound.remove(name);
+				this.rebindablePrefixes.remove(name);
 				if (!isDefinedByApplication(type, definition)) {
 					kind = PropertyReader.Kind.LIBRARY;
 				}
 				for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
-					this.config.asked.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.'));
+					this.config.requestedNames
+						.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.'));
 				}
 			}
-			uses.add(new PropertyReader(user, isBound, kind,
-					(changes) -> GatewayRoutes.check(BeanCopies.make(this.beans, name, List.of()), this.beans)));
+			readers.add(new PropertyReader(description, isBound, kind,
+					(changes) -> GatewayRoutes.check(BeanCopies.create(this.beans, name, List.of()), this.beans)));
 		}
-		return uses;
+		return readers;
 	}
 
 	/** Returns a predicate that matches the properties that are bound to a bean. */
 	private Predicate<ConfigurationPropertyName> boundPropertyFilter(String name,
 			@Nullable ConfigurationPropertyName prefix) {
 		if (name.equals(GatewayRoutes.WEBMVC_BEAN)) {
-			return this::isRoute;
+			return this::isGatewayRouteProperty;
 		}
 		return (property) -> prefix != null && prefix.isAncestorOf(property);
 	}
@@ -236,7 +238,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Returns the {@code @ConfigurationProperties} prefix of a bean's factory method or
 	 * else of its class, or {@code null} if neither is annotated.
 	 */
-	private static @Nullable ConfigurationPropertyName prefix(Class<?> type, RootBeanDefinition definition) {
+	private static @Nullable ConfigurationPropertyName findPrefix(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
 		ConfigurationProperties annotation = null;
 		if (factory != null) {
@@ -258,23 +260,23 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private boolean isDefinedByApplication(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
 		Class<?> definingClass = (factory != null) ? factory.getDeclaringClass() : type;
-		return isOfApplication(definingClass);
+		return isApplicationClass(definingClass);
 	}
 
-	private boolean isRoute(ConfigurationPropertyName property) {
+	private boolean isGatewayRouteProperty(ConfigurationPropertyName property) {
 		return GatewayRoutes.areBuiltFrom(property, this.beans);
 	}
 
 	/**
 	 * Returns whether a class is within the application's auto-configuration packages.
 	 */
-	private boolean isOfApplication(Class<?> type) {
+	private boolean isApplicationClass(Class<?> type) {
 		return AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
 			.stream()
-			.anyMatch((own) -> type.getName().startsWith(own + "."));
+			.anyMatch((packageName) -> type.getName().startsWith(packageName + "."));
 	}
 
-	private static boolean isRefreshed(BeanDefinition definition) {
+	private static boolean isRefreshScoped(BeanDefinition definition) {
 		return "refresh".equals(definition.getScope());
 	}
 
@@ -286,11 +288,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private List<String> changeableBeans() {
 		List<String> names = new ArrayList<>();
-		this.known.forEach((name, bean) -> {
-			ConfigurationPropertyName prefix = this.rebound.get(name);
-			boolean recreatedOnChange = bean.uses()
+		this.inspectedBeans.forEach((name, bean) -> {
+			ConfigurationPropertyName prefix = this.rebindablePrefixes.get(name);
+			boolean recreatedOnChange = bean.readers()
 				.stream()
-				.anyMatch((use) -> use.kind() == PropertyReader.Kind.REFRESHED);
+				.anyMatch((reader) -> reader.kind() == PropertyReader.Kind.REFRESHED);
 			if (recreatedOnChange || (prefix != null && this.config.hasValuesBelow(prefix))) {
 				names.add(name);
 			}
@@ -301,10 +303,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	/**
 	 * Returns the keys of the changes that affect a property under the prefix.
 	 */
-	private static List<ValueAddress> below(ConfigurationPropertyName prefix, List<Change> changes) {
+	private static List<ValueAddress> changedKeysUnder(ConfigurationPropertyName prefix, List<PropertyChange> changes) {
 		return changes.stream()
 			.filter((change) -> change.names().stream().anyMatch(prefix::isAncestorOf))
-			.map(Change::key)
+			.map(PropertyChange::key)
 			.toList();
 	}
 
@@ -312,23 +314,24 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Binds accepted changes to the rebindable beans that they affect. Records which
 	 * beans have failed, and which may now differ from a newly created bean.
 	 */
-	void rebind(List<Change> changes) {
-		this.rebound.forEach((name, prefix) -> {
-			List<ValueAddress> keys = below(prefix, changes);
+	void rebind(List<PropertyChange> changes) {
+		this.rebindablePrefixes.forEach((name, prefix) -> {
+			List<ValueAddress> keys = changedKeysUnder(prefix, changes);
 			if (keys.isEmpty()) {
 				return;
 			}
-			Set<ValueAddress> open = this.missed.computeIfAbsent(name, (first) -> ConcurrentHashMap.newKeySet());
-			open.addAll(keys);
-			Rebinder.Outcome outcome = this.rebinder.rebind(name, prefix, changes);
-			if (outcome != Rebinder.Outcome.FAILED) {
-				keys.forEach(open::remove);
+			Set<ValueAddress> failedKeys = this.failedValues.computeIfAbsent(name,
+					(absent) -> ConcurrentHashMap.newKeySet());
+			failedKeys.addAll(keys);
+			Rebinder.RebindResult outcome = this.rebinder.rebind(name, prefix, changes);
+			if (outcome != Rebinder.RebindResult.FAILED) {
+				keys.forEach(failedKeys::remove);
 			}
-			if (outcome == Rebinder.Outcome.AS_AFTER_START) {
-				this.uncertain.remove(name);
+			if (outcome == Rebinder.RebindResult.SAME_AS_NEW_BEAN) {
+				this.uncertainBeans.remove(name);
 			}
 			else {
-				this.uncertain.computeIfAbsent(name, (first) -> ConcurrentHashMap.newKeySet()).addAll(keys);
+				this.uncertainBeans.computeIfAbsent(name, (absent) -> ConcurrentHashMap.newKeySet()).addAll(keys);
 			}
 		});
 	}
@@ -336,17 +339,17 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	/**
 	 * Returns whether the rebinding of the changed value has failed for any bean.
 	 */
-	boolean hasMissed(Change change) {
-		return this.missed.values().stream().anyMatch((keys) -> keys.contains(change.key()));
+	boolean hasFailedToRebind(PropertyChange change) {
+		return this.failedValues.values().stream().anyMatch((keys) -> keys.contains(change.key()));
 	}
 
 	/**
 	 * Returns the readers of all inspected beans, sorted by kind.
 	 */
-	Stream<PropertyReader> all() {
-		return this.known.values()
+	Stream<PropertyReader> allReaders() {
+		return this.inspectedBeans.values()
 			.stream()
-			.flatMap((bean) -> bean.uses().stream())
+			.flatMap((bean) -> bean.readers().stream())
 			.sorted(Comparator.comparing(PropertyReader::kind));
 	}
 
@@ -355,12 +358,12 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * including values that have since been deleted.
 	 */
 	Stream<ValueAddress> heldValues() {
-		Stream<ValueAddress> first = this.known.values()
+		Stream<ValueAddress> initialKeys = this.inspectedBeans.values()
 			.stream()
-			.map(Known::values)
+			.map(InspectedBean::values)
 			.distinct()
 			.flatMap((values) -> values.keySet().stream());
-		return Stream.concat(first, this.uncertain.values().stream().flatMap(Set::stream));
+		return Stream.concat(initialKeys, this.uncertainBeans.values().stream().flatMap(Set::stream));
 	}
 
 	/**
@@ -372,15 +375,15 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
 		List<Verdict> verdicts = new ArrayList<>();
-		this.known.forEach((name, bean) -> {
-			for (PropertyReader reader : bean.uses()) {
+		this.inspectedBeans.forEach((name, bean) -> {
+			for (PropertyReader reader : bean.readers()) {
 				if (reader.reads(names)) {
 					verdicts.add(verdict(key, name, bean, reader));
 				}
 			}
 		});
 		boolean readByCondition = names.stream()
-			.anyMatch((name) -> this.conditionNames.contains(name) && !isRoute(name));
+			.anyMatch((name) -> this.conditionNames.contains(name) && !isGatewayRouteProperty(name));
 		if (readByCondition && !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
 			verdicts.add(new Verdict(Kind.UNKNOWN, "a condition has read another value at the start"));
 		}
@@ -391,31 +394,31 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Determines whether a value is in effect for one reader of a bean, needs a restart,
 	 * or has an unknown effect.
 	 */
-	private Verdict verdict(ValueAddress key, String name, Known bean, PropertyReader use) {
+	private Verdict verdict(ValueAddress key, String name, InspectedBean bean, PropertyReader reader) {
 		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
-		if (this.missed.getOrDefault(name, Set.of()).contains(key)) {
-			return new Verdict(Kind.RESTART, use.user() + " failed to take it" + Reasons.SEE_LOG);
+		if (this.failedValues.getOrDefault(name, Set.of()).contains(key)) {
+			return new Verdict(Kind.RESTART, reader.description() + " failed to take it" + Reasons.SEE_LOG);
 		}
-		if (changed && use.kind() == PropertyReader.Kind.RESTART) {
-			return new Verdict(Kind.RESTART, use.user() + " is known to read it only at the start");
+		if (changed && reader.kind() == PropertyReader.Kind.RESTART) {
+			return new Verdict(Kind.RESTART, reader.description() + " is known to read it only at the start");
 		}
-		if (this.config.inconclusive.contains(use)) {
-			return new Verdict(Kind.UNKNOWN, "it could not be checked with " + use.user() + Reasons.SEE_LOG);
+		if (this.config.inconclusive.contains(reader)) {
+			return new Verdict(Kind.UNKNOWN, "it could not be checked with " + reader.description() + Reasons.SEE_LOG);
 		}
-		if (use.kind() == PropertyReader.Kind.LIVE && this.uncertain.containsKey(name)) {
-			return new Verdict(Kind.UNKNOWN, use.user() + " may have other values than after a restart");
+		if (reader.kind() == PropertyReader.Kind.LIVE && this.uncertainBeans.containsKey(name)) {
+			return new Verdict(Kind.UNKNOWN, reader.description() + " may have other values than after a restart");
 		}
-		if (!changed || (this.rebound.containsKey(name) && isRoute(key.name()))) {
+		if (!changed || (this.rebindablePrefixes.containsKey(name) && isGatewayRouteProperty(key.name()))) {
 			return Verdict.USED;
 		}
-		if (use.kind() == PropertyReader.Kind.LIBRARY) {
+		if (reader.kind() == PropertyReader.Kind.LIBRARY) {
 			return new Verdict(Kind.UNKNOWN,
-					"it may act at once or need a restart: " + use.user() + " belongs to a library");
+					"it may act at once or need a restart: " + reader.description() + " belongs to a library");
 		}
-		if (isReadAgain(name, bean.type())) {
+		if (isChangeVisibleToDependents(name, bean.type())) {
 			return Verdict.USED;
 		}
-		return new Verdict(Kind.UNKNOWN, "other beans were built from " + use.user() + " at the start");
+		return new Verdict(Kind.UNKNOWN, "other beans were built from " + reader.description() + " at the start");
 	}
 
 	/**
@@ -423,13 +426,13 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * its new values. A singleton that has no field for the injected bean has only copied
 	 * its values. A singleton into which a prototype was injected keeps the old instance.
 	 */
-	private boolean isReadAgain(String name, Class<?> type) {
+	private boolean isChangeVisibleToDependents(String name, Class<?> type) {
 		String[] dependents = this.beans.getDependentBeans(name);
 		if (dependents.length == 0) {
 			return true;
 		}
 		for (String dependentName : dependents) {
-			Object dependent = BeanCopies.target(this.beans, dependentName);
+			Object dependent = BeanCopies.unwrappedSingleton(this.beans, dependentName);
 			if (dependent == null) {
 				return true;
 			}
@@ -456,19 +459,22 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * A refresh destroys these beans, and there may be no caller to trigger their
 	 * re-creation.
 	 */
-	Stream<String> scheduled() {
-		return this.known.entrySet().stream().filter((bean) -> bean.getValue().isScheduled()).map(Map.Entry::getKey);
+	Stream<String> scheduledBeanNames() {
+		return this.inspectedBeans.entrySet()
+			.stream()
+			.filter((bean) -> bean.getValue().isScheduled())
+			.map(Map.Entry::getKey);
 	}
 
 	/**
 	 * The result of inspecting a bean.
 	 *
 	 * @param type the most specific known class of the bean
-	 * @param uses the ways in which the bean reads properties
+	 * @param readers the ways in which the bean reads properties
 	 * @param isScheduled whether the bean is refresh-scoped and has scheduled methods
 	 * @param values the values that were in use when the bean was first created
 	 */
-	private record Known(Class<?> type, List<PropertyReader> uses, boolean isScheduled,
+	private record InspectedBean(Class<?> type, List<PropertyReader> readers, boolean isScheduled,
 			Map<ValueAddress, String> values) {
 	}
 

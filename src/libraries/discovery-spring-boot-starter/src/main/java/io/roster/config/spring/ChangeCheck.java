@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-import io.roster.config.spring.ImportedConfig.Choice;
+import io.roster.config.spring.ImportedConfig.CheckResult;
 import io.roster.config.spring.ImportedConfig.Refusal;
 import io.roster.config.spring.Reasons.Reason;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +33,13 @@ final class ChangeCheck {
 	 * The maximum number of transactions that are left out one at a time. Each trial runs
 	 * the code of a bean.
 	 */
-	private static final int MOST_TRIES = 20;
+	private static final int MAX_SINGLE_TRIALS = 20;
 
 	private final ImportedValues values;
 
-	private final Choice base;
+	private final CheckResult base;
 
-	private final List<Change> changes;
+	private final List<PropertyChange> changes;
 
 	private final Map<ValueAddress, Refusal> refused = new LinkedHashMap<>();
 
@@ -48,7 +48,7 @@ final class ChangeCheck {
 	 * @param base the result of the previous check
 	 * @param changes the changes to check, newest first
 	 */
-	ChangeCheck(ImportedValues values, Choice base, List<Change> changes) {
+	ChangeCheck(ImportedValues values, CheckResult base, List<PropertyChange> changes) {
 		this.values = values;
 		this.base = base;
 		this.changes = changes;
@@ -60,45 +60,48 @@ final class ChangeCheck {
 	 * change explains, or with {@code null} if there is no such failure
 	 * @return the values to use, and the refused changes
 	 */
-	Choice run(List<PropertyReader> uses, BiConsumer<PropertyReader, @Nullable Reason> outcomes) {
-		int before;
+	CheckResult run(List<PropertyReader> readers, BiConsumer<PropertyReader, @Nullable Reason> outcomes) {
+		int refusedBefore;
 		do {
 			// Repeat after a refusal, because an earlier reader may have needed the
 			// refused value.
-			before = this.refused.size();
-			for (PropertyReader use : uses) {
-				if (!suspects(use).isEmpty()) {
-					outcomes.accept(use, check(use));
+			refusedBefore = this.refused.size();
+			for (PropertyReader reader : readers) {
+				if (!findSuspects(reader).isEmpty()) {
+					outcomes.accept(reader, check(reader));
 				}
 			}
 		}
-		while (this.refused.size() > before && uses.size() > 1);
-		return new Choice(ImportedValues.with(this.base.values(), without(Set.of())), this.refused);
+		while (this.refused.size() > refusedBefore && readers.size() > 1);
+		return new CheckResult(ImportedValues.withChanges(this.base.values(), remainingChangesExcept(Set.of())),
+				this.refused);
 	}
 
 	/**
 	 * Refuses changes until the reader succeeds, and returns {@code null}. If no refusal
 	 * helps, withdraws the refusals of this call and returns the reason for the failure.
 	 */
-	private @Nullable Reason check(PropertyReader use) {
+	private @Nullable Reason check(PropertyReader reader) {
 		Set<ValueAddress> refusedByOthers = Set.copyOf(this.refused.keySet());
 		while (true) {
-			RuntimeException failure = attempt(use, without(Set.of()));
+			RuntimeException failure = runTrial(reader, remainingChangesExcept(Set.of()));
 			if (failure == null) {
 				return null;
 			}
-			List<Change> suspects = suspects(use);
-			Set<ConfigurationPropertyName> named = Reasons.namedBy(failure);
-			List<Change> culprits = suspects.stream().filter((change) -> isNamed(change, named)).toList();
+			List<PropertyChange> suspects = findSuspects(reader);
+			Set<ConfigurationPropertyName> failedProperties = Reasons.failedProperties(failure);
+			List<PropertyChange> culprits = suspects.stream()
+				.filter((change) -> affectsAny(change, failedProperties))
+				.toList();
 			if (!culprits.isEmpty()) {
 				refuse(List.of(culprits.get(0)), Reasons.of("", suspects, failure));
 			}
-			else if (blame(use, suspects, failure)) {
+			else if (refuseByElimination(reader, suspects, failure)) {
 				return null;
 			}
 			else {
 				this.refused.keySet().retainAll(refusedByOthers);
-				return Reasons.of("", suspects(use), failure);
+				return Reasons.of("", findSuspects(reader), failure);
 			}
 		}
 	}
@@ -107,11 +110,11 @@ final class ChangeCheck {
 	 * Returns the changes that are not refused yet and that the reader may read. A
 	 * refresh-scoped bean that is not known to read any of them may read all of them.
 	 */
-	private List<Change> suspects(PropertyReader use) {
-		List<Change> taken = without(Set.of());
-		List<Change> read = taken.stream().filter((change) -> use.reads(change.names())).toList();
-		if (use.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) {
-			return taken;
+	private List<PropertyChange> findSuspects(PropertyReader reader) {
+		List<PropertyChange> accepted = remainingChangesExcept(Set.of());
+		List<PropertyChange> read = accepted.stream().filter((change) -> reader.reads(change.names())).toList();
+		if (reader.kind() == PropertyReader.Kind.REFRESHED && read.isEmpty()) {
+			return accepted;
 		}
 		return read;
 	}
@@ -120,10 +123,10 @@ final class ChangeCheck {
 	 * Returns whether a change affects one of the given properties, or a property under
 	 * it. A list element is treated as its whole list.
 	 */
-	private static boolean isNamed(Change change, Set<ConfigurationPropertyName> named) {
+	private static boolean affectsAny(PropertyChange change, Set<ConfigurationPropertyName> failedProperties) {
 		for (ConfigurationPropertyName changed : change.names()) {
-			for (ConfigurationPropertyName property : named) {
-				ConfigurationPropertyName failed = listOf(property);
+			for (ConfigurationPropertyName property : failedProperties) {
+				ConfigurationPropertyName failed = enclosingList(property);
 				if (failed.equals(changed) || failed.isAncestorOf(changed)) {
 					return true;
 				}
@@ -136,7 +139,7 @@ final class ChangeCheck {
 	 * Returns the name of the outermost list that contains a property, or the given name
 	 * if it has no list index.
 	 */
-	static ConfigurationPropertyName listOf(ConfigurationPropertyName name) {
+	static ConfigurationPropertyName enclosingList(ConfigurationPropertyName name) {
 		for (int i = 0; i < name.getNumberOfElements(); i++) {
 			if (name.isNumericIndex(i)) {
 				return name.chop(i);
@@ -151,21 +154,22 @@ final class ChangeCheck {
 	 * all suspects.
 	 * @return whether such transactions were found
 	 */
-	private boolean blame(PropertyReader use, List<Change> suspects, RuntimeException failure) {
-		List<List<Change>> guesses = new ArrayList<>();
+	private boolean refuseByElimination(PropertyReader reader, List<PropertyChange> suspects,
+			RuntimeException failure) {
+		List<List<PropertyChange>> guesses = new ArrayList<>();
 		guesses.add(suspects.stream().filter(this.base::refuses).toList());
-		Map<Long, List<Change>> byTransaction = suspects.stream()
-			.collect(Collectors.groupingBy(Change::step, LinkedHashMap::new, Collectors.toList()));
-		guesses.addAll(byTransaction.values().stream().limit(MOST_TRIES).toList());
+		Map<Long, List<PropertyChange>> byTransaction = suspects.stream()
+			.collect(Collectors.groupingBy(PropertyChange::zxid, LinkedHashMap::new, Collectors.toList()));
+		guesses.addAll(byTransaction.values().stream().limit(MAX_SINGLE_TRIALS).toList());
 		guesses.add(suspects);
-		if (use.kind() == PropertyReader.Kind.REFRESHED) {
+		if (reader.kind() == PropertyReader.Kind.REFRESHED) {
 			// The bean's code may read properties that its annotations do not mention.
-			guesses.add(without(Set.of()).stream().filter(this.base::refuses).toList());
-			guesses.add(without(Set.of()));
+			guesses.add(remainingChangesExcept(Set.of()).stream().filter(this.base::refuses).toList());
+			guesses.add(remainingChangesExcept(Set.of()));
 		}
-		for (List<Change> guess : guesses.stream().distinct().toList()) {
-			if (!guess.isEmpty() && attempt(use, without(steps(guess))) == null) {
-				String prefix = (guess.size() == 1) ? "" : use.user() + " fails: ";
+		for (List<PropertyChange> guess : guesses.stream().distinct().toList()) {
+			if (!guess.isEmpty() && runTrial(reader, remainingChangesExcept(zxidsOf(guess))) == null) {
+				String prefix = (guess.size() == 1) ? "" : reader.description() + " fails: ";
 				refuse(guess, Reasons.of(prefix, guess, failure));
 				return true;
 			}
@@ -176,30 +180,30 @@ final class ChangeCheck {
 	/**
 	 * Refuses the given changes, and all other changes of their transactions.
 	 */
-	private void refuse(List<Change> culprits, Reason reason) {
-		Set<Long> steps = steps(culprits);
-		String others = "it goes with " + culprits.get(0).key().property() + ", which is refused";
-		Reason shared = new Reason(others, others);
-		for (Change change : culprits) {
+	private void refuse(List<PropertyChange> culprits, Reason reason) {
+		Set<Long> zxids = zxidsOf(culprits);
+		String sharedMessage = "it goes with " + culprits.get(0).key().property() + ", which is refused";
+		Reason shared = new Reason(sharedMessage, sharedMessage);
+		for (PropertyChange change : culprits) {
 			this.refused.put(change.key(), new Refusal(change, reason));
 		}
-		for (Change change : this.changes) {
-			if (steps.contains(change.step())) {
+		for (PropertyChange change : this.changes) {
+			if (zxids.contains(change.zxid())) {
 				this.refused.putIfAbsent(change.key(), new Refusal(change, shared));
 			}
 		}
 	}
 
-	private static Set<Long> steps(List<Change> changes) {
-		return changes.stream().map(Change::step).collect(Collectors.toSet());
+	private static Set<Long> zxidsOf(List<PropertyChange> changes) {
+		return changes.stream().map(PropertyChange::zxid).collect(Collectors.toSet());
 	}
 
 	/**
 	 * Returns the changes that are neither refused nor part of the given transactions.
 	 */
-	private List<Change> without(Set<Long> steps) {
+	private List<PropertyChange> remainingChangesExcept(Set<Long> zxids) {
 		return this.changes.stream()
-			.filter((change) -> !this.refused.containsKey(change.key()) && !steps.contains(change.step()))
+			.filter((change) -> !this.refused.containsKey(change.key()) && !zxids.contains(change.zxid()))
 			.toList();
 	}
 
@@ -207,8 +211,8 @@ final class ChangeCheck {
 	 * Tries the changes with a reader, and returns its exception, or {@code null} if it
 	 * succeeds.
 	 */
-	private @Nullable RuntimeException attempt(PropertyReader use, List<Change> taken) {
-		return this.values.attempt(this.base.values(), taken, use);
+	private @Nullable RuntimeException runTrial(PropertyReader reader, List<PropertyChange> accepted) {
+		return this.values.runTrial(this.base.values(), accepted, reader);
 	}
 
 }

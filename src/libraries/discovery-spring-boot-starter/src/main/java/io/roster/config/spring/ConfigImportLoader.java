@@ -15,25 +15,25 @@ import org.springframework.core.env.MapPropertySource;
  * reserves the import's position in the environment until {@link ConfigImportReader}
  * replaces it.
  */
-final class ConfigImportLoader implements ConfigDataLoader<ConfigImport> {
+final class ConfigImportLoader implements ConfigDataLoader<ZnodeConfigResource> {
 
 	@Override
-	public ConfigData load(ConfigDataLoaderContext context, ConfigImport resource) {
+	public ConfigData load(ConfigDataLoaderContext context, ZnodeConfigResource resource) {
 		List<Option> options = new ArrayList<>(List.of(Option.IGNORE_IMPORTS, Option.IGNORE_PROFILES));
 		if (resource.profile != null) {
 			options.add(Option.PROFILE_SPECIFIC);
 		}
-		return new ConfigData(List.of(new Unread(resource)), options.toArray(Option[]::new));
+		return new ConfigData(List.of(new PendingImport(resource)), options.toArray(Option[]::new));
 	}
 
 	/**
 	 * An empty property source for an import that has not been read yet.
 	 */
-	static final class Unread extends MapPropertySource {
+	static final class PendingImport extends MapPropertySource {
 
-		final ConfigImport resource;
+		final ZnodeConfigResource resource;
 
-		Unread(ConfigImport resource) {
+		PendingImport(ZnodeConfigResource resource) {
 			super(resource.path, Map.of());
 			this.resource = resource;
 		}

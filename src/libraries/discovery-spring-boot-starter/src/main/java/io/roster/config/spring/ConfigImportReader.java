@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.roster.config.spring.ConfigImportLoader.Unread;
+import io.roster.config.spring.ConfigImportLoader.PendingImport;
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.ConnectionProblem;
 import io.roster.coordination.Coordination;
@@ -64,7 +64,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	/**
 	 * The property from which Spring Cloud ZooKeeper reads the paths to watch.
 	 */
-	private static final String WATCHED = "spring.cloud.zookeeper.config.property-source-contexts";
+	private static final String WATCHED_PATHS_PROPERTY = "spring.cloud.zookeeper.config.property-source-contexts";
 
 	private final ConfigurableBootstrapContext bootstrap;
 
@@ -78,15 +78,18 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		MutablePropertySources sources = environment.getPropertySources();
-		List<Unread> imports = sources.stream().filter(Unread.class::isInstance).map(Unread.class::cast).toList();
+		List<PendingImport> imports = sources.stream()
+			.filter(PendingImport.class::isInstance)
+			.map(PendingImport.class::cast)
+			.toList();
 		if (imports.isEmpty()) {
 			return;
 		}
 		if (this.bootstrap.isRegistered(ImportedConfig.class)) {
-			Objects.requireNonNull(this.bootstrap.get(ConfigUpdates.class)).onForeignRefresh();
-			fill(imports, sources, Objects.requireNonNull(this.bootstrap.get(ImportedConfig.class)));
+			Objects.requireNonNull(this.bootstrap.get(ConfigUpdates.class)).onSpringCloudRefresh();
+			replaceSources(imports, sources, Objects.requireNonNull(this.bootstrap.get(ImportedConfig.class)));
 		}
-		else if (!ConfigImport.isEnabled(Binder.get(environment))) {
+		else if (!ZnodeConfigResource.isEnabled(Binder.get(environment))) {
 			remove(imports, sources);
 		}
 		else if (isSkippedBySlice(new TestEnvironment(environment), imports)) {
@@ -95,10 +98,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			remove(imports, sources);
 		}
 		else if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
-			leaveForTheStart(imports, sources);
+			skipDuringAotProcessing(imports, sources);
 		}
 		else {
-			start(environment, imports);
+			connectAndImport(environment, imports);
 		}
 	}
 
@@ -106,8 +109,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * Returns whether a test slice skips the imports: all of them are optional, and the
 	 * test sets neither an address nor an import of its own.
 	 */
-	private static boolean isSkippedBySlice(TestEnvironment test, List<Unread> imports) {
-		return test.isSlice() && imports.stream().allMatch((unread) -> unread.resource.optional)
+	private static boolean isSkippedBySlice(TestEnvironment test, List<PendingImport> imports) {
+		return test.isSlice() && imports.stream().allMatch((pending) -> pending.resource.optional)
 				&& !test.overrides(CONNECT_STRING) && !test.overrides("spring.config.import");
 	}
 
@@ -116,13 +119,13 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * ensemble. Registers an unconnected client as a bean, because other beans depend on
 	 * it.
 	 */
-	private void leaveForTheStart(List<Unread> imports, MutablePropertySources sources) {
-		keep(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
+	private void skipDuringAotProcessing(List<PendingImport> imports, MutablePropertySources sources) {
+		exposeToContext(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
 		remove(imports, sources);
 	}
 
-	private static void remove(List<Unread> imports, MutablePropertySources sources) {
-		imports.forEach((unread) -> sources.remove(unread.getName()));
+	private static void remove(List<PendingImport> imports, MutablePropertySources sources) {
+		imports.forEach((pending) -> sources.remove(pending.getName()));
 	}
 
 	/**
@@ -130,11 +133,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * the values that are needed before any bean exists. Arranges for
 	 * {@link ConfigUpdates} to be created once the application context is prepared.
 	 */
-	private void start(ConfigurableEnvironment environment, List<Unread> imports) {
+	private void connectAndImport(ConfigurableEnvironment environment, List<PendingImport> imports) {
 		ZookeeperProperties properties = Binder.get(environment)
 			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
-		for (Unread unread : imports) {
-			String address = unread.resource.address;
+		for (PendingImport pending : imports) {
+			String address = pending.resource.address;
 			if (address != null) {
 				properties.setConnectString(address);
 				break;
@@ -145,10 +148,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			client = newClient(properties);
 			this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(client));
 		}
-		ImportedConfig config = new ImportedConfig(imports.stream().map(Unread::getName).toList(), environment,
+		ImportedConfig config = new ImportedConfig(imports.stream().map(PendingImport::getName).toList(), environment,
 				this::decrypt);
 		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));
-		fill(imports, environment.getPropertySources(), config);
+		replaceSources(imports, environment.getPropertySources(), config);
 		ZnodeAccess access = Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null),
 				ZnodeAccess::open);
 		ClientTls tls = this.bootstrap.getOrElse(ClientTls.class, null);
@@ -156,8 +159,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values.contexts());
 		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
 		StartCheck check = new StartCheck(config, new ValueHistory(client));
-		config.withoutBeans().forEach(check::check);
-		keep(client, imports);
+		config.bootstrapReaders().forEach(check::check);
+		exposeToContext(client, imports);
 		this.bootstrap.addCloseListener((event) -> {
 			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check);
 			this.bootstrap.register(ConfigUpdates.class, InstanceSupplier.of(updates));
@@ -167,8 +170,9 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	/**
 	 * Replaces the empty source of each import with the source of its values.
 	 */
-	private static void fill(List<Unread> imports, MutablePropertySources sources, ImportedConfig config) {
-		imports.forEach((unread) -> sources.replace(unread.getName(), config.values.source(unread.getName())));
+	private static void replaceSources(List<PendingImport> imports, MutablePropertySources sources,
+			ImportedConfig config) {
+		imports.forEach((pending) -> sources.replace(pending.getName(), config.values.source(pending.getName())));
 	}
 
 	/**
@@ -185,19 +189,19 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * are optional, logs the failure and returns no values. If an import is required,
 	 * closes the client and throws.
 	 */
-	private StoredValues read(ConfigMirrors mirrors, List<Unread> imports, ZookeeperProperties properties,
+	private StoredValues read(ConfigMirrors mirrors, List<PendingImport> imports, ZookeeperProperties properties,
 			boolean inTest) {
 		CuratorFramework client = mirrors.coordination().client();
-		List<String> needed = imports.stream()
-			.filter((unread) -> !unread.resource.optional)
-			.map((unread) -> ImportedValues.context(unread.getName()))
+		List<String> requiredContexts = imports.stream()
+			.filter((pending) -> !pending.resource.optional)
+			.map((pending) -> ImportedValues.toContextPath(pending.getName()))
 			.toList();
 		try {
-			boolean skipsWait = inTest && needed.isEmpty()
+			boolean skipsWait = inTest && requiredContexts.isEmpty()
 					&& ConnectString.isRefused(client.getZookeeperClient().getCurrentConnectionString());
-			if (!skipsWait && isConnected(client, properties)) {
+			if (!skipsWait && awaitConnection(client, properties)) {
 				return mirrors.read(StoredValues.NONE, (context, denial) -> {
-					if (needed.contains(context)) {
+					if (requiredContexts.contains(context)) {
 						throw new IllegalStateException(denial);
 					}
 					this.log.error("The configuration in znode " + context + " was not read. " + denial);
@@ -214,14 +218,14 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			else {
 				this.log.error(message);
 			}
-			if (!needed.isEmpty()) {
+			if (!requiredContexts.isEmpty()) {
 				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, address,
 						problem + ", and spring.config.import=zookeeper: needs one. "
 								+ "Write optional:zookeeper: for an application that may start without it.");
 			}
 		}
 		catch (RuntimeException ex) {
-			if (!needed.isEmpty()) {
+			if (!requiredContexts.isEmpty()) {
 				mirrors.coordination().close();
 				client.close();
 				throw ex;
@@ -233,10 +237,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	private CuratorFramework newClient(ZookeeperProperties properties) {
 		ConnectString.requireValid(properties.getConnectString());
-		CuratorFrameworkCustomizer own = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class, null);
+		CuratorFrameworkCustomizer customizer = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class, null);
 		try {
 			return CuratorFactory.curatorFramework(properties, CuratorFactory.retryPolicy(properties),
-					() -> Stream.of((builder) -> builder.ensembleTracker(false), own).filter(Objects::nonNull),
+					() -> Stream.of((builder) -> builder.ensembleTracker(false), customizer).filter(Objects::nonNull),
 					() -> this.bootstrap.getOrElse(EnsembleProvider.class, null), () -> null);
 		}
 		catch (Exception ex) {
@@ -246,16 +250,17 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Registers a callback that, once the application context is prepared, exposes the
-	 * client as a bean and the imported paths as the {@link #WATCHED} property.
+	 * client as a bean and the imported paths as the {@link #WATCHED_PATHS_PROPERTY}
+	 * property.
 	 */
-	private void keep(CuratorFramework client, List<Unread> imports) {
-		List<String> paths = imports.stream().map(Unread::getName).toList();
+	private void exposeToContext(CuratorFramework client, List<PendingImport> imports) {
+		List<String> paths = imports.stream().map(PendingImport::getName).toList();
 		this.bootstrap.addCloseListener((event) -> {
 			event.getApplicationContext()
 				.getEnvironment()
 				.getPropertySources()
-				.addFirst(new MapPropertySource("zookeeperConfigData", Map.of(WATCHED, paths)));
-			promote(event.getApplicationContext(), client);
+				.addFirst(new MapPropertySource("zookeeperConfigData", Map.of(WATCHED_PATHS_PROPERTY, paths)));
+			registerClientBean(event.getApplicationContext(), client);
 		});
 	}
 
@@ -265,7 +270,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * @param context the application context, which has not been refreshed yet
 	 * @param client the client to register
 	 */
-	public static void promote(ConfigurableApplicationContext context, CuratorFramework client) {
+	public static void registerClientBean(ConfigurableApplicationContext context, CuratorFramework client) {
 		if (context.getBeanFactory() instanceof DefaultSingletonBeanRegistry beans) {
 			if (!beans.containsSingleton(CLIENT_BEAN)) {
 				beans.registerSingleton(CLIENT_BEAN, client);
@@ -279,7 +284,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * Blocks until the client is connected. Returns {@code false} if the connection
 	 * timeout expires or the thread is interrupted.
 	 */
-	private static boolean isConnected(CuratorFramework client, ZookeeperProperties properties) {
+	private static boolean awaitConnection(CuratorFramework client, ZookeeperProperties properties) {
 		try {
 			return client.blockUntilConnected((int) properties.getConnectionTimeout().toMillis(),
 					TimeUnit.MILLISECONDS);

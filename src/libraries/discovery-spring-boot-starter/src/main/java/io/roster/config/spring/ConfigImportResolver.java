@@ -26,7 +26,7 @@ import org.springframework.web.util.UriComponents;
  * import is enabled.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImport> {
+final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConfigResource> {
 
 	private static final boolean AVAILABLE = ClassUtils.isPresent(
 			"org.springframework.cloud.zookeeper.config.ZookeeperConfigDataLocationResolver",
@@ -47,18 +47,18 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 	 * Returns an empty list, because all znodes are resolved once the profiles are known.
 	 */
 	@Override
-	public List<ConfigImport> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
+	public List<ZnodeConfigResource> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		return List.of();
 	}
 
 	@Override
-	public List<ConfigImport> resolveProfileSpecific(ConfigDataLocationResolverContext context,
+	public List<ZnodeConfigResource> resolveProfileSpecific(ConfigDataLocationResolverContext context,
 			ConfigDataLocation location, Profiles profiles) {
 		try {
-			return new Rules(this.logs).imports(context, location, profiles);
+			return new SpringCloudResolver(this.logs).resolveImports(context, location, profiles);
 		}
 		catch (IllegalArgumentException ex) {
-			if (ConfigImport.isEnabled(context.getBinder())) {
+			if (ZnodeConfigResource.isEnabled(context.getBinder())) {
 				throw ex;
 			}
 			// The address of an unused import may be an unresolved placeholder.
@@ -70,11 +70,11 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 	 * Provides access to the rules of Spring Cloud's resolver. A separate class, so that
 	 * the outer class loads without spring-cloud-zookeeper-config.
 	 */
-	private static final class Rules extends ZookeeperConfigDataLocationResolver {
+	private static final class SpringCloudResolver extends ZookeeperConfigDataLocationResolver {
 
 		private final DeferredLogFactory logs;
 
-		Rules(DeferredLogFactory logs) {
+		SpringCloudResolver(DeferredLogFactory logs) {
 			super(logs);
 			this.logs = logs;
 		}
@@ -83,7 +83,7 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 		 * Returns an import for each path in the location. If the location has no path,
 		 * returns the default znodes for the application and its profiles.
 		 */
-		List<ConfigImport> imports(ConfigDataLocationResolverContext context, ConfigDataLocation location,
+		List<ZnodeConfigResource> resolveImports(ConfigDataLocationResolverContext context, ConfigDataLocation location,
 				Profiles profiles) {
 			UriComponents uri = parseLocation(location);
 			ZookeeperConfigProperties properties = loadConfigProperties(context);
@@ -97,7 +97,7 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ConfigImp
 				znodes = getCustomContexts(uri);
 			}
 			return znodes.stream()
-				.map((znode) -> new ConfigImport(znode.getPath(), znode.getProfile(), address(uri),
+				.map((znode) -> new ZnodeConfigResource(znode.getPath(), znode.getProfile(), address(uri),
 						location.isOptional()))
 				.toList();
 		}

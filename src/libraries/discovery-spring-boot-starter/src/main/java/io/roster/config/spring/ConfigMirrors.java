@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-import io.roster.config.spring.StoredValues.Stored;
+import io.roster.config.spring.StoredValues.StoredValue;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
@@ -45,11 +45,11 @@ public final class ConfigMirrors {
 	 * changing. Each concurrent write causes another attempt, and the writes may never
 	 * pause.
 	 */
-	private static final int MOST_LOOKS = 10;
+	private static final int MAX_READ_ATTEMPTS = 10;
 
-	private static final int LONGEST_READ_MILLIS = 60_000;
+	private static final int READ_TIMEOUT_MILLIS = 60_000;
 
-	private static final int PAUSE_MILLIS = 10;
+	private static final int POLL_INTERVAL_MILLIS = 10;
 
 	private final Coordination coordination;
 
@@ -86,7 +86,7 @@ public final class ConfigMirrors {
 	void onChange(Runnable listener) {
 		this.mirrors.forEach((context, mirror) -> mirror.subscribe((event) -> {
 			for (NodeChange change : event.changes()) {
-				ValueAddress key = ValueAddress.of(context, below(mirror.root(), change.node()));
+				ValueAddress key = ValueAddress.of(context, relativePath(mirror.root(), change.node()));
 				if (change instanceof NodeChange.Deleted deleted) {
 					this.deletions.put(key, deleted.zxid());
 				}
@@ -102,7 +102,7 @@ public final class ConfigMirrors {
 	 * Returns the id of the transaction that deleted a value, or {@link Node#UNKNOWN}.
 	 * All deletions during an outage count as one transaction.
 	 */
-	long deletion(ValueAddress key) {
+	long deletionZxid(ValueAddress key) {
 		return this.deletions.getOrDefault(key, Node.UNKNOWN);
 	}
 
@@ -116,16 +116,16 @@ public final class ConfigMirrors {
 	 */
 	StoredValues read(StoredValues before, BiConsumer<String, String> onDenied) {
 		try {
-			for (int looks = 1; awaitMirrors(); looks++) {
+			for (int attempts = 1; awaitMirrors(); attempts++) {
 				Map<String, Snapshot> seen = snapshots();
 				// ZooKeeper delivers the responses to these requests after all events of
 				// the transactions in the snapshots.
-				Set<String> tree = identify();
+				Set<String> tree = readTreeMarkers();
 				for (Mirror mirror : this.mirrors.values()) {
-					mirror.caughtUp().get(LONGEST_READ_MILLIS, TimeUnit.MILLISECONDS);
+					mirror.caughtUp().get(READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
 				}
-				if (areRead() && (seen.equals(snapshots()) || looks >= MOST_LOOKS)) {
-					Map<ValueAddress, Stored> found = values(seen, onDenied);
+				if (areLoadedOrDenied() && (seen.equals(snapshots()) || attempts >= MAX_READ_ATTEMPTS)) {
+					Map<ValueAddress, StoredValue> found = extractValues(seen, onDenied);
 					long revision = seen.values().stream().mapToLong(Snapshot::revision).reduce(0, Math::max);
 					return before.next(found, tree, revision);
 				}
@@ -145,12 +145,12 @@ public final class ConfigMirrors {
 	 * @return {@code false} if the wait timed out or the client is not connected
 	 */
 	private boolean awaitMirrors() throws InterruptedException {
-		for (int waited = 0; waited < LONGEST_READ_MILLIS
-				&& this.coordination.currentHandle() != null; waited += PAUSE_MILLIS) {
-			if (areRead()) {
+		for (int waited = 0; waited < READ_TIMEOUT_MILLIS
+				&& this.coordination.currentHandle() != null; waited += POLL_INTERVAL_MILLIS) {
+			if (areLoadedOrDenied()) {
 				return true;
 			}
-			Thread.sleep(PAUSE_MILLIS);
+			Thread.sleep(POLL_INTERVAL_MILLIS);
 		}
 		return false;
 	}
@@ -159,7 +159,7 @@ public final class ConfigMirrors {
 	 * Returns whether each mirror is loaded through the current ZooKeeper handle, or has
 	 * been denied access.
 	 */
-	private boolean areRead() {
+	private boolean areLoadedOrDenied() {
 		ZooKeeper handle = this.coordination.currentHandle();
 		return this.mirrors.values()
 			.stream()
@@ -177,9 +177,9 @@ public final class ConfigMirrors {
 	 * creation zxid and time of each context and its top-level znode. No marker survives
 	 * a loss of all data.
 	 */
-	private Set<String> identify() throws Exception {
+	private Set<String> readTreeMarkers() throws Exception {
 		CuratorFramework client = this.coordination.client();
-		Set<String> marks = new HashSet<>();
+		Set<String> markers = new HashSet<>();
 		Set<String> paths = new HashSet<>(this.mirrors.keySet());
 		for (String context : this.mirrors.keySet()) {
 			String topLevelPath = context.replaceFirst("(?<=.)/.*", "");
@@ -190,23 +190,24 @@ public final class ConfigMirrors {
 				Stat stat = client.checkExists().forPath(path);
 				// Skip the root znode, which is identical in every ensemble.
 				if (stat != null && stat.getCzxid() != 0) {
-					marks.add(stat.getCzxid() + " at " + stat.getCtime());
+					markers.add(stat.getCzxid() + " at " + stat.getCtime());
 				}
 			}
 			catch (KeeperException.NoAuthException ex) {
 				// The remaining markers identify the tree.
 			}
 		}
-		marks.add("session " + client.getZookeeperClient().getInstanceIndex());
-		return marks;
+		markers.add("session " + client.getZookeeperClient().getInstanceIndex());
+		return markers;
 	}
 
 	/**
 	 * Extracts the values from the snapshots, and reports unreadable contexts and znodes
 	 * to {@code onDenied}.
 	 */
-	private Map<ValueAddress, Stored> values(Map<String, Snapshot> snapshots, BiConsumer<String, String> onDenied) {
-		Map<ValueAddress, Stored> found = new HashMap<>();
+	private Map<ValueAddress, StoredValue> extractValues(Map<String, Snapshot> snapshots,
+			BiConsumer<String, String> onDenied) {
+		Map<ValueAddress, StoredValue> found = new HashMap<>();
 		this.mirrors.forEach((context, mirror) -> {
 			if (mirror.handle() == null) {
 				String refusal = mirror.refusal();
@@ -216,7 +217,7 @@ public final class ConfigMirrors {
 			}
 			Snapshot snapshot = Objects.requireNonNull(snapshots.get(context));
 			for (Node node : descendants(snapshot, mirror.root()).toList()) {
-				String name = below(mirror.root(), node);
+				String name = relativePath(mirror.root(), node);
 				Stat stat = node.stat();
 				byte[] data = Objects.requireNonNullElse(node.data(), new byte[0]);
 				if (stat == null || stat.getDataLength() > data.length) {
@@ -224,7 +225,7 @@ public final class ConfigMirrors {
 				}
 				else if (data.length > 0 || snapshot.children(node.path()).isEmpty()) {
 					ValueAddress key = ValueAddress.of(context, name);
-					Stored value = new Stored(new String(data, StandardCharsets.UTF_8), stat.getMzxid(),
+					StoredValue value = new StoredValue(new String(data, StandardCharsets.UTF_8), stat.getMzxid(),
 							Instant.ofEpochMilli(stat.getMtime()));
 					boolean isDirectChild = !name.contains("/");
 					if (isDirectChild || !found.containsKey(key)) {
@@ -242,7 +243,7 @@ public final class ConfigMirrors {
 			.flatMap((child) -> Stream.concat(Stream.of(child), descendants(snapshot, child.path())));
 	}
 
-	private static String below(String root, Node node) {
+	private static String relativePath(String root, Node node) {
 		return StringUtils.trimLeadingCharacter(node.path().substring(root.length()), '/');
 	}
 

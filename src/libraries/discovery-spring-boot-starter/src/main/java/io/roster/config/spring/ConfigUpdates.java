@@ -50,13 +50,13 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final BeanUses uses;
 
-	private final ReportNode node;
+	private final ReportNode reportNode;
 
 	/**
 	 * The executor for updates. One task runs, one is queued, and further tasks are
 	 * discarded.
 	 */
-	private final ThreadPoolExecutor thread = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
+	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
 			new ArrayBlockingQueue<>(1), new DaemonThreads("roster-config-refresh"),
 			new ThreadPoolExecutor.DiscardPolicy());
 
@@ -64,20 +64,20 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * The latest event of the {@link ConfigWatcher} that has not been published to the
 	 * application yet.
 	 */
-	private final AtomicReference<@Nullable Object> pushed = new AtomicReference<>();
+	private final AtomicReference<@Nullable Object> pendingWatcherEvent = new AtomicReference<>();
 
 	/**
 	 * Whether changes are applied automatically, which requires a {@link ConfigWatcher}
 	 * and a {@link ContextRefresher}.
 	 */
-	private volatile boolean watches;
+	private volatile boolean autoRefresh;
 
 	private volatile boolean ready;
 
 	/**
 	 * The session in which the values were last read.
 	 */
-	private long readIn;
+	private long lastReadSession;
 
 	/**
 	 * Creates an instance, and registers its post-processors, listeners and singletons
@@ -92,22 +92,22 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		this.mirrors = mirrors;
 		this.check = check;
 		Rebinder rebinder = new Rebinder(beans, config);
-		this.uses = new BeanUses(beans, config, rebinder, this::checkFirst);
+		this.uses = new BeanUses(beans, config, rebinder, this::checkNewReaders);
 		// An older registry-server does not support buckets, and reads reports only from
 		// this parent znode.
-		this.node = new ReportNode(mirrors.coordination().client(), "/roster/refusals");
-		config.beginToLog();
-		this.thread.allowCoreThreadTimeOut(true);
+		this.reportNode = new ReportNode(mirrors.coordination().client(), "/roster/refusals");
+		config.enableLogging();
+		this.executor.allowCoreThreadTimeOut(true);
 		beans.registerSingleton("rosterRebinder", rebinder);
 		beans.addBeanPostProcessors(List.of(this.uses, this));
 		context.addApplicationListener(this);
 		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups);
-		context.addBeanFactoryPostProcessor((defined) -> this.uses.learnConditions());
+		context.addBeanFactoryPostProcessor((defined) -> this.uses.recordConditionLookups());
 		beans.registerSingleton("rosterImportedConfig", config);
 		beans.registerSingleton("rosterConfigMirrors", mirrors);
 		beans.registerDisposableBean("rosterConfigMirrors", mirrors.coordination()::close);
 		beans.registerSingleton("rosterStepCheck",
-				(BeanFactoryInitializer<DefaultListableBeanFactory>) (all) -> checkSteps());
+				(BeanFactoryInitializer<DefaultListableBeanFactory>) (all) -> checkBeansInAdvance());
 		mirrors.onChange(this::schedule);
 	}
 
@@ -116,9 +116,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * values. Otherwise a bean could be created with values of a transaction that a later
 	 * bean refuses.
 	 */
-	private void checkSteps() {
-		if (this.check.hasSteps()) {
-			this.uses.checkAhead();
+	private void checkBeansInAdvance() {
+		if (this.check.mayHaveMultiValueTransactions()) {
+			this.uses.checkEagerBeans();
 		}
 	}
 
@@ -127,14 +127,14 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * reverts values, applies them and schedules an update. Does nothing for a bean that
 	 * is created during an update, because that bean is part of the update's trial.
 	 */
-	private void checkFirst(List<PropertyReader> first) {
+	private void checkNewReaders(List<PropertyReader> readers) {
 		if (Thread.holdsLock(this)) {
 			return;
 		}
-		for (PropertyReader reader : first) {
-			List<Change> back = this.check.check(reader);
-			if (!back.isEmpty()) {
-				apply(back);
+		for (PropertyReader reader : readers) {
+			List<PropertyChange> reverted = this.check.check(reader);
+			if (!reverted.isEmpty()) {
+				apply(reverted);
 				schedule();
 			}
 		}
@@ -151,7 +151,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof ConfigWatcher watcher) {
 			watcher.setApplicationEventPublisher((event) -> {
-				this.pushed.set(event);
+				this.pendingWatcherEvent.set(event);
 				schedule();
 			});
 		}
@@ -180,14 +180,14 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
 			// This lookup also creates the watcher if the application uses lazy
 			// initialization.
-			this.watches = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()
+			this.autoRefresh = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()
 					&& this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
-			attempt(() -> this.uses.learnAll((bean) -> !bean.isSingleton()));
+			runSafely(() -> this.uses.inspectAll((bean) -> !bean.isSingleton()));
 			this.ready = true;
 			schedule();
 		}
 		else if (event instanceof RefreshScopeRefreshedEvent) {
-			this.uses.scheduled().forEach((name) -> attempt(() -> this.context.getBean(name)));
+			this.uses.scheduledBeanNames().forEach((name) -> runSafely(() -> this.context.getBean(name)));
 		}
 	}
 
@@ -197,9 +197,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 */
 	private void schedule() {
 		if (this.ready) {
-			this.thread.execute(() -> {
-				Runnable task = this.watches ? this::refresh : this::report;
-				attempt(task);
+			this.executor.execute(() -> {
+				Runnable task = this.autoRefresh ? this::refresh : this::publishReport;
+				runSafely(task);
 			});
 		}
 	}
@@ -207,10 +207,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	/**
 	 * Runs a task and logs its exception, unless the application context is closed.
 	 */
-	private void attempt(Runnable step) {
+	private void runSafely(Runnable task) {
 		try {
 			if (!this.context.isClosed()) {
-				step.run();
+				task.run();
 			}
 		}
 		catch (RuntimeException ex) {
@@ -226,17 +226,17 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * watcher's pending event and the usage report.
 	 */
 	private void refresh() {
-		Object event = this.pushed.getAndSet(null);
-		List<Change> changes = update();
+		Object event = this.pendingWatcherEvent.getAndSet(null);
+		List<PropertyChange> changes = update();
 		Set<String> keys = changes.stream()
 			.map((change) -> change.key().property())
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (!keys.isEmpty()) {
 			// If the context were the event's source, Spring Cloud would rebind all
 			// beans.
-			attempt(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
-			attempt(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
-			if (changes.stream().anyMatch(this.uses::hasMissed)) {
+			runSafely(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
+			runSafely(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
+			if (changes.stream().anyMatch(this.uses::hasFailedToRebind)) {
 				log.warn("A bean has failed. Restart the application to be sure of the changes of {}", keys);
 			}
 			else {
@@ -244,17 +244,17 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			}
 		}
 		if (event != null) {
-			attempt(() -> this.context.publishEvent(event));
+			runSafely(() -> this.context.publishEvent(event));
 		}
-		report();
+		publishReport();
 	}
 
 	/**
 	 * Updates the values immediately, and schedules a follow-up task. Called when Spring
 	 * Cloud refreshes the application, for example for {@code /actuator/refresh}.
 	 */
-	void onForeignRefresh() {
-		attempt(this::update);
+	void onSpringCloudRefresh() {
+		runSafely(this::update);
 		schedule();
 	}
 
@@ -263,14 +263,15 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * accepted changes. Does nothing without a session.
 	 * @return the applied changes
 	 */
-	private synchronized List<Change> update() {
+	private synchronized List<PropertyChange> update() {
 		if (this.mirrors.coordination().sessionId().isEmpty()) {
 			return List.of();
 		}
-		long session = this.node.session();
+		long session = this.reportNode.session();
 		StoredValues before = this.config.stored();
-		StoredValues read = this.mirrors.read(before, (denied, why) -> log.debug("{} was not read. {}", denied, why));
-		this.readIn = session;
+		StoredValues read = this.mirrors.read(before,
+				(denied, reason) -> log.debug("{} was not read. {}", denied, reason));
+		this.lastReadSession = session;
 		if (read.equals(before)) {
 			return List.of();
 		}
@@ -279,27 +280,29 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 					"ZooKeeper has lost its data. The application keeps {} values until they are restored, or until it stops",
 					read.lost().size());
 		}
-		List<PropertyReader> all = Stream.concat(this.config.withoutBeans().stream(), this.uses.all()).toList();
-		List<Change> taken = this.config.update(read, this.mirrors::deletion, all, this.context::isClosed);
-		apply(taken);
-		return taken;
+		List<PropertyReader> readers = Stream.concat(this.config.bootstrapReaders().stream(), this.uses.allReaders())
+			.toList();
+		List<PropertyChange> accepted = this.config.update(read, this.mirrors::deletionZxid, readers,
+				this.context::isClosed);
+		apply(accepted);
+		return accepted;
 	}
 
 	/**
 	 * Applies accepted changes to the rebindable beans and to the log levels.
 	 */
-	private void apply(List<Change> taken) {
-		this.uses.rebind(taken);
-		attempt(() -> LogLevels.apply(taken, this.context));
+	private void apply(List<PropertyChange> accepted) {
+		this.uses.rebind(accepted);
+		runSafely(() -> LogLevels.apply(accepted, this.context));
 	}
 
 	/**
 	 * Publishes the current {@link UsageReport} to ZooKeeper.
 	 */
-	private synchronized void report() {
+	private synchronized void publishReport() {
 		String json = new UsageReport(this.config, this.uses).toJson();
-		long session = this.watches ? this.readIn : this.node.session();
-		this.node.publish(json, () -> json, session);
+		long session = this.autoRefresh ? this.lastReadSession : this.reportNode.session();
+		this.reportNode.publish(json, () -> json, session);
 	}
 
 }

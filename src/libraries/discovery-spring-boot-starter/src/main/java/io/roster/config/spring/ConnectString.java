@@ -19,7 +19,7 @@ public final class ConnectString {
 
 	private static final String PROPERTY = "spring.cloud.zookeeper.connect-string";
 
-	private static final String FORM = "It must be host:port pairs separated by commas, such as "
+	private static final String FORMAT_HINT = "It must be host:port pairs separated by commas, such as "
 			+ "zk-1:2181,zk-2:2181,zk-3:2181, with an optional path (/some/root) behind the last one";
 
 	/** Windows reports a refused connection only after about two seconds. */
@@ -36,15 +36,15 @@ public final class ConnectString {
 	 */
 	public static void requireValid(String text) {
 		if (text.contains("://")) {
-			throw invalid(text, FORM + ", without a scheme");
+			throw invalid(text, FORMAT_HINT + ", without a scheme");
 		}
 		try {
 			if (new ConnectStringParser(text).getServerAddresses().isEmpty()) {
-				throw invalid(text, FORM + ". This value names no server");
+				throw invalid(text, FORMAT_HINT + ". This value names no server");
 			}
 		}
 		catch (IllegalArgumentException ex) {
-			throw invalid(text, FORM + ": " + ex.getMessage());
+			throw invalid(text, FORMAT_HINT + ": " + ex.getMessage());
 		}
 	}
 

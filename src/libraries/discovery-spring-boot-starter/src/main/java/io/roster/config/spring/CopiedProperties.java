@@ -46,34 +46,34 @@ final class CopiedProperties {
 	 * @return the name that the caller must still bind, or {@code null} if the property
 	 * was transferred
 	 */
-	static @Nullable ConfigurationPropertyName take(Object bean, Object copy, ConfigurationPropertyName name, int index,
-			boolean deleted) {
+	static @Nullable ConfigurationPropertyName transfer(Object bean, Object copy, ConfigurationPropertyName name,
+			int index, boolean deleted) {
 		if (replaceContent(bean, copy)) {
 			return null;
 		}
-		String property = property(bean.getClass(), name.getElement(index, Form.UNIFORM));
+		String property = findPropertyName(bean.getClass(), name.getElement(index, Form.UNIFORM));
 		PropertyAccessor methods = PropertyAccessorFactory.forBeanPropertyAccess(bean);
 		PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(bean);
 		if (property == null || !(methods.isReadableProperty(property) || fields.isReadableProperty(property))) {
 			return name.chop(index + 1);
 		}
 		Object old = read(bean, property);
-		Object now = read(copy, property);
-		boolean last = index + 1 == name.getNumberOfElements();
-		if (!last && old != null && now != null && isMutableBean(old)) {
-			return take(old, now, name, index + 1, deleted);
+		Object newValue = read(copy, property);
+		boolean isLastElement = index + 1 == name.getNumberOfElements();
+		if (!isLastElement && old != null && newValue != null && isMutableBean(old)) {
+			return transfer(old, newValue, name, index + 1, deleted);
 		}
-		if (last && !deleted && !(old instanceof Collection)) {
+		if (isLastElement && !deleted && !(old instanceof Collection)) {
 			return name;
 		}
-		if (!last && old instanceof Map<?, ?> entries && now instanceof Map<?, ?> fresh) {
-			now = withEntry(entries, fresh, name.subName(index + 1));
+		if (!isLastElement && old instanceof Map<?, ?> entries && newValue instanceof Map<?, ?> fresh) {
+			newValue = withEntry(entries, fresh, name.subName(index + 1));
 		}
 		if (methods.isWritableProperty(property)) {
-			methods.setPropertyValue(property, now);
+			methods.setPropertyValue(property, newValue);
 		}
-		else if (!replaceContent(old, now)) {
-			fields.setPropertyValue(property, now);
+		else if (!replaceContent(old, newValue)) {
+			fields.setPropertyValue(property, newValue);
 		}
 		return null;
 	}
@@ -85,16 +85,16 @@ final class CopiedProperties {
 	 */
 	private static Map<?, ?> withEntry(Map<?, ?> old, Map<?, ?> copy, ConfigurationPropertyName name) {
 		Set<String> spellings = IntStream.rangeClosed(1, name.getNumberOfElements())
-			.mapToObj((size) -> uniform(name.chop(size)))
+			.mapToObj((size) -> toUniformName(name.chop(size)))
 			.collect(Collectors.toSet());
-		List<?> named = Stream.concat(old.keySet().stream(), copy.keySet().stream())
-			.filter((key) -> spellings.contains(uniform(key)))
+		List<?> matchingKeys = Stream.concat(old.keySet().stream(), copy.keySet().stream())
+			.filter((key) -> spellings.contains(toUniformName(key)))
 			.toList();
 		Map<Object, Object> merged = emptyLike(old);
 		// Keep the order of the copy, which is the order after the next start.
 		List<?> keys = Stream.concat(copy.keySet().stream(), old.keySet().stream()).toList();
 		for (Object key : keys) {
-			boolean takeFromCopy = named.isEmpty() || named.contains(key);
+			boolean takeFromCopy = matchingKeys.isEmpty() || matchingKeys.contains(key);
 			Map<?, ?> source = takeFromCopy ? copy : old;
 			// A key that has no value in the source is left out.
 			merged.compute(key, (sameKey, previous) -> source.get(key));
@@ -123,7 +123,7 @@ final class CopiedProperties {
 	 * Returns the letters and digits of a name in lower case. All spellings of a name
 	 * share this form.
 	 */
-	static String uniform(Object name) {
+	static String toUniformName(Object name) {
 		return name.toString().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
 	}
 
@@ -131,7 +131,7 @@ final class CopiedProperties {
 	 * Returns the field values of a bean's properties that have a setter and a simple
 	 * type, such as a string or a number, by property name.
 	 */
-	static Map<String, @Nullable Object> simpleOnes(Object bean) {
+	static Map<String, @Nullable Object> simpleValues(Object bean) {
 		Map<String, @Nullable Object> values = new HashMap<>();
 		PropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(bean);
 		for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(bean.getClass())) {
@@ -153,10 +153,10 @@ final class CopiedProperties {
 	 * {@code @PostConstruct} method that appends, has run twice on the bean.
 	 * @param before the bean's simple values before the rebinding
 	 */
-	static void correct(Object bean, Object copy, Map<String, @Nullable Object> before) {
-		Map<String, @Nullable Object> fresh = simpleOnes(copy);
-		simpleOnes(bean).forEach((name, now) -> {
-			if (!Objects.equals(now, before.get(name)) && !Objects.equals(now, fresh.get(name))) {
+	static void alignWithCopy(Object bean, Object copy, Map<String, @Nullable Object> before) {
+		Map<String, @Nullable Object> fresh = simpleValues(copy);
+		simpleValues(bean).forEach((name, newValue) -> {
+			if (!Objects.equals(newValue, before.get(name)) && !Objects.equals(newValue, fresh.get(name))) {
 				PropertyAccessorFactory.forDirectFieldAccess(bean).setPropertyValue(name, fresh.get(name));
 			}
 		});
@@ -178,7 +178,7 @@ final class CopiedProperties {
 	 * Returns the name of the matching bean property or instance field, ignoring case and
 	 * underscores, or {@code null} if there is none.
 	 */
-	private static @Nullable String property(Class<?> type, String uniform) {
+	private static @Nullable String findPropertyName(Class<?> type, String uniform) {
 		List<String> names = new ArrayList<>(
 				Stream.of(BeanUtils.getPropertyDescriptors(type)).map(PropertyDescriptor::getName).toList());
 		ReflectionUtils.doWithFields(type, (field) -> names.add(field.getName()),
@@ -207,8 +207,8 @@ final class CopiedProperties {
 	 * collections
 	 */
 	@SuppressWarnings("unchecked")
-	private static boolean replaceContent(@Nullable Object old, @Nullable Object now) {
-		if (old instanceof Map<?, ?> map && now instanceof Map<?, ?> entries) {
+	private static boolean replaceContent(@Nullable Object old, @Nullable Object newValue) {
+		if (old instanceof Map<?, ?> map && newValue instanceof Map<?, ?> entries) {
 			((Map<Object, Object>) map).putAll(entries);
 			map.keySet().retainAll(entries.keySet());
 			List<?> order = new ArrayList<>(entries.keySet());
@@ -221,7 +221,7 @@ final class CopiedProperties {
 			}
 			return true;
 		}
-		if (old instanceof Collection<?> collection && now instanceof Collection<?> elements) {
+		if (old instanceof Collection<?> collection && newValue instanceof Collection<?> elements) {
 			List<?> all = new ArrayList<>(elements);
 			collection.clear();
 			((Collection<Object>) collection).addAll(all);

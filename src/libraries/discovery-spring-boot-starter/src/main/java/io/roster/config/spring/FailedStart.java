@@ -18,7 +18,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class FailedStart implements SpringApplicationRunListener {
 
-	private static final int NEWEST = 5;
+	private static final int MAX_LOGGED_VALUES = 5;
 
 	private Supplier<StoredValues> stored = () -> StoredValues.NONE;
 
@@ -41,7 +41,7 @@ final class FailedStart implements SpringApplicationRunListener {
 			.entrySet()
 			.stream()
 			.sorted(Comparator.comparingLong((value) -> -value.getValue().zxid()))
-			.limit(NEWEST)
+			.limit(MAX_LOGGED_VALUES)
 			.map((entry) -> formatRevertLine(entry.getKey(), entry.getValue()))
 			.collect(Collectors.joining());
 		if (!newest.isEmpty()) {
@@ -53,15 +53,16 @@ final class FailedStart implements SpringApplicationRunListener {
 	}
 
 	/** Returns a log line with the time of a change and the command that reverts it. */
-	private static String formatRevertLine(ValueAddress key, StoredValues.Stored value) {
+	private static String formatRevertLine(ValueAddress key, StoredValues.StoredValue value) {
 		String contextName = ZKPaths.getNodeFromPath(key.context());
-		return "%n    %s  roster config revert %s %s".formatted(value.time(), word(contextName), word(key.property()));
+		return "%n    %s  roster config revert %s %s".formatted(value.time(), quoteForShell(contextName),
+				quoteForShell(key.property()));
 	}
 
 	/**
 	 * Quotes the text if necessary, so that a shell treats it as one argument.
 	 */
-	private static String word(String text) {
+	private static String quoteForShell(String text) {
 		if (text.matches("[\\w.,-]+")) {
 			return text;
 		}

@@ -27,7 +27,7 @@ final class GatewayRoutes {
 	 */
 	static final String WEBMVC_BEAN = "scopedTarget.gatewayRouterFunctionHolder";
 
-	private static final Pattern NAMES = Pattern
+	private static final Pattern ROUTE_PROPERTIES = Pattern
 		.compile("spring\\.cloud\\.gateway\\.server\\.\\w+\\.(routes|default-?filters).*");
 
 	private GatewayRoutes() {
@@ -38,7 +38,7 @@ final class GatewayRoutes {
 	 * or default filters.
 	 */
 	static boolean areBuiltFrom(ConfigurationPropertyName name, ListableBeanFactory beans) {
-		return NAMES.matcher(name.toString()).matches()
+		return ROUTE_PROPERTIES.matcher(name.toString()).matches()
 				&& (beans.containsBean(WEBMVC_BEAN) || beans.containsBean("routeRefreshListener"));
 	}
 

@@ -70,14 +70,14 @@ final class HiddenLists {
 	 */
 	boolean mayBeHidden(ValueAddress key) {
 		ConfigurationPropertyName name = key.name();
-		ConfigurationPropertyName list = ChangeCheck.listOf(name);
+		ConfigurationPropertyName list = ChangeCheck.enclosingList(name);
 		ConfigurationPropertyName first = list.append("[0]");
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			if (!(source.getUnderlyingSource() instanceof PropertySource<?> underlying)
 					|| underlying instanceof PropertyLookups) {
 				continue;
 			}
-			if (ImportedValues.context(underlying.getName()).equals(key.context())) {
+			if (ImportedValues.toContextPath(underlying.getName()).equals(key.context())) {
 				return IntStream.range(1, name.getNumberOfElements())
 					.filter(name::isNumericIndex)
 					.anyMatch((index) -> source.getConfigurationProperty(name.chop(index)) != null);
@@ -101,8 +101,8 @@ final class HiddenLists {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			if (source instanceof IterableConfigurationPropertySource iterable
 					&& source.getUnderlyingSource() instanceof PropertySource<?> underlying) {
-				sources.add(new SourceLists(ImportedValues.context(underlying.getName()), iterable,
-						iterable.stream().collect(Collectors.groupingBy(ChangeCheck::listOf))));
+				sources.add(new SourceLists(ImportedValues.toContextPath(underlying.getName()), iterable,
+						iterable.stream().collect(Collectors.groupingBy(ChangeCheck::enclosingList))));
 			}
 		}
 		return sources;

@@ -46,7 +46,7 @@ public final class ImportedConfig {
 	/**
 	 * The properties that a binding or an annotation has requested.
 	 */
-	final Set<ConfigurationPropertyName> asked = ConcurrentHashMap.newKeySet();
+	final Set<ConfigurationPropertyName> requestedNames = ConcurrentHashMap.newKeySet();
 
 	final InconclusiveTrials inconclusive = new InconclusiveTrials();
 
@@ -55,7 +55,7 @@ public final class ImportedConfig {
 	/** The properties that depend on a value that is stored, or still in use. */
 	private volatile Set<ConfigurationPropertyName> pushedNames = Set.of();
 
-	private volatile Choice last = Choice.NONE;
+	private volatile CheckResult lastResult = CheckResult.NONE;
 
 	private volatile StoredValues stored = StoredValues.NONE;
 
@@ -63,9 +63,9 @@ public final class ImportedConfig {
 	 * The cached result of {@link #inUse()}, which is needed for each bean and requires a
 	 * slow search for placeholders.
 	 */
-	private volatile @Nullable InUse inUse;
+	private volatile @Nullable CachedChanges cachedChanges;
 
-	private volatile boolean logs;
+	private volatile boolean loggingEnabled;
 
 	ImportedConfig(List<String> paths, ConfigurableEnvironment environment, UnaryOperator<String> decryptor) {
 		this.values = new ImportedValues(paths);
@@ -88,12 +88,12 @@ public final class ImportedConfig {
 	/**
 	 * Returns the decrypted text of each version, omitting deletions.
 	 */
-	Map<ValueAddress, String> texts(Map<ValueAddress, Version> versions) {
+	Map<ValueAddress, String> decryptAll(Map<ValueAddress, Version> versions) {
 		Map<ValueAddress, String> texts = new HashMap<>();
 		versions.forEach((key, version) -> {
 			String text = version.text();
 			if (text != null) {
-				texts.put(key, decrypted(text));
+				texts.put(key, decryptIfPossible(text));
 			}
 		});
 		return texts;
@@ -103,7 +103,7 @@ public final class ImportedConfig {
 	 * Decrypts a text that starts with {@link #CIPHER}. Returns the text unchanged if it
 	 * is not encrypted or cannot be decrypted.
 	 */
-	String decrypted(String text) {
+	String decryptIfPossible(String text) {
 		if (!text.startsWith(CIPHER)) {
 			return text;
 		}
@@ -120,15 +120,15 @@ public final class ImportedConfig {
 	 * Returns the readers for decryption and for log levels, which Spring Cloud and
 	 * Spring Boot process before any bean exists.
 	 */
-	List<PropertyReader> withoutBeans() {
+	List<PropertyReader> bootstrapReaders() {
 		PropertyReader decryption = new PropertyReader("the decryption", (name) -> true, PropertyReader.Kind.LIVE,
 				ImportedConfig::requireDecrypted);
-		return List.of(decryption, LogLevels.use(this.environment));
+		return List.of(decryption, LogLevels.createReader(this.environment));
 	}
 
 	/** Throws an exception if a new value is still encrypted. */
-	private static void requireDecrypted(List<Change> changes) {
-		for (Change change : changes) {
+	private static void requireDecrypted(List<PropertyChange> changes) {
+		for (PropertyChange change : changes) {
 			if (change.after() != null && change.after().startsWith(CIPHER)) {
 				throw new InvalidConfigurationPropertyValueException(change.key().property(), null,
 						Reasons.UNDECRYPTABLE);
@@ -140,27 +140,27 @@ public final class ImportedConfig {
 	 * Returns the values in use, each as a change without a previous value. The result is
 	 * cached until the values or the number of property sources change.
 	 */
-	List<Change> inUse() {
+	List<PropertyChange> inUse() {
 		Map<ValueAddress, String> used = this.values.used();
 		int sources = this.environment.getPropertySources().size();
-		InUse known = this.inUse;
-		if (known == null || known.sources() != sources || !known.used().equals(used)) {
-			known = new InUse(used, sources, changes(Map.of(), used, this.stored.versions()));
-			this.inUse = known;
+		CachedChanges cached = this.cachedChanges;
+		if (cached == null || cached.sources() != sources || !cached.used().equals(used)) {
+			cached = new CachedChanges(used, sources, computeChanges(Map.of(), used, this.stored.versions()));
+			this.cachedChanges = cached;
 		}
-		return known.changes();
+		return cached.changes();
 	}
 
 	/**
 	 * Records newly read values, checks their differences from the values in use with the
 	 * given readers, and applies the changes that are not refused.
-	 * @param deletion returns the id of the transaction that deleted a value
-	 * @param stops returns whether the application is stopping, in which case nothing is
-	 * applied
+	 * @param deletionZxid returns the id of the transaction that deleted a value
+	 * @param isStopping returns whether the application is stopping, in which case
+	 * nothing is applied
 	 * @return the applied changes
 	 */
-	List<Change> update(StoredValues read, ToLongFunction<ValueAddress> deletion, List<PropertyReader> readers,
-			BooleanSupplier stops) {
+	List<PropertyChange> update(StoredValues read, ToLongFunction<ValueAddress> deletionZxid,
+			List<PropertyReader> readers, BooleanSupplier isStopping) {
 		this.stored = read;
 		Map<ValueAddress, Version> versions = read.versions();
 		for (ValueAddress key : this.values.used().keySet()) {
@@ -168,26 +168,27 @@ public final class ImportedConfig {
 			long deletedIn;
 			if (earlier != null && earlier.change().after() == null) {
 				// A refused deletion remains part of its original transaction.
-				deletedIn = earlier.change().step();
+				deletedIn = earlier.change().zxid();
 			}
 			else {
-				deletedIn = deletion.applyAsLong(key);
+				deletedIn = deletionZxid.applyAsLong(key);
 			}
 			versions.putIfAbsent(key, new Version(null, deletedIn));
 		}
-		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), texts(versions));
+		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), decryptAll(versions));
 		this.pushedNames = versions.keySet()
 			.stream()
-			.flatMap((key) -> placeholders.leadingTo(key).stream())
+			.flatMap((key) -> placeholders.namesAffectedBy(key).stream())
 			.collect(Collectors.toSet());
 		Map<PropertyReader, @Nullable Reason> outcomes = new HashMap<>();
-		Choice choice = check(new Choice(this.values.used(), refusals()), versions).run(readers, outcomes::put);
+		CheckResult result = createCheck(new CheckResult(this.values.used(), refusals()), versions).run(readers,
+				outcomes::put);
 		// During shutdown, any bean may fail regardless of the values.
-		if (stops.getAsBoolean()) {
+		if (isStopping.getAsBoolean()) {
 			return List.of();
 		}
 		outcomes.forEach(this.inconclusive::record);
-		return use(choice, Level.WARN);
+		return apply(result, Level.WARN);
 	}
 
 	/**
@@ -200,8 +201,8 @@ public final class ImportedConfig {
 	/**
 	 * Creates a check of the versions that differ from the result of an earlier check.
 	 */
-	ChangeCheck check(Choice before, Map<ValueAddress, Version> versions) {
-		return new ChangeCheck(this.values, before, changes(before.values(), texts(versions), versions));
+	ChangeCheck createCheck(CheckResult before, Map<ValueAddress, Version> versions) {
+		return new ChangeCheck(this.values, before, computeChanges(before.values(), decryptAll(versions), versions));
 	}
 
 	/**
@@ -209,16 +210,16 @@ public final class ImportedConfig {
 	 * level.
 	 * @return the resulting changes to the values in use
 	 */
-	List<Change> use(Choice choice, Level level) {
-		List<Change> taken = changes(this.values.used(), choice.values(), Map.of());
-		this.values.use(taken);
-		for (Refusal refusal : choice.refusals().values()) {
-			if (this.logs && !this.last.refuses(refusal.change())) {
+	List<PropertyChange> apply(CheckResult result, Level level) {
+		List<PropertyChange> applied = computeChanges(this.values.used(), result.values(), Map.of());
+		this.values.apply(applied);
+		for (Refusal refusal : result.refusals().values()) {
+			if (this.loggingEnabled && !this.lastResult.refuses(refusal.change())) {
 				refusal.log(level);
 			}
 		}
-		this.last = choice;
-		return taken;
+		this.lastResult = result;
+		return applied;
 	}
 
 	/**
@@ -226,24 +227,25 @@ public final class ImportedConfig {
 	 * @param versions provides the transaction ids. A change without a version gets the
 	 * id 0
 	 */
-	List<Change> changes(Map<ValueAddress, String> before, Map<ValueAddress, String> after,
+	List<PropertyChange> computeChanges(Map<ValueAddress, String> before, Map<ValueAddress, String> after,
 			Map<ValueAddress, Version> versions) {
 		Placeholders placeholders = new Placeholders(this.environment, this.values.contexts(), after);
 		Set<ValueAddress> keys = new LinkedHashSet<>(before.keySet());
 		keys.addAll(after.keySet());
-		List<Change> changes = new ArrayList<>();
+		List<PropertyChange> changes = new ArrayList<>();
 		for (ValueAddress key : keys) {
 			String oldValue = before.get(key);
 			String newValue = after.get(key);
 			if (!Objects.equals(oldValue, newValue)) {
 				Version version = versions.get(key);
 				long zxid = (version != null) ? version.zxid() : 0;
-				changes.add(new Change(key, oldValue, newValue, zxid, placeholders.leadingTo(key),
+				changes.add(new PropertyChange(key, oldValue, newValue, zxid, placeholders.namesAffectedBy(key),
 						isLiteral(key, newValue)));
 			}
 		}
-		changes
-			.sort(Comparator.comparingLong(Change::step).reversed().thenComparing((change) -> change.key().property()));
+		changes.sort(Comparator.comparingLong(PropertyChange::zxid)
+			.reversed()
+			.thenComparing((change) -> change.key().property()));
 		return List.copyOf(changes);
 	}
 
@@ -252,7 +254,7 @@ public final class ImportedConfig {
 	 * with jasypt's {@code ENC(…)}.
 	 */
 	private boolean isLiteral(ValueAddress key, @Nullable String value) {
-		StoredValues.Stored stored = this.stored.values().get(key);
+		StoredValues.StoredValue stored = this.stored.values().get(key);
 		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 
@@ -260,8 +262,8 @@ public final class ImportedConfig {
 	 * Enables the logging of refusals, and logs the existing ones. This is deferred
 	 * because Spring Boot discards messages until its logging system is initialized.
 	 */
-	void beginToLog() {
-		this.logs = true;
+	void enableLogging() {
+		this.loggingEnabled = true;
 		refusals().values().forEach((refusal) -> refusal.log(Level.ERROR));
 	}
 
@@ -269,7 +271,7 @@ public final class ImportedConfig {
 	 * Returns the stored changes that are currently refused, by key.
 	 */
 	Map<ValueAddress, Refusal> refusals() {
-		return this.last.refusals();
+		return this.lastResult.refusals();
 	}
 
 	/**
@@ -287,14 +289,14 @@ public final class ImportedConfig {
 	/**
 	 * The result of a check: the values to use, and the stored changes that are refused.
 	 */
-	record Choice(Map<ValueAddress, String> values, Map<ValueAddress, Refusal> refusals) {
+	record CheckResult(Map<ValueAddress, String> values, Map<ValueAddress, Refusal> refusals) {
 
-		static final Choice NONE = new Choice(Map.of(), Map.of());
+		static final CheckResult NONE = new CheckResult(Map.of(), Map.of());
 
 		/**
 		 * Returns whether this result refuses the same new value for the same key.
 		 */
-		boolean refuses(Change change) {
+		boolean refuses(PropertyChange change) {
 			Refusal refusal = this.refusals.get(change.key());
 			return refusal != null && Objects.equals(refusal.change().after(), change.after());
 		}
@@ -304,7 +306,7 @@ public final class ImportedConfig {
 	/**
 	 * A refused change, and the reason for refusing it.
 	 */
-	record Refusal(Change change, Reason reason) {
+	record Refusal(PropertyChange change, Reason reason) {
 
 		void log(Level level) {
 			String deletionPrefix = (this.change.after() != null) ? "" : "the deletion of ";
@@ -320,7 +322,7 @@ public final class ImportedConfig {
 	 * Cached changes, with the values and the number of property sources for which they
 	 * were computed.
 	 */
-	private record InUse(Map<ValueAddress, String> used, int sources, List<Change> changes) {
+	private record CachedChanges(Map<ValueAddress, String> used, int sources, List<PropertyChange> changes) {
 	}
 
 }

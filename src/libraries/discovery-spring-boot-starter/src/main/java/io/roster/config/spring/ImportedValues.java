@@ -30,19 +30,19 @@ final class ImportedValues {
 	 * The values that the current thread sees during a trial, instead of the values in
 	 * use.
 	 */
-	private final ThreadLocal<@Nullable Map<ValueAddress, String>> tried = ThreadLocal.withInitial(() -> null);
+	private final ThreadLocal<@Nullable Map<ValueAddress, String>> trialValues = ThreadLocal.withInitial(() -> null);
 
 	private volatile Map<ValueAddress, String> used = Map.of();
 
 	ImportedValues(List<String> paths) {
-		paths.forEach((path) -> this.sources.put(context(path), new Source(path)));
+		paths.forEach((path) -> this.sources.put(toContextPath(path), new Source(path)));
 	}
 
 	/**
 	 * Normalizes an import path to an absolute znode path. As in Spring Cloud, the
 	 * leading slash is optional.
 	 */
-	static String context(String path) {
+	static String toContextPath(String path) {
 		return ZKPaths.makePath(path, "");
 	}
 
@@ -55,7 +55,7 @@ final class ImportedValues {
 	 * gets a source that stays empty.
 	 */
 	PropertySource<?> source(String path) {
-		return Objects.requireNonNullElseGet(this.sources.get(context(path)), () -> new Source(path));
+		return Objects.requireNonNullElseGet(this.sources.get(toContextPath(path)), () -> new Source(path));
 	}
 
 	/**
@@ -68,9 +68,9 @@ final class ImportedValues {
 	/**
 	 * Applies the changes to the values in use, for all threads.
 	 */
-	synchronized void use(List<Change> changes) {
-		this.used = with(this.used, changes);
-		list(this.used.keySet());
+	synchronized void apply(List<PropertyChange> changes) {
+		this.used = withChanges(this.used, changes);
+		updatePropertyNames(this.used.keySet());
 	}
 
 	/**
@@ -79,12 +79,12 @@ final class ImportedValues {
 	 * Boot caches one list of names for all threads.
 	 * @return the reader's exception, or {@code null} if the check succeeds
 	 */
-	@Nullable RuntimeException attempt(Map<ValueAddress, String> before, List<Change> changes, PropertyReader reader) {
-		Map<ValueAddress, String> outer = this.tried.get();
-		Map<ValueAddress, String> inner = with(before, changes);
+	@Nullable RuntimeException runTrial(Map<ValueAddress, String> before, List<PropertyChange> changes, PropertyReader reader) {
+		Map<ValueAddress, String> outer = this.trialValues.get();
+		Map<ValueAddress, String> inner = withChanges(before, changes);
 		try {
 			Map<ValueAddress, String> override = inner.equals(this.used) ? null : inner;
-			see(override);
+			setTrialValues(override);
 			reader.check().accept(changes);
 			return null;
 		}
@@ -92,7 +92,7 @@ final class ImportedValues {
 			return ex;
 		}
 		finally {
-			see(outer);
+			setTrialValues(outer);
 		}
 	}
 
@@ -101,19 +101,19 @@ final class ImportedValues {
 	 * sources to match.
 	 * @param values the trial values, or {@code null} for the values in use
 	 */
-	private synchronized void see(@Nullable Map<ValueAddress, String> values) {
-		if (!Objects.equals(values, this.tried.get())) {
-			this.tried.set(values);
-			list(Objects.requireNonNullElse(values, this.used).keySet());
+	private synchronized void setTrialValues(@Nullable Map<ValueAddress, String> values) {
+		if (!Objects.equals(values, this.trialValues.get())) {
+			this.trialValues.set(values);
+			updatePropertyNames(Objects.requireNonNullElse(values, this.used).keySet());
 		}
 	}
 
 	/**
 	 * Returns a copy of the values with the changes applied.
 	 */
-	static Map<ValueAddress, String> with(Map<ValueAddress, String> values, List<Change> changes) {
+	static Map<ValueAddress, String> withChanges(Map<ValueAddress, String> values, List<PropertyChange> changes) {
 		Map<ValueAddress, String> all = new LinkedHashMap<>(values);
-		for (Change change : changes) {
+		for (PropertyChange change : changes) {
 			if (change.after() != null) {
 				all.put(change.key(), change.after());
 			}
@@ -128,7 +128,7 @@ final class ImportedValues {
 	 * Sets the property names of each source from the given keys. The names are sorted,
 	 * so that the order of a bound map does not depend on when an instance started.
 	 */
-	private void list(Set<ValueAddress> keys) {
+	private void updatePropertyNames(Set<ValueAddress> keys) {
 		this.sources.forEach((context, source) -> source.names = sortedNames(keys, context));
 	}
 
@@ -163,7 +163,7 @@ final class ImportedValues {
 		private volatile String[] names = {};
 
 		Source(String path) {
-			super(path, context(path));
+			super(path, toContextPath(path));
 		}
 
 		@Override
@@ -173,7 +173,7 @@ final class ImportedValues {
 
 		@Override
 		public @Nullable Object getProperty(String name) {
-			return Objects.requireNonNullElse(ImportedValues.this.tried.get(), used())
+			return Objects.requireNonNullElse(ImportedValues.this.trialValues.get(), used())
 				.get(new ValueAddress(getSource(), name));
 		}
 

@@ -31,9 +31,9 @@ final class InconclusiveTrials {
 			return;
 		}
 		this.readers.add(reader);
-		if (this.logged.add(reader.user())) {
+		if (this.logged.add(reader.description())) {
 			log.warn("Values for {} are applied unchecked, because the check also fails without them: {}",
-					reader.user(), failure.logged());
+					reader.description(), failure.logged());
 		}
 	}
 

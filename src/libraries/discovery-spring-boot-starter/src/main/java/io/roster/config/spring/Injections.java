@@ -43,7 +43,7 @@ final class Injections {
 	 * The annotation values, each with a check that converts or parses the resolved text
 	 * as Spring would.
 	 */
-	private final List<Map.Entry<String, Consumer<@Nullable String>>> texts = new ArrayList<>();
+	private final List<Map.Entry<String, Consumer<@Nullable String>>> annotationValues = new ArrayList<>();
 
 	private boolean schedules;
 
@@ -92,7 +92,7 @@ final class Injections {
 	private void add(@Nullable Value annotation, Supplier<TypeDescriptor> target) {
 		if (annotation != null) {
 			TypeDescriptor type = target.get();
-			this.texts.add(Map.entry(annotation.value(),
+			this.annotationValues.add(Map.entry(annotation.value(),
 					(text) -> this.beans.getTypeConverter().convertIfNecessary(evaluate(text), type.getType(), type)));
 		}
 	}
@@ -109,16 +109,16 @@ final class Injections {
 			}
 		});
 		addText(schedule.zone(), StringUtils::parseTimeZoneString);
-		addText(schedule.initialDelayString(), Injections::duration);
-		addText(schedule.fixedDelayString(), Injections::requirePositive);
-		addText(schedule.fixedRateString(), Injections::requirePositive);
+		addText(schedule.initialDelayString(), Injections::parseDuration);
+		addText(schedule.fixedDelayString(), Injections::requirePositiveDuration);
+		addText(schedule.fixedRateString(), Injections::requirePositiveDuration);
 	}
 
 	/**
 	 * Collects a text, with a check that is skipped if the text evaluates to nothing.
 	 */
 	private void addText(String text, Consumer<String> check) {
-		this.texts.add(Map.entry(text, (resolved) -> {
+		this.annotationValues.add(Map.entry(text, (resolved) -> {
 			String evaluated = Objects.toString(evaluate(resolved), "");
 			if (StringUtils.hasLength(evaluated)) {
 				check.accept(evaluated);
@@ -126,12 +126,12 @@ final class Injections {
 		}));
 	}
 
-	private static Duration duration(String text) {
+	private static Duration parseDuration(String text) {
 		return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
 	}
 
-	private static void requirePositive(String text) {
-		if (duration(text).compareTo(Duration.ZERO) <= 0) {
+	private static void requirePositiveDuration(String text) {
+		if (parseDuration(text).compareTo(Duration.ZERO) <= 0) {
 			throw new IllegalArgumentException("'" + text + "' is not a positive interval");
 		}
 	}
@@ -154,19 +154,19 @@ final class Injections {
 	/**
 	 * Returns the properties that the placeholders in the annotations refer to.
 	 */
-	Stream<ConfigurationPropertyName> names() {
-		return this.texts.stream().flatMap((text) -> Placeholders.in(text.getKey()).stream());
+	Stream<ConfigurationPropertyName> referencedNames() {
+		return this.annotationValues.stream().flatMap((text) -> Placeholders.namesIn(text.getKey()).stream());
 	}
 
 	/**
 	 * Returns a reader for each annotation value that contains placeholders. The reader
 	 * resolves the placeholders and checks the result.
 	 */
-	Stream<PropertyReader> uses(String user, PropertyReader.Kind kind) {
-		return this.texts.stream().filter((text) -> text.getKey().contains("${")).map((entry) -> {
+	Stream<PropertyReader> createReaders(String description, PropertyReader.Kind kind) {
+		return this.annotationValues.stream().filter((text) -> text.getKey().contains("${")).map((entry) -> {
 			String text = entry.getKey();
 			Consumer<@Nullable String> check = entry.getValue();
-			return new PropertyReader(user, Placeholders.in(text)::contains, kind,
+			return new PropertyReader(description, Placeholders.namesIn(text)::contains, kind,
 					(changes) -> check.accept(this.beans.resolveEmbeddedValue(text)));
 		});
 	}

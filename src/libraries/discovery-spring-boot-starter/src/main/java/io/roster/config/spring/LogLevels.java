@@ -37,12 +37,12 @@ final class LogLevels {
 	/**
 	 * Creates a reader that fails if a configured log level is invalid.
 	 */
-	static PropertyReader use(Environment environment) {
+	static PropertyReader createReader(Environment environment) {
 		return new PropertyReader("the logging", PREFIX::isAncestorOf, PropertyReader.Kind.LIVE,
-				(changes) -> levels(environment));
+				(changes) -> bindLevels(environment));
 	}
 
-	private static Map<String, LogLevel> levels(Environment environment) {
+	private static Map<String, LogLevel> bindLevels(Environment environment) {
 		return Binder.get(environment).bind(PREFIX, Bindable.mapOf(String.class, LogLevel.class)).orElseGet(Map::of);
 	}
 
@@ -68,37 +68,37 @@ final class LogLevels {
 	 * Sets the levels of the loggers that the changes affect, and resets deleted levels.
 	 * All other loggers keep their levels, which an operator may have set.
 	 */
-	static void apply(List<Change> changes, ApplicationContext context) {
+	static void apply(List<PropertyChange> changes, ApplicationContext context) {
 		Set<String> changed = changes.stream()
 			.flatMap((change) -> change.names().stream())
 			.filter(PREFIX.getParent()::isAncestorOf)
-			.map((name) -> CopiedProperties.uniform(ChangeCheck.listOf(name)))
+			.map((name) -> CopiedProperties.toUniformName(ChangeCheck.enclosingList(name)))
 			.collect(Collectors.toSet());
 		if (changed.isEmpty()) {
 			return;
 		}
 		LoggerGroups groups = context.getBean(LoggerGroups.class);
 		Map<String, @Nullable LogLevel> byLogger = new HashMap<>();
-		for (Change change : changes) {
+		for (PropertyChange change : changes) {
 			if (change.after() == null && PREFIX.isAncestorOf(change.key().name())) {
 				String name = change.key().property().substring(PREFIX.toString().length());
 				String loggerName = name.replaceAll("^[.\\[]+|]$", "");
-				put(loggerName, null, groups, byLogger::put);
+				assignLevel(loggerName, null, groups, byLogger::put);
 			}
 		}
 		Map<String, String[]> configuredGroups = Binder.get(context.getEnvironment())
 			.bind(GROUPS, Bindable.mapOf(String.class, String[].class))
 			.orElseGet(Map::of);
 		configuredGroups.forEach((name, members) -> groups.putAll(Map.of(name, List.of(members))));
-		Map<String, LogLevel> levels = levels(context.getEnvironment());
+		Map<String, LogLevel> levels = bindLevels(context.getEnvironment());
 		levels.forEach((name, level) -> {
-			if (changed.contains(CopiedProperties.uniform(PREFIX + name))
-					|| changed.contains(CopiedProperties.uniform(GROUPS + name))) {
-				put(name, level, groups, byLogger::put);
+			if (changed.contains(CopiedProperties.toUniformName(PREFIX + name))
+					|| changed.contains(CopiedProperties.toUniformName(GROUPS + name))) {
+				assignLevel(name, level, groups, byLogger::put);
 			}
 		});
 		// A logger may also get a level from a group. As at startup, the last level wins.
-		levels.forEach((name, level) -> put(name, level, groups, byLogger::replace));
+		levels.forEach((name, level) -> assignLevel(name, level, groups, byLogger::replace));
 		byLogger.forEach(context.getBean(LoggingSystem.class)::setLogLevel);
 	}
 
@@ -106,7 +106,7 @@ final class LogLevels {
 	 * Passes a level to the target, for the named logger or for each member of the named
 	 * group. For the root logger, {@code null} is replaced with {@code INFO}.
 	 */
-	private static void put(String name, @Nullable LogLevel level, LoggerGroups groups,
+	private static void assignLevel(String name, @Nullable LogLevel level, LoggerGroups groups,
 			BiConsumer<String, @Nullable LogLevel> target) {
 		LoggerGroup group = groups.get(name);
 		if (group != null && group.hasMembers()) {

@@ -34,17 +34,17 @@ final class Placeholders {
 
 	/** Finds the placeholders of the imported values, and of all other sources. */
 	Placeholders(ConfigurableEnvironment environment, Collection<String> contexts, Map<ValueAddress, String> imported) {
-		imported.forEach((key, value) -> add(key.property(), value));
+		imported.forEach((key, value) -> addReferences(key.property(), value));
 		for (PropertySource<?> source : environment.getPropertySources()) {
 			// Read the underlying map to bypass the wrappers of other libraries, which
 			// would decrypt each value.
 			if (source.getSource() instanceof Map<?, ?> values) {
-				values.forEach((name, value) -> add(String.valueOf(name), value));
+				values.forEach((name, value) -> addReferences(String.valueOf(name), value));
 			}
 			else if (source instanceof EnumerablePropertySource<?> values
-					&& !contexts.contains(ImportedValues.context(source.getName()))) {
+					&& !contexts.contains(ImportedValues.toContextPath(source.getName()))) {
 				for (String name : values.getPropertyNames()) {
-					add(name, values.getProperty(name));
+					addReferences(name, values.getProperty(name));
 				}
 			}
 		}
@@ -53,8 +53,8 @@ final class Placeholders {
 	/**
 	 * Records the named property as a referrer of each placeholder in its value.
 	 */
-	private void add(String name, @Nullable Object value) {
-		for (ConfigurationPropertyName target : in(String.valueOf(value))) {
+	private void addReferences(String name, @Nullable Object value) {
+		for (ConfigurationPropertyName target : namesIn(String.valueOf(value))) {
 			this.referrers.computeIfAbsent(target, (key) -> new HashSet<>())
 				.add(ConfigurationPropertyName.adapt(name, '.'));
 		}
@@ -63,7 +63,7 @@ final class Placeholders {
 	/**
 	 * Returns the properties that the placeholders in a text refer to.
 	 */
-	static Set<ConfigurationPropertyName> in(String text) {
+	static Set<ConfigurationPropertyName> namesIn(String text) {
 		return NAME.matcher(text)
 			.results()
 			.map((match) -> ConfigurationPropertyName.adapt(match.group(1), '.'))
@@ -74,13 +74,13 @@ final class Placeholders {
 	 * Returns the key's property, and all properties that refer to it directly or
 	 * indirectly.
 	 */
-	Set<ConfigurationPropertyName> leadingTo(ValueAddress key) {
+	Set<ConfigurationPropertyName> namesAffectedBy(ValueAddress key) {
 		Set<ConfigurationPropertyName> found = new HashSet<>();
-		Deque<ConfigurationPropertyName> open = new ArrayDeque<>(List.of(key.name()));
-		while (!open.isEmpty()) {
-			ConfigurationPropertyName name = open.pop();
+		Deque<ConfigurationPropertyName> pending = new ArrayDeque<>(List.of(key.name()));
+		while (!pending.isEmpty()) {
+			ConfigurationPropertyName name = pending.pop();
 			if (found.add(name)) {
-				open.addAll(this.referrers.getOrDefault(name, Set.of()));
+				pending.addAll(this.referrers.getOrDefault(name, Set.of()));
 			}
 		}
 		return found;

@@ -20,7 +20,7 @@ final class PropertyLookups extends MapPropertySource {
 	 * The maximum number of recorded names. An application may look up a new name for
 	 * each request.
 	 */
-	private static final int MOST = 20_000;
+	private static final int MAX_NAMES = 20_000;
 
 	private final Map<String, ConfigurationPropertyName> names = new ConcurrentHashMap<>();
 
@@ -30,7 +30,7 @@ final class PropertyLookups extends MapPropertySource {
 
 	@Override
 	public @Nullable Object getProperty(String name) {
-		if (this.names.size() < MOST) {
+		if (this.names.size() < MAX_NAMES) {
 			this.names.computeIfAbsent(name, (text) -> ConfigurationPropertyName.adapt(text, '.'));
 		}
 		return null;

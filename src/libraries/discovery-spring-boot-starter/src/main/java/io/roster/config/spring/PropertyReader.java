@@ -10,14 +10,14 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 /**
  * A part of the application that reads properties, such as a bean or an annotation.
  *
- * @param user a description of the reader, for logs and reports
+ * @param description a description of the reader, for logs and reports
  * @param reads tests whether the reader reads a property
  * @param kind when a change takes effect for the reader
  * @param check throws an exception if the reader cannot use the values that the current
  * thread sees, which include the given changes
  */
-record PropertyReader(String user, Predicate<ConfigurationPropertyName> reads, Kind kind,
-		Consumer<List<Change>> check) {
+record PropertyReader(String description, Predicate<ConfigurationPropertyName> reads, Kind kind,
+		Consumer<List<PropertyChange>> check) {
 
 	/**
 	 * Returns whether this reader reads any of the given properties.

@@ -37,7 +37,7 @@ import org.springframework.validation.ObjectError;
  */
 final class Reasons {
 
-	private static final int LONGEST = 200;
+	private static final int MAX_VALUE_LENGTH = 200;
 
 	private static final Set<Class<?>> DECIMALS = Set.of(BigDecimal.class, Double.class, Float.class);
 
@@ -55,11 +55,11 @@ final class Reasons {
 	private static final Pattern CONSTRAINTS = Pattern
 		.compile("(Decimal)?(Min|Max)|(Positive|Negative)(OrZero)?|Not(Null|Empty|Blank)|Size|Digits|Pattern|Email");
 
-	private final List<Change> suspects;
+	private final List<PropertyChange> suspects;
 
 	private final boolean forLog;
 
-	private Reasons(List<Change> suspects, boolean forLog) {
+	private Reasons(List<PropertyChange> suspects, boolean forLog) {
 		this.suspects = suspects;
 		this.forLog = forLog;
 	}
@@ -69,9 +69,9 @@ final class Reasons {
 	 * @param prefix the text with which both descriptions start
 	 * @param suspects the changes that may have caused the failure
 	 */
-	static Reason of(String prefix, List<Change> suspects, Throwable failure) {
-		String reported = shortened(new Reasons(suspects, false).of(failure), 2 * LONGEST);
-		String logged = new Reasons(suspects, true).of(failure);
+	static Reason of(String prefix, List<PropertyChange> suspects, Throwable failure) {
+		String reported = truncate(new Reasons(suspects, false).describe(failure), 2 * MAX_VALUE_LENGTH);
+		String logged = new Reasons(suspects, true).describe(failure);
 		return new Reason(prefix + reported, prefix + logged);
 	}
 
@@ -80,14 +80,14 @@ final class Reasons {
 	 * chain of causes. Falls back to the root cause: to its message if that is safe to
 	 * show, and otherwise to its class name.
 	 */
-	private String of(Throwable failure) {
+	private String describe(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof PlaceholderResolutionException unresolved) {
 				String name = "${" + unresolved.getPlaceholder() + "}";
-				boolean known = this.suspects.stream()
+				boolean nameIsStored = this.suspects.stream()
 					.anyMatch((change) -> change.key().property().equals(unresolved.getPlaceholder())
 							|| (change.literal() && String.valueOf(change.after()).contains(name)));
-				if (this.forLog || known) {
+				if (this.forLog || nameIsStored) {
 					return "the placeholder " + name + " has no value";
 				}
 				return "a placeholder has no value" + SEE_LOG;
@@ -97,8 +97,8 @@ final class Reasons {
 				return String.valueOf(invalid.getReason());
 			}
 			if (cause instanceof UnboundConfigurationPropertiesException) {
-				boolean hasListElement = namedBy(cause).stream()
-					.anyMatch((name) -> !ChangeCheck.listOf(name).equals(name));
+				boolean hasListElement = failedProperties(cause).stream()
+					.anyMatch((name) -> !ChangeCheck.enclosingList(name).equals(name));
 				if (hasListElement) {
 					return "a list must be written as a whole, from [0] on and without a gap";
 				}
@@ -108,22 +108,22 @@ final class Reasons {
 				return invalid.getValidationErrors()
 					.getAllErrors()
 					.stream()
-					.map(this::of)
+					.map(this::describe)
 					.sorted()
 					.collect(Collectors.joining("; "));
 			}
 			if (cause instanceof ConversionFailedException conversion) {
-				return isNot(conversion.getValue(), conversion.getTargetType().getType());
+				return describeMismatch(conversion.getValue(), conversion.getTargetType().getType());
 			}
 			if (cause instanceof TypeMismatchException mismatch && mismatch.getRequiredType() != null) {
-				return isNot(mismatch.getValue(), mismatch.getRequiredType());
+				return describeMismatch(mismatch.getValue(), mismatch.getRequiredType());
 			}
 		}
 		Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
 		// A pushed value must not leak a secret into the log either.
-		boolean secret = this.suspects.stream()
+		boolean mayContainSecret = this.suspects.stream()
 			.anyMatch((change) -> !change.literal() || String.valueOf(change.after()).contains("${"));
-		if (secret) {
+		if (mayContainSecret) {
 			return root.getClass().getSimpleName() + ", whose message may have a secret";
 		}
 		if (this.forLog) {
@@ -136,13 +136,13 @@ final class Reasons {
 	 * Describes a validation error. The report includes the error's message only if a
 	 * stored value violates a standard constraint.
 	 */
-	private String of(ObjectError error) {
+	private String describe(ObjectError error) {
 		String subject = "";
 		boolean safeToReport = false;
 		if (error instanceof FieldError field) {
 			safeToReport = isStored(field.getRejectedValue())
 					&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
-			subject = fieldName(field) + ": " + quoted(field.getRejectedValue()) + " ";
+			subject = fieldName(field) + ": " + quoteIfStored(field.getRejectedValue()) + " ";
 		}
 		if (this.forLog || safeToReport) {
 			return subject + error.getDefaultMessage();
@@ -174,7 +174,7 @@ final class Reasons {
 	 * Returns the properties that are named by the innermost binding error in the chain
 	 * of causes, or an empty set if there is none.
 	 */
-	static Set<ConfigurationPropertyName> namedBy(Throwable failure) {
+	static Set<ConfigurationPropertyName> failedProperties(Throwable failure) {
 		Stream<ConfigurationPropertyName> named = Stream.empty();
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof BindException binding) {
@@ -202,22 +202,22 @@ final class Reasons {
 	 * Describes a value that cannot be converted to the type, or that has an unresolved
 	 * placeholder.
 	 */
-	private String isNot(@Nullable Object value, Class<?> type) {
+	private String describeMismatch(@Nullable Object value, Class<?> type) {
 		if (value instanceof String text && text.contains("${")) {
-			return "a placeholder in " + quoted(text) + " has no value";
+			return "a placeholder in " + quoteIfStored(text) + " has no value";
 		}
-		return quoted(value) + " is not " + expected(ClassUtils.resolvePrimitiveIfNecessary(type));
+		return quoteIfStored(value) + " is not " + describeType(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 
 	/**
 	 * Returns a stored value truncated and in quotes, and the words "its value" for any
 	 * other value.
 	 */
-	private String quoted(@Nullable Object value) {
+	private String quoteIfStored(@Nullable Object value) {
 		if (!isStored(value)) {
 			return "its value";
 		}
-		return "'" + shortened(Objects.toString(value, ""), LONGEST) + "'";
+		return "'" + truncate(Objects.toString(value, ""), MAX_VALUE_LENGTH) + "'";
 	}
 
 	/**
@@ -232,7 +232,7 @@ final class Reasons {
 	/**
 	 * Describes the values that a type accepts, for example "true or false".
 	 */
-	private static String expected(Class<?> type) {
+	private static String describeType(Class<?> type) {
 		if (type.isEnum()) {
 			return Arrays.stream(type.getEnumConstants())
 				.map(String::valueOf)
@@ -245,11 +245,11 @@ final class Reasons {
 		return EXPECTED.getOrDefault(type, kind + type.getSimpleName());
 	}
 
-	private static String shortened(String text, int longest) {
-		if (text.length() <= longest) {
+	private static String truncate(String text, int maxLength) {
+		if (text.length() <= maxLength) {
 			return text;
 		}
-		return text.substring(0, longest) + "…";
+		return text.substring(0, maxLength) + "…";
 	}
 
 	/**

@@ -45,7 +45,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	/**
 	 * The properties to which the current thread's next binding is restricted.
 	 */
-	private static final ThreadLocal<Set<ConfigurationPropertyName>> ONLY = new ThreadLocal<>();
+	private static final ThreadLocal<Set<ConfigurationPropertyName>> NAMES_TO_BIND = new ThreadLocal<>();
 
 	private final DefaultListableBeanFactory beans;
 
@@ -89,9 +89,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 * {@code spring.cloud.refresh.never-refreshable}.
 	 */
 	private boolean isRefreshable(String name, Class<?> type) {
-		Set<String> never = StringUtils
+		Set<String> excluded = StringUtils
 			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
-		return !never.contains(name) && !never.contains(type.getName());
+		return !excluded.contains(name) && !excluded.contains(type.getName());
 	}
 
 	/**
@@ -126,36 +126,37 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 * logs the exception and restores the bean's simple values.
 	 * @return how the bean now compares with a newly created copy
 	 */
-	Outcome rebind(String name, ConfigurationPropertyName prefix, List<Change> changes) {
-		Object bean = BeanCopies.target(this.beans, name);
+	RebindResult rebind(String name, ConfigurationPropertyName prefix, List<PropertyChange> changes) {
+		Object bean = BeanCopies.unwrappedSingleton(this.beans, name);
 		if (bean == null) {
-			return Outcome.AS_AFTER_START;
+			return RebindResult.SAME_AS_NEW_BEAN;
 		}
 		Map<String, @Nullable Object> before = Map.of();
 		try {
-			before = CopiedProperties.simpleOnes(bean);
+			before = CopiedProperties.simpleValues(bean);
 			Object copy = copyIfPossible(name);
 			Set<ConfigurationPropertyName> toBind = transferFromCopy(bean, copy, prefix, changes);
-			ONLY.set(toBind);
+			NAMES_TO_BIND.set(toBind);
 			// Run only the first half of initializeBean. The second half would schedule
 			// the bean's tasks again.
-			this.beans.getBeanPostProcessors().forEach((each) -> each.postProcessBeforeInitialization(bean, name));
+			this.beans.getBeanPostProcessors()
+				.forEach((processor) -> processor.postProcessBeforeInitialization(bean, name));
 			if (bean instanceof InitializingBean initializing) {
 				initializing.afterPropertiesSet();
 			}
 			if (copy == null) {
-				return Outcome.UNCERTAIN;
+				return RebindResult.UNCERTAIN;
 			}
-			CopiedProperties.correct(bean, copy, before);
-			return BeanComparison.haveSameContent(bean, copy) ? Outcome.AS_AFTER_START : Outcome.UNCERTAIN;
+			CopiedProperties.alignWithCopy(bean, copy, before);
+			return BeanComparison.haveSameContent(bean, copy) ? RebindResult.SAME_AS_NEW_BEAN : RebindResult.UNCERTAIN;
 		}
 		catch (Exception ex) {
 			log.error("Bean '{}' failed when it took a change of its properties", name, ex);
 			PropertyAccessorFactory.forDirectFieldAccess(bean).setPropertyValues(before);
-			return Outcome.FAILED;
+			return RebindResult.FAILED;
 		}
 		finally {
-			ONLY.remove();
+			NAMES_TO_BIND.remove();
 		}
 	}
 
@@ -165,20 +166,20 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 * @return the changed properties that must still be bound
 	 */
 	private Set<ConfigurationPropertyName> transferFromCopy(Object bean, @Nullable Object copy,
-			ConfigurationPropertyName prefix, List<Change> changes) {
+			ConfigurationPropertyName prefix, List<PropertyChange> changes) {
 		Set<ConfigurationPropertyName> toBind = new HashSet<>();
-		for (Change change : changes) {
+		for (PropertyChange change : changes) {
 			for (ConfigurationPropertyName property : change.names()) {
 				if (!prefix.isAncestorOf(property)) {
 					continue;
 				}
 				if (copy == null) {
-					toBind.add(ChangeCheck.listOf(property));
+					toBind.add(ChangeCheck.enclosingList(property));
 					continue;
 				}
 				boolean deleted = change.after() == null
 						&& !this.config.environment.containsProperty(property.toString());
-				ConfigurationPropertyName remaining = CopiedProperties.take(bean, copy, property,
+				ConfigurationPropertyName remaining = CopiedProperties.transfer(bean, copy, property,
 						prefix.getNumberOfElements(), deleted);
 				if (remaining != null) {
 					toBind.add(remaining);
@@ -190,7 +191,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private @Nullable Object copyIfPossible(String name) {
 		try {
-			return BeanCopies.make(this.beans, name, List.of());
+			return BeanCopies.create(this.beans, name, List.of());
 		}
 		catch (RuntimeException ex) {
 			// The trial has failed in the same way, and has logged the reason.
@@ -204,14 +205,14 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 */
 	@Override
 	public BindHandler apply(BindHandler handler) {
-		Set<ConfigurationPropertyName> names = ONLY.get();
-		ONLY.remove();
+		Set<ConfigurationPropertyName> names = NAMES_TO_BIND.get();
+		NAMES_TO_BIND.remove();
 		return new AbstractBindHandler(handler) {
 
 			@Override
 			public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 					BindContext context) {
-				Rebinder.this.config.asked.add(name);
+				Rebinder.this.config.requestedNames.add(name);
 				boolean binds = names == null || names.stream()
 					.anyMatch((each) -> each.equals(name) || each.isAncestorOf(name) || name.isAncestorOf(each));
 				if (!binds) {
@@ -236,10 +237,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/** The state of a bean after a change. */
-	enum Outcome {
+	enum RebindResult {
 
 		/** The bean has the same content as a new bean. */
-		AS_AFTER_START,
+		SAME_AS_NEW_BEAN,
 
 		/** The bean differs from a new bean, or cannot be compared with one. */
 		UNCERTAIN,

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.roster.config.spring.ImportedConfig.Choice;
+import io.roster.config.spring.ImportedConfig.CheckResult;
 import io.roster.config.spring.ValueHistory.Version;
 import org.apache.curator.utils.ZKPaths;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +35,13 @@ final class StartCheck {
 	 * The maximum number of transactions that are replayed individually, because each
 	 * runs the code of beans. Older transactions are checked together.
 	 */
-	private static final int MOST_STEPS = 500;
+	private static final int MAX_REPLAYED_TRANSACTIONS = 500;
 
 	private final ImportedConfig config;
 
 	private final ValueHistory history;
 
-	private final List<PropertyReader> passed = new CopyOnWriteArrayList<>();
+	private final List<PropertyReader> passedReaders = new CopyOnWriteArrayList<>();
 
 	StartCheck(ImportedConfig config, ValueHistory history) {
 		this.config = config;
@@ -55,10 +55,10 @@ final class StartCheck {
 	 */
 	private void listHistory() {
 		String root = ImportedValues
-			.context(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
+			.toContextPath(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
 		for (String context : this.config.values.contexts()) {
 			if (ZKPaths.getPathAndNode(context).getPath().equals(root)) {
-				this.history.list(context);
+				this.history.discoverKeys(context);
 			}
 		}
 	}
@@ -67,9 +67,9 @@ final class StartCheck {
 	 * Returns whether refusing one value may also revert another, because several values
 	 * share a transaction or a value has been deleted.
 	 */
-	boolean hasSteps() {
-		Map<ValueAddress, StoredValues.Stored> stored = this.config.stored().values();
-		long transactions = stored.values().stream().map(StoredValues.Stored::zxid).distinct().count();
+	boolean mayHaveMultiValueTransactions() {
+		Map<ValueAddress, StoredValues.StoredValue> stored = this.config.stored().values();
+		long transactions = stored.values().stream().map(StoredValues.StoredValue::zxid).distinct().count();
 		return transactions < stored.size() || !stored.keySet().containsAll(this.history.keys());
 	}
 
@@ -79,29 +79,29 @@ final class StartCheck {
 	 * none.
 	 * @return the resulting changes to the values in use
 	 */
-	List<Change> check(PropertyReader reader) {
+	List<PropertyChange> check(PropertyReader reader) {
 		if (!readsCurrentOrFormerValue(reader)) {
 			return List.of();
 		}
-		RuntimeException failure = this.config.values.attempt(Map.of(), this.config.inUse(), reader);
+		RuntimeException failure = this.config.values.runTrial(Map.of(), this.config.inUse(), reader);
 		if (failure == null) {
-			this.passed.add(reader);
+			this.passedReaders.add(reader);
 			return List.of();
 		}
 		List<PropertyReader> readers = new ArrayList<>();
 		readers.add(reader);
-		for (PropertyReader earlierReader : this.passed) {
+		for (PropertyReader earlierReader : this.passedReaders) {
 			if (passes(earlierReader)) {
 				readers.add(earlierReader);
 			}
 		}
-		Choice choice = replay(readers);
-		if (choice == null) {
+		CheckResult result = replay(readers);
+		if (result == null) {
 			this.config.inconclusive.record(reader, Reasons.of("", this.config.inUse(), failure));
 			return List.of();
 		}
-		this.passed.add(reader);
-		return this.config.use(choice, Level.ERROR);
+		this.passedReaders.add(reader);
+		return this.config.apply(result, Level.ERROR);
 	}
 
 	/** Returns whether a reader reads a value that is in use or has a history. */
@@ -118,9 +118,9 @@ final class StartCheck {
 	/**
 	 * Reads the versions of all values, by transaction id. A value in use that is missing
 	 * from the history is inserted just before the latest version.
-	 * @param moments receives the transaction ids of all values that have a history
+	 * @param zxids receives the transaction ids of all values that have a history
 	 */
-	private Map<ValueAddress, NavigableMap<Long, Version>> readVersions(Set<Long> moments) {
+	private Map<ValueAddress, NavigableMap<Long, Version>> readVersions(Set<Long> zxids) {
 		listHistory();
 		Map<ValueAddress, NavigableMap<Long, Version>> versions = new HashMap<>();
 		StoredValues stored = this.config.stored();
@@ -130,15 +130,15 @@ final class StartCheck {
 		for (ValueAddress key : keys) {
 			versions.computeIfAbsent(key, (absent) -> this.history.read(key, stored));
 		}
-		versions.forEach((key, known) -> {
+		versions.forEach((key, versionsByZxid) -> {
 			String used = this.config.values.used().get(key);
-			if (used != null && !containsText(known.values(), used)) {
+			if (used != null && !containsText(versionsByZxid.values(), used)) {
 				// The check of a lazy bean must not discard a last good value that has no
 				// history record.
-				known.put(known.lastKey() - 1, new Version(used, known.lastKey() - 1));
+				versionsByZxid.put(versionsByZxid.lastKey() - 1, new Version(used, versionsByZxid.lastKey() - 1));
 			}
-			if (known.size() > 1 || this.history.keys().contains(key)) {
-				moments.addAll(known.keySet());
+			if (versionsByZxid.size() > 1 || this.history.keys().contains(key)) {
+				zxids.addAll(versionsByZxid.keySet());
 			}
 		});
 		return versions;
@@ -147,7 +147,7 @@ final class StartCheck {
 	/** Returns whether any of the versions has the given text after decryption. */
 	private boolean containsText(Collection<Version> versions, String text) {
 		for (Version version : versions) {
-			if (version.text() != null && text.equals(this.config.decrypted(version.text()))) {
+			if (version.text() != null && text.equals(this.config.decryptIfPossible(version.text()))) {
 				return true;
 			}
 		}
@@ -160,44 +160,45 @@ final class StartCheck {
 	 * @param readers the new reader, followed by the readers that have already passed
 	 * @return the values to use, or {@code null} if no values satisfy all readers
 	 */
-	private @Nullable Choice replay(List<PropertyReader> readers) {
-		NavigableSet<Long> moments = new TreeSet<>(Set.of(Long.MAX_VALUE));
-		Map<ValueAddress, NavigableMap<Long, Version>> versions = readVersions(moments);
-		Deque<Long> later = new ArrayDeque<>();
-		Choice good = null;
-		Iterator<Long> newestFirst = moments.descendingIterator();
-		while (good == null && newestFirst.hasNext() && later.size() < MOST_STEPS) {
-			long moment = newestFirst.next();
-			later.push(moment);
-			Choice candidate = new Choice(this.config.texts(at(moment, versions)), Map.of());
-			good = ifGood(candidate, readers);
+	private @Nullable CheckResult replay(List<PropertyReader> readers) {
+		NavigableSet<Long> zxids = new TreeSet<>(Set.of(Long.MAX_VALUE));
+		Map<ValueAddress, NavigableMap<Long, Version>> versions = readVersions(zxids);
+		Deque<Long> toReplay = new ArrayDeque<>();
+		CheckResult accepted = null;
+		Iterator<Long> newestFirst = zxids.descendingIterator();
+		while (accepted == null && newestFirst.hasNext() && toReplay.size() < MAX_REPLAYED_TRANSACTIONS) {
+			long zxid = newestFirst.next();
+			toReplay.push(zxid);
+			CheckResult candidate = new CheckResult(this.config.decryptAll(versionsAt(zxid, versions)), Map.of());
+			accepted = acceptedOrNull(candidate, readers);
 		}
 		// Check the new reader last, so that a refusal gives the reason of the earliest
 		// reader, such as the decryption.
 		List<PropertyReader> inOrder = new ArrayList<>(readers);
 		Collections.rotate(inOrder, -1);
-		for (long moment : later) {
-			Choice base = (good != null) ? good : Choice.NONE;
-			ChangeCheck check = this.config.check(base, at(moment, versions));
-			Choice next = check.run(inOrder, (reader, pastFailure) -> {
+		for (long zxid : toReplay) {
+			CheckResult base = (accepted != null) ? accepted : CheckResult.NONE;
+			ChangeCheck check = this.config.createCheck(base, versionsAt(zxid, versions));
+			CheckResult next = check.run(inOrder, (reader, pastFailure) -> {
 			});
-			if (good != null) {
-				good = next;
+			if (accepted != null) {
+				accepted = next;
 			}
 			else {
-				good = ifGood(next, readers);
+				accepted = acceptedOrNull(next, readers);
 			}
 		}
-		return good;
+		return accepted;
 	}
 
 	/**
 	 * Returns the version that each value had after the given transaction.
 	 */
-	private static Map<ValueAddress, Version> at(long moment, Map<ValueAddress, NavigableMap<Long, Version>> versions) {
+	private static Map<ValueAddress, Version> versionsAt(long zxid,
+			Map<ValueAddress, NavigableMap<Long, Version>> versions) {
 		Map<ValueAddress, Version> values = new HashMap<>();
-		versions.forEach((key, known) -> {
-			Map.Entry<Long, Version> version = known.floorEntry(moment);
+		versions.forEach((key, versionsByZxid) -> {
+			Map.Entry<Long, Version> version = versionsByZxid.floorEntry(zxid);
 			if (version != null) {
 				values.put(key, version.getValue());
 			}
@@ -209,14 +210,14 @@ final class StartCheck {
 	 * Returns the given result if all readers accept its values, and otherwise
 	 * {@code null}.
 	 */
-	private @Nullable Choice ifGood(Choice choice, List<PropertyReader> readers) {
-		List<Change> values = this.config.changes(Map.of(), choice.values(), Map.of());
+	private @Nullable CheckResult acceptedOrNull(CheckResult result, List<PropertyReader> readers) {
+		List<PropertyChange> values = this.config.computeChanges(Map.of(), result.values(), Map.of());
 		for (PropertyReader reader : readers) {
 			if (!passes(reader, values)) {
 				return null;
 			}
 		}
-		return choice;
+		return result;
 	}
 
 	/**
@@ -229,8 +230,8 @@ final class StartCheck {
 	/**
 	 * Returns whether a reader accepts the given values as the only imported values.
 	 */
-	private boolean passes(PropertyReader reader, List<Change> values) {
-		return this.config.values.attempt(Map.of(), values, reader) == null;
+	private boolean passes(PropertyReader reader, List<PropertyChange> values) {
+		return this.config.values.runTrial(Map.of(), values, reader) == null;
 	}
 
 }

@@ -19,11 +19,12 @@ import io.roster.config.spring.ValueHistory.Version;
  *
  * @param values the values, by key
  * @param lost the keys of the values that are retained from an earlier data tree
- * @param tree markers that identify the data tree: the session, and the creation of the
- * contexts and of their top-level znodes. No marker survives a loss of all data
+ * @param treeMarkers markers that identify the data tree: the session, and the creation
+ * of the contexts and of their top-level znodes. No marker survives a loss of all data
  * @param revision the id of the last transaction that changed a value
  */
-record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Set<String> tree, long revision) {
+record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> lost, Set<String> treeMarkers,
+		long revision) {
 
 	static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0);
 
@@ -32,11 +33,11 @@ record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Se
 	 * ZooKeeper has lost.
 	 * @param found the values that were read. The map is modified, and becomes part of
 	 * the result
-	 * @param now the markers of the data tree that was read
-	 * @param newest the revision of the new snapshot
+	 * @param newMarkers the markers of the data tree that was read
+	 * @param newRevision the revision of the new snapshot
 	 */
-	StoredValues next(Map<ValueAddress, Stored> found, Set<String> now, long newest) {
-		boolean treeReplaced = Collections.disjoint(this.tree, now);
+	StoredValues next(Map<ValueAddress, StoredValue> found, Set<String> newMarkers, long newRevision) {
+		boolean treeReplaced = Collections.disjoint(this.treeMarkers, newMarkers);
 		Set<ValueAddress> possiblyLost = treeReplaced ? this.values.keySet() : this.lost;
 		Set<ValueAddress> missing = new HashSet<>(possiblyLost);
 		missing.removeAll(found.keySet());
@@ -44,11 +45,11 @@ record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Se
 		// looks like an empty value.
 		found.entrySet().removeIf((entry) -> isNewEmptyParent(entry.getKey(), entry.getValue(), missing));
 		missing.forEach((key) -> found.put(key, Objects.requireNonNull(this.values.get(key))));
-		return new StoredValues(found, missing, now, newest);
+		return new StoredValues(found, missing, newMarkers, newRevision);
 	}
 
 	/** Returns whether a value is new, empty, and an ancestor of a missing value. */
-	private boolean isNewEmptyParent(ValueAddress key, Stored value, Set<ValueAddress> missing) {
+	private boolean isNewEmptyParent(ValueAddress key, StoredValue value, Set<ValueAddress> missing) {
 		if (!value.text().isEmpty() || this.values.containsKey(key)) {
 			return false;
 		}
@@ -67,7 +68,7 @@ record StoredValues(Map<ValueAddress, Stored> values, Set<ValueAddress> lost, Se
 	/**
 	 * A value, with the id and time of the transaction that wrote it.
 	 */
-	record Stored(String text, long zxid, Instant time) {
+	record StoredValue(String text, long zxid, Instant time) {
 	}
 
 }

@@ -38,15 +38,15 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * The maximum number of refusals, and of notes. A single type error may affect a long
 	 * list.
 	 */
-	private static final int MOST = ReportOnConfig.MOST_ENTRIES;
+	private static final int MAX_ENTRIES = ReportOnConfig.MAX_ENTRIES;
 
-	private static final int MOST_HINTS = 20;
+	private static final int MAX_HINTS = 20;
 
 	/**
 	 * The properties whose use cannot be observed, because Spring enumerates them or
 	 * reads them before any bean exists.
 	 */
-	private static final Pattern UNSEEN = Pattern
+	private static final Pattern UNOBSERVABLE_PROPERTIES = Pattern
 		.compile("(logging|info|spring\\.(main|profiles|config|output|cloud\\.zookeeper))\\..*");
 
 	String toJson() {
@@ -57,31 +57,32 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.filter((each) -> each.getValue().kind() != Kind.USED)
 			.sorted(Comparator.comparing((each) -> each.getValue().kind()))
 			.toList();
-		boolean truncated = refused.size() > MOST || unused.size() > MOST;
+		boolean truncated = refused.size() > MAX_ENTRIES || unused.size() > MAX_ENTRIES;
 		// The state of a value that a truncated report omits is unknown. Such a report
 		// therefore lists the newest values, even if they are used.
-		int newestCount = truncated ? MOST / 2 : 0;
+		int newestCount = truncated ? MAX_ENTRIES / 2 : 0;
 		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(newestCount), unused.stream())
 			.distinct()
-			.limit(MOST)
-			.map((each) -> note(each.getKey(), each.getValue()))
+			.limit(MAX_ENTRIES)
+			.map((each) -> toNote(each.getKey(), each.getValue()))
 			.toList();
-		return new ReportOnConfig(application(this.config.environment), instance(this.config.environment),
+		return new ReportOnConfig(applicationName(this.config.environment), describeInstance(this.config.environment),
 				this.config.stored().revision(), List.copyOf(this.config.values.contexts()),
-				refused.stream().limit(MOST).map(UsageReport::refused).toList(), notes, hiddenLists(), !truncated)
+				refused.stream().limit(MAX_ENTRIES).map(UsageReport::toRefusedEntry).toList(), notes, hiddenLists(),
+				!truncated)
 			.toJson();
 	}
 
 	private List<HiddenList> hiddenLists() {
-		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MOST_HINTS).toList();
+		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MAX_HINTS).toList();
 	}
 
-	private static Refused refused(Refusal refusal) {
+	private static Refused toRefusedEntry(Refusal refusal) {
 		ValueAddress key = refusal.change().key();
 		return new Refused(key.context(), key.property(), refusal.reason().reported());
 	}
 
-	private static Note note(ValueAddress key, Verdict verdict) {
+	private static Note toNote(ValueAddress key, Verdict verdict) {
 		return new Note(key.context(), key.property(), verdict.kind(), verdict.reason());
 	}
 
@@ -93,17 +94,17 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();
 		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>();
 		Map<ConfigurationPropertyName, List<String>> spellings = this.uses.lookups.literalSpellings();
-		for (Change value : this.config.inUse()) {
+		for (PropertyChange value : this.config.inUse()) {
 			ValueAddress key = value.key();
 			List<String> literalSpellings = spellings.getOrDefault(key.name(), List.of());
-			Verdict verdict = ofPriority(key, literalSpellings).orElse(null);
+			Verdict verdict = verdictFromPrecedence(key, literalSpellings).orElse(null);
 			if (verdict == null) {
-				verdict = ofReaders(key, value.names(), lookedUp).orElse(null);
+				verdict = verdictFromReaders(key, value.names(), lookedUp).orElse(null);
 			}
 			if (verdict == null) {
 				String reason = "nothing has asked for it";
-				if (verdicts.size() < MOST_HINTS) {
-					reason += nearest(key, lookedUp);
+				if (verdicts.size() < MAX_HINTS) {
+					reason += suggestName(key, lookedUp);
 				}
 				verdict = new Verdict(Kind.UNREAD, reason);
 			}
@@ -111,7 +112,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		}
 		for (ValueAddress key : this.uses.heldValues().distinct().toList()) {
 			if (!verdicts.containsKey(key)) {
-				verdicts.put(key, ofReaders(key, Set.of(key.name()), lookedUp).orElse(Verdict.USED));
+				verdicts.put(key, verdictFromReaders(key, Set.of(key.name()), lookedUp).orElse(Verdict.USED));
 			}
 		}
 		for (ValueAddress key : this.config.stored().lost()) {
@@ -124,8 +125,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * Returns the verdict on a value that is, or may be, overridden by another value.
 	 * Returns empty if the value takes precedence for every reader.
 	 */
-	private Optional<Verdict> ofPriority(ValueAddress key, List<String> literalSpellings) {
-		Optional<String> overriding = overriding(key);
+	private Optional<Verdict> verdictFromPrecedence(ValueAddress key, List<String> literalSpellings) {
+		Optional<String> overriding = findOverride(key);
 		boolean winsBinding = overriding.isEmpty();
 		boolean lookupDiffersFromBinding;
 		if (winsBinding) {
@@ -149,7 +150,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		for (PropertySource<?> source : this.config.environment.getPropertySources()) {
 			if (source.containsProperty(spelling)) {
 				return spelling.equals(key.property())
-						&& ImportedValues.context(source.getName()).equals(key.context());
+						&& ImportedValues.toContextPath(source.getName()).equals(key.context());
 			}
 		}
 		return false;
@@ -159,10 +160,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * Returns the verdict that follows from how beans, the logging system or other code
 	 * read a value. Returns empty if nothing reads the value under any of its names.
 	 */
-	private Optional<Verdict> ofReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
+	private Optional<Verdict> verdictFromReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
 			Set<ConfigurationPropertyName> lookedUp) {
 		Set<ConfigurationPropertyName> bound = names.stream()
-			.filter(this.config.asked::contains)
+			.filter(this.config.requestedNames::contains)
 			.collect(Collectors.toSet());
 		Optional<Verdict> beanVerdict = this.uses.verdict(key, bound);
 		if (beanVerdict.isPresent()) {
@@ -172,7 +173,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			return Optional.of(Verdict.USED);
 		}
 		for (ConfigurationPropertyName name : names) {
-			if (lookedUp.contains(name) || UNSEEN.matcher(name.toString()).matches()) {
+			if (lookedUp.contains(name) || UNOBSERVABLE_PROPERTIES.matcher(name.toString()).matches()) {
 				return Optional.of(new Verdict(Kind.UNKNOWN, "no bean has it, and code may read it once or each time"));
 			}
 		}
@@ -182,7 +183,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	/**
 	 * Returns the name under which the application is registered, including its lane.
 	 */
-	private static String application(Environment environment) {
+	private static String applicationName(Environment environment) {
 		return Lanes.registeredName(environment.getProperty("spring.application.name", "application"),
 				Lanes.parse(environment.getProperty("roster.lane", "")));
 	}
@@ -191,7 +192,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * Returns the host and port of this instance, or its host and process id if it has no
 	 * web server.
 	 */
-	private static String instance(Environment environment) {
+	private static String describeInstance(Environment environment) {
 		String host = environment.getProperty("spring.cloud.zookeeper.discovery.instance-host",
 				environment.getProperty("spring.cloud.client.ip-address", "localhost"));
 		String port = environment.getProperty("local.server.port");
@@ -206,14 +207,14 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * precedence, or another spelling in the same source. Returns empty if the value is
 	 * not overridden.
 	 */
-	private Optional<String> overriding(ValueAddress key) {
+	private Optional<String> findOverride(ValueAddress key) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
 			if (source.getUnderlyingSource() instanceof PropertyLookups) {
 				continue;
 			}
 			ConfigurationProperty found = source.getConfigurationProperty(key.name());
 			if (found != null && source.getUnderlyingSource() instanceof PropertySource<?> first) {
-				if (!ImportedValues.context(first.getName()).equals(key.context())) {
+				if (!ImportedValues.toContextPath(first.getName()).equals(key.context())) {
 					return Optional.of(first.getName());
 				}
 				if (found.getValue().equals(first.getProperty(key.property()))) {
@@ -229,7 +230,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * Returns a sentence that suggests a similar known name for a possibly misspelled
 	 * key, or an empty string if there is none.
 	 */
-	private static String nearest(ValueAddress key, Set<ConfigurationPropertyName> known) {
+	private static String suggestName(ValueAddress key, Set<ConfigurationPropertyName> known) {
 		String name = key.name().toString();
 		List<String> candidates = known.stream()
 			.map(Object::toString)

@@ -55,7 +55,7 @@ final class ValueHistory {
 	 * Finds the values of a context that have a history, with a single read, and adds
 	 * them to {@link #keys()}.
 	 */
-	void list(String context) {
+	void discoverKeys(String context) {
 		String folder = ZKPaths.makePath(ConfigZnodes.HISTORY, ZKPaths.getNodeFromPath(context));
 		children(folder).forEach((name) -> this.folders.put(ValueAddress.of(context, name), folder + "/" + name));
 	}
@@ -74,18 +74,18 @@ final class ValueHistory {
 	NavigableMap<Long, Version> read(ValueAddress key, StoredValues stored) {
 		NavigableMap<Long, Version> versions = new TreeMap<>();
 		List<Version> recorded = readRecordsNewestFirst(key);
-		StoredValues.Stored value = stored.values().get(key);
-		Version now;
+		StoredValues.StoredValue value = stored.values().get(key);
+		Version current;
 		if (value != null) {
-			now = new Version(value.text(), value.zxid());
+			current = new Version(value.text(), value.zxid());
 		}
 		else {
 			boolean endsWithDeletion = !recorded.isEmpty() && recorded.get(0).text() == null;
 			long deletedIn = endsWithDeletion ? recorded.get(0).zxid() : Long.MAX_VALUE;
-			now = new Version(null, deletedIn);
+			current = new Version(null, deletedIn);
 		}
-		versions.put(now.zxid(), now);
-		List<Version> olderVersions = recorded.subList(recorded.indexOf(now) + 1, recorded.size());
+		versions.put(current.zxid(), current);
+		List<Version> olderVersions = recorded.subList(recorded.indexOf(current) + 1, recorded.size());
 		for (Version version : olderVersions) {
 			// A restore preserves the order of the records, but not the transaction ids.
 			// So place each version before its successor.
@@ -107,7 +107,7 @@ final class ValueHistory {
 		names.sort(Comparator.reverseOrder());
 		List<Version> versions = new ArrayList<>();
 		for (String name : names) {
-			Version version = this.records.computeIfAbsent(folder + "/" + name, this::record);
+			Version version = this.records.computeIfAbsent(folder + "/" + name, this::readRecord);
 			if (version != null) {
 				versions.add(version);
 			}
@@ -119,14 +119,14 @@ final class ValueHistory {
 	 * Returns the names of a znode's children, or an empty list if they cannot be read.
 	 */
 	private List<String> children(String path) {
-		return Objects.requireNonNullElse(ask(() -> this.client.getChildren().forPath(path)), List.of());
+		return Objects.requireNonNullElse(callOrNull(() -> this.client.getChildren().forPath(path)), List.of());
 	}
 
 	/**
 	 * Reads and parses a history record. Returns {@code null} if it cannot be read.
 	 */
-	private @Nullable Version record(String path) {
-		return ask(() -> {
+	private @Nullable Version readRecord(String path) {
+		return callOrNull(() -> {
 			Stat stat = new Stat();
 			JsonNode json = JSON.readTree(this.client.getData().storingStatIn(stat).forPath(path));
 			return new Version(json.path("value").textValue(), json.path("version").asLong(stat.getCzxid()));
@@ -137,7 +137,7 @@ final class ValueHistory {
 	 * Runs a ZooKeeper request. Returns {@code null} if the client is disconnected or the
 	 * request fails, and logs a failure.
 	 */
-	private <T> @Nullable T ask(Callable<T> request) {
+	private <T> @Nullable T callOrNull(Callable<T> request) {
 		try {
 			if (!this.client.getZookeeperClient().isConnected()) {
 				return null;

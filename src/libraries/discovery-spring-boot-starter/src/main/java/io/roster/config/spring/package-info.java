@@ -9,9 +9,8 @@
  * {@code PropertyReader} of a bean. If a reader fails, {@code StartCheck} finds the last
  * good values in the {@code ValueHistory}.</li>
  * <li>When a znode changes, {@code ConfigUpdates} reads the {@code StoredValues} from
- * {@code ConfigMirrors}. {@code ImportedConfig} creates a
- * {@link io.roster.config.spring.Change} for each value that differs from the value in
- * use.</li>
+ * {@code ConfigMirrors}. {@code ImportedConfig} creates a {@code PropertyChange} for each
+ * value that differs from the value in use.</li>
  * <li>A {@code ChangeCheck} tries the changes with each affected reader, using
  * {@code BeanCopies} or the annotation values in {@code Injections}. Only the checking
  * thread sees the new values. The changes of one transaction are accepted or refused

@@ -35,11 +35,11 @@ import org.springframework.util.ClassUtils;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ConfigServerLookup implements BootstrapRegistryInitializer {
 
-	private static final String PROVIDER = "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
+	private static final String PROVIDER_CLASS_NAME = "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
 
 	@Override
 	public void initialize(BootstrapRegistry registry) {
-		if (ClassUtils.isPresent(PROVIDER, getClass().getClassLoader())) {
+		if (ClassUtils.isPresent(PROVIDER_CLASS_NAME, getClass().getClassLoader())) {
 			Lookup.register(registry);
 		}
 	}
@@ -81,7 +81,7 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 			}
 			if (bootstrap.get(ConfigServerInstanceProvider.Function.class) instanceof Lookup lookup) {
 				lookup.application = event.getApplicationContext();
-				ConfigImportReader.promote(event.getApplicationContext(), client);
+				ConfigImportReader.registerClientBean(event.getApplicationContext(), client);
 			}
 		}
 
@@ -92,9 +92,9 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 		 */
 		@Override
 		public List<ServiceInstance> apply(String service) {
-			ConfigurableApplicationContext running = this.application;
-			if (running != null) {
-				return running.getBean(ServiceLookup.class).routable(service);
+			ConfigurableApplicationContext applicationContext = this.application;
+			if (applicationContext != null) {
+				return applicationContext.getBean(ServiceLookup.class).routable(service);
 			}
 			CuratorFramework client = this.bootstrap.get(CuratorFramework.class);
 			Binder binder = this.bootstrap.get(Binder.class);

@@ -71,9 +71,10 @@ public final class CoordinationAutoConfiguration {
 			ObjectProvider<ClientTls> tls, ObjectProvider<ConfigMirrors> imported, ZookeeperProperties properties,
 			ObjectProvider<EnsembleProvider> ensembles) {
 		// An import or an EnsembleProvider may replace the property on purpose.
-		boolean fromImport = imported.stream().anyMatch((early) -> early.coordination().client().equals(client));
+		boolean fromImport = imported.stream()
+			.anyMatch((importedMirrors) -> importedMirrors.coordination().client().equals(client));
 		if (!fromImport && ensembles.stream().findAny().isEmpty()) {
-			reportOtherAddress(client, properties.getConnectString());
+			warnIfConnectStringDiffers(client, properties.getConnectString());
 		}
 		CoordinationOptions options = CoordinationOptions.defaults()
 			.withAccess(access.getIfAvailable(ZnodeAccess::open))
@@ -94,7 +95,7 @@ public final class CoordinationAutoConfiguration {
 	/**
 	 * Logs a warning if the client does not use the configured connect string.
 	 */
-	private static void reportOtherAddress(CuratorFramework client, String configured) {
+	private static void warnIfConnectStringDiffers(CuratorFramework client, String configured) {
 		String actual = client.getZookeeperClient().getCurrentConnectionString();
 		if (!configured.equals(actual)) {
 			logger.warn(

@@ -30,7 +30,7 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 	/**
 	 * The defaults that apply only when Roster implements Spring Cloud's discovery.
 	 */
-	static final Map<String, Object> OF_DISCOVERY = Map.of(
+	static final Map<String, Object> DISCOVERY_DEFAULTS = Map.of(
 			// These instance suppliers would compete with those that read the directory.
 			"spring.cloud.zookeeper.loadbalancer.enabled", "false",
 			// This indicator blocks and reports DOWN during an outage that the
@@ -41,10 +41,11 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		Map<String, Object> defaults = new HashMap<>(DEFAULTS);
-		defaults.putAll(OF_DISCOVERY);
-		PropertySource<?> own = environment.getPropertySources().get(DefaultPropertiesPropertySource.NAME);
-		if (own != null) {
-			defaults.keySet().removeIf(own::containsProperty);
+		defaults.putAll(DISCOVERY_DEFAULTS);
+		PropertySource<?> applicationDefaults = environment.getPropertySources()
+			.get(DefaultPropertiesPropertySource.NAME);
+		if (applicationDefaults != null) {
+			defaults.keySet().removeIf(applicationDefaults::containsProperty);
 		}
 		DefaultPropertiesPropertySource.addOrMerge(defaults, environment.getPropertySources());
 	}

@@ -33,7 +33,7 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 
 	private final ExecutorService executor;
 
-	private final boolean ownExecutor;
+	private final boolean ownsExecutor;
 
 	private final StandardListenerManager<ServiceCacheListener> listeners = StandardListenerManager.standard();
 
@@ -42,7 +42,7 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 	private DirectoryServiceCache(Builder builder) {
 		this.service = builder.name;
 		this.lookup = builder.lookup;
-		this.ownExecutor = builder.executor == null;
+		this.ownsExecutor = builder.executor == null;
 		if (builder.executor != null) {
 			this.executor = builder.executor;
 		}
@@ -93,7 +93,7 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 			this.subscription.close();
 		}
 		this.listeners.clear();
-		if (this.ownExecutor) {
+		if (this.ownsExecutor) {
 			this.executor.shutdown();
 		}
 	}

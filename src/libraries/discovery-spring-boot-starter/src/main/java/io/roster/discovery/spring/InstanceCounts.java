@@ -22,7 +22,7 @@ public final class InstanceCounts {
 
 	/** The names of all statuses, in lower case, and {@code suspect}. */
 	public static final List<String> STATUSES = Stream
-		.concat(Arrays.stream(InstanceStatus.values()).map(InstanceCounts::text), Stream.of(SUSPECT))
+		.concat(Arrays.stream(InstanceStatus.values()).map(InstanceCounts::lowerCaseName), Stream.of(SUSPECT))
 		.toList();
 
 	private InstanceCounts() {
@@ -55,10 +55,10 @@ public final class InstanceCounts {
 	}
 
 	private static String statusOf(Instance instance) {
-		return instance.suspect() ? SUSPECT : text(instance.status());
+		return instance.suspect() ? SUSPECT : lowerCaseName(instance.status());
 	}
 
-	private static String text(InstanceStatus status) {
+	private static String lowerCaseName(InstanceStatus status) {
 		return status.name().toLowerCase(Locale.ROOT);
 	}
 

@@ -18,12 +18,14 @@ final class OnCuratorLayout implements Condition {
 	@Override
 	public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		Environment environment = context.getEnvironment();
-		boolean read = Stream.of("roster.discovery.curator-layout", "roster.discovery.follow")
+		boolean readsCuratorLayout = Stream.of("roster.discovery.curator-layout", "roster.discovery.follow")
 			.map(environment::getProperty)
 			.noneMatch("false"::equalsIgnoreCase);
 		// Use the binder, because an enum value can be spelled in several ways.
-		InstanceLayout own = Binder.get(environment).bind("roster.discovery.layout", InstanceLayout.class).orElse(null);
-		return read || own == InstanceLayout.BY_SERVICE;
+		InstanceLayout ownLayout = Binder.get(environment)
+			.bind("roster.discovery.layout", InstanceLayout.class)
+			.orElse(null);
+		return readsCuratorLayout || ownLayout == InstanceLayout.BY_SERVICE;
 	}
 
 }

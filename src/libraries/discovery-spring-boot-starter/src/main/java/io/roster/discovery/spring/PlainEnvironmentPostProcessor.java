@@ -23,7 +23,7 @@ final class PlainEnvironmentPostProcessor implements EnvironmentPostProcessor {
 		PropertySource<?> defaults = environment.getPropertySources().get(DefaultPropertiesPropertySource.NAME);
 		boolean enabled = environment.getProperty("roster.discovery.enabled", Boolean.class, true);
 		if (!enabled && defaults instanceof MapPropertySource source) {
-			DefaultsEnvironmentPostProcessor.OF_DISCOVERY.forEach(source.getSource()::remove);
+			DefaultsEnvironmentPostProcessor.DISCOVERY_DEFAULTS.forEach(source.getSource()::remove);
 		}
 	}
 

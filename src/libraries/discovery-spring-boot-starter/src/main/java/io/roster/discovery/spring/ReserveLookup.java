@@ -28,7 +28,7 @@ public final class ReserveLookup implements AutoCloseable {
 	 * The maximum wait for the first read, which takes milliseconds unless ZooKeeper is
 	 * unreachable.
 	 */
-	private static final Duration FIRST_READ = Duration.ofSeconds(1);
+	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Reserves reserves;
 
@@ -48,20 +48,20 @@ public final class ReserveLookup implements AutoCloseable {
 
 	/**
 	 * Reads the reserve of a service and keeps it up to date from then on.
-	 * @param asked the service name as used by the caller
+	 * @param requestedName the service name as used by the caller
 	 * @return a {@code Mono} that completes when the reserve has been read or after one
 	 * second, and never fails. It completes immediately if the directory is stale or has
 	 * not loaded the service
 	 */
-	public Mono<Void> read(String asked) {
-		String service = this.lookup.name(asked);
+	public Mono<Void> read(String requestedName) {
+		String service = this.lookup.name(requestedName);
 		CompletableFuture<Void> read = this.firstReads.computeIfAbsent(service, (name) -> {
-			CompletableFuture<Void> begun = this.reserves.read(name);
-			if (begun.isDone()) {
+			CompletableFuture<Void> startedRead = this.reserves.read(name);
+			if (startedRead.isDone()) {
 				// Do not cache a name that Reserves does not watch.
 				return null;
 			}
-			return begun.completeOnTimeout(null, FIRST_READ.toMillis(), TimeUnit.MILLISECONDS);
+			return startedRead.completeOnTimeout(null, FIRST_READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		});
 		if (read == null || this.directory.stale() || !this.directory.isLoaded(service)) {
 			return Mono.empty();
@@ -72,11 +72,11 @@ public final class ReserveLookup implements AutoCloseable {
 	/**
 	 * Returns the routable instances in the reserve of a service. The same list is
 	 * returned until the reserve changes.
-	 * @param asked the service name as used by the caller
+	 * @param requestedName the service name as used by the caller
 	 * @return the instances, or an empty list if the reserve has not been {@link #read}
 	 */
-	public List<ServiceInstance> instances(String asked) {
-		List<Instance> reserve = this.reserves.instances(this.lookup.name(asked));
+	public List<ServiceInstance> instances(String requestedName) {
+		List<Instance> reserve = this.reserves.instances(this.lookup.name(requestedName));
 		if (reserve == null || reserve.isEmpty()) {
 			return List.of();
 		}
@@ -103,7 +103,8 @@ public final class ReserveLookup implements AutoCloseable {
 	 */
 	public boolean areSuspects(List<ServiceInstance> instances) {
 		return instances.stream()
-			.allMatch((instance) -> unwrap(instance) instanceof RosterServiceInstance own && own.candidate().suspect());
+			.allMatch((instance) -> unwrap(instance) instanceof RosterServiceInstance rosterInstance
+					&& rosterInstance.candidate().suspect());
 	}
 
 	/**
@@ -125,19 +126,20 @@ public final class ReserveLookup implements AutoCloseable {
 	/**
 	 * Subscribes to changes of all instances that a call to a service may use: the local
 	 * instances, those in lanes and those in the reserve.
-	 * @param asked the service name as used by the caller
-	 * @param change the callback to run on each change; must not block
+	 * @param requestedName the service name as used by the caller
+	 * @param callback the callback to run on each change; must not block
 	 * @return a subscription that stops the notifications when closed
 	 */
-	public Subscription subscribe(String asked, Runnable change) {
-		Consumer<String> changed = (name) -> {
-			if (Lanes.serviceOf(name).equalsIgnoreCase(this.lookup.name(asked))) {
-				change.run();
+	public Subscription subscribe(String requestedName, Runnable callback) {
+		Consumer<String> listener = (name) -> {
+			if (Lanes.serviceOf(name).equalsIgnoreCase(this.lookup.name(requestedName))) {
+				callback.run();
 			}
 		};
-		List<Subscription> both = List.of(this.directory.subscribe((event) -> changed.accept(event.service())),
-				this.reserves.subscribe(changed));
-		return () -> both.forEach(Subscription::close);
+		List<Subscription> subscriptions = List.of(
+				this.directory.subscribe((event) -> listener.accept(event.service())),
+				this.reserves.subscribe(listener));
+		return () -> subscriptions.forEach(Subscription::close);
 	}
 
 	@Override

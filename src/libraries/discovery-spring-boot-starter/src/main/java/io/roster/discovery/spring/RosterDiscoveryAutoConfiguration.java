@@ -83,20 +83,20 @@ public final class RosterDiscoveryAutoConfiguration {
 		if (!properties.follow()) {
 			logger.info("This application finds only its own instance (roster.discovery.follow=false)");
 		}
-		return open(coordination, DiscoveryRoot.requireValid(properties.root()), properties, Layout.SEQUENTIAL);
+		return openMirror(coordination, DiscoveryRoot.requireValid(properties.root()), properties, Layout.SEQUENTIAL);
 	}
 
 	/**
 	 * Opens a mirror of the given root. Depending on the properties, the mirror reads
 	 * only this application's own znodes, all services, or each service on demand.
 	 */
-	private static Mirror open(Coordination coordination, String root, RosterDiscoveryProperties properties,
+	private static Mirror openMirror(Coordination coordination, String root, RosterDiscoveryProperties properties,
 			Layout layout) {
 		if (!properties.follow()) {
-			Mirror own = coordination.mirror(root, MirrorOptions.ownNodes());
+			Mirror ownNodes = coordination.mirror(root, MirrorOptions.ownNodes());
 			// From now on, the registrar announces the znodes that it creates.
-			own.announceOwnNodes();
-			return own;
+			ownNodes.announceOwnNodes();
+			return ownNodes;
 		}
 		if (properties.readsAll()) {
 			return coordination.mirror(root, MirrorOptions.withData());
@@ -112,7 +112,7 @@ public final class RosterDiscoveryAutoConfiguration {
 			ZookeeperDiscoveryProperties properties) {
 		String root = DiscoveryRoot.ofCurator(properties.getRoot());
 		Layout layout = root.equals(roster.root()) ? Layout.SEQUENTIAL : Layout.CURATOR;
-		return open(coordination, root, roster, layout);
+		return openMirror(coordination, root, roster, layout);
 	}
 
 	@Bean(destroyMethod = "close")
@@ -135,11 +135,11 @@ public final class RosterDiscoveryAutoConfiguration {
 	@ConditionalOnMissingBean
 	ServiceLookup rosterServiceLookup(Directory directory, CuratorFramework client,
 			RosterDiscoveryProperties properties, ZookeeperDependencies dependencies) {
-		List<String> called = new ArrayList<>(properties.services());
+		List<String> preloadedServices = new ArrayList<>(properties.services());
 		for (ZookeeperDependency dependency : dependencies.getDependencyConfigurations()) {
-			called.add(ServiceNames.ofPath(dependency.getPath()));
+			preloadedServices.add(ServiceNames.ofPath(dependency.getPath()));
 		}
-		for (String service : called) {
+		for (String service : preloadedServices) {
 			CompletableFuture<Void> unused = directory.read(service);
 		}
 		return new ServiceLookup(directory, new ServiceNames(directory, dependencies), client,

@@ -44,7 +44,7 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		super(instance.name(), toCurator(instance));
 		this.candidate = new Candidate(new Identity(instance.path(), instance.czxid()), instance.zone(),
 				instance.weight(), instance.suspect());
-		this.warmUp = warmUp(instance.metadata().get(Instance.WARM_UP_KEY));
+		this.warmUp = parseWarmUp(instance.metadata().get(Instance.WARM_UP_KEY));
 		// Prefer the registration time, because the znode is recreated after a lost
 		// session.
 		this.startedAt = (instance.registrationTime() != null) ? instance.registrationTime() : instance.registeredAt();
@@ -53,7 +53,7 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	/**
 	 * Parses a warm-up duration, returning zero if the text is missing or invalid.
 	 */
-	private static Duration warmUp(@Nullable String text) {
+	private static Duration parseWarmUp(@Nullable String text) {
 		if (text == null) {
 			return Duration.ZERO;
 		}
@@ -93,14 +93,14 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		Integer port = instance.port();
 		long registeredAt = Objects.requireNonNullElse(instance.registeredAt(), Instant.EPOCH).toEpochMilli();
 		Integer sslPort = instance.secure() ? port : null;
-		return new ServiceInstance<>(instance.name(), instance.id(), inUri(instance.address()), port, sslPort, payload,
-				registeredAt, ServiceType.DYNAMIC, URI_SPEC);
+		return new ServiceInstance<>(instance.name(), instance.id(), toUriHost(instance.address()), port, sslPort,
+				payload, registeredAt, ServiceType.DYNAMIC, URI_SPEC);
 	}
 
 	/**
 	 * Formats an address as the host of a URI, enclosing an IPv6 address in brackets.
 	 */
-	private static @Nullable String inUri(@Nullable String address) {
+	private static @Nullable String toUriHost(@Nullable String address) {
 		boolean isIpv6 = address != null && address.indexOf(':') >= 0;
 		return isIpv6 ? '[' + address + ']' : address;
 	}

@@ -42,13 +42,13 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 	 * Converts the routable instances of the source, reusing the objects of the previous
 	 * list where possible.
 	 */
-	private static RoutableList of(List<Instance> source, @Nullable RoutableList before) {
+	private static RoutableList of(List<Instance> source, @Nullable RoutableList previous) {
 		IdentityHashMap<Instance, ServiceInstance> converted = new IdentityHashMap<>();
 		List<ServiceInstance> instances = new ArrayList<>();
 		Map<String, ServiceInstance> byEndpoint = new HashMap<>();
 		for (Instance instance : source) {
 			if (instance.routable()) {
-				ServiceInstance serviceInstance = converted.computeIfAbsent(instance, (key) -> convert(key, before));
+				ServiceInstance serviceInstance = converted.computeIfAbsent(instance, (key) -> convert(key, previous));
 				instances.add(serviceInstance);
 				byEndpoint.put(endpoint(serviceInstance), serviceInstance);
 			}
@@ -59,10 +59,10 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 	/**
 	 * Returns the previous list's object for the instance, or creates a new one.
 	 */
-	private static ServiceInstance convert(Instance instance, @Nullable RoutableList before) {
-		ServiceInstance known = (before != null) ? before.converted.get(instance) : null;
-		if (known != null) {
-			return known;
+	private static ServiceInstance convert(Instance instance, @Nullable RoutableList previous) {
+		ServiceInstance existing = (previous != null) ? previous.converted.get(instance) : null;
+		if (existing != null) {
+			return existing;
 		}
 		return new RosterServiceInstance(instance);
 	}

@@ -51,12 +51,12 @@ public final class ServiceLookup {
 	 * The maximum wait for the first read of a service. A bulk read takes milliseconds,
 	 * and a leader election takes a second or two.
 	 */
-	private static final Duration FIRST_READ = Duration.ofSeconds(3);
+	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(3);
 
 	/**
 	 * The name suffix of the ZooKeeper client thread that delivers all responses.
 	 */
-	private static final String EVENT_THREAD = "-EventThread";
+	private static final String EVENT_THREAD_SUFFIX = "-EventThread";
 
 	private final Directory directory;
 
@@ -67,7 +67,7 @@ public final class ServiceLookup {
 	/**
 	 * Completes when the service names are loaded or the startup wait has elapsed.
 	 */
-	private final CompletableFuture<Void> firstNames;
+	private final CompletableFuture<Void> namesReady;
 
 	/**
 	 * Futures, keyed by service, that complete when the first read finishes or times out.
@@ -77,7 +77,7 @@ public final class ServiceLookup {
 	/**
 	 * The latest read that timed out. While it is pending, callers do not wait for reads.
 	 */
-	private volatile CompletableFuture<Void> unanswered = CompletableFuture.completedFuture(null);
+	private volatile CompletableFuture<Void> timedOutRead = CompletableFuture.completedFuture(null);
 
 	private final Map<String, RoutableList> routable = new ConcurrentHashMap<>();
 
@@ -86,12 +86,12 @@ public final class ServiceLookup {
 		this.names = names;
 		this.readFromEnsemble = directory.readFromEnsemble();
 		if (startupWait.isZero()) {
-			this.firstNames = CompletableFuture.completedFuture(null);
+			this.namesReady = CompletableFuture.completedFuture(null);
 		}
 		else {
-			this.firstNames = this.readFromEnsemble.copy()
+			this.namesReady = this.readFromEnsemble.copy()
 				.orTimeout(startupWait.toMillis(), TimeUnit.MILLISECONDS)
-				.exceptionally((failure) -> goOn(failure, client));
+				.exceptionally((failure) -> handleStartupWaitFailure(failure, client));
 		}
 	}
 
@@ -99,7 +99,7 @@ public final class ServiceLookup {
 	 * Swallows a failure of the startup wait so that the application continues, logging a
 	 * warning if the wait timed out.
 	 */
-	private @Nullable Void goOn(Throwable failure, CuratorFramework client) {
+	private @Nullable Void handleStartupWaitFailure(Throwable failure, CuratorFramework client) {
 		if (failure instanceof TimeoutException) {
 			logger.warn("{}. The application runs and tries again: until the instances are read, it is not registered "
 					+ "and finds no services", explainUnread(client.getZookeeperClient()));
@@ -128,20 +128,21 @@ public final class ServiceLookup {
 	 * startup wait has elapsed.
 	 */
 	Mono<Void> ready() {
-		return ready(this.firstNames);
+		return ready(this.namesReady);
 	}
 
 	/**
 	 * Waits for the instances of a service without blocking a thread.
-	 * @param asked the service name as used by the caller; the service need not exist
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
 	 * @return a {@code Mono} that completes when the instances have been read or the
 	 * maximum wait has elapsed, and never fails
 	 */
-	public Mono<Void> ready(String asked) {
-		if (this.firstNames.isDone()) {
-			return ready(firstRead(asked));
+	public Mono<Void> ready(String requestedName) {
+		if (this.namesReady.isDone()) {
+			return ready(readIfNecessary(requestedName));
 		}
-		return ready(this.firstNames.thenCompose((ignored) -> firstRead(asked)));
+		return ready(this.namesReady.thenCompose((ignored) -> readIfNecessary(requestedName)));
 	}
 
 	/**
@@ -149,11 +150,11 @@ public final class ServiceLookup {
 	 * is signalled on the parallel scheduler, to keep the subscriber's work off
 	 * ZooKeeper's event thread.
 	 */
-	static Mono<Void> ready(CompletableFuture<Void> wait) {
-		if (wait.isDone()) {
+	static Mono<Void> ready(CompletableFuture<Void> future) {
+		if (future.isDone()) {
 			return Mono.empty();
 		}
-		return Mono.fromFuture(wait, true).publishOn(Schedulers.parallel());
+		return Mono.fromFuture(future, true).publishOn(Schedulers.parallel());
 	}
 
 	/**
@@ -163,13 +164,13 @@ public final class ServiceLookup {
 	 * @return the future to wait for, which is already complete if there is nothing to
 	 * read or a timed-out read is still pending
 	 */
-	private CompletableFuture<Void> firstRead(String asked) {
-		String service = this.names.find(asked);
+	private CompletableFuture<Void> readIfNecessary(String requestedName) {
+		String service = this.names.find(requestedName);
 		if (!this.readFromEnsemble.isDone() || this.directory.isLoaded(service)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> read = this.firstReads.computeIfAbsent(service, this::startReading);
-		if (!this.unanswered.isDone()) {
+		if (!this.timedOutRead.isDone()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return read;
@@ -177,12 +178,12 @@ public final class ServiceLookup {
 
 	/**
 	 * Starts reading a service and returns a future that completes normally even on a
-	 * timeout, in which case the read is recorded in {@link #unanswered}.
+	 * timeout, in which case the read is recorded in {@link #timedOutRead}.
 	 */
 	private CompletableFuture<Void> startReading(String service) {
 		CompletableFuture<Void> read = this.directory.read(service);
-		return read.copy().orTimeout(FIRST_READ.toMillis(), TimeUnit.MILLISECONDS).exceptionally((failure) -> {
-			this.unanswered = read;
+		return read.copy().orTimeout(FIRST_READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).exceptionally((failure) -> {
+			this.timedOutRead = read;
 			return null;
 		});
 	}
@@ -190,38 +191,40 @@ public final class ServiceLookup {
 	/**
 	 * Blocks until the future completes, unless the current thread must not block.
 	 */
-	private static void await(CompletableFuture<Void> wait) {
-		if (!wait.isDone() && mayBlockCurrentThread()) {
-			wait.join();
+	private static void await(CompletableFuture<Void> future) {
+		if (!future.isDone() && mayBlockCurrentThread()) {
+			future.join();
 		}
 	}
 
 	private static boolean mayBlockCurrentThread() {
-		return !Schedulers.isInNonBlockingThread() && !Thread.currentThread().getName().endsWith(EVENT_THREAD);
+		return !Schedulers.isInNonBlockingThread() && !Thread.currentThread().getName().endsWith(EVENT_THREAD_SUFFIX);
 	}
 
 	/**
 	 * Returns the instances that can receive requests, that is, those that are UP and
 	 * have a host and a port. The same list is returned until the service changes.
-	 * @param asked the service name as used by the caller; the service need not exist
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
 	 * @return an unmodifiable list, empty if there is no such instance
 	 */
-	public List<ServiceInstance> routable(String asked) {
-		return routable(all(asked));
+	public List<ServiceInstance> routable(String requestedName) {
+		return routable(all(requestedName));
 	}
 
 	/**
 	 * Returns the instances that can receive requests, provided that they have been read.
 	 * Never blocks.
-	 * @param asked the service name as used by the caller; the service need not exist
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
 	 * @return the result of {@link #routable(String)}, or {@code null} if the service is
 	 * not loaded
 	 */
-	public @Nullable List<ServiceInstance> routableIfLoaded(String asked) {
-		if (!this.firstNames.isDone()) {
+	public @Nullable List<ServiceInstance> routableIfLoaded(String requestedName) {
+		if (!this.namesReady.isDone()) {
 			return null;
 		}
-		ServiceList list = this.directory.instances(this.names.find(asked));
+		ServiceList list = this.directory.instances(this.names.find(requestedName));
 		return list.loaded() ? routable(list) : null;
 	}
 
@@ -240,54 +243,57 @@ public final class ServiceLookup {
 
 	/**
 	 * Resolves an alias or a differently cased name to the name of a service.
-	 * @param asked the service name as used by the caller; the service need not exist
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
 	 * @return the name under which the service's instances register
 	 */
-	public String name(String asked) {
-		return this.names.find(asked);
+	public String name(String requestedName) {
+		return this.names.find(requestedName);
 	}
 
 	/**
 	 * Returns the names under which a service is registered in lanes.
-	 * @param asked the service name as used by the caller; the service need not exist
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
 	 * @return names of the form {@code service@lane}
 	 */
-	public List<String> lanes(String asked) {
-		return this.names.lanes(asked);
+	public List<String> lanes(String requestedName) {
+		return this.names.lanes(requestedName);
 	}
 
 	/**
 	 * Returns all instances of a service, of any status.
-	 * @param asked the name that the caller uses; the service need not exist
+	 * @param requestedName the name that the caller uses; the service need not exist
 	 * @return the list, empty if the service does not exist
 	 */
-	public ServiceList all(String asked) {
-		await(this.firstNames);
-		ServiceList list = this.directory.instances(this.names.find(asked));
+	public ServiceList all(String requestedName) {
+		await(this.namesReady);
+		ServiceList list = this.directory.instances(this.names.find(requestedName));
 		if (list.loaded()) {
 			return list;
 		}
-		await(firstRead(asked));
-		return this.directory.instances(this.names.find(asked));
+		await(readIfNecessary(requestedName));
+		return this.directory.instances(this.names.find(requestedName));
 	}
 
 	/**
 	 * Subscribes to future changes of a service, and triggers a read of its instances
 	 * whenever only its name is loaded.
-	 * @param asked the service name as used by the caller; the service need not exist
-	 * @param change the callback to run on each change; must not block
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
+	 * @param callback the callback to run on each change; must not block
 	 */
-	Subscription subscribe(String asked, Runnable change) {
+	Subscription subscribe(String requestedName, Runnable callback) {
 		AtomicBoolean subscribed = new AtomicBoolean();
 		Subscription subscription = this.directory.subscribe((event) -> {
-			if (!event.service().equals(this.names.find(asked))) {
+			if (!event.service().equals(this.names.find(requestedName))) {
 				return;
 			}
 			if (ServiceNames.isNameAlone(event)) {
 				CompletableFuture<Void> unused = this.directory.read(event.service());
 			}
 			else if (subscribed.get()) {
-				change.run();
+				callback.run();
 			}
 		});
 		subscribed.set(true);
@@ -296,11 +302,11 @@ public final class ServiceLookup {
 
 	/**
 	 * Explains why a service has no instance that can get requests. Does not block.
-	 * @param asked the name that the caller uses
+	 * @param requestedName the name that the caller uses
 	 * @return a sentence for the log
 	 */
-	public String explainMissing(String asked) {
-		return this.names.explainMissing(asked);
+	public String explainMissing(String requestedName) {
+		return this.names.explainMissing(requestedName);
 	}
 
 	/**
@@ -322,7 +328,7 @@ public final class ServiceLookup {
 	 * @return the names
 	 */
 	public List<String> services() {
-		await(this.firstNames);
+		await(this.namesReady);
 		return this.directory.services()
 			.services()
 			.stream()

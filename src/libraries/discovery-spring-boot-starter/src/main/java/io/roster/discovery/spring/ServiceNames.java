@@ -30,7 +30,7 @@ public final class ServiceNames {
 	 * The names of the services that have instances. Names that differ only in case are
 	 * adjacent, with upper case first.
 	 */
-	private final NavigableSet<String> known = new ConcurrentSkipListSet<>(
+	private final NavigableSet<String> knownNames = new ConcurrentSkipListSet<>(
 			String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder()));
 
 	ServiceNames(Directory directory, ZookeeperDependencies dependencies) {
@@ -59,27 +59,27 @@ public final class ServiceNames {
 			return;
 		}
 		if (isNameAlone(event) || !this.directory.instances(event.service()).instances().isEmpty()) {
-			this.known.add(event.service());
+			this.knownNames.add(event.service());
 		}
 		else {
-			this.known.remove(event.service());
+			this.knownNames.remove(event.service());
 		}
 	}
 
 	/**
 	 * Resolves an alias, a path or a differently cased name to the name of a service.
-	 * @param asked the service name as used by the caller
+	 * @param requestedName the service name as used by the caller
 	 * @return the name of a matching service that has instances or, if there is none, the
 	 * name that such a service would have
 	 */
-	String find(String asked) {
-		String path = this.dependencies.hasDependencies() ? this.dependencies.getPathForAlias(asked) : "";
-		String pathOrName = path.isEmpty() ? asked : path;
+	String find(String requestedName) {
+		String path = this.dependencies.hasDependencies() ? this.dependencies.getPathForAlias(requestedName) : "";
+		String pathOrName = path.isEmpty() ? requestedName : path;
 		String name = ofPath(pathOrName);
-		if (this.known.contains(name)) {
+		if (this.knownNames.contains(name)) {
 			return name;
 		}
-		String similar = this.known.ceiling(name.toUpperCase(Locale.ROOT));
+		String similar = this.knownNames.ceiling(name.toUpperCase(Locale.ROOT));
 		if (similar != null && similar.equalsIgnoreCase(name)) {
 			return similar;
 		}
@@ -90,11 +90,11 @@ public final class ServiceNames {
 	 * Returns the names, of the form {@code service@lane}, under which a service is
 	 * registered in lanes.
 	 */
-	List<String> lanes(String asked) {
-		String prefix = find(asked).toUpperCase(Locale.ROOT);
+	List<String> lanes(String requestedName) {
+		String prefix = find(requestedName).toUpperCase(Locale.ROOT);
 
 		// 'A' is the character after '@', so the range covers every lane.
-		return this.known.subSet(prefix + '@', prefix + 'A')
+		return this.knownNames.subSet(prefix + '@', prefix + 'A')
 			.stream()
 			.filter((name) -> Lanes.laneOf(name) != null && Lanes.serviceOf(name).equalsIgnoreCase(prefix))
 			.toList();
@@ -119,22 +119,22 @@ public final class ServiceNames {
 	 * Explains why a service has no routable instance: it has not been read, none of its
 	 * instances accepts requests, or it does not exist. In the last case, a similar name
 	 * is suggested if there is one.
-	 * @param asked the service name as used by the caller
+	 * @param requestedName the service name as used by the caller
 	 * @return a sentence for the log
 	 */
-	String explainMissing(String asked) {
-		ServiceList list = this.directory.instances(find(asked));
+	String explainMissing(String requestedName) {
+		ServiceList list = this.directory.instances(find(requestedName));
 		if (!list.loaded()) {
-			return "No instance of '" + asked + "' is known: they have not been read from the ensemble yet";
+			return "No instance of '" + requestedName + "' is known: they have not been read from the ensemble yet";
 		}
 		if (!list.instances().isEmpty()) {
 			Map<String, Integer> counts = InstanceCounts.of(list);
 			counts.values().removeIf((count) -> count == 0);
-			return "No instance of '" + asked + "' takes requests: " + counts;
+			return "No instance of '" + requestedName + "' takes requests: " + counts;
 		}
 		String message = "No service is called '" + list.name() + "'";
 		for (ServiceCatalog.Entry service : this.directory.services().services()) {
-			if (letters(service.name()).equals(letters(list.name()))) {
+			if (normalize(service.name()).equals(normalize(list.name()))) {
 				return message + ". A similar name: '" + service.name() + "'";
 			}
 		}
@@ -144,7 +144,7 @@ public final class ServiceNames {
 	/**
 	 * Returns only the letters and digits of a name, in lower case.
 	 */
-	private static String letters(String name) {
+	private static String normalize(String name) {
 		return name.replaceAll("[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
 	}
 

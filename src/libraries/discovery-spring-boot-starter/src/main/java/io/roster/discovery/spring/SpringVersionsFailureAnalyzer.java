@@ -25,34 +25,37 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 	/**
 	 * The name of the non-public exception that Spring Cloud's verifier throws.
 	 */
-	private static final String INCOMPATIBLE = "org.springframework.cloud.configuration.CompatibilityNotMetException";
+	private static final String INCOMPATIBILITY_EXCEPTION = "org.springframework.cloud.configuration.CompatibilityNotMetException";
 
 	/**
 	 * Map from Spring Boot minor version to the matching Spring Cloud release.
 	 */
-	private static final Map<String, String> CLOUDS = Map.of("4.0", "2025.1.5", "4.1", "2025.1.5", "4.2", "2026.0.0");
+	private static final Map<String, String> CLOUD_RELEASES = Map.of("4.0", "2025.1.5", "4.1", "2025.1.5", "4.2",
+			"2026.0.0");
 
-	private final String boot;
+	private final String bootVersion;
 
 	SpringVersionsFailureAnalyzer() {
 		this(SpringBootVersion.getVersion());
 	}
 
-	SpringVersionsFailureAnalyzer(String boot) {
-		this.boot = boot;
+	SpringVersionsFailureAnalyzer(String bootVersion) {
+		this.bootVersion = bootVersion;
 	}
 
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
-		boolean tooOld = UnsupportedBootWarning.isTooOld(this.boot);
+		boolean tooOld = UnsupportedBootWarning.isTooOld(this.bootVersion);
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (tooOld && cause instanceof LinkageError) {
-				return new FailureAnalysis(UnsupportedBootWarning.requirement(this.boot), UnsupportedBootWarning.ADVICE,
-						cause);
+				return new FailureAnalysis(UnsupportedBootWarning.describeRequirement(this.bootVersion),
+						UnsupportedBootWarning.ADVICE, cause);
 			}
-			if (!tooOld && cause.getClass().getName().equals(INCOMPATIBLE)) {
-				return new FailureAnalysis("Spring Boot " + this.boot + " needs another release of Spring Cloud.",
-						"Import " + cloud() + " into the dependency management of the application, before roster-bom.",
+			if (!tooOld && cause.getClass().getName().equals(INCOMPATIBILITY_EXCEPTION)) {
+				return new FailureAnalysis(
+						"Spring Boot " + this.bootVersion + " needs another release of Spring Cloud.",
+						"Import " + describeCloudBom()
+								+ " into the dependency management of the application, before roster-bom.",
 						cause);
 			}
 		}
@@ -63,9 +66,9 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 	 * Returns the coordinates of the matching Spring Cloud BOM, or a pointer to Spring's
 	 * website if the release is unknown.
 	 */
-	private String cloud() {
+	private String describeCloudBom() {
 		String dependencies = "org.springframework.cloud:spring-cloud-dependencies";
-		String release = CLOUDS.get(this.boot.replaceAll("^(\\d+\\.\\d+).*", "$1"));
+		String release = CLOUD_RELEASES.get(this.bootVersion.replaceAll("^(\\d+\\.\\d+).*", "$1"));
 		if (release != null) {
 			return dependencies + ":" + release;
 		}

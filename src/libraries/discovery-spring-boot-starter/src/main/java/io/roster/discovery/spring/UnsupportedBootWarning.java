@@ -22,22 +22,22 @@ final class UnsupportedBootWarning implements ApplicationContextInitializer<Conf
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
-		String boot = SpringBootVersion.getVersion();
-		if (isTooOld(boot)) {
-			log.warn("{} {}", requirement(boot), ADVICE);
+		String bootVersion = SpringBootVersion.getVersion();
+		if (isTooOld(bootVersion)) {
+			log.warn("{} {}", describeRequirement(bootVersion), ADVICE);
 		}
 	}
 
-	static boolean isTooOld(String boot) {
-		return boot.startsWith("3.");
+	static boolean isTooOld(String bootVersion) {
+		return bootVersion.startsWith("3.");
 	}
 
 	/**
 	 * Returns a message that states the required and the actual Spring Boot version.
 	 */
-	static String requirement(String boot) {
-		return "roster-discovery-spring-boot-starter needs Spring Boot 4.0 or newer, and this application has " + boot
-				+ ".";
+	static String describeRequirement(String bootVersion) {
+		return "roster-discovery-spring-boot-starter needs Spring Boot 4.0 or newer, and this application has "
+				+ bootVersion + ".";
 	}
 
 }

@@ -119,7 +119,7 @@ class FirstCallTests {
 			}
 			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(15));
 			assertThat(directory).as("what each call has left behind")
-				.extracting("reads.called.numberOfDependents", InstanceOfAssertFactories.INTEGER)
+				.extracting("pendingReads.called.numberOfDependents", InstanceOfAssertFactories.INTEGER)
 				.isLessThan(10);
 			leaving.start(1, false);
 			await().until(() -> client.getInstances("called").size() == 1);

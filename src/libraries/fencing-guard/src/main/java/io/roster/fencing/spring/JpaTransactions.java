@@ -60,12 +60,12 @@ public final class JpaTransactions {
 	 * Flushes an entity manager. Translates a failure into the exception that the commit
 	 * would have thrown.
 	 */
-	private static void flush(EntityManager entities) {
+	private static void flush(EntityManager entityManager) {
 		try {
-			entities.flush();
+			entityManager.flush();
 		}
 		catch (RuntimeException ex) {
-			if (entities.getEntityManagerFactory() instanceof EntityManagerFactoryInfo info
+			if (entityManager.getEntityManagerFactory() instanceof EntityManagerFactoryInfo info
 					&& info.getJpaDialect() != null) {
 				throw DataAccessUtils.translateIfNecessary(ex, info.getJpaDialect());
 			}

@@ -14,7 +14,7 @@ final class Acquisition {
 
 	private final LockClient client;
 
-	private final LeaseCalls calls;
+	private final LeaseRequestSender requests;
 
 	/**
 	 * The ticker value at which the maximum wait ends.
@@ -31,18 +31,18 @@ final class Acquisition {
 	/**
 	 * The request in flight, which is cancelled if the acquisition is abandoned.
 	 */
-	private volatile CompletableFuture<?> call = CompletableFuture.completedFuture(null);
+	private volatile CompletableFuture<?> currentRequest = CompletableFuture.completedFuture(null);
 
 	/**
 	 * Whether the service has confirmed that the lease is waiting in the queue.
 	 */
 	private volatile boolean isQueued;
 
-	Acquisition(LockClient client, LeaseCalls calls) {
+	Acquisition(LockClient client, LeaseRequestSender requests) {
 		this.client = client;
-		this.calls = calls;
-		long wait = calls.options().maxWait().toNanos();
-		long now = calls.now();
+		this.requests = requests;
+		long wait = requests.options().maxWait().toNanos();
+		long now = requests.now();
 		this.waitUntil = now + wait;
 		this.giveUpAt = now + Math.max(wait, client.patience().toNanos());
 	}
@@ -55,10 +55,10 @@ final class Acquisition {
 	CompletableFuture<Optional<HeldLock>> start() {
 		var unused = this.result.whenComplete((held, failure) -> {
 			if (failure instanceof CancellationException) {
-				var unusedRelease = giveUp();
+				var unusedRelease = cancelAndRelease();
 			}
 		});
-		next();
+		sendAcquireRequest();
 		return this.result;
 	}
 
@@ -67,9 +67,9 @@ final class Acquisition {
 	 * the queue.
 	 * @return a future that completes when the release has finished
 	 */
-	private CompletableFuture<?> giveUp() {
-		this.call.cancel(true);
-		return this.calls.release();
+	private CompletableFuture<?> cancelAndRelease() {
+		this.currentRequest.cancel(true);
+		return this.requests.release();
 	}
 
 	/**
@@ -82,16 +82,16 @@ final class Acquisition {
 		if (!aborted) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return giveUp();
+		return cancelAndRelease();
 	}
 
 	/**
 	 * Sends the next acquire request, unless this acquisition has completed.
 	 */
-	private void next() {
+	private void sendAcquireRequest() {
 		if (!this.result.isDone()) {
-			CompletableFuture<Answer> sent = this.calls.acquire(this.waitUntil, this.giveUpAt);
-			follow(sent, this::settle);
+			CompletableFuture<ServiceResponse> sent = this.requests.acquire(this.waitUntil, this.giveUpAt);
+			trackRequest(sent, this::handleResponse);
 			if (this.result.isDone()) {
 				// The acquisition was abandoned before this request was registered for
 				// cancellation.
@@ -105,19 +105,19 @@ final class Acquisition {
 	 * handler. If the request or the handler fails, the acquisition fails. The lease is
 	 * then released, unless the handler reported a refusal or a lost lease.
 	 */
-	private void follow(CompletableFuture<Answer> sent, Consumer<Answer> settlement) {
-		this.call = sent;
-		var unused = sent.whenComplete((answer, failure) -> {
+	private void trackRequest(CompletableFuture<ServiceResponse> sent, Consumer<ServiceResponse> responseHandler) {
+		this.currentRequest = sent;
+		var unused = sent.whenComplete((response, failure) -> {
 			try {
-				if (answer != null) {
-					settlement.accept(answer);
+				if (response != null) {
+					responseHandler.accept(response);
 				}
 				else if (!this.result.isDone()) {
-					var unusedRelease = abort(LockClient.known(failure));
+					var unusedRelease = abort(LockClient.translateFailure(failure));
 				}
 			}
 			catch (LockUnavailableException | Error ex) {
-				var unusedRelease = abort(LockClient.known(ex));
+				var unusedRelease = abort(LockClient.translateFailure(ex));
 			}
 			catch (RuntimeException ex) {
 				// No release is needed: a refused request changes nothing, and a lost
@@ -132,12 +132,12 @@ final class Acquisition {
 	 * waiting or refused.
 	 * @throws LeaseLostException if the lease no longer exists
 	 */
-	private void settle(Answer answer) {
-		switch (answer.status()) {
-			case Answer.OK -> granted(answer);
-			case Answer.WAITING -> queued();
-			case Answer.GONE -> throw this.calls.lost(answer);
-			default -> refused(answer);
+	private void handleResponse(ServiceResponse response) {
+		switch (response.status()) {
+			case ServiceResponse.OK -> handleGrant(response);
+			case ServiceResponse.WAITING -> handleWaiting();
+			case ServiceResponse.GONE -> throw this.requests.leaseLostException(response);
+			default -> handleRefusal(response);
 		}
 	}
 
@@ -147,15 +147,15 @@ final class Acquisition {
 	 * another lease, and throws the corresponding {@link LockException} for any other
 	 * refusal.
 	 */
-	private void refused(Answer answer) {
-		boolean isConflict = answer.status() == Answer.CONFLICT;
-		boolean mayBeQueued = (isConflict || answer.isLater()) && this.calls.mayHavePlace();
+	private void handleRefusal(ServiceResponse response) {
+		boolean isConflict = response.status() == ServiceResponse.CONFLICT;
+		boolean mayBeQueued = (isConflict || response.isRetryable()) && this.requests.mayHavePlace();
 		if (this.isQueued || mayBeQueued) {
-			var unused = this.calls.release();
+			var unused = this.requests.release();
 		}
-		boolean isHeldByOther = isConflict && answer.problem(Answer.LOCK_HELD);
+		boolean isHeldByOther = isConflict && response.hasProblemType(ServiceResponse.LOCK_HELD);
 		if (!isHeldByOther) {
-			throw answer.refused();
+			throw response.toException();
 		}
 		this.result.complete(Optional.empty());
 	}
@@ -165,14 +165,14 @@ final class Acquisition {
 	 * elapsed, releases the lease and then completes with an empty result. Otherwise
 	 * repeats the request.
 	 */
-	private void queued() {
-		if (this.calls.now() - this.waitUntil >= 0) {
-			var unused = this.calls.awaitAsync(this.calls.release())
+	private void handleWaiting() {
+		if (this.requests.now() - this.waitUntil >= 0) {
+			var unused = this.requests.awaitReleaseAsync(this.requests.release())
 				.whenComplete((done, failure) -> this.result.complete(Optional.empty()));
 		}
 		else {
 			this.isQueued = true;
-			next();
+			sendAcquireRequest();
 		}
 	}
 
@@ -181,24 +181,24 @@ final class Acquisition {
 	 * the lease is valid and at least half of the TTL remains. Otherwise renews the lease
 	 * first, and fails if that renewal is refused.
 	 */
-	private void granted(Answer answer) {
-		long token = answer.fencingToken();
-		long remaining = this.calls.deadline(answer) - this.calls.now();
-		if (answer.vouched() && remaining >= this.calls.ttl().toNanos() / 2) {
-			hold(token, answer);
+	private void handleGrant(ServiceResponse response) {
+		long token = response.fencingToken();
+		long remaining = this.requests.deadline(response) - this.requests.now();
+		if (response.hasRemainingTtl() && remaining >= this.requests.ttl().toNanos() / 2) {
+			completeWithLock(token, response);
 			return;
 		}
 		// The request may have waited in the queue for a long time, and the deadline is
 		// counted from when it was sent.
-		follow(this.calls.renew(token, this.calls.now() + this.calls.ttl().toNanos()), (renewed) -> {
-			if (renewed.status() == Answer.GONE) {
-				throw this.calls.lost(renewed);
+		trackRequest(this.requests.renew(token, this.requests.now() + this.requests.ttl().toNanos()), (renewed) -> {
+			if (renewed.status() == ServiceResponse.GONE) {
+				throw this.requests.leaseLostException(renewed);
 			}
-			if (renewed.status() != Answer.OK) {
-				var unused = this.calls.release();
-				throw renewed.refused();
+			if (renewed.status() != ServiceResponse.OK) {
+				var unused = this.requests.release();
+				throw renewed.toException();
 			}
-			hold(token, renewed);
+			completeWithLock(token, renewed);
 		});
 	}
 
@@ -207,15 +207,15 @@ final class Acquisition {
 	 * Discards the lock if the acquisition was abandoned in the meantime.
 	 * @throws LockUnavailableException if the deadline of the lock has already passed
 	 */
-	private void hold(long token, Answer answer) {
-		if (this.calls.deadline(answer) - this.calls.now() <= 0) {
+	private void completeWithLock(long token, ServiceResponse response) {
+		if (this.requests.deadline(response) - this.requests.now() <= 0) {
 			throw new LockUnavailableException("lock %s was granted in an answer that took longer than its TTL of %s"
-				.formatted(this.calls.lock(), this.calls.ttl()), null);
+				.formatted(this.requests.lock(), this.requests.ttl()), null);
 		}
-		HeldLock held = this.client.hold(this.calls, token, answer);
+		HeldLock held = this.client.registerLock(this.requests, token, response);
 		if (!this.result.complete(Optional.of(held))) {
 			// The acquisition was abandoned, and its lease is already being released.
-			held.forget();
+			held.closeWithoutRelease();
 		}
 	}
 

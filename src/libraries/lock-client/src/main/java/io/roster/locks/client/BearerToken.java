@@ -30,8 +30,8 @@ final class BearerToken {
 	 * token, because messages are logged
 	 * @throws LockUnavailableException if the supplier failed, which may be temporary
 	 */
-	String header() {
-		String supplied = supplied();
+	String authorizationHeader() {
+		String supplied = obtainToken();
 		// A file with a secret in it often ends with a line break.
 		String token = (supplied != null) ? supplied.strip() : "";
 		if (token.isEmpty()) {
@@ -48,7 +48,7 @@ final class BearerToken {
 	/**
 	 * Calls the supplier, and wraps any failure in a {@link LockUnavailableException}.
 	 */
-	private @Nullable String supplied() {
+	private @Nullable String obtainToken() {
 		try {
 			return this.supplier.get();
 		}

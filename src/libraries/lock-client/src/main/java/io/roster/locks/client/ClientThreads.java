@@ -25,7 +25,7 @@ final class ClientThreads implements Timer, Executor {
 
 	private static final Logger log = LoggerFactory.getLogger(ClientThreads.class);
 
-	private static final long IDLE_S = 10;
+	private static final long KEEP_ALIVE_SECONDS = 10;
 
 	private static final long RETRY_MS = 500;
 
@@ -40,7 +40,7 @@ final class ClientThreads implements Timer, Executor {
 	 * new task wakes the timer thread only if no other task is due earlier. Without the
 	 * tick, every briefly held lock would wake the thread.
 	 */
-	private final AtomicBoolean ticking = new AtomicBoolean();
+	private final AtomicBoolean tickScheduled = new AtomicBoolean();
 
 	private final ScheduledThreadPoolExecutor timer;
 
@@ -49,7 +49,7 @@ final class ClientThreads implements Timer, Executor {
 	private final Executor workers;
 
 	ClientThreads() {
-		this(ClientThreads::daemon);
+		this(ClientThreads::daemonThreadFactory);
 	}
 
 	/**
@@ -59,13 +59,13 @@ final class ClientThreads implements Timer, Executor {
 	ClientThreads(Function<String, ThreadFactory> factories) {
 		this.timer = new ScheduledThreadPoolExecutor(1, factories.apply("roster-locks-timer"),
 				new ThreadPoolExecutor.DiscardPolicy());
-		this.listeners = new ThreadPoolExecutor(1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+		this.listeners = new ThreadPoolExecutor(1, 1, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				factories.apply("roster-locks-listener"),
 				(task, executor) -> log.debug("A listener was not called, the client is closed"));
-		Executor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				factories.apply("roster-locks-http"));
-		this.workers = (task) -> nowOrLater(() -> pool.execute(task));
-		this.timer.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
+		Executor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
+				new SynchronousQueue<>(), factories.apply("roster-locks-http"));
+		this.workers = (task) -> runWithRetry(() -> pool.execute(task));
+		this.timer.setKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
 		this.timer.allowCoreThreadTimeOut(true);
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -80,7 +80,7 @@ final class ClientThreads implements Timer, Executor {
 		return this.workers;
 	}
 
-	private static ThreadFactory daemon(String name) {
+	private static ThreadFactory daemonThreadFactory(String name) {
 		return (task) -> {
 			Thread thread = new Thread(task, name);
 			thread.setDaemon(true);
@@ -95,29 +95,29 @@ final class ClientThreads implements Timer, Executor {
 	 * implemented in {@link Thread#start()}, because executors do not call that method in
 	 * Java 25.
 	 */
-	private static void nowOrLater(Runnable action) {
+	private static void runWithRetry(Runnable action) {
 		try {
 			action.run();
 		}
 		catch (OutOfMemoryError ex) {
 			CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, Runnable::run)
-				.execute(() -> nowOrLater(action));
+				.execute(() -> runWithRetry(action));
 		}
 	}
 
 	@Override
-	public Runnable after(Duration delay, Runnable task) {
+	public Runnable schedule(Duration delay, Runnable task) {
 		try {
 			var scheduled = this.timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-			if (!this.ticking.getAndSet(true)) {
-				var unused = this.timer.schedule(() -> this.ticking.set(false), TICK_MS, TimeUnit.MILLISECONDS);
+			if (!this.tickScheduled.getAndSet(true)) {
+				var unused = this.timer.schedule(() -> this.tickScheduled.set(false), TICK_MS, TimeUnit.MILLISECONDS);
 			}
 			return () -> scheduled.cancel(false);
 		}
 		catch (OutOfMemoryError ex) {
 			// The task is queued, but the timer thread could not be started. The task
 			// need not be cancellable, because it does nothing once its lock is closed.
-			nowOrLater(this.timer::prestartCoreThread);
+			runWithRetry(this.timer::prestartCoreThread);
 			return () -> {
 			};
 		}
@@ -128,13 +128,13 @@ final class ClientThreads implements Timer, Executor {
 	 */
 	@Override
 	public void execute(Runnable listener) {
-		nowOrLater(() -> this.listeners.execute(listener));
+		runWithRetry(() -> this.listeners.execute(listener));
 	}
 
 	/**
 	 * Returns whether a listener is currently running.
 	 */
-	boolean areListening() {
+	boolean isListenerRunning() {
 		return this.listeners.getActiveCount() > 0;
 	}
 

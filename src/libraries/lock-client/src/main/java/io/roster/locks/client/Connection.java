@@ -46,56 +46,56 @@ final class Connection implements WebSocket.Listener {
 	 * The id under which a ping is tracked as a pending call. No other call is accepted
 	 * until the ping is answered.
 	 */
-	private static final long PING = 0;
+	private static final long PING_ID = 0;
 
 	/**
 	 * The timeout of a ping, which a replica answers without involving ZooKeeper.
 	 */
-	private static final Duration LONGEST_PING = Duration.ofSeconds(2);
+	private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
 	 * The time without incoming messages after which a connection with pending calls is
 	 * checked with a ping.
 	 */
-	private static final Duration SILENCE = Duration.ofSeconds(3);
+	private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
 
 	/**
 	 * The interval between timeout checks. A timer for each call would be more expensive.
 	 */
-	private static final Duration LOOK = Duration.ofMillis(100);
+	private static final Duration TIMEOUT_CHECK_INTERVAL = Duration.ofMillis(100);
 
 	private final LongSupplier ticker;
 
-	private final Executor threads;
+	private final Executor executor;
 
-	private final Consumer<String> leaseEnds;
+	private final Consumer<String> leaseEndListener;
 
 	private final AtomicLong ids = new AtomicLong();
 
 	/**
 	 * The calls that are waiting for a response, by id.
 	 */
-	private final Map<Long, Sent> calls = new ConcurrentHashMap<>();
+	private final Map<Long, InFlightCall> pendingCalls = new ConcurrentHashMap<>();
 
 	/**
 	 * Whether a timeout check is scheduled.
 	 */
-	private final AtomicBoolean watched = new AtomicBoolean();
+	private final AtomicBoolean timeoutCheckScheduled = new AtomicBoolean();
 
 	/**
 	 * The number of messages received so far, including pongs.
 	 */
-	private final AtomicLong received = new AtomicLong();
+	private final AtomicLong receivedMessages = new AtomicLong();
 
 	/**
 	 * The number of received messages at the last timeout check.
 	 */
-	private volatile long known;
+	private volatile long messagesAtLastCheck;
 
 	/**
 	 * The {@link System#nanoTime()} at which a timeout check last found new messages.
 	 */
-	private volatile long knownSince = System.nanoTime();
+	private volatile long lastActivityAt = System.nanoTime();
 
 	/**
 	 * The fragments of the message that is being received.
@@ -114,21 +114,21 @@ final class Connection implements WebSocket.Listener {
 
 	private volatile boolean lost;
 
-	private volatile boolean proven;
+	private volatile boolean receivedText;
 
 	/**
 	 * Creates a connection that is not open yet.
 	 * @param ticker the source of monotonic time, in nanoseconds
-	 * @param threads the executor for timeout checks and for messages that are not sent
+	 * @param executor the executor for timeout checks and for messages that are not sent
 	 * on a caller's thread
-	 * @param leaseEnds the callback that receives the lease id when the replica pushes a
-	 * notification that a lease has ended or was revoked. Called on the thread that reads
-	 * all responses
+	 * @param leaseEndListener the callback that receives the lease id when the replica
+	 * pushes a notification that a lease has ended or was revoked. Called on the thread
+	 * that reads all responses
 	 */
-	Connection(LongSupplier ticker, Executor threads, Consumer<String> leaseEnds) {
+	Connection(LongSupplier ticker, Executor executor, Consumer<String> leaseEndListener) {
 		this.ticker = ticker;
-		this.threads = threads;
-		this.leaseEnds = leaseEnds;
+		this.executor = executor;
+		this.leaseEndListener = leaseEndListener;
 	}
 
 	/**
@@ -137,16 +137,16 @@ final class Connection implements WebSocket.Listener {
 	 * @return a future for the response to the ping, which completes as described in
 	 * {@link #send(Request)}
 	 */
-	CompletableFuture<@Nullable Answer> opened(WebSocket opened) {
-		this.socket = opened;
+	CompletableFuture<@Nullable ServiceResponse> attachAndPing(WebSocket webSocket) {
+		this.socket = webSocket;
 		return ping();
 	}
 
 	/**
 	 * Sends a WebSocket ping and tracks it as a pending call.
 	 */
-	private CompletableFuture<@Nullable Answer> ping() {
-		return exchange(PING, LONGEST_PING, () -> {
+	private CompletableFuture<@Nullable ServiceResponse> ping() {
+		return startCall(PING_ID, PING_TIMEOUT, () -> {
 			CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
 		});
 	}
@@ -155,8 +155,8 @@ final class Connection implements WebSocket.Listener {
 	 * Returns whether a text message has been received, which proves that the connection
 	 * reaches a replica. A pong is no proof, because it may come from a gateway.
 	 */
-	boolean isProven() {
-		return this.proven;
+	boolean hasReceivedText() {
+		return this.receivedText;
 	}
 
 	boolean isOpen() {
@@ -171,13 +171,14 @@ final class Connection implements WebSocket.Listener {
 	 * a {@link TimeoutException}. The future completes on the thread that reads all
 	 * responses, which must not be blocked
 	 */
-	CompletableFuture<@Nullable Answer> send(Request request) {
+	CompletableFuture<@Nullable ServiceResponse> send(Request request) {
 		long id = this.ids.incrementAndGet();
 		String call = request.toJson(id);
-		if (call.length() >= MAX_CHARS || this.calls.size() >= MAX_CALLS || this.calls.containsKey(PING)) {
+		if (call.length() >= MAX_CHARS || this.pendingCalls.size() >= MAX_CALLS
+				|| this.pendingCalls.containsKey(PING_ID)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return exchange(id, request.timeout(), () -> send(call));
+		return startCall(id, request.timeout(), () -> send(call));
 	}
 
 	/**
@@ -185,34 +186,36 @@ final class Connection implements WebSocket.Listener {
 	 * connection is already lost, completes the call with {@code null} instead of sending
 	 * it.
 	 */
-	private CompletableFuture<@Nullable Answer> exchange(long id, Duration timeout, Runnable begin) {
-		Sent sent = new Sent(this.ticker.getAsLong(), System.nanoTime() + timeout.toNanos(), this.received.get(),
-				new CompletableFuture<>());
-		this.calls.put(id, sent);
-		watch();
+	private CompletableFuture<@Nullable ServiceResponse> startCall(long id, Duration timeout, Runnable sendAction) {
+		InFlightCall sent = new InFlightCall(this.ticker.getAsLong(), System.nanoTime() + timeout.toNanos(),
+				this.receivedMessages.get(), new CompletableFuture<>());
+		this.pendingCalls.put(id, sent);
+		scheduleTimeoutCheck();
 		if (this.lost) {
-			lose();
+			markLost();
 		}
 		else {
-			begin.run();
+			sendAction.run();
 		}
-		return sent.answer;
+		return sent.response;
 	}
 
 	/**
 	 * Schedules a timeout check if calls are pending and no check is scheduled yet.
 	 */
-	private void watch() {
-		if (!this.watched.get() && !this.calls.isEmpty() && this.watched.compareAndSet(false, true)) {
-			later(this::endOverdue);
+	private void scheduleTimeoutCheck() {
+		if (!this.timeoutCheckScheduled.get() && !this.pendingCalls.isEmpty()
+				&& this.timeoutCheckScheduled.compareAndSet(false, true)) {
+			runAfterInterval(this::checkTimeouts);
 		}
 	}
 
 	/**
 	 * Runs a task on the executor after one timeout check interval.
 	 */
-	private void later(Runnable look) {
-		CompletableFuture.delayedExecutor(LOOK.toMillis(), TimeUnit.MILLISECONDS, this.threads).execute(look);
+	private void runAfterInterval(Runnable task) {
+		CompletableFuture.delayedExecutor(TIMEOUT_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, this.executor)
+			.execute(task);
 	}
 
 	/**
@@ -220,28 +223,28 @@ final class Connection implements WebSocket.Listener {
 	 * overdue, fails all calls and aborts the connection. If no ping is pending and the
 	 * connection appears to be stalled, sends a ping.
 	 */
-	private void endOverdue() {
-		this.watched.set(false);
+	private void checkTimeouts() {
+		this.timeoutCheckScheduled.set(false);
 		long now = System.nanoTime();
-		long messages = this.received.get();
-		if (messages != this.known) {
-			this.known = messages;
-			this.knownSince = now;
+		long messages = this.receivedMessages.get();
+		if (messages != this.messagesAtLastCheck) {
+			this.messagesAtLastCheck = messages;
+			this.lastActivityAt = now;
 		}
-		boolean silent = now - this.knownSince >= SILENCE.toNanos();
-		Sent ping = this.calls.get(PING);
+		boolean silent = now - this.lastActivityAt >= MAX_SILENCE.toNanos();
+		InFlightCall ping = this.pendingCalls.get(PING_ID);
 		if (ping != null && ping.isOverdue(now)) {
 			// The connection is dead, so the other calls will get no response either.
 			this.lost = true;
-			end((sent) -> true, Connection::timeOut);
+			completeCalls((sent) -> true, Connection::timeOut);
 			abort();
 		}
 		else if (ping == null && hasStalledCall(silent, now, messages)) {
 			// Either the replica is waiting for ZooKeeper, or the connection is dead.
 			CompletableFuture<?> unused = ping();
 		}
-		end((sent) -> sent.isOverdue(now), Connection::timeOut);
-		watch();
+		completeCalls((sent) -> sent.isOverdue(now), Connection::timeOut);
+		scheduleTimeoutCheck();
 	}
 
 	/**
@@ -249,8 +252,8 @@ final class Connection implements WebSocket.Listener {
 	 * without any message arriving since it was sent.
 	 */
 	private boolean hasStalledCall(boolean silent, long now, long receivedCount) {
-		for (Sent sent : this.calls.values()) {
-			boolean overdueWithoutTraffic = sent.isOverdue(now) && sent.received == receivedCount;
+		for (InFlightCall sent : this.pendingCalls.values()) {
+			boolean overdueWithoutTraffic = sent.isOverdue(now) && sent.receivedBefore == receivedCount;
 			if (silent || overdueWithoutTraffic) {
 				return true;
 			}
@@ -258,18 +261,18 @@ final class Connection implements WebSocket.Listener {
 		return false;
 	}
 
-	private static void timeOut(Sent sent) {
-		sent.answer.completeExceptionally(new TimeoutException("no answer in time"));
+	private static void timeOut(InFlightCall sent) {
+		sent.response.completeExceptionally(new TimeoutException("no answer in time"));
 	}
 
 	/**
 	 * Removes the pending calls that match the filter, and completes each of them with
 	 * the given action.
 	 */
-	private void end(Predicate<Sent> which, Consumer<Sent> how) {
-		this.calls.forEach((id, sent) -> {
-			if (which.test(sent) && this.calls.remove(id, sent)) {
-				how.accept(sent);
+	private void completeCalls(Predicate<InFlightCall> filter, Consumer<InFlightCall> completion) {
+		this.pendingCalls.forEach((id, sent) -> {
+			if (filter.test(sent) && this.pendingCalls.remove(id, sent)) {
+				completion.accept(sent);
 			}
 		});
 	}
@@ -300,8 +303,8 @@ final class Connection implements WebSocket.Listener {
 				log.debug("A message could not be sent", failure);
 				abort();
 			}
-			else if (hasMore()) {
-				this.threads.execute(this::sendNext);
+			else if (continueSending()) {
+				this.executor.execute(this::sendNext);
 			}
 		});
 	}
@@ -329,7 +332,7 @@ final class Connection implements WebSocket.Listener {
 	 * Returns whether more calls are waiting to be sent. If there are none, clears
 	 * {@link #sending}, so that the next caller starts sending again.
 	 */
-	private boolean hasMore() {
+	private boolean continueSending() {
 		synchronized (this.outgoing) {
 			this.sending = !this.outgoing.isEmpty();
 			return this.sending;
@@ -337,8 +340,8 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	@Override
-	public void onOpen(WebSocket opened) {
-		opened.request(Long.MAX_VALUE);
+	public void onOpen(WebSocket webSocket) {
+		webSocket.request(Long.MAX_VALUE);
 	}
 
 	/**
@@ -346,22 +349,22 @@ final class Connection implements WebSocket.Listener {
 	 * that it contains once it is complete.
 	 */
 	@Override
-	public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
+	public @Nullable CompletionStage<?> onText(WebSocket webSocket, CharSequence part, boolean last) {
 		// StringBuilder copies a String in bulk, but a buffer character by character.
 		this.incoming.append(part.toString());
 		if (last) {
 			String message = this.incoming.toString();
 			this.incoming.setLength(0);
-			this.proven = true;
-			heard();
-			Json.read(message).elements().forEach(this::answered);
+			this.receivedText = true;
+			recordActivity();
+			Json.read(message).elements().forEach(this::dispatch);
 		}
 		return null;
 	}
 
 	@Override
-	public @Nullable CompletionStage<?> onPong(WebSocket from, ByteBuffer message) {
-		heard();
+	public @Nullable CompletionStage<?> onPong(WebSocket webSocket, ByteBuffer message) {
+		recordActivity();
 		return null;
 	}
 
@@ -369,11 +372,11 @@ final class Connection implements WebSocket.Listener {
 	 * Counts an incoming message or pong and completes the pending ping, if any. Any
 	 * incoming traffic counts as the response to a ping.
 	 */
-	private void heard() {
-		this.received.incrementAndGet();
-		Sent ping = this.calls.remove(PING);
+	private void recordActivity() {
+		this.receivedMessages.incrementAndGet();
+		InFlightCall ping = this.pendingCalls.remove(PING_ID);
 		if (ping != null) {
-			ping.answer.complete(new Answer(Answer.OK, Json.MISSING, ping.at, 0));
+			ping.response.complete(new ServiceResponse(ServiceResponse.OK, Json.MISSING, ping.sentAt, 0));
 		}
 	}
 
@@ -382,40 +385,40 @@ final class Connection implements WebSocket.Listener {
 	 * ended is passed to the callback, and a response completes the pending call with the
 	 * same id.
 	 */
-	private void answered(Json answer) {
-		if (answer.has("lease")) {
-			this.leaseEnds.accept(answer.field("lease").text());
+	private void dispatch(Json element) {
+		if (element.has("lease")) {
+			this.leaseEndListener.accept(element.field("lease").text());
 			return;
 		}
-		Sent sent = this.calls.remove(answer.field("id").number());
+		InFlightCall sent = this.pendingCalls.remove(element.field("id").number());
 		if (sent == null) {
 			// The caller is no longer waiting for this response.
 			return;
 		}
-		int status = (int) answer.field("status").number();
-		int retryAfter = (int) answer.field("retryAfter").number();
-		sent.answer.complete(new Answer(status, answer.field("body"), sent.at, retryAfter));
+		int status = (int) element.field("status").number();
+		int retryAfter = (int) element.field("retryAfter").number();
+		sent.response.complete(new ServiceResponse(status, element.field("body"), sent.sentAt, retryAfter));
 	}
 
 	@Override
-	public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
+	public @Nullable CompletionStage<?> onClose(WebSocket webSocket, int code, String reason) {
 		log.debug("The replica has closed the connection: {} {}", code, reason);
-		lose();
+		markLost();
 		return null;
 	}
 
 	@Override
-	public void onError(WebSocket from, Throwable failure) {
+	public void onError(WebSocket webSocket, Throwable failure) {
 		log.debug("The connection was lost", failure);
-		lose();
+		markLost();
 	}
 
 	/**
 	 * Marks the connection as lost and completes all pending calls with {@code null}.
 	 */
-	private void lose() {
+	private void markLost() {
 		this.lost = true;
-		end((sent) -> true, (sent) -> sent.answer.complete(null));
+		completeCalls((sent) -> true, (sent) -> sent.response.complete(null));
 	}
 
 	/**
@@ -423,7 +426,7 @@ final class Connection implements WebSocket.Listener {
 	 */
 	private void abort() {
 		socket().abort();
-		lose();
+		markLost();
 	}
 
 	/**
@@ -431,8 +434,8 @@ final class Connection implements WebSocket.Listener {
 	 * Does not block.
 	 */
 	void close() {
-		if (!this.calls.isEmpty()) {
-			later(this::close);
+		if (!this.pendingCalls.isEmpty()) {
+			runAfterInterval(this::close);
 			return;
 		}
 		CompletableFuture<?> unused = socket().sendClose(WebSocket.NORMAL_CLOSURE, "")
@@ -442,13 +445,14 @@ final class Connection implements WebSocket.Listener {
 	/**
 	 * A call that is waiting for its response.
 	 *
-	 * @param at the ticker value at which the call was sent
+	 * @param sentAt the ticker value at which the call was sent
 	 * @param deadline the {@link System#nanoTime()} at which the call times out
-	 * @param received the number of messages that had been received when the call was
-	 * sent
-	 * @param answer the future for the response
+	 * @param receivedBefore the number of messages that had been received when the call
+	 * was sent
+	 * @param response the future for the response
 	 */
-	private record Sent(long at, long deadline, long received, CompletableFuture<@Nullable Answer> answer) {
+	private record InFlightCall(long sentAt, long deadline, long receivedBefore,
+			CompletableFuture<@Nullable ServiceResponse> response) {
 
 		boolean isOverdue(long now) {
 			return now - this.deadline >= 0;

@@ -37,7 +37,7 @@ public final class HeldLock implements AutoCloseable {
 
 	private static final String UNANSWERED = "no renewal was answered before the deadline";
 
-	private final LeaseCalls calls;
+	private final LeaseRequestSender requests;
 
 	private final long fencingToken;
 
@@ -48,7 +48,7 @@ public final class HeldLock implements AutoCloseable {
 	/**
 	 * The callbacks to run when the lock is closed or lost.
 	 */
-	private final List<Runnable> whenOver = new ArrayList<>();
+	private final List<Runnable> endCallbacks = new ArrayList<>();
 
 	/**
 	 * The ticker value at which the lock expires in this process unless it is renewed.
@@ -68,18 +68,18 @@ public final class HeldLock implements AutoCloseable {
 	/**
 	 * The explanation to report if the deadline passes.
 	 */
-	private String doubt = UNANSWERED;
+	private String expiryDetail = UNANSWERED;
 
 	/**
 	 * The future of the release, or {@code null} if the release has not started.
 	 */
 	private @Nullable CompletableFuture<?> release;
 
-	HeldLock(LeaseCalls calls, long fencingToken, long deadline, LossListeners listeners) {
-		this.calls = calls;
+	HeldLock(LeaseRequestSender requests, long fencingToken, long deadline, LossListeners listeners) {
+		this.requests = requests;
 		this.fencingToken = fencingToken;
 		this.deadline = deadline;
-		this.keptUntil = calls.now();
+		this.keptUntil = requests.now();
 		this.listeners = listeners;
 	}
 
@@ -89,7 +89,7 @@ public final class HeldLock implements AutoCloseable {
 	 * @return the name
 	 */
 	public String lock() {
-		return this.calls.lock();
+		return this.requests.lock();
 	}
 
 	/**
@@ -97,7 +97,7 @@ public final class HeldLock implements AutoCloseable {
 	 * @return one name, or several after {@link LockClient#acquireAll acquireAll}
 	 */
 	public List<String> locks() {
-		return this.calls.locks();
+		return this.requests.locks();
 	}
 
 	/**
@@ -106,7 +106,7 @@ public final class HeldLock implements AutoCloseable {
 	 * @return the id; each acquisition has a new one
 	 */
 	public UUID lease() {
-		return this.calls.lease();
+		return this.requests.lease();
 	}
 
 	/**
@@ -114,7 +114,7 @@ public final class HeldLock implements AutoCloseable {
 	 * @return the TTL from the options, or a longer one after {@link #extend}
 	 */
 	public Duration ttl() {
-		return this.calls.ttl();
+		return this.requests.ttl();
 	}
 
 	/**
@@ -148,9 +148,9 @@ public final class HeldLock implements AutoCloseable {
 		if (this.closed || this.loss != null) {
 			return Duration.ZERO;
 		}
-		Duration remaining = this.calls.until(this.deadline);
+		Duration remaining = this.requests.timeUntil(this.deadline);
 		if (remaining.isZero()) {
-			lose(Reason.EXPIRED, this.doubt);
+			markLost(Reason.EXPIRED, this.expiryDetail);
 		}
 		return remaining;
 	}
@@ -170,7 +170,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	public synchronized void onLost(Consumer<LostLock> listener) {
 		if (this.loss != null) {
-			this.listeners.tell(listener, this.loss);
+			this.listeners.notifyListener(listener, this.loss);
 		}
 		else if (!this.closed) {
 			this.listeners.add(listener);
@@ -195,9 +195,9 @@ public final class HeldLock implements AutoCloseable {
 	 * @throws IllegalStateException if this lock was closed
 	 */
 	public void renew() throws InterruptedException {
-		Answer answer = LockClient.await(this.calls.renew(this.fencingToken, deadlineToRenew()));
-		if (!renewed(answer)) {
-			throw notRenewed(answer);
+		ServiceResponse response = LockClient.await(this.requests.renew(this.fencingToken, deadlineToRenew()));
+		if (!applyRenewal(response)) {
+			throw toRenewalException(response);
 		}
 	}
 
@@ -205,17 +205,17 @@ public final class HeldLock implements AutoCloseable {
 	 * Verifies the lease by renewing it in the background. If the response reports that
 	 * the lease has ended, the lock is marked as lost with the reported reason.
 	 */
-	void check() {
-		var unused = this.calls.renewOnce(this.fencingToken).thenAccept(this::renewed);
+	void verifyLease() {
+		var unused = this.requests.tryRenew(this.fencingToken).thenAccept(this::applyRenewal);
 	}
 
 	/**
-	 * Verifies the lease like {@link #check()}, but only if background renewal is
+	 * Verifies the lease like {@link #verifyLease()}, but only if background renewal is
 	 * enabled. The TTL of any other lease must not be restarted.
 	 */
-	void checkIfRenewed() {
-		if (this.calls.options().renewed()) {
-			check();
+	void verifyLeaseIfAutoRenewed() {
+		if (this.requests.options().renewed()) {
+			verifyLease();
 		}
 	}
 
@@ -224,11 +224,11 @@ public final class HeldLock implements AutoCloseable {
 	 * the lease is gone or the confirmation arrived too late, and otherwise the exception
 	 * for the refusal.
 	 */
-	private LockException notRenewed(Answer answer) {
-		if (answer.status() == Answer.OK || answer.status() == Answer.GONE) {
-			return this.calls.lost(answer);
+	private LockException toRenewalException(ServiceResponse response) {
+		if (response.status() == ServiceResponse.OK || response.status() == ServiceResponse.GONE) {
+			return this.requests.leaseLostException(response);
 		}
-		return answer.refused();
+		return response.toException();
 	}
 
 	/**
@@ -251,9 +251,9 @@ public final class HeldLock implements AutoCloseable {
 			renew();
 			return;
 		}
-		Answer answer = LockClient.await(this.calls.extend(newTtl, this.fencingToken, deadlineToRenew()));
-		if (!extended(newTtl, answer)) {
-			throw notRenewed(answer);
+		ServiceResponse response = LockClient.await(this.requests.extend(newTtl, this.fencingToken, deadlineToRenew()));
+		if (!applyExtension(newTtl, response)) {
+			throw toRenewalException(response);
 		}
 	}
 
@@ -265,23 +265,24 @@ public final class HeldLock implements AutoCloseable {
 	 * another holder. The original lease had then already ended, so this lock is marked
 	 * as lost and released
 	 */
-	private synchronized boolean extended(Duration newTtl, Answer answer) {
-		boolean grantedAgain = answer.status() == Answer.OK && answer.fencingToken() != this.fencingToken;
-		boolean heldByOther = answer.status() == Answer.CONFLICT && answer.problem(Answer.LOCK_HELD);
+	private synchronized boolean applyExtension(Duration newTtl, ServiceResponse response) {
+		boolean grantedAgain = response.status() == ServiceResponse.OK && response.fencingToken() != this.fencingToken;
+		boolean heldByOther = response.status() == ServiceResponse.CONFLICT
+				&& response.hasProblemType(ServiceResponse.LOCK_HELD);
 		if (grantedAgain || heldByOther) {
 			if (isHeld()) {
-				lose(Reason.GONE, "the lease was already gone when a longer TTL was requested");
+				markLost(Reason.GONE, "the lease was already gone when a longer TTL was requested");
 			}
 			// The request may have created a new place, even if this lock was closed in
 			// the meantime.
-			forget();
-			var unused = this.calls.release();
+			closeWithoutRelease();
+			var unused = this.requests.release();
 			throw new LeaseLostException("lease %s of lock %s is gone".formatted(lease(), lock()));
 		}
-		if (answer.status() == Answer.OK && isHeld()) {
-			this.calls.extendedTo(newTtl);
+		if (response.status() == ServiceResponse.OK && isHeld()) {
+			this.requests.updateTtl(newTtl);
 		}
-		return renewed(answer);
+		return applyRenewal(response);
 	}
 
 	/**
@@ -299,7 +300,7 @@ public final class HeldLock implements AutoCloseable {
 			throw new IllegalArgumentException(
 					"lock %s cannot be kept for %s, its TTL is %s".formatted(lock(), time, ttl()));
 		}
-		this.keptUntil = this.calls.now() + time.toNanos();
+		this.keptUntil = this.requests.now() + time.toNanos();
 	}
 
 	/**
@@ -325,23 +326,23 @@ public final class HeldLock implements AutoCloseable {
 	 * ended.
 	 * @return whether the lock is held for another TTL
 	 */
-	synchronized boolean renewed(Answer answer) {
+	synchronized boolean applyRenewal(ServiceResponse response) {
 		if (remaining().isZero()) {
 			// The lock is closed, or its loss may already have been reported, so it must
 			// not become held again.
 			return false;
 		}
-		if (answer.status() == Answer.GONE) {
-			Reason reason = answer.problem(Answer.REVOKED) ? Reason.REVOKED : Reason.GONE;
-			lose(reason, answer.explanation());
+		if (response.status() == ServiceResponse.GONE) {
+			Reason reason = response.hasProblemType(ServiceResponse.REVOKED) ? Reason.REVOKED : Reason.GONE;
+			markLost(reason, response.explanation());
 		}
-		if (answer.status() != Answer.OK) {
+		if (response.status() != ServiceResponse.OK) {
 			// Credentials may be corrected before the deadline.
-			this.doubt = "no renewal was accepted before the deadline; " + answer.refused().getMessage();
+			this.expiryDetail = "no renewal was accepted before the deadline; " + response.toException().getMessage();
 			return false;
 		}
-		this.doubt = UNANSWERED;
-		long candidate = this.calls.deadline(answer);
+		this.expiryDetail = UNANSWERED;
+		long candidate = this.requests.deadline(response);
 		// Responses may arrive out of order.
 		if (candidate - this.deadline > 0) {
 			this.deadline = candidate;
@@ -360,12 +361,12 @@ public final class HeldLock implements AutoCloseable {
 	 * Registers a callback to run when the lock is closed or lost. Runs the callback
 	 * immediately if that has already happened.
 	 */
-	synchronized void whenOver(Runnable task) {
+	synchronized void onEnd(Runnable task) {
 		if (this.closed || this.loss != null) {
 			task.run();
 		}
 		else {
-			this.whenOver.add(task);
+			this.endCallbacks.add(task);
 		}
 	}
 
@@ -373,25 +374,25 @@ public final class HeldLock implements AutoCloseable {
 	 * Marks the lock as lost, notifies the loss listeners and runs the end callbacks.
 	 * Logs a warning unless the loss is caused by closing the client.
 	 */
-	private void lose(Reason reason, String detail) {
+	private void markLost(Reason reason, String detail) {
 		LostLock lost = new LostLock(lock(), lease(), this.fencingToken, reason, detail);
 		this.loss = lost;
 		if (reason != Reason.CLIENT_CLOSED) {
 			log.warn("Lock {} (lease {}, token {}) was lost: {}, {}", lock(), lease(), this.fencingToken, reason,
 					detail);
 		}
-		this.listeners.tellAll(lost);
-		over();
+		this.listeners.notifyListeners(lost);
+		runEndCallbacks();
 	}
 
 	/**
 	 * Discards the loss listeners, and runs and discards the callbacks registered with
-	 * {@link #whenOver(Runnable)}.
+	 * {@link #onEnd(Runnable)}.
 	 */
-	private void over() {
+	private void runEndCallbacks() {
 		this.listeners.clear();
-		this.whenOver.forEach(Runnable::run);
-		this.whenOver.clear();
+		this.endCallbacks.forEach(Runnable::run);
+		this.endCallbacks.clear();
 	}
 
 	/**
@@ -403,7 +404,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		LeaseCalls.await(giveBack(), "lease " + lease() + " of lock " + lock());
+		LeaseRequestSender.awaitRelease(startRelease(), "lease " + lease() + " of lock " + lock());
 	}
 
 	/**
@@ -413,14 +414,14 @@ public final class HeldLock implements AutoCloseable {
 	 * the release
 	 */
 	public CompletableFuture<Void> closeAsync() {
-		return this.calls.awaitAsync(giveBack());
+		return this.requests.awaitReleaseAsync(startRelease());
 	}
 
 	/**
 	 * Releases the lock without waiting for the response.
 	 */
 	void closeInBackground() {
-		var unused = giveBack();
+		var unused = startRelease();
 	}
 
 	/**
@@ -429,20 +430,20 @@ public final class HeldLock implements AutoCloseable {
 	 * arranges for the lease to end at that time instead of now.
 	 * @return the future of the release, which is the same for all calls
 	 */
-	private synchronized CompletableFuture<?> giveBack() {
+	private synchronized CompletableFuture<?> startRelease() {
 		this.closed = true;
 		if (this.release == null) {
-			boolean isKept = this.keptUntil - this.calls.now() > 0;
+			boolean isKept = this.keptUntil - this.requests.now() > 0;
 			// Start the release before the callbacks unregister this lock, so that a
 			// client that is closed concurrently waits for the release. A renewal that
 			// runs in between finds this lock closed.
 			if (isKept) {
-				this.release = this.calls.endAt(this.fencingToken, this.keptUntil);
+				this.release = this.requests.endAt(this.fencingToken, this.keptUntil);
 			}
 			else {
-				this.release = this.calls.release();
+				this.release = this.requests.release();
 			}
-			over();
+			runEndCallbacks();
 		}
 		return this.release;
 	}
@@ -451,10 +452,10 @@ public final class HeldLock implements AutoCloseable {
 	 * Marks the lock as closed and runs the end callbacks without sending a release. Used
 	 * when the lease is released by other means.
 	 */
-	synchronized void forget() {
+	synchronized void closeWithoutRelease() {
 		this.closed = true;
 		this.release = CompletableFuture.completedFuture(null);
-		over();
+		runEndCallbacks();
 	}
 
 	/**
@@ -465,12 +466,12 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	synchronized CompletableFuture<?> closeWithClient() {
 		if (isHeld()) {
-			lose(Reason.CLIENT_CLOSED, "the client was closed");
+			markLost(Reason.CLIENT_CLOSED, "the client was closed");
 		}
-		if (!this.calls.options().renewed()) {
+		if (!this.requests.options().renewed()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return giveBack();
+		return startRelease();
 	}
 
 	@Override

@@ -42,7 +42,7 @@ final class LazyTls extends SSLContextSpi {
 	 * Returns the default {@link SSLContext} of the JVM, which is used unless another
 	 * context is configured.
 	 */
-	static SSLContext ofApplication() {
+	static SSLContext defaultContext() {
 		try {
 			return SSLContext.getDefault();
 		}
@@ -61,20 +61,20 @@ final class LazyTls extends SSLContextSpi {
 	 * Returns parameters that enable TLS 1.3 and 1.2, which the JDK's HTTP client uses
 	 * regardless of the context.
 	 */
-	static SSLParameters usualParameters() {
+	static SSLParameters defaultParameters() {
 		return new SSLParameters(null, new String[] { "TLSv1.3", "TLSv1.2" });
 	}
 
 	/**
-	 * Returns {@link #usualParameters()} without obtaining the delegate.
+	 * Returns {@link #defaultParameters()} without obtaining the delegate.
 	 */
 	@Override
 	protected SSLParameters engineGetDefaultSSLParameters() {
-		return usualParameters();
+		return defaultParameters();
 	}
 
 	/**
-	 * Returns {@link #usualParameters()} without obtaining the delegate.
+	 * Returns {@link #defaultParameters()} without obtaining the delegate.
 	 */
 	@Override
 	protected SSLParameters engineGetSupportedSSLParameters() {

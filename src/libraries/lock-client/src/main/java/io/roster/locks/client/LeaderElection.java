@@ -37,9 +37,9 @@ public final class LeaderElection implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(LeaderElection.class);
 
-	private static final Duration PAUSE = Duration.ofSeconds(1);
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-	private static final Duration LONGEST_CLOSE = Duration.ofSeconds(10);
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
 	private final LockClient client;
 
@@ -63,7 +63,7 @@ public final class LeaderElection implements AutoCloseable {
 
 	// Whether an attempt has failed since the lock was last acquired. Accessed only by
 	// the election thread.
-	private boolean troubled;
+	private boolean failing;
 
 	/**
 	 * Creates an election. Call {@link #start()} to take part in it.
@@ -134,7 +134,7 @@ public final class LeaderElection implements AutoCloseable {
 	 */
 	private void run() {
 		while (!this.closed && !this.client.isClosed()) {
-			round();
+			acquireAndLead();
 			// Clear an interrupt flag left by a listener, which was not meant for the
 			// election.
 			Thread.interrupted();
@@ -146,7 +146,7 @@ public final class LeaderElection implements AutoCloseable {
 	 * Waits for the lock, and then acts as the leader until the leadership ends. Pauses
 	 * after a failure, and logs only the first of consecutive failures.
 	 */
-	private void round() {
+	private void acquireAndLead() {
 		try {
 			Optional<HeldLock> held = await(this.client.tryAcquireAsync(this.lock, this.options));
 			if (held != null && held.isPresent()) {
@@ -154,10 +154,10 @@ public final class LeaderElection implements AutoCloseable {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			if (!this.troubled && !this.client.isClosed()) {
+			if (!this.failing && !this.client.isClosed()) {
 				log.warn("Cannot take part in the election of {}, and will retry: {}", this.lock, ex.getMessage());
 			}
-			this.troubled = true;
+			this.failing = true;
 			pause();
 		}
 	}
@@ -169,17 +169,17 @@ public final class LeaderElection implements AutoCloseable {
 	 */
 	private void lead(HeldLock held) {
 		Leadership leadership = new Leadership(held);
-		this.troubled = false;
-		boolean began = false;
+		this.failing = false;
+		boolean listenerStarted = false;
 		try (held) {
 			if (!this.closed) {
 				log.info("Leads {} (token {})", this.lock, leadership.fencingToken());
 				this.current = leadership;
-				began = granted(leadership);
+				listenerStarted = serveTerm(leadership);
 				this.current = null;
 			}
 		}
-		if (!began) {
+		if (!listenerStarted) {
 			// Give another process a chance, since it may succeed where this one failed.
 			pause();
 		}
@@ -191,24 +191,24 @@ public final class LeaderElection implements AutoCloseable {
 	 * leadership ends immediately.
 	 * @return whether {@link LeadershipListener#granted} returned normally
 	 */
-	private boolean granted(Leadership leadership) {
-		boolean began = tell(() -> this.listener.granted(leadership), leadership);
-		if (began) {
-			await(leadership.over());
+	private boolean serveTerm(Leadership leadership) {
+		boolean listenerStarted = invokeListener(() -> this.listener.granted(leadership), leadership);
+		if (listenerStarted) {
+			await(leadership.whenEnded());
 		}
 		// From here on, this process no longer reports itself as the leader.
 		leadership.resign();
 		log.info("No longer leads {} (token {}): {}", this.lock, leadership.fencingToken(),
 				leadership.loss().map(LostLock::detail).orElse("given up"));
-		tell(() -> this.listener.revoked(leadership), leadership);
-		return began;
+		invokeListener(() -> this.listener.revoked(leadership), leadership);
+		return listenerStarted;
 	}
 
 	/**
 	 * Invokes a listener callback and logs any failure.
 	 * @return whether the callback returned normally
 	 */
-	private static boolean tell(Runnable listener, Leadership leadership) {
+	private static boolean invokeListener(Runnable listener, Leadership leadership) {
 		try {
 			listener.run();
 			return true;
@@ -223,7 +223,7 @@ public final class LeaderElection implements AutoCloseable {
 	 * Blocks for the retry delay, or until the election is closed.
 	 */
 	private void pause() {
-		await(new CompletableFuture<Void>().completeOnTimeout(null, PAUSE.toMillis(), TimeUnit.MILLISECONDS));
+		await(new CompletableFuture<Void>().completeOnTimeout(null, RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS));
 	}
 
 	/**
@@ -231,19 +231,19 @@ public final class LeaderElection implements AutoCloseable {
 	 * the future.
 	 * @return the result of the future, or {@code null} if it was cancelled
 	 */
-	private <T> @Nullable T await(CompletableFuture<T> what) {
-		this.waitingFor = what;
+	private <T> @Nullable T await(CompletableFuture<T> future) {
+		this.waitingFor = future;
 		if (this.closed) {
-			what.cancel(true);
+			future.cancel(true);
 		}
 		try {
-			return what.join();
+			return future.join();
 		}
 		catch (CancellationException ex) {
 			return null;
 		}
 		catch (CompletionException ex) {
-			throw LockClient.known(ex);
+			throw LockClient.translateFailure(ex);
 		}
 	}
 
@@ -267,7 +267,7 @@ public final class LeaderElection implements AutoCloseable {
 		long start = System.nanoTime();
 		try {
 			for (LeaderElection election : elections) {
-				election.awaitEnd(LONGEST_CLOSE.toNanos() - (System.nanoTime() - start));
+				election.awaitEnd(CLOSE_TIMEOUT.toNanos() - (System.nanoTime() - start));
 			}
 		}
 		catch (InterruptedException ex) {
@@ -295,7 +295,7 @@ public final class LeaderElection implements AutoCloseable {
 		if (Thread.currentThread() != this.thread) {
 			TimeUnit.NANOSECONDS.timedJoin(this.thread, nanos);
 			if (this.thread.isAlive()) {
-				log.warn("The listener of the leadership of {} has not returned within {}", this.lock, LONGEST_CLOSE);
+				log.warn("The listener of the leadership of {} has not returned within {}", this.lock, CLOSE_TIMEOUT);
 			}
 		}
 	}

@@ -16,11 +16,11 @@ public final class Leadership {
 
 	private final HeldLock held;
 
-	private final CompletableFuture<Void> over = new CompletableFuture<>();
+	private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
 	Leadership(HeldLock held) {
 		this.held = held;
-		held.whenOver(this::resign);
+		held.onEnd(this::resign);
 	}
 
 	/**
@@ -57,7 +57,7 @@ public final class Leadership {
 	 * @return {@code false} after the leadership was lost or resigned
 	 */
 	public boolean isValid() {
-		return !this.over.isDone() && this.held.isHeld();
+		return !this.ended.isDone() && this.held.isHeld();
 	}
 
 	/**
@@ -65,7 +65,7 @@ public final class Leadership {
 	 * @return the time, or zero if the leadership has ended
 	 */
 	public Duration remaining() {
-		return this.over.isDone() ? Duration.ZERO : this.held.remaining();
+		return this.ended.isDone() ? Duration.ZERO : this.held.remaining();
 	}
 
 	/**
@@ -74,7 +74,7 @@ public final class Leadership {
 	 * takes part in the election again, at the end of the queue.
 	 */
 	public void resign() {
-		this.over.complete(null);
+		this.ended.complete(null);
 	}
 
 	/**
@@ -89,8 +89,8 @@ public final class Leadership {
 	/**
 	 * Returns a future that completes when this leadership ends.
 	 */
-	CompletableFuture<Void> over() {
-		return this.over;
+	CompletableFuture<Void> whenEnded() {
+		return this.ended;
 	}
 
 	@Override

@@ -27,23 +27,24 @@ public final class LeaseLimit {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static Optional<String> findViolation(LockClient client, Duration duration) throws InterruptedException {
-		Answer answer = renewUnknownLease(client, duration);
-		if (answer.status() == Answer.GONE) {
+		ServiceResponse response = renewUnknownLease(client, duration);
+		if (response.status() == ServiceResponse.GONE) {
 			return Optional.empty();
 		}
 		// An old lock service rejects this request with any duration.
-		if (answer.status() == Answer.INVALID && renewUnknownLease(client, Duration.ZERO).status() == Answer.GONE) {
-			return Optional.of(answer.explanation());
+		if (response.status() == ServiceResponse.INVALID
+				&& renewUnknownLease(client, Duration.ZERO).status() == ServiceResponse.GONE) {
+			return Optional.of(response.explanation());
 		}
-		throw answer.refused();
+		throw response.toException();
 	}
 
 	/**
 	 * Sends a renewal with the given duration for a random lease id, and waits for the
 	 * response.
 	 */
-	private static Answer renewUnknownLease(LockClient client, Duration endAfter) throws InterruptedException {
-		String path = LeaseCalls.leasesOf("lease-limit") + "/" + UUID.randomUUID() + "/renew";
+	private static ServiceResponse renewUnknownLease(LockClient client, Duration endAfter) throws InterruptedException {
+		String path = LeaseRequestSender.leasesPath("lease-limit") + "/" + UUID.randomUUID() + "/renew";
 		Request request = new Request("POST", path, Json.write(Map.of("endAfter", endAfter)), TIMEOUT);
 		return LockClient.await(client.replicas().send(() -> request, client.now() + TIMEOUT.toNanos()));
 	}

@@ -93,18 +93,19 @@ public final class LockClient implements AutoCloseable {
 		this.lossListeners = List.copyOf(builder.lossListeners);
 		this.threads = new ClientThreads();
 		this.timer = (builder.timer != null) ? builder.timer : this.threads;
-		this.owner = (builder.owner != null) ? builder.owner : process();
-		Function<Executor, HttpClient> clients = (executor) -> HttpClient.newBuilder()
+		this.owner = (builder.owner != null) ? builder.owner : defaultOwner();
+		Function<Executor, HttpClient> httpClientFactory = (executor) -> HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
 			.connectTimeout(builder.connectTimeout)
 			.executor(executor)
 			.sslContext(LazyTls.of(builder.sslContexts))
 			.sslParameters(builder.sslParameters)
 			.build();
-		Replica.Context context = new Replica.Context(clients.apply(workers()), workers(),
-				new BearerToken(builder.bearerToken), builder.connectTimeout, this.ticker, this::check, this::checkAll);
-		List<Replica> endpoints = builder.urls.stream()
-			.map((url) -> new Replica(url, clients.apply(Runnable::run), context))
+		ReplicaEndpoint.Context context = new ReplicaEndpoint.Context(httpClientFactory.apply(workers()), workers(),
+				new BearerToken(builder.bearerToken), builder.connectTimeout, this.ticker, this::verifyLease,
+				this::announceHeldLocks);
+		List<ReplicaEndpoint> endpoints = builder.urls.stream()
+			.map((url) -> new ReplicaEndpoint(url, httpClientFactory.apply(Runnable::run), context))
 			.toList();
 		this.replicas = new Replicas(endpoints, this.ticker, workers());
 	}
@@ -113,7 +114,7 @@ public final class LockClient implements AutoCloseable {
 	 * Returns the default owner, which consists of the process id and the host name, such
 	 * as {@code 4711@host}.
 	 */
-	private static String process() {
+	private static String defaultOwner() {
 		long id = ProcessHandle.current().pid();
 		try {
 			return id + "@" + InetAddress.getLocalHost().getHostName();
@@ -255,7 +256,7 @@ public final class LockClient implements AutoCloseable {
 	 * the queue
 	 */
 	public Optional<HeldLock> tryAcquire(String lock, AcquireOptions options) throws InterruptedException {
-		return awaitAcquisition(start(new LeaseCalls(this, List.of(lock), false, options)));
+		return awaitAcquisition(startAcquisition(new LeaseRequestSender(this, List.of(lock), false, options)));
 	}
 
 	/**
@@ -295,7 +296,7 @@ public final class LockClient implements AutoCloseable {
 	 * @throws IllegalStateException if the client is already closed
 	 */
 	public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(String lock, AcquireOptions options) {
-		return onWorkers(start(new LeaseCalls(this, List.of(lock), false, options)));
+		return completeOnWorker(startAcquisition(new LeaseRequestSender(this, List.of(lock), false, options)));
 	}
 
 	/**
@@ -307,7 +308,7 @@ public final class LockClient implements AutoCloseable {
 	 * cancelled after it has completed with a lock, the client keeps only a
 	 * {@linkplain LockReference weak reference} to that lock.
 	 */
-	private CompletableFuture<Optional<HeldLock>> onWorkers(CompletableFuture<Optional<HeldLock>> acquisition) {
+	private CompletableFuture<Optional<HeldLock>> completeOnWorker(CompletableFuture<Optional<HeldLock>> acquisition) {
 		CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>() {
 			@Override
 			public boolean cancel(boolean interrupt) {
@@ -348,8 +349,8 @@ public final class LockClient implements AutoCloseable {
 	 * can abort it.
 	 * @throws IllegalStateException if the client is closed
 	 */
-	private CompletableFuture<Optional<HeldLock>> start(LeaseCalls calls) {
-		Acquisition acquisition = new Acquisition(this, calls);
+	private CompletableFuture<Optional<HeldLock>> startAcquisition(LeaseRequestSender requests) {
+		Acquisition acquisition = new Acquisition(this, requests);
 		this.acquisitions.add(acquisition);
 		if (this.closed.get()) {
 			this.acquisitions.remove(acquisition);
@@ -392,7 +393,7 @@ public final class LockClient implements AutoCloseable {
 	 * @throws LockException as {@link #tryAcquire(String, AcquireOptions)}
 	 */
 	public Optional<HeldLock> tryAcquireAll(List<String> locks, AcquireOptions options) throws InterruptedException {
-		return awaitAcquisition(start(new LeaseCalls(this, locks, true, options)));
+		return awaitAcquisition(startAcquisition(new LeaseRequestSender(this, locks, true, options)));
 	}
 
 	/**
@@ -403,7 +404,7 @@ public final class LockClient implements AutoCloseable {
 	 * wait has passed
 	 */
 	public CompletableFuture<Optional<HeldLock>> tryAcquireAllAsync(List<String> locks, AcquireOptions options) {
-		return onWorkers(start(new LeaseCalls(this, locks, true, options)));
+		return completeOnWorker(startAcquisition(new LeaseRequestSender(this, locks, true, options)));
 	}
 
 	/**
@@ -411,14 +412,14 @@ public final class LockClient implements AutoCloseable {
 	 * @return an unmodifiable copy, in no particular order
 	 */
 	public List<HeldLock> heldLocks() {
-		return known().filter(HeldLock::isHeld).toList();
+		return registeredLocks().filter(HeldLock::isHeld).toList();
 	}
 
 	/**
 	 * Returns the registered locks that have not been garbage collected, without checking
 	 * whether they are still held.
 	 */
-	private Stream<HeldLock> known() {
+	private Stream<HeldLock> registeredLocks() {
 		return this.held.values().stream().flatMap((reference) -> Stream.ofNullable(reference.lock()));
 	}
 
@@ -447,7 +448,7 @@ public final class LockClient implements AutoCloseable {
 	 * response
 	 */
 	public boolean isReachable() {
-		return this.replicas.reachable();
+		return this.replicas.isReachable();
 	}
 
 	/**
@@ -472,7 +473,7 @@ public final class LockClient implements AutoCloseable {
 			return;
 		}
 		// A listener that is already running may be waiting for this method to return.
-		boolean awaitListeners = !this.held.isEmpty() && !this.threads.areListening();
+		boolean awaitListeners = !this.held.isEmpty() && !this.threads.isListenerRunning();
 		List<CompletableFuture<?>> pending = new ArrayList<>();
 		for (Acquisition acquisition : this.acquisitions) {
 			pending.add(acquisition.abort(closedException()));
@@ -490,7 +491,8 @@ public final class LockClient implements AutoCloseable {
 		}
 		this.threads.close();
 		pending.addAll(this.releases.values());
-		LeaseCalls.await(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)), "all locks");
+		LeaseRequestSender.awaitRelease(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)),
+				"all locks");
 		this.replicas.close();
 	}
 
@@ -498,24 +500,24 @@ public final class LockClient implements AutoCloseable {
 	 * Tracks a release until it completes, so that {@link #close()} waits for it. The
 	 * process may exit as soon as the client is closed.
 	 */
-	void releasing(CompletableFuture<?> release) {
+	void trackRelease(CompletableFuture<?> release) {
 		Object key = new Object();
-		this.releases.put(key, release.handle((answer, failure) -> true));
-		CompletableFuture<?> unused = release.whenComplete((answer, failure) -> this.releases.remove(key));
+		this.releases.put(key, release.handle((response, failure) -> true));
+		CompletableFuture<?> unused = release.whenComplete((response, failure) -> this.releases.remove(key));
 	}
 
 	/**
 	 * Verifies a lease with a background renewal, after a replica has reported it as
 	 * ended or revoked. Ignores a lease that this client does not hold.
 	 */
-	private void check(String lease) {
+	private void verifyLease(String lease) {
 		LockReference reference = this.held.get(lease);
 		if (reference == null) {
 			return;
 		}
 		HeldLock lock = reference.lock();
 		if (lock != null) {
-			lock.check();
+			lock.verifyLease();
 		}
 	}
 
@@ -524,8 +526,8 @@ public final class LockClient implements AutoCloseable {
 	 * after a connection has opened, because a replica reports the end of a lease only on
 	 * a connection that has carried a call for that lease.
 	 */
-	private void checkAll() {
-		known().forEach(HeldLock::checkIfRenewed);
+	private void announceHeldLocks() {
+		registeredLocks().forEach(HeldLock::verifyLeaseIfAutoRenewed);
 	}
 
 	private static IllegalStateException closedException() {
@@ -562,8 +564,8 @@ public final class LockClient implements AutoCloseable {
 	/**
 	 * Schedules a task to run after the given delay, unless the client is closed first.
 	 */
-	void after(Duration time, Runnable task) {
-		var unused = this.timer.after(time, task);
+	void schedule(Duration time, Runnable task) {
+		var unused = this.timer.schedule(time, task);
 	}
 
 	/**
@@ -571,15 +573,15 @@ public final class LockClient implements AutoCloseable {
 	 * deadline checks. If the client was closed in the meantime, the lock is ended
 	 * immediately.
 	 */
-	HeldLock hold(LeaseCalls calls, long fencingToken, Answer answer) {
-		HeldLock granted = new HeldLock(calls, fencingToken, calls.deadline(answer),
+	HeldLock registerLock(LeaseRequestSender requests, long fencingToken, ServiceResponse response) {
+		HeldLock granted = new HeldLock(requests, fencingToken, requests.deadline(response),
 				new LossListeners(this.threads, this.lossListeners));
 		String lease = granted.lease().toString();
 		LockReference reference = new LockReference(granted);
-		Renewal renewal = new Renewal(reference, () -> this.held.remove(lease, reference), calls, this.timer);
-		renewal.start(answer.sentAt());
+		Renewal renewal = new Renewal(reference, () -> this.held.remove(lease, reference), requests, this.timer);
+		renewal.start(response.sentAt());
 		this.held.put(lease, reference);
-		granted.whenOver(renewal::stop);
+		granted.onEnd(renewal::stop);
 		if (this.closed.get()) {
 			var unused = granted.closeWithClient();
 		}
@@ -588,15 +590,15 @@ public final class LockClient implements AutoCloseable {
 
 	/**
 	 * Blocks until a future completes, and returns its result. A failure is translated by
-	 * {@link #known(Throwable)} and thrown. Its stack trace comes from the thread that
-	 * read the response, so the caller's stack trace is appended.
+	 * {@link #translateFailure(Throwable)} and thrown. Its stack trace comes from the
+	 * thread that read the response, so the caller's stack trace is appended.
 	 */
-	static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
+	static <T> T await(CompletableFuture<T> response) throws InterruptedException {
 		try {
-			return answer.get();
+			return response.get();
 		}
 		catch (ExecutionException ex) {
-			RuntimeException failure = known(ex.getCause());
+			RuntimeException failure = translateFailure(ex.getCause());
 			failure.setStackTrace(Stream.of(failure.getStackTrace(), ex.getStackTrace())
 				.flatMap(Stream::of)
 				.toArray(StackTraceElement[]::new));
@@ -609,8 +611,8 @@ public final class LockClient implements AutoCloseable {
 	 * unwrapping, a {@link LockException} or {@link IllegalStateException} is returned as
 	 * is, and anything else is wrapped in a {@link LockUnavailableException}.
 	 */
-	static RuntimeException known(@Nullable Throwable failure) {
-		Throwable cause = (failure != null) ? Replicas.cause(failure) : null;
+	static RuntimeException translateFailure(@Nullable Throwable failure) {
+		Throwable cause = (failure != null) ? Replicas.unwrap(failure) : null;
 		if (cause instanceof LockException || cause instanceof IllegalStateException) {
 			return (RuntimeException) cause;
 		}

@@ -37,9 +37,9 @@ public final class LockClientBuilder {
 
 	Supplier<? extends @Nullable String> bearerToken = () -> null;
 
-	Supplier<SSLContext> sslContexts = LazyTls::ofApplication;
+	Supplier<SSLContext> sslContexts = LazyTls::defaultContext;
 
-	SSLParameters sslParameters = LazyTls.usualParameters();
+	SSLParameters sslParameters = LazyTls.defaultParameters();
 
 	@Nullable Timer timer;
 

@@ -16,13 +16,13 @@ final class LossListeners {
 
 	private static final Logger log = LoggerFactory.getLogger(LossListeners.class);
 
-	private final Executor thread;
+	private final Executor executor;
 
 	private final List<Consumer<LostLock>> listeners;
 
-	LossListeners(Executor thread, List<Consumer<LostLock>> ofClient) {
-		this.thread = thread;
-		this.listeners = new ArrayList<>(ofClient);
+	LossListeners(Executor executor, List<Consumer<LostLock>> clientListeners) {
+		this.executor = executor;
+		this.listeners = new ArrayList<>(clientListeners);
 	}
 
 	void add(Consumer<LostLock> listener) {
@@ -36,16 +36,16 @@ final class LossListeners {
 	/**
 	 * Notifies all listeners in order, asynchronously on the listener thread.
 	 */
-	void tellAll(LostLock lost) {
-		this.listeners.forEach((listener) -> tell(listener, lost));
+	void notifyListeners(LostLock lost) {
+		this.listeners.forEach((listener) -> notifyListener(listener, lost));
 	}
 
 	/**
 	 * Notifies the given listener asynchronously on the listener thread, and logs any
 	 * failure.
 	 */
-	void tell(Consumer<LostLock> listener, LostLock lost) {
-		this.thread.execute(() -> {
+	void notifyListener(Consumer<LostLock> listener, LostLock lost) {
+		this.executor.execute(() -> {
 			try {
 				listener.accept(lost);
 			}

@@ -24,21 +24,21 @@ final class Renewal {
 
 	private static final int RETRIES_PER_TTL = 15;
 
-	private static final double SPREAD = 0.2;
+	private static final double MAX_JITTER = 0.2;
 
 	private final LockReference reference;
 
 	/**
 	 * The callback that unregisters the lock from the client.
 	 */
-	private final Runnable forget;
+	private final Runnable unregister;
 
-	private final LeaseCalls calls;
+	private final LeaseRequestSender requests;
 
 	private final Timer timer;
 
 	/** Whether the last renewal failed. Each change is logged once. */
-	private final AtomicBoolean unanswered = new AtomicBoolean();
+	private final AtomicBoolean failing = new AtomicBoolean();
 
 	// Guarded by this.
 	private Runnable cancelRenewal = () -> {
@@ -47,12 +47,12 @@ final class Renewal {
 	private Runnable cancelDeadline = () -> {
 	};
 
-	private boolean over;
+	private boolean stopped;
 
-	Renewal(LockReference reference, Runnable forget, LeaseCalls calls, Timer timer) {
+	Renewal(LockReference reference, Runnable unregister, LeaseRequestSender requests, Timer timer) {
 		this.reference = reference;
-		this.forget = forget;
-		this.calls = calls;
+		this.unregister = unregister;
+		this.requests = requests;
 		this.timer = timer;
 	}
 
@@ -62,8 +62,8 @@ final class Renewal {
 	 * @param sentAt the ticker value at which the granted request was sent
 	 */
 	void start(long sentAt) {
-		if (this.calls.options().renewed()) {
-			renewAfter(untilNext(sentAt));
+		if (this.requests.options().renewed()) {
+			scheduleRenewal(nextRenewalDelay(sentAt));
 		}
 		watchDeadline();
 	}
@@ -73,22 +73,23 @@ final class Renewal {
 	 * client.
 	 */
 	synchronized void stop() {
-		this.over = true;
+		this.stopped = true;
 		this.cancelRenewal.run();
 		this.cancelDeadline.run();
-		this.forget.run();
+		this.unregister.run();
 	}
 
 	/**
 	 * Returns the lock. If the lock has been garbage collected, stops the renewals,
 	 * releases the lease and returns {@code null}.
 	 */
-	private @Nullable HeldLock held() {
+	private @Nullable HeldLock getLockOrRelease() {
 		HeldLock held = this.reference.lock();
 		if (held == null) {
-			log.info("Lock {} is released, because its caller was cancelled just after the grant", this.calls.lock());
+			log.info("Lock {} is released, because its caller was cancelled just after the grant",
+					this.requests.lock());
 			stop();
-			var unused = this.calls.release();
+			var unused = this.requests.release();
 		}
 		return held;
 	}
@@ -100,11 +101,11 @@ final class Renewal {
 	private void watchDeadline() {
 		// Query the lock outside of this monitor, because a lock that expires here calls
 		// stop().
-		HeldLock held = held();
+		HeldLock held = getLockOrRelease();
 		Duration remaining = (held != null) ? held.remaining() : Duration.ZERO;
 		synchronized (this) {
-			if (!this.over && !remaining.isZero()) {
-				this.cancelDeadline = this.timer.after(remaining, this::watchDeadline);
+			if (!this.stopped && !remaining.isZero()) {
+				this.cancelDeadline = this.timer.schedule(remaining, this::watchDeadline);
 			}
 		}
 	}
@@ -113,18 +114,18 @@ final class Renewal {
 	 * Returns the delay until the next renewal, including jitter, given the ticker value
 	 * at which the last answered request was sent.
 	 */
-	private Duration untilNext(long sentAt) {
-		double third = (double) this.calls.ttl().toNanos() / RENEWALS_PER_TTL;
-		long spread = (long) (third * (1 - ThreadLocalRandom.current().nextDouble(SPREAD)));
-		return this.calls.until(sentAt + spread);
+	private Duration nextRenewalDelay(long sentAt) {
+		double third = (double) this.requests.ttl().toNanos() / RENEWALS_PER_TTL;
+		long interval = (long) (third * (1 - ThreadLocalRandom.current().nextDouble(MAX_JITTER)));
+		return this.requests.timeUntil(sentAt + interval);
 	}
 
 	/**
 	 * Schedules a renewal after the given delay, unless renewals have been stopped.
 	 */
-	private synchronized void renewAfter(Duration delay) {
-		if (!this.over) {
-			this.cancelRenewal = this.timer.after(delay, this::renew);
+	private synchronized void scheduleRenewal(Duration delay) {
+		if (!this.stopped) {
+			this.cancelRenewal = this.timer.schedule(delay, this::renew);
 		}
 	}
 
@@ -132,10 +133,10 @@ final class Renewal {
 	 * Sends a renewal asynchronously if the lock is still held.
 	 */
 	private void renew() {
-		HeldLock held = held();
+		HeldLock held = getLockOrRelease();
 		if (held != null && held.isHeld()) {
-			var unused = this.calls.renewOnce(held.fencingToken())
-				.whenComplete((answer, failure) -> settle(held, answer, failure));
+			var unused = this.requests.tryRenew(held.fencingToken())
+				.whenComplete((response, failure) -> handleResult(held, response, failure));
 		}
 	}
 
@@ -144,23 +145,23 @@ final class Renewal {
 	 * regular interval after a success, or sooner after a failure if the lock is still
 	 * held. Logs the first failure and the recovery.
 	 */
-	private void settle(HeldLock held, @Nullable Answer answer, @Nullable Throwable failure) {
-		if (answer != null && held.renewed(answer)) {
-			if (this.unanswered.getAndSet(false)) {
+	private void handleResult(HeldLock held, @Nullable ServiceResponse response, @Nullable Throwable failure) {
+		if (response != null && held.applyRenewal(response)) {
+			if (this.failing.getAndSet(false)) {
 				log.info("Lock {} (lease {}) is renewed again", held.lock(), held.lease());
 			}
-			renewAfter(untilNext(answer.sentAt()));
+			scheduleRenewal(nextRenewalDelay(response.sentAt()));
 			return;
 		}
 		Duration remaining = held.remaining();
 		if (remaining.isZero()) {
 			return;
 		}
-		if (!this.unanswered.getAndSet(true)) {
+		if (!this.failing.getAndSet(true)) {
 			log.warn("Lock {} (lease {}) could not be renewed and is held for {} more: {}", held.lock(), held.lease(),
-					remaining, LeaseCalls.describeFailure(answer, failure));
+					remaining, LeaseRequestSender.describeFailure(response, failure));
 		}
-		renewAfter(this.calls.ttl().dividedBy(RETRIES_PER_TTL));
+		scheduleRenewal(this.requests.ttl().dividedBy(RETRIES_PER_TTL));
 	}
 
 }

@@ -31,15 +31,15 @@ final class Replicas {
 
 	private static final Logger log = LoggerFactory.getLogger(Replicas.class);
 
-	private final List<Replica> replicas;
+	private final List<ReplicaEndpoint> replicas;
 
 	private final LongSupplier ticker;
 
-	private final Executor threads;
+	private final Executor executor;
 
 	// The index of the replica to try first, modulo the number of replicas. This is the
 	// replica that responded last.
-	private final AtomicInteger current = new AtomicInteger();
+	private final AtomicInteger currentIndex = new AtomicInteger();
 
 	private final AtomicBoolean reachable = new AtomicBoolean(true);
 
@@ -47,13 +47,13 @@ final class Replicas {
 	 * Creates an instance for the given replicas.
 	 * @param replicas the replicas of one lock service
 	 * @param ticker the source of monotonic time, in nanoseconds
-	 * @param threads the executor for retries; must not be an executor of the
+	 * @param executor the executor for retries; must not be an executor of the
 	 * application, which may be busy
 	 */
-	Replicas(List<Replica> replicas, LongSupplier ticker, Executor threads) {
+	Replicas(List<ReplicaEndpoint> replicas, LongSupplier ticker, Executor executor) {
 		this.replicas = replicas;
 		this.ticker = ticker;
-		this.threads = threads;
+		this.executor = executor;
 	}
 
 	/**
@@ -63,17 +63,17 @@ final class Replicas {
 	 * @return a future that completes with the response, or fails with a
 	 * {@link LockUnavailableException}. Cancelling the future stops further attempts
 	 */
-	CompletableFuture<Answer> send(Supplier<Request> call, long giveUpAt) {
-		Caller caller = new Caller();
-		attempt(new Attempt(call, giveUpAt, 0, caller));
-		return caller;
+	CompletableFuture<ServiceResponse> send(Supplier<Request> call, long giveUpAt) {
+		ResponseFuture result = new ResponseFuture();
+		runAttempt(new Attempt(call, giveUpAt, 0, result));
+		return result;
 	}
 
 	/**
 	 * Returns whether the service is considered reachable. The result is {@code false}
 	 * from the time a call has failed at all replicas in turn until the next response.
 	 */
-	boolean reachable() {
+	boolean isReachable() {
 		return this.reachable.get();
 	}
 
@@ -81,7 +81,7 @@ final class Replicas {
 	 * Closes the WebSocket connections. Any remaining calls are sent over HTTP.
 	 */
 	void close() {
-		this.replicas.forEach(Replica::close);
+		this.replicas.forEach(ReplicaEndpoint::close);
 	}
 
 	/**
@@ -89,21 +89,21 @@ final class Replicas {
 	 * temporarily unavailable, retries after a delay while time remains. Any other
 	 * exception fails the call.
 	 */
-	private void attempt(Attempt attempt) {
-		if (attempt.caller.isDone()) {
+	private void runAttempt(Attempt attempt) {
+		if (attempt.result.isDone()) {
 			return;
 		}
 		try {
-			exchange(attempt);
+			sendToCurrentReplica(attempt);
 		}
 		catch (LockUnavailableException ex) {
 			// The request could not be prepared, which may be temporary.
-			if (!later(attempt, Backoff.afterRound(attempt.number, 0))) {
-				attempt.caller.completeExceptionally(ex);
+			if (!scheduleRetry(attempt, FailoverBackoff.delayAfterRound(attempt.number, 0))) {
+				attempt.result.completeExceptionally(ex);
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			attempt.caller.completeExceptionally(ex);
+			attempt.result.completeExceptionally(ex);
 		}
 	}
 
@@ -111,17 +111,17 @@ final class Replicas {
 	 * Builds the request of an attempt, sends it to the current replica, and handles the
 	 * result asynchronously.
 	 */
-	private void exchange(Attempt attempt) {
-		int index = this.current.get();
-		Replica replica = this.replicas.get(Math.floorMod(index, this.replicas.size()));
-		Asked asked = new Asked(attempt, index, replica, attempt.call.get());
-		CompletableFuture<?> unused = asked.replica.send(asked.request, attempt.caller)
-			.whenComplete((answer, failure) -> {
+	private void sendToCurrentReplica(Attempt attempt) {
+		int index = this.currentIndex.get();
+		ReplicaEndpoint replica = this.replicas.get(Math.floorMod(index, this.replicas.size()));
+		SentRequest sent = new SentRequest(attempt, index, replica, attempt.call.get());
+		CompletableFuture<?> unused = sent.replica.send(sent.request, attempt.result)
+			.whenComplete((response, failure) -> {
 				try {
-					settle(asked, answer, failure);
+					handleResult(sent, response, failure);
 				}
 				catch (RuntimeException | Error ex) {
-					attempt.caller.completeExceptionally(ex);
+					attempt.result.completeExceptionally(ex);
 				}
 			});
 	}
@@ -132,39 +132,39 @@ final class Replicas {
 	 * responses mark the service as reachable and complete the call, except that a
 	 * temporary 429 response is retried while time remains.
 	 */
-	private void settle(Asked asked, @Nullable Answer answer, @Nullable Throwable failure) {
-		if (answer == null) {
-			Throwable cause = cause(Objects.requireNonNull(failure));
+	private void handleResult(SentRequest sent, @Nullable ServiceResponse response, @Nullable Throwable failure) {
+		if (response == null) {
+			Throwable cause = unwrap(Objects.requireNonNull(failure));
 			if (cause instanceof IOException || cause instanceof TimeoutException) {
-				failed(asked, "gave no answer (" + describe(cause) + ")", cause, 0);
+				handleFailure(sent, "gave no answer (" + describe(cause) + ")", cause, 0);
 			}
 			else {
-				asked.attempt.caller.completeExceptionally(cause);
+				sent.attempt.result.completeExceptionally(cause);
 			}
 			return;
 		}
-		if (answer.isOutage() || answer.isEmpty()) {
-			String suffix = answer.isEmpty() ? " without a body" : "";
-			failed(asked, "answered " + answer.status() + suffix, null, answer.retryAfter());
+		if (response.isServerError() || response.isEmpty()) {
+			String suffix = response.isEmpty() ? " without a body" : "";
+			handleFailure(sent, "answered " + response.status() + suffix, null, response.retryAfter());
 			return;
 		}
 		if (this.reachable.compareAndSet(false, true)) {
-			log.info("The lock service answers again, at {}", asked.replica.url().getAuthority());
+			log.info("The lock service answers again, at {}", sent.replica.url().getAuthority());
 		}
-		if (answer.isLater()) {
-			boolean retryScheduled = again(asked, answer.retryAfter());
+		if (response.isRetryable()) {
+			boolean retryScheduled = retryAtNextReplica(sent, response.retryAfter());
 			if (retryScheduled) {
 				return;
 			}
 		}
-		asked.attempt.caller.complete(answer);
+		sent.attempt.result.complete(response);
 	}
 
 	/**
 	 * Returns the cause of a {@link CompletionException}, or otherwise the given
 	 * exception itself.
 	 */
-	static Throwable cause(Throwable failure) {
+	static Throwable unwrap(Throwable failure) {
 		if (failure instanceof CompletionException && failure.getCause() != null) {
 			return failure.getCause();
 		}
@@ -189,21 +189,21 @@ final class Replicas {
 	 * unreachable, and logs this once, when the call has completed a round of all
 	 * replicas.
 	 */
-	private void failed(Asked asked, String what, @Nullable Throwable cause, int retryAfter) {
-		Attempt attempt = asked.attempt;
-		if (attempt.caller.isDone()) {
+	private void handleFailure(SentRequest sent, String description, @Nullable Throwable cause, int retryAfter) {
+		Attempt attempt = sent.attempt;
+		if (attempt.result.isDone()) {
 			return;
 		}
 		int next = attempt.number + 1;
 		boolean roundDone = next % this.replicas.size() == 0;
 		if (roundDone && this.reachable.compareAndSet(true, false)) {
-			log.warn("No replica of the lock service answers: {} {}", asked.replica.url().getAuthority(), what);
+			log.warn("No replica of the lock service answers: {} {}", sent.replica.url().getAuthority(), description);
 		}
-		if (!again(asked, retryAfter)) {
-			attempt.caller.completeExceptionally(new LockUnavailableException(
+		if (!retryAtNextReplica(sent, retryAfter)) {
+			attempt.result.completeExceptionally(new LockUnavailableException(
 					"no replica of the lock service answered %s in time; after %d attempts %s%s %s%s".formatted(
-							asked.request.method(), next, asked.replica.url(), asked.request.path(), what,
-							advice(asked.replica.url(), cause)),
+							sent.request.method(), next, sent.replica.url(), sent.request.path(), description,
+							configurationHint(sent.replica.url(), cause)),
 					cause));
 		}
 	}
@@ -213,7 +213,7 @@ final class Replicas {
 	 * failed, and an empty string otherwise. The default URL refers to a standalone lock
 	 * service, whereas {@code roster.jar} listens on a different port.
 	 */
-	static String advice(URI url, @Nullable Throwable cause) {
+	static String configurationHint(URI url, @Nullable Throwable cause) {
 		boolean isDefaultUrl = url.toString().equals("http://127.0.0.1:8770");
 		if (isDefaultUrl && cause instanceof ConnectException) {
 			return ". For roster.jar, set roster.locks.client.urls=http://127.0.0.1:8760";
@@ -226,18 +226,18 @@ final class Replicas {
 	 * replicas have been tried.
 	 * @return {@code false} if no time remains for a retry
 	 */
-	private boolean again(Asked asked, int retryAfter) {
+	private boolean retryAtNextReplica(SentRequest sent, int retryAfter) {
 		// If many calls fail at the same replica, only the first advances the shared
 		// index.
-		this.current.compareAndSet(asked.index, asked.index + 1);
-		int next = asked.attempt.number + 1;
+		this.currentIndex.compareAndSet(sent.index, sent.index + 1);
+		int next = sent.attempt.number + 1;
 		boolean roundDone = next % this.replicas.size() == 0;
 		Duration delay = Duration.ZERO;
 		if (roundDone) {
 			int round = next / this.replicas.size() - 1;
-			delay = Backoff.afterRound(round, retryAfter);
+			delay = FailoverBackoff.delayAfterRound(round, retryAfter);
 		}
-		return later(asked.attempt, delay);
+		return scheduleRetry(sent.attempt, delay);
 	}
 
 	/**
@@ -245,46 +245,48 @@ final class Replicas {
 	 * is reached by then.
 	 * @return whether the attempt was scheduled
 	 */
-	private boolean later(Attempt attempt, Duration pause) {
+	private boolean scheduleRetry(Attempt attempt, Duration pause) {
 		if (this.ticker.getAsLong() + pause.toNanos() - attempt.giveUpAt >= 0) {
 			return false;
 		}
-		Executor later = CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, this.threads);
-		later.execute(() -> attempt(new Attempt(attempt.call, attempt.giveUpAt, attempt.number + 1, attempt.caller)));
+		Executor delayedExecutor = CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS,
+				this.executor);
+		delayedExecutor
+			.execute(() -> runAttempt(new Attempt(attempt.call, attempt.giveUpAt, attempt.number + 1, attempt.result)));
 		return true;
 	}
 
 	/**
 	 * One attempt of a call. Attempts are numbered from zero.
 	 */
-	private record Attempt(Supplier<Request> call, long giveUpAt, int number, Caller caller) {
+	private record Attempt(Supplier<Request> call, long giveUpAt, int number, ResponseFuture result) {
 	}
 
 	/**
 	 * An attempt together with its request and the replica that the request was sent to.
 	 */
-	private record Asked(Attempt attempt, int index, Replica replica, Request request) {
+	private record SentRequest(Attempt attempt, int index, ReplicaEndpoint replica, Request request) {
 	}
 
 	/**
 	 * The future for the response to a call, across all attempts. Completing or
 	 * cancelling this future cancels the HTTP exchange in flight.
 	 */
-	static final class Caller extends CompletableFuture<Answer> {
+	static final class ResponseFuture extends CompletableFuture<ServiceResponse> {
 
 		private volatile Future<?> exchange = CompletableFuture.completedFuture(null);
 
-		Caller() {
+		ResponseFuture() {
 			// Register one callback for all attempts, because a future retains its
 			// callbacks until it completes.
-			CompletableFuture<?> unused = whenComplete((answer, failure) -> this.exchange.cancel(true));
+			CompletableFuture<?> unused = whenComplete((response, failure) -> this.exchange.cancel(true));
 		}
 
 		/**
 		 * Registers the exchange in flight, and cancels it immediately if this future is
 		 * already done.
 		 */
-		void begins(Future<?> next) {
+		void trackExchange(Future<?> next) {
 			this.exchange = next;
 			if (isDone()) {
 				next.cancel(true);

@@ -38,7 +38,7 @@ public final class TaskClaims {
 	 */
 	private static final Duration WAIT = Duration.ofSeconds(5);
 
-	private static final int MOST_READS = 20;
+	private static final int MAX_READ_ATTEMPTS = 20;
 
 	private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
@@ -93,8 +93,9 @@ public final class TaskClaims {
 	public static void awaitService(LockClient client, String task, BooleanSupplier isWanted)
 			throws InterruptedException {
 		requireWanted(task, isWanted);
-		String lease = LeaseCalls.leasesOf(task) + "/" + UUID.randomUUID();
-		Answer unused = repeat(client, isWanted, () -> LockClient.await(send(client, "DELETE", lease, "")));
+		String leasePath = LeaseRequestSender.leasesPath(task) + "/" + UUID.randomUUID();
+		ServiceResponse unused = retryWhileUnavailable(client, isWanted,
+				() -> LockClient.await(send(client, "DELETE", leasePath, "")));
 	}
 
 	/**
@@ -112,14 +113,14 @@ public final class TaskClaims {
 	 * unavailable. Rethrows the failure once the client is closed or the retry condition
 	 * is false.
 	 */
-	private static <T> T repeat(LockClient client, BooleanSupplier retries, Attempt<T> attempt)
+	private static <T> T retryWhileUnavailable(LockClient client, BooleanSupplier shouldRetry, Attempt<T> attempt)
 			throws InterruptedException {
 		while (true) {
 			try {
 				return attempt.run();
 			}
 			catch (LockUnavailableException ex) {
-				if (client.isClosed() || !retries.getAsBoolean()) {
+				if (client.isClosed() || !shouldRetry.getAsBoolean()) {
 					throw ex;
 				}
 				Thread.sleep(RETRY_PAUSE.toMillis());
@@ -133,23 +134,23 @@ public final class TaskClaims {
 	 * otherwise the new claim, even after a failure.
 	 * @return whether the new claim has won
 	 */
-	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier retries)
+	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier shouldRetry)
 			throws InterruptedException {
-		String leases = LeaseCalls.leasesOf(task) + "/";
-		String own = UUID.randomUUID().toString();
-		List<String> obsolete = List.of(own);
+		String leasesPath = LeaseRequestSender.leasesPath(task) + "/";
+		String ownLeaseId = UUID.randomUUID().toString();
+		List<String> obsolete = List.of(ownLeaseId);
 		try {
-			List<Json> claims = repeat(client, retries, () -> {
-				add(client, leases + own, due, RETENTION);
-				return read(client, leases, own);
+			List<Json> claims = retryWhileUnavailable(client, shouldRetry, () -> {
+				addClaim(client, leasesPath + ownLeaseId, due, RETENTION);
+				return readClaims(client, leasesPath, ownLeaseId);
 			});
 			Json winner = findWinner(claims);
-			if (leaseOf(winner).equals(own)) {
+			if (leaseOf(winner).equals(ownLeaseId)) {
 				// The service hides the lease ids of other principals, so their claims
 				// are left to expire.
 				obsolete = claims.stream()
 					.map(TaskClaims::leaseOf)
-					.filter((id) -> !id.isEmpty() && !id.equals(own))
+					.filter((id) -> !id.isEmpty() && !id.equals(ownLeaseId))
 					.toList();
 				return true;
 			}
@@ -160,7 +161,7 @@ public final class TaskClaims {
 		}
 		finally {
 			for (String lease : obsolete) {
-				client.releasing(send(client, "DELETE", leases + lease, ""));
+				client.trackRelease(send(client, "DELETE", leasesPath + lease, ""));
 			}
 		}
 	}
@@ -186,17 +187,18 @@ public final class TaskClaims {
 	 * @throws LockException if the claim is refused, or is still queued at the end of its
 	 * wait
 	 */
-	private static void add(LockClient client, String lease, Instant due, Duration ttl) throws InterruptedException {
+	private static void addClaim(LockClient client, String leasePath, Instant due, Duration ttl)
+			throws InterruptedException {
 		String body = Json.write(Map.of("owner", due, "mode", Mode.SHARED, "ttl", ttl, "wait", WAIT));
-		Answer answer = LockClient.await(send(client, "PUT", lease, body));
-		if (answer.status() == Answer.INVALID && ttl.compareTo(client.defaults().ttl()) > 0) {
-			add(client, lease, due, Duration.ofSeconds(ttl.toSeconds() / 2));
+		ServiceResponse response = LockClient.await(send(client, "PUT", leasePath, body));
+		if (response.status() == ServiceResponse.INVALID && ttl.compareTo(client.defaults().ttl()) > 0) {
+			addClaim(client, leasePath, due, Duration.ofSeconds(ttl.toSeconds() / 2));
 		}
-		else if (answer.status() == Answer.WAITING) {
-			throw new LockUnavailableException("the claim " + lease + " waits behind an unfinished read", null);
+		else if (response.status() == ServiceResponse.WAITING) {
+			throw new LockUnavailableException("the claim " + leasePath + " waits behind an unfinished read", null);
 		}
-		else if (answer.status() != Answer.OK) {
-			throw answer.refused();
+		else if (response.status() != ServiceResponse.OK) {
+			throw response.toException();
 		}
 	}
 
@@ -206,23 +208,24 @@ public final class TaskClaims {
 	 * lock, that list is never older than the request. Repeats the request a limited
 	 * number of times while the list is empty or a claim lacks its owner.
 	 */
-	private static List<Json> read(LockClient client, String leases, String own) throws InterruptedException {
-		String body = Json.write(Map.of("owner", own, "ttl", client.defaults().ttl(), "wait", Duration.ZERO));
-		for (int i = 0; i < MOST_READS; i++) {
-			Answer answer = LockClient.await(send(client, "PUT", leases + UUID.randomUUID(), body));
-			if (!answer.problem(Answer.LOCK_HELD)) {
-				throw answer.refused();
+	private static List<Json> readClaims(LockClient client, String leasesPath, String ownLeaseId)
+			throws InterruptedException {
+		String body = Json.write(Map.of("owner", ownLeaseId, "ttl", client.defaults().ttl(), "wait", Duration.ZERO));
+		for (int i = 0; i < MAX_READ_ATTEMPTS; i++) {
+			ServiceResponse response = LockClient.await(send(client, "PUT", leasesPath + UUID.randomUUID(), body));
+			if (!response.hasProblemType(ServiceResponse.LOCK_HELD)) {
+				throw response.toException();
 			}
 			// A claim that was added or removed during the request may have no owner.
-			List<Json> claims = answer.body().field("holders").elements();
+			List<Json> claims = response.body().field("holders").elements();
 			if (!claims.isEmpty() && claims.stream().allMatch((claim) -> claim.has("owner"))) {
 				return claims;
 			}
 		}
-		throw new LockUnavailableException("the claims in " + leases + " could not be read", null);
+		throw new LockUnavailableException("the claims in " + leasesPath + " could not be read", null);
 	}
 
-	private static CompletableFuture<Answer> send(LockClient client, String method, String path, String body) {
+	private static CompletableFuture<ServiceResponse> send(LockClient client, String method, String path, String body) {
 		Request request = new Request(method, path, body, WAIT.plus(client.answerTimeout()));
 		return client.replicas().send(() -> request, client.now() + WAIT.plus(client.patience()).toNanos());
 	}

@@ -12,6 +12,6 @@ interface Timer {
 	 * Schedules a task to run once after the given delay.
 	 * @return an action that cancels the task if it has not run yet
 	 */
-	Runnable after(Duration delay, Runnable task);
+	Runnable schedule(Duration delay, Runnable task);
 
 }

@@ -30,18 +30,18 @@ final class ClientLock implements RosterLock {
 	private final String name;
 
 	// Fair, like the queue of the lock service.
-	private final ReentrantLock local = new ReentrantLock(true);
+	private final ReentrantLock localLock = new ReentrantLock(true);
 
 	// Guarded by the local lock.
-	private @Nullable HeldLock held;
+	private @Nullable HeldLock lease;
 
 	/**
 	 * The registry's set of held locks, which contains this lock while it is held.
 	 */
-	private final Set<ClientLock> allHeld;
+	private final Set<ClientLock> heldLocks;
 
-	ClientLock(LockClient client, String name, Set<ClientLock> allHeld) {
-		this.allHeld = allHeld;
+	ClientLock(LockClient client, String name, Set<ClientLock> heldLocks) {
+		this.heldLocks = heldLocks;
 		this.client = client;
 		this.name = name;
 	}
@@ -55,22 +55,22 @@ final class ClientLock implements RosterLock {
 	public void lock(Duration ttl) {
 		// Validate the options first, so that a failure does not leave the local lock
 		// held.
-		AcquireOptions options = options(AcquireOptions.FOREVER, ttl);
-		this.local.lock();
+		AcquireOptions options = createOptions(AcquireOptions.FOREVER, ttl);
+		this.localLock.lock();
 		acquireUninterruptibly(options);
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
-		AcquireOptions options = options(AcquireOptions.FOREVER, this.client.defaults().ttl());
-		this.local.lockInterruptibly();
+		AcquireOptions options = createOptions(AcquireOptions.FOREVER, this.client.defaults().ttl());
+		this.localLock.lockInterruptibly();
 		acquire(options);
 	}
 
 	@Override
 	public boolean tryLock() {
-		AcquireOptions options = options(Duration.ZERO, this.client.defaults().ttl());
-		return this.local.tryLock() && acquireUninterruptibly(options);
+		AcquireOptions options = createOptions(Duration.ZERO, this.client.defaults().ttl());
+		return this.localLock.tryLock() && acquireUninterruptibly(options);
 	}
 
 	@Override
@@ -80,21 +80,21 @@ final class ClientLock implements RosterLock {
 
 	@Override
 	public boolean tryLock(Duration waitTime, Duration ttl) throws InterruptedException {
-		AcquireOptions options = options(Duration.ZERO, ttl);
+		AcquireOptions options = createOptions(Duration.ZERO, ttl);
 		long start = System.nanoTime();
 		long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(waitTime));
-		if (!this.local.tryLock(nanos, TimeUnit.NANOSECONDS)) {
+		if (!this.localLock.tryLock(nanos, TimeUnit.NANOSECONDS)) {
 			return false;
 		}
-		long left = Math.max(0, nanos - (System.nanoTime() - start));
-		return acquire(options.withMaxWait(Duration.ofNanos(left)));
+		long remainingNanos = Math.max(0, nanos - (System.nanoTime() - start));
+		return acquire(options.withMaxWait(Duration.ofNanos(remainingNanos)));
 	}
 
 	/**
 	 * Returns the client's default options with the given wait and TTL, and with the
 	 * current thread as the owner.
 	 */
-	private AcquireOptions options(Duration maxWait, Duration ttl) {
+	private AcquireOptions createOptions(Duration maxWait, Duration ttl) {
 		Thread thread = Thread.currentThread();
 		// Each thread is a separate owner, so that deadlock detection can distinguish
 		// threads.
@@ -109,7 +109,7 @@ final class ClientLock implements RosterLock {
 	 * caller must hold the local lock, which is released on failure.
 	 */
 	private boolean acquire(AcquireOptions options) throws InterruptedException {
-		return enter(() -> this.client.tryAcquire(this.name, options));
+		return completeAcquisition(() -> this.client.tryAcquire(this.name, options));
 	}
 
 	/**
@@ -117,27 +117,28 @@ final class ClientLock implements RosterLock {
 	 * interrupted.
 	 */
 	private boolean acquireUninterruptibly(AcquireOptions options) {
-		return enter(() -> acquired(this.client.tryAcquireAsync(this.name, options)));
+		return completeAcquisition(() -> awaitUninterruptibly(this.client.tryAcquireAsync(this.name, options)));
 	}
 
 	/**
 	 * Completes an acquisition after the thread has taken the local lock. Requests the
 	 * lease unless the thread already holds it, and records this lock as held. Releases
 	 * the local lock on failure.
-	 * @param acquiring the callback that requests the lease
+	 * @param leaseRequest the callback that requests the lease
 	 * @return whether the thread now holds the lock
 	 * @throws CannotAcquireLockException if the request fails, or if the thread re-enters
 	 * a lock that it has lost
 	 */
-	private <E extends Exception> boolean enter(CheckedCallable<Optional<HeldLock>, E> acquiring) throws E {
+	private <E extends Exception> boolean completeAcquisition(CheckedCallable<Optional<HeldLock>, E> leaseRequest)
+			throws E {
 		boolean entered = false;
 		try {
 			if (!isReentered()) {
-				this.held = acquiring.call().orElse(null);
+				this.lease = leaseRequest.call().orElse(null);
 			}
-			entered = this.held != null;
+			entered = this.lease != null;
 			if (entered) {
-				this.allHeld.add(this);
+				this.heldLocks.add(this);
 			}
 			return entered;
 		}
@@ -146,7 +147,7 @@ final class ClientLock implements RosterLock {
 		}
 		finally {
 			if (!entered) {
-				this.local.unlock();
+				this.localLock.unlock();
 			}
 		}
 	}
@@ -157,8 +158,8 @@ final class ClientLock implements RosterLock {
 	 * @throws IllegalStateException if that lease has been lost
 	 */
 	private boolean isReentered() {
-		HeldLock current = this.held;
-		if (this.local.getHoldCount() == 1 || current == null) {
+		HeldLock current = this.lease;
+		if (this.localLock.getHoldCount() == 1 || current == null) {
 			return false;
 		}
 		if (!current.isHeld()) {
@@ -171,7 +172,7 @@ final class ClientLock implements RosterLock {
 	 * Waits uninterruptibly for the result of an acquisition, and rethrows the cause of a
 	 * failure as an unchecked exception.
 	 */
-	private static Optional<HeldLock> acquired(CompletableFuture<Optional<HeldLock>> acquisition) {
+	private static Optional<HeldLock> awaitUninterruptibly(CompletableFuture<Optional<HeldLock>> acquisition) {
 		try {
 			return acquisition.join();
 		}
@@ -186,20 +187,20 @@ final class ClientLock implements RosterLock {
 	@Override
 	public void unlock() {
 		HeldLock current = requireHeld();
-		if (this.local.getHoldCount() > 1) {
-			this.local.unlock();
+		if (this.localLock.getHoldCount() > 1) {
+			this.localLock.unlock();
 			return;
 		}
-		boolean kept = current.isHeld();
-		this.held = null;
-		this.allHeld.remove(this);
+		boolean wasStillHeld = current.isHeld();
+		this.lease = null;
+		this.heldLocks.remove(this);
 		try {
 			current.close();
 		}
 		finally {
-			this.local.unlock();
+			this.localLock.unlock();
 		}
-		if (!kept) {
+		if (!wasStillHeld) {
 			throw new ConcurrentModificationException("lock " + this.name
 					+ " was lost before it was released; the protected data may have been changed by another holder");
 		}
@@ -212,7 +213,7 @@ final class ClientLock implements RosterLock {
 	 * lock
 	 */
 	private HeldLock requireHeld() {
-		HeldLock current = this.local.isHeldByCurrentThread() ? this.held : null;
+		HeldLock current = this.localLock.isHeldByCurrentThread() ? this.lease : null;
 		if (current == null) {
 			throw new IllegalMonitorStateException(
 					"lock " + this.name + " is not held by thread " + Thread.currentThread().getName());
@@ -242,7 +243,7 @@ final class ClientLock implements RosterLock {
 
 	@Override
 	public boolean isHeldByCurrentThread() {
-		HeldLock current = this.local.isHeldByCurrentThread() ? this.held : null;
+		HeldLock current = this.localLock.isHeldByCurrentThread() ? this.lease : null;
 		return current != null && current.isHeld();
 	}
 
@@ -264,7 +265,7 @@ final class ClientLock implements RosterLock {
 	 * Returns whether a thread of this process holds this lock or is waiting for it.
 	 */
 	boolean isUsed() {
-		return this.local.isLocked() || this.local.hasQueuedThreads();
+		return this.localLock.isLocked() || this.localLock.hasQueuedThreads();
 	}
 
 	@Override

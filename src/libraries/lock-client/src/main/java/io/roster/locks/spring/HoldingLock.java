@@ -17,39 +17,39 @@ final class HoldingLock implements Lock {
 
 	private final Lock delegate;
 
-	private final ConcurrentMap<String, Hold> held;
+	private final ConcurrentMap<String, Hold> heldLocks;
 
 	// Written only by the thread that holds the delegate.
 	private volatile @Nullable Thread holder;
 
-	private int count;
+	private int holdCount;
 
-	HoldingLock(String name, Lock delegate, ConcurrentMap<String, Hold> held) {
+	HoldingLock(String name, Lock delegate, ConcurrentMap<String, Hold> heldLocks) {
 		this.name = name;
 		this.delegate = delegate;
-		this.held = held;
+		this.heldLocks = heldLocks;
 	}
 
 	@Override
 	public void lock() {
 		this.delegate.lock();
-		countIf(true);
+		recordIfAcquired(true);
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		this.delegate.lockInterruptibly();
-		countIf(true);
+		recordIfAcquired(true);
 	}
 
 	@Override
 	public boolean tryLock() {
-		return countIf(this.delegate.tryLock());
+		return recordIfAcquired(this.delegate.tryLock());
 	}
 
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-		return countIf(this.delegate.tryLock(time, unit));
+		return recordIfAcquired(this.delegate.tryLock(time, unit));
 	}
 
 	/**
@@ -59,11 +59,11 @@ final class HoldingLock implements Lock {
 	 * {@code false}
 	 * @return the given flag
 	 */
-	private boolean countIf(boolean locked) {
+	private boolean recordIfAcquired(boolean locked) {
 		if (locked) {
 			this.holder = Thread.currentThread();
-			this.count++;
-			this.held.merge(this.name, new Hold(this, 1), (hold, added) -> new Hold(hold.lock, hold.count + 1));
+			this.holdCount++;
+			this.heldLocks.merge(this.name, new Hold(this, 1), (hold, added) -> new Hold(hold.lock, hold.count + 1));
 		}
 		return locked;
 	}
@@ -81,11 +81,11 @@ final class HoldingLock implements Lock {
 		}
 		// Update the counts first, because another thread may hold the lock after the
 		// release.
-		this.count--;
-		if (this.count == 0) {
+		this.holdCount--;
+		if (this.holdCount == 0) {
 			this.holder = null;
 		}
-		this.held.computeIfPresent(this.name, (key, hold) -> {
+		this.heldLocks.computeIfPresent(this.name, (key, hold) -> {
 			if (hold.count > 1) {
 				return new Hold(hold.lock, hold.count - 1);
 			}

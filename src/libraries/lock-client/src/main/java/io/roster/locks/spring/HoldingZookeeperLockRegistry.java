@@ -27,20 +27,20 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
 	private final CuratorFramework client;
 
-	private final Consumer<HeldLocksInDoubt> doubts;
+	private final Consumer<HeldLocksInDoubt> eventPublisher;
 
 	private final ConcurrentMap<String, HoldingLock.Hold> held = new ConcurrentHashMap<>();
 
-	private final ConnectionStateListener listener = (connection, state) -> onChange(state);
+	private final ConnectionStateListener listener = (connection, state) -> onConnectionStateChange(state);
 
 	/**
 	 * Creates a registry and starts to listen for connection state changes. Destroying
 	 * the registry does not close the client.
 	 */
-	HoldingZookeeperLockRegistry(CuratorFramework client, String root, Consumer<HeldLocksInDoubt> doubts) {
+	HoldingZookeeperLockRegistry(CuratorFramework client, String root, Consumer<HeldLocksInDoubt> eventPublisher) {
 		super(client, new QueuePath(root));
 		this.client = client;
-		this.doubts = doubts;
+		this.eventPublisher = eventPublisher;
 		client.getConnectionStateListenable().addListener(this.listener);
 	}
 
@@ -72,18 +72,18 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	 * Logs a connection state change, and publishes {@link HeldLocksInDoubt} if the
 	 * connection is suspended or lost. Does nothing if no lock is held.
 	 */
-	private void onChange(ConnectionState state) {
+	private void onConnectionStateChange(ConnectionState state) {
 		Set<String> names = heldLocks();
 		if (names.isEmpty()) {
 			return;
 		}
 		if (state == ConnectionState.SUSPENDED) {
 			log.warn("The ZooKeeper connection is suspended. These held locks may be lost: {}", names);
-			this.doubts.accept(new HeldLocksInDoubt(HeldLocksInDoubt.State.SUSPENDED, names));
+			this.eventPublisher.accept(new HeldLocksInDoubt(HeldLocksInDoubt.State.SUSPENDED, names));
 		}
 		else if (state == ConnectionState.LOST) {
 			log.error("The ZooKeeper session is lost. These locks are lost: {}", names);
-			this.doubts.accept(new HeldLocksInDoubt(HeldLocksInDoubt.State.LOST, names));
+			this.eventPublisher.accept(new HeldLocksInDoubt(HeldLocksInDoubt.State.LOST, names));
 		}
 		else if (state == ConnectionState.RECONNECTED) {
 			log.info("The ZooKeeper connection is back; held locks: {}", names);

@@ -18,7 +18,7 @@ final class LaneStandby implements BeanPostProcessor {
 
 	private static final Logger log = LoggerFactory.getLogger(LaneStandby.class);
 
-	private static final String LEAD = "roster.locks.client.lead-in-lane";
+	private static final String LEAD_IN_LANE_PROPERTY = "roster.locks.client.lead-in-lane";
 
 	private final Environment environment;
 
@@ -31,7 +31,7 @@ final class LaneStandby implements BeanPostProcessor {
 		if (bean instanceof LockClient client && requiresStandby()) {
 			log.info(
 					"This instance is in a lane: it does not lead, and skips locked tasks. To change this, set {}=true",
-					LEAD);
+					LEAD_IN_LANE_PROPERTY);
 			client.standBy();
 		}
 		return bean;
@@ -40,7 +40,7 @@ final class LaneStandby implements BeanPostProcessor {
 	/** Returns whether this instance runs in a lane and is not allowed to lead there. */
 	private boolean requiresStandby() {
 		boolean isInLane = StringUtils.hasText(this.environment.getProperty("roster.lane"));
-		return isInLane && !this.environment.getProperty(LEAD, Boolean.class, false);
+		return isInLane && !this.environment.getProperty(LEAD_IN_LANE_PROPERTY, Boolean.class, false);
 	}
 
 }

@@ -30,7 +30,8 @@ public final class LeaderElectionAutoConfiguration {
 	@ConditionalOnMissingBean
 	LeaderElections rosterLeaderElections(LockClient client, LeaderElectionProperties properties,
 			ApplicationContext context) {
-		return new LeaderElections(client, properties.locks(), properties.ttl(), new LockEvents(context)::publish);
+		return new LeaderElections(client, properties.locks(), properties.ttl(),
+				new LockEventPublisher(context)::publish);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -31,7 +31,7 @@ public final class LeaderElections implements SmartLifecycle {
 
 	private final LeadershipListener listener;
 
-	private volatile List<LeaderElection> running = List.of();
+	private volatile List<LeaderElection> runningElections = List.of();
 
 	private volatile CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
@@ -39,7 +39,7 @@ public final class LeaderElections implements SmartLifecycle {
 		this.client = client;
 		this.locks = List.copyOf(locks);
 		this.ttl = ttl;
-		this.listener = new Publishing(events);
+		this.listener = new EventPublishingListener(events);
 	}
 
 	/**
@@ -60,7 +60,7 @@ public final class LeaderElections implements SmartLifecycle {
 	 * @return the leadership, or empty if this application is not the leader
 	 */
 	public Optional<Leadership> leadership(String lock) {
-		for (LeaderElection election : this.running) {
+		for (LeaderElection election : this.runningElections) {
 			if (election.lock().equals(lock)) {
 				return election.leadership();
 			}
@@ -79,10 +79,10 @@ public final class LeaderElections implements SmartLifecycle {
 	@Override
 	public void start() {
 		if (!isRunning()) {
-			this.running = this.locks.stream()
+			this.runningElections = this.locks.stream()
 				.map((lock) -> new LeaderElection(this.client, lock, this.ttl, this.listener))
 				.toList();
-			this.running.forEach(LeaderElection::start);
+			this.runningElections.forEach(LeaderElection::start);
 			if (isRunning()) {
 				keepProcessAlive();
 			}
@@ -95,9 +95,9 @@ public final class LeaderElections implements SmartLifecycle {
 	 * thread.
 	 */
 	private void keepProcessAlive() {
-		CompletableFuture<Boolean> end = new CompletableFuture<>();
-		this.stopped = end;
-		Thread thread = new Thread(end::join, "roster-leader-elections");
+		CompletableFuture<Boolean> stopSignal = new CompletableFuture<>();
+		this.stopped = stopSignal;
+		Thread thread = new Thread(stopSignal::join, "roster-leader-elections");
 		thread.setDaemon(false);
 		thread.start();
 	}
@@ -105,14 +105,14 @@ public final class LeaderElections implements SmartLifecycle {
 	@Override
 	public void stop() {
 		this.stopped.complete(true);
-		List<LeaderElection> elections = this.running;
-		this.running = List.of();
+		List<LeaderElection> elections = this.runningElections;
+		this.runningElections = List.of();
 		LeaderElection.closeAll(elections);
 	}
 
 	@Override
 	public boolean isRunning() {
-		return !this.running.isEmpty();
+		return !this.runningElections.isEmpty();
 	}
 
 	/**
@@ -127,7 +127,7 @@ public final class LeaderElections implements SmartLifecycle {
 	/**
 	 * A listener that publishes leadership changes as application events.
 	 */
-	private record Publishing(ApplicationEventPublisher events) implements LeadershipListener {
+	private record EventPublishingListener(ApplicationEventPublisher events) implements LeadershipListener {
 
 		@Override
 		public void granted(Leadership leadership) {

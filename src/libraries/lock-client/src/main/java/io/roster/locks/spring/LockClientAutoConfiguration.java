@@ -65,10 +65,10 @@ public final class LockClientAutoConfiguration {
 			.connectTimeout(properties.connectTimeout())
 			.answerTimeout(properties.answerTimeout())
 			.patience(properties.patience())
-			.onLost(new LockEvents(context)::publish);
+			.onLost(new LockEventPublisher(context)::publish);
 		String bundle = properties.ssl().bundle();
 		if (bundle != null && !bundle.isBlank()) {
-			useBundle(builder, bundle, bundles.getObject());
+			applySslBundle(builder, bundle, bundles.getObject());
 		}
 		for (LockClientBuilderCustomizer customizer : customizers.orderedStream().toList()) {
 			customizer.customize(builder);
@@ -81,7 +81,7 @@ public final class LockClientAutoConfiguration {
 	 * bundle's ciphers and protocols if it specifies any. The SSL context follows reloads
 	 * of the bundle.
 	 */
-	private static void useBundle(LockClientBuilder builder, String name, SslBundles bundles) {
+	private static void applySslBundle(LockClientBuilder builder, String name, SslBundles bundles) {
 		FollowedBundle<SSLContext> contexts = FollowedBundle.of("roster.locks.client.ssl.bundle", name, bundles,
 				SslBundle::createSslContext);
 		builder.sslContext(contexts);
@@ -96,13 +96,13 @@ public final class LockClientAutoConfiguration {
 	 */
 	private static String defaultOwner(Environment environment) {
 		String application = environment.getProperty("spring.application.name", "application");
-		return application + "@" + host() + ":" + ProcessHandle.current().pid();
+		return application + "@" + resolveHostName() + ":" + ProcessHandle.current().pid();
 	}
 
 	/**
 	 * Returns the local host name, or a placeholder if it cannot be resolved.
 	 */
-	private static String host() {
+	private static String resolveHostName() {
 		try {
 			return InetAddress.getLocalHost().getHostName();
 		}

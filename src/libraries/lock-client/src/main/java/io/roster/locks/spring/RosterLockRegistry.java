@@ -25,15 +25,15 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 
 	private final LockClient client;
 
-	private final ConcurrentMap<String, Known> locks = new ConcurrentHashMap<>();
+	private final ConcurrentMap<String, CacheEntry> locks = new ConcurrentHashMap<>();
 
-	private final ReferenceQueue<ClientLock> forgotten = new ReferenceQueue<>();
+	private final ReferenceQueue<ClientLock> collectedLocks = new ReferenceQueue<>();
 
 	/**
 	 * Strong references to the held locks. A holder need not keep a reference to its
 	 * lock, because it may obtain the lock again in order to unlock it.
 	 */
-	private final Set<ClientLock> held = ConcurrentHashMap.newKeySet();
+	private final Set<ClientLock> heldLocks = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Creates a registry.
@@ -46,7 +46,7 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 
 	@Override
 	public RosterLock obtain(Object lockKey) {
-		return known(lockKey);
+		return getOrCreateLock(lockKey);
 	}
 
 	/**
@@ -54,19 +54,19 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	 * the time of the access. Also purges the entries of garbage-collected locks.
 	 * @throws IllegalArgumentException if the key is not a non-empty {@code String}
 	 */
-	private ClientLock known(Object lockKey) {
+	private ClientLock getOrCreateLock(Object lockKey) {
 		if (!(lockKey instanceof String name) || name.isEmpty()) {
 			throw new IllegalArgumentException("the key of a lock must be its name as a String, not '" + lockKey + "'");
 		}
-		while (this.forgotten.poll() instanceof Known gone) {
-			this.locks.remove(gone.name, gone);
+		while (this.collectedLocks.poll() instanceof CacheEntry collected) {
+			this.locks.remove(collected.name, collected);
 		}
 		while (true) {
-			Known entry = this.locks.compute(name, (key, existing) -> {
+			CacheEntry entry = this.locks.compute(name, (key, existing) -> {
 				if (existing == null || existing.refersTo(null)) {
-					return new Known(key, new ClientLock(this.client, key, this.held), this.forgotten);
+					return new CacheEntry(key, new ClientLock(this.client, key, this.heldLocks), this.collectedLocks);
 				}
-				return existing.usedNow();
+				return existing.markObtained();
 			});
 			ClientLock lock = entry.get();
 			if (lock != null) {
@@ -77,7 +77,7 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 
 	@Override
 	public void renewLock(Object lockKey) {
-		known(lockKey).renew(null);
+		getOrCreateLock(lockKey).renew(null);
 	}
 
 	/**
@@ -89,7 +89,7 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	 */
 	@Override
 	public void renewLock(Object lockKey, @Nullable Duration ttl) {
-		known(lockKey).renew(ttl);
+		getOrCreateLock(lockKey).renew(ttl);
 	}
 
 	/**
@@ -101,20 +101,20 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	public void expireUnusedOlderThan(long age) {
 		long now = System.nanoTime();
 		long nanos = Duration.ofMillis(age).toNanos();
-		this.locks.values().removeIf((known) -> now - known.obtainedAt > nanos && !known.isUsed());
+		this.locks.values().removeIf((entry) -> now - entry.obtainedAt > nanos && !entry.isUsed());
 	}
 
 	/**
 	 * A cache entry that references a lock weakly and records when it was last obtained.
 	 */
-	private static final class Known extends WeakReference<ClientLock> {
+	private static final class CacheEntry extends WeakReference<ClientLock> {
 
 		private final String name;
 
 		private volatile long obtainedAt = System.nanoTime();
 
-		Known(String name, ClientLock lock, ReferenceQueue<ClientLock> forgotten) {
-			super(lock, forgotten);
+		CacheEntry(String name, ClientLock lock, ReferenceQueue<ClientLock> collectedLocks) {
+			super(lock, collectedLocks);
 			this.name = name;
 		}
 
@@ -130,7 +130,7 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 		/**
 		 * Records that the lock has just been obtained, and returns this entry.
 		 */
-		Known usedNow() {
+		CacheEntry markObtained() {
 			this.obtainedAt = System.nanoTime();
 			return this;
 		}

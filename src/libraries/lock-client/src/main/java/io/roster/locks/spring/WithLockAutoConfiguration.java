@@ -42,7 +42,7 @@ public final class WithLockAutoConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static DefaultPointcutAdvisor rosterWithLockAdvisor(BeanFactory beans, Environment environment) {
 		LockAnnotation annotation = new LockAnnotation(WithLock.class, beans, environment);
-		DefaultPointcutAdvisor advisor = annotation.advisor(new LockInterceptor(annotation));
+		DefaultPointcutAdvisor advisor = annotation.createAdvisor(new LockInterceptor(annotation));
 		// Run inside the method security advice and outside the transaction advice.
 		advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
 		return advisor;
@@ -84,8 +84,8 @@ public final class WithLockAutoConfiguration {
 	}
 
 	@Bean
-	StopOrder rosterLockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
-		return new StopOrder(context, usage);
+	LockClientStopOrder rosterLockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
+		return new LockClientStopOrder(context, usage);
 	}
 
 	@Bean

@@ -42,7 +42,7 @@ public final class ZookeeperLockRegistryAutoConfiguration {
 			ApplicationContext context) {
 		log.info("Spring Integration's LockRegistry uses ZooKeeper");
 		HoldingZookeeperLockRegistry registry = new HoldingZookeeperLockRegistry(client, properties.root(),
-				new LockEvents(context)::publish);
+				new LockEventPublisher(context)::publish);
 		registry.setCacheCapacity(properties.zookeeper().cacheCapacity());
 		return registry;
 	}

@@ -34,7 +34,7 @@ class ClientThreadsTests {
 
 	@Test
 	void aTimerRunsLater() throws InterruptedException {
-		new ClientThreads(ClientThreadsTests::startsLater).after(Duration.ofMillis(1), this.done::countDown);
+		new ClientThreads(ClientThreadsTests::startsLater).schedule(Duration.ofMillis(1), this.done::countDown);
 		assertThat(this.done.await(30, TimeUnit.SECONDS)).isTrue();
 	}
 

@@ -288,9 +288,9 @@ class LockClientTests {
 	@Test
 	void aFailureAtTheDefaultAddressNamesTheLineForRosterJar() {
 		URI byDefault = URI.create("http://127.0.0.1:8770");
-		assertThat(Replicas.advice(byDefault, new ConnectException()))
+		assertThat(Replicas.configurationHint(byDefault, new ConnectException()))
 			.endsWith("roster.locks.client.urls=http://127.0.0.1:8760");
-		assertThat(Replicas.advice(URI.create("http://locks:8770"), new ConnectException())).isEmpty();
+		assertThat(Replicas.configurationHint(URI.create("http://locks:8770"), new ConnectException())).isEmpty();
 	}
 
 	@Test
@@ -398,7 +398,7 @@ class LockClientTests {
 	void attemptsInVainLeaveNothingBehind() throws Exception {
 		ScriptedReplica replica = replica(UNAVAILABLE);
 		Replicas asked;
-		CompletableFuture<Answer> call;
+		CompletableFuture<ServiceResponse> call;
 		try (LockClient client = client()) {
 			asked = client.replicas();
 			call = asked.send(() -> new Request("GET", "/", "", Duration.ofSeconds(5)), Long.MAX_VALUE / 2);

@@ -21,7 +21,7 @@ final class MovedTime implements Timer {
 	}
 
 	@Override
-	public synchronized Runnable after(Duration delay, Runnable task) {
+	public synchronized Runnable schedule(Duration delay, Runnable task) {
 		Task later = new Task(this.now + delay.toNanos(), task);
 		this.tasks.add(later);
 		return () -> cancel(later);

@@ -88,7 +88,7 @@ class LockClientAutoConfigurationTests {
 			FailingListener listener = context.getBean(FailingListener.class);
 			LostLock lost = new LostLock("a", UUID.randomUUID(), 7, LostLock.Reason.EXPIRED, "");
 			assertThatIllegalStateException()
-				.isThrownBy(() -> new LockEvents(context.getSourceApplicationContext()).publish(lost))
+				.isThrownBy(() -> new LockEventPublisher(context.getSourceApplicationContext()).publish(lost))
 				.withRootCauseInstanceOf(UnsupportedOperationException.class);
 			assertThat(listener.told).containsExactly(lost);
 		});
@@ -98,7 +98,7 @@ class LockClientAutoConfigurationTests {
 	@Test
 	void aListenerThatHasStoppedWithTheApplicationIsNoError() {
 		this.runner.withUserConfiguration(Losses.class).run((context) -> {
-			LockEvents events = new LockEvents(context.getSourceApplicationContext());
+			LockEventPublisher events = new LockEventPublisher(context.getSourceApplicationContext());
 			context.getSourceApplicationContext().close();
 			assertThatCode(
 					() -> events.publish(new LostLock("a", UUID.randomUUID(), 7, LostLock.Reason.CLIENT_CLOSED, "")))

@@ -56,7 +56,7 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 				.register(registry)
 				.increment();
 			if (instance instanceof RosterServiceInstance && ejection.pauses() == 1) {
-				add(registry, instance, ejection);
+				addGauge(registry, instance, ejection);
 			}
 		});
 	}
@@ -65,7 +65,7 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 	 * Registers the gauge of an ejected instance, replacing any previous one, and then
 	 * removes the gauges of the service's unlisted instances.
 	 */
-	private synchronized void add(MeterRegistry registry, ServiceInstance instance, Ejection ejection) {
+	private synchronized void addGauge(MeterRegistry registry, ServiceInstance instance, Ejection ejection) {
 		readmitted(instance, "");
 		String id = String.valueOf(instance.getInstanceId());
 		Gauge gauge = Gauge.builder("roster.discovery.ejected", () -> 1)
@@ -82,7 +82,7 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 
 	@Override
 	public synchronized void readmitted(ServiceInstance instance, String reason) {
-		remove(instance.getServiceId(), String.valueOf(instance.getInstanceId()));
+		removeGauge(instance.getServiceId(), String.valueOf(instance.getInstanceId()));
 	}
 
 	/**
@@ -95,12 +95,12 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 				unlisted.remove(instance.id());
 			}
 			for (String id : unlisted) {
-				remove(service, id);
+				removeGauge(service, id);
 			}
 		}
 	}
 
-	private void remove(String service, String id) {
+	private void removeGauge(String service, String id) {
 		Map<String, Runnable> removalsById = this.removals.get(service);
 		if (removalsById == null) {
 			return;

@@ -28,17 +28,17 @@ public record OwnRegistration(String service, @Nullable String id, InstanceStatu
 		if (registrar == null) {
 			return List.of();
 		}
-		State standing = registrar.stale() ? State.UNCONFIRMED : State.REGISTERED;
-		return registrar.registrations().stream().map((each) -> of(each, standing)).toList();
+		State stateIfRegistered = registrar.stale() ? State.UNCONFIRMED : State.REGISTERED;
+		return registrar.registrations().stream().map((each) -> of(each, stateIfRegistered)).toList();
 	}
 
 	/**
 	 * Describes a registration, using the given state if it has an id and
 	 * {@link State#REGISTERING} otherwise.
 	 */
-	private static OwnRegistration of(Registration registration, State standing) {
+	private static OwnRegistration of(Registration registration, State stateIfRegistered) {
 		String id = registration.registeredAs().orElse(null);
-		State state = (id != null) ? standing : State.REGISTERING;
+		State state = (id != null) ? stateIfRegistered : State.REGISTERING;
 		return new OwnRegistration(registration.service(), id, registration.data().status(), state);
 	}
 

@@ -43,8 +43,8 @@ public final class RosterActuatorAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(name = "rosterHealthIndicator")
 		@ConditionalOnEnabledHealthIndicator("roster")
-		DirectoryHealthIndicator rosterHealthIndicator(DiscoveryState state) {
-			return new DirectoryHealthIndicator(state);
+		RosterDiscoveryHealthIndicator rosterHealthIndicator(DiscoveryState state) {
+			return new RosterDiscoveryHealthIndicator(state);
 		}
 
 	}

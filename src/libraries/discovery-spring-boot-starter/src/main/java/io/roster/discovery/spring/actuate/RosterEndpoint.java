@@ -46,7 +46,7 @@ final class RosterEndpoint {
 		ServiceCatalog catalog = this.state.directory().services();
 		Map<String, Map<String, Integer>> services = new TreeMap<>();
 		for (ServiceCatalog.Entry service : catalog.services()) {
-			services.put(service.name(), counts(service));
+			services.put(service.name(), countInstances(service));
 		}
 		return new Overview(catalog.revision(), catalog.loaded(), catalog.stale(), catalog.age().toMillis(),
 				DiscoveryState.staleSince(catalog), ConnectionView.of(this.state.coordination().status()),
@@ -57,7 +57,7 @@ final class RosterEndpoint {
 	 * Returns the instance counts by status, or an empty map if the service is not loaded
 	 * because this application does not call it.
 	 */
-	private Map<String, Integer> counts(ServiceCatalog.Entry service) {
+	private Map<String, Integer> countInstances(ServiceCatalog.Entry service) {
 		if (service.instances() == ServiceCatalog.NOT_LOADED) {
 			return Map.of();
 		}

@@ -33,7 +33,7 @@ final class ServiceMeters implements ServiceListener {
 
 	private final Map<String, List<Gauge>> meters = new HashMap<>();
 
-	private boolean full;
+	private boolean limitWarningLogged;
 
 	private boolean closed;
 
@@ -58,7 +58,7 @@ final class ServiceMeters implements ServiceListener {
 			this.meters.remove(service);
 		}
 		else if (!this.meters.containsKey(service)) {
-			add(service);
+			addGauges(service);
 		}
 	}
 
@@ -66,7 +66,7 @@ final class ServiceMeters implements ServiceListener {
 	 * Registers one gauge per status for a service. If the service limit has been
 	 * reached, logs a one-time warning instead.
 	 */
-	private void add(String service) {
+	private void addGauges(String service) {
 		if (this.meters.size() < MAX_SERVICES) {
 			List<Gauge> gauges = new ArrayList<>();
 			for (String status : InstanceCounts.STATUSES) {
@@ -74,8 +74,8 @@ final class ServiceMeters implements ServiceListener {
 			}
 			this.meters.put(service, gauges);
 		}
-		else if (!this.full) {
-			this.full = true;
+		else if (!this.limitWarningLogged) {
+			this.limitWarningLogged = true;
 			logger.warn(
 					"There are more than {} services. Further services, {} for example, have no metric roster.discovery.instances",
 					MAX_SERVICES, service);

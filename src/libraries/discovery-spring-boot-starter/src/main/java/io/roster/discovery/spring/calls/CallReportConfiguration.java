@@ -8,7 +8,7 @@ import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
-import io.roster.discovery.spring.calls.ReportContent.Caller;
+import io.roster.discovery.spring.calls.ReportContent.ReportingApplication;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
 
@@ -34,39 +34,40 @@ public final class CallReportConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	CallReport rosterCallReport(CalledServices services, ServiceLookup lookup, ReserveLookup reserves,
+	CallReportPublisher rosterCallReport(CalledServices services, ServiceLookup lookup, ReserveLookup reserves,
 			Coordination coordination, ObjectProvider<Registrar> registrars, ZookeeperDiscoveryProperties properties,
 			CurrentLane lane, Environment environment) {
 		String name = Lanes.registeredName(environment.getProperty("spring.application.name", "application"),
 				lane.own());
-		List<Registrar> own = registrars.stream().toList();
-		return new CallReport(services, lookup, reserves, coordination,
-				() -> identifyCaller(own, name, properties, environment));
+		List<Registrar> ownRegistrars = registrars.stream().toList();
+		return new CallReportPublisher(services, lookup, reserves, coordination,
+				() -> identifyCaller(ownRegistrars, name, properties, environment));
 	}
 
 	/**
 	 * Identifies this application by its first registration or, if it has none, by the
 	 * given name and its own host and port.
 	 */
-	private static Caller identifyCaller(List<Registrar> registrars, String name,
+	private static ReportingApplication identifyCaller(List<Registrar> registrars, String name,
 			ZookeeperDiscoveryProperties properties, Environment environment) {
 		Registration first = registrars.stream()
 			.flatMap((registrar) -> registrar.registrations().stream())
 			.findFirst()
 			.orElse(null);
 		if (first != null) {
-			return new Caller(first.service(), address(first.data().address(), first.data().port()));
+			return new ReportingApplication(first.service(),
+					formatAddress(first.data().address(), first.data().port()));
 		}
 		String host = properties.getInstanceHost();
 		Integer port = environment.getProperty("local.server.port", Integer.class);
-		return new Caller(name, address(host, port));
+		return new ReportingApplication(name, formatAddress(host, port));
 	}
 
 	/**
 	 * Returns {@code host:port}, or {@code host/pid} if there is no port. An IPv6 address
 	 * is enclosed in brackets.
 	 */
-	private static String address(@Nullable String host, @Nullable Integer port) {
+	private static String formatAddress(@Nullable String host, @Nullable Integer port) {
 		boolean needsBrackets = host != null && host.contains(":") && !host.startsWith("[");
 		String uriHost = needsBrackets ? '[' + host + ']' : host;
 		if (port != null) {

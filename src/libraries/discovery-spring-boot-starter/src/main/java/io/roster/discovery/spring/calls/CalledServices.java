@@ -23,13 +23,14 @@ public final class CalledServices {
 	 * The maximum number of unknown service names to track. A limit is needed because any
 	 * client can make a gateway look up arbitrary names.
 	 */
-	private static final int MOST_UNKNOWN = 20;
+	private static final int MAX_UNKNOWN_SERVICES = 20;
 
-	private static final int LONGEST_NAME = 255;
+	private static final int MAX_NAME_LENGTH = 255;
 
-	private static final long LAPSE = Duration.ofMinutes(1).toNanos();
+	private static final long MISS_RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
 
-	private final Map<String, Called> served = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
+	private final Map<String, ServiceStatistics> statisticsByService = new ConcurrentSkipListMap<>(
+			String.CASE_INSENSITIVE_ORDER);
 
 	/**
 	 * The time at which a request last found no instance, keyed by service.
@@ -42,7 +43,7 @@ public final class CalledServices {
 	 * The ticker value until which the statistics are incomplete because a name was
 	 * dropped.
 	 */
-	private volatile long completeAt;
+	private volatile long truncatedUntil;
 
 	/**
 	 * Creates empty statistics.
@@ -50,7 +51,7 @@ public final class CalledServices {
 	 */
 	public CalledServices(LongSupplier ticker) {
 		this.ticker = ticker;
-		this.completeAt = ticker.getAsLong();
+		this.truncatedUntil = ticker.getAsLong();
 	}
 
 	/**
@@ -60,11 +61,11 @@ public final class CalledServices {
 	 * @param balancer the balancer that tracks the outcome of the request
 	 * @param grpc whether the balancer is for gRPC
 	 */
-	public void sent(ServiceInstance instance, LeastRequests<ServiceInstance> balancer, boolean grpc) {
-		Called called = serviceOf(instance);
-		called.count(this.ticker.getAsLong());
-		called.balancers.putIfAbsent(balancer, grpc);
-		called.foreign = !(instance instanceof RosterServiceInstance);
+	public void recordSent(ServiceInstance instance, LeastRequests<ServiceInstance> balancer, boolean grpc) {
+		ServiceStatistics statistics = statisticsFor(instance);
+		statistics.countRequest(this.ticker.getAsLong());
+		statistics.balancers.putIfAbsent(balancer, grpc);
+		statistics.inOtherRegistry = !(instance instanceof RosterServiceInstance);
 	}
 
 	/**
@@ -74,26 +75,26 @@ public final class CalledServices {
 	 * @param failed whether the request received a server error or no response
 	 * @param status the HTTP status, or 0 if there was no response
 	 */
-	public void finished(ServiceInstance lastInstance, boolean failed, int status) {
-		FailedShare share = serviceOf(lastInstance).share;
+	public void recordResult(ServiceInstance lastInstance, boolean failed, int status) {
+		FailureRateTracker share = statisticsFor(lastInstance).failureRate;
 		if (failed) {
 			String reason = (status > 0) ? String.valueOf(status) : "no answer";
-			share.failed(reason, this.ticker.getAsLong());
+			share.recordFailure(reason, this.ticker.getAsLong());
 		}
 		else {
-			share.succeeded(this.ticker.getAsLong());
+			share.recordSuccess(this.ticker.getAsLong());
 		}
 	}
 
 	/**
 	 * Returns the statistics of the instance's service, creating them if necessary.
 	 */
-	private Called serviceOf(ServiceInstance instance) {
+	private ServiceStatistics statisticsFor(ServiceInstance instance) {
 		String service = instance.getServiceId();
 		if (service.endsWith("@" + Lanes.RESERVE)) {
 			service = service.substring(0, service.lastIndexOf('@'));
 		}
-		return this.served.computeIfAbsent(service, (key) -> new Called());
+		return this.statisticsByService.computeIfAbsent(service, (key) -> new ServiceStatistics());
 	}
 
 	/**
@@ -102,37 +103,37 @@ public final class CalledServices {
 	 * statistics are marked as truncated.
 	 * @param service the name under which instances would register
 	 */
-	public void missed(String service) {
-		Called called = this.served.get(service);
-		if (called != null) {
-			called.foreign = false;
-			called.share.failed("no instance", this.ticker.getAsLong());
+	public void recordMiss(String service) {
+		ServiceStatistics statistics = this.statisticsByService.get(service);
+		if (statistics != null) {
+			statistics.inOtherRegistry = false;
+			statistics.failureRate.recordFailure("no instance", this.ticker.getAsLong());
 		}
-		boolean isTracked = called != null || this.missed.containsKey(service);
+		boolean isTracked = statistics != null || this.missed.containsKey(service);
 		if (isTracked || hasRoomFor(service)) {
 			this.missed.put(service, this.ticker.getAsLong());
 		}
 		else {
-			this.completeAt = this.ticker.getAsLong() + LAPSE;
+			this.truncatedUntil = this.ticker.getAsLong() + MISS_RETENTION_NANOS;
 		}
 	}
 
 	/** Returns whether another unknown name fits the limits on number and length. */
 	private boolean hasRoomFor(String service) {
-		return this.missed.size() < MOST_UNKNOWN && service.length() <= LONGEST_NAME;
+		return this.missed.size() < MAX_UNKNOWN_SERVICES && service.length() <= MAX_NAME_LENGTH;
 	}
 
 	/**
 	 * Returns all services that have received a request, plus those for which no instance
 	 * was found during the last minute. Older misses are discarded.
 	 */
-	Map<String, Called> current() {
-		this.missed.values().removeIf((at) -> this.ticker.getAsLong() - at >= LAPSE);
-		Map<String, Called> all = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
+	Map<String, ServiceStatistics> current() {
+		this.missed.values().removeIf((at) -> this.ticker.getAsLong() - at >= MISS_RETENTION_NANOS);
+		Map<String, ServiceStatistics> all = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (String name : this.missed.keySet()) {
-			all.put(name, new Called());
+			all.put(name, new ServiceStatistics());
 		}
-		all.putAll(this.served);
+		all.putAll(this.statisticsByService);
 		return all;
 	}
 
@@ -147,19 +148,19 @@ public final class CalledServices {
 	 * Returns whether an unknown service name was dropped during the last minute.
 	 */
 	boolean isTruncated() {
-		return this.completeAt - this.ticker.getAsLong() > 0;
+		return this.truncatedUntil - this.ticker.getAsLong() > 0;
 	}
 
 	/**
 	 * The call statistics of one service.
 	 */
-	static final class Called {
+	static final class ServiceStatistics {
 
 		/**
 		 * The number of requests within a {@link #WINDOW} that makes a service busy. With
 		 * fewer requests, a caller would be unlikely to notice a fault.
 		 */
-		private static final int BUSY = 10;
+		private static final int BUSY_THRESHOLD = 10;
 
 		private static final long WINDOW = Duration.ofSeconds(30).toNanos();
 
@@ -174,10 +175,10 @@ public final class CalledServices {
 		 */
 		final Map<LeastRequests<ServiceInstance>, Boolean> balancers = new ConcurrentHashMap<>();
 
-		final FailedShare share = new FailedShare();
+		final FailureRateTracker failureRate = new FailureRateTracker();
 
 		/** Whether the last request went to an instance of another registry. */
-		volatile boolean foreign;
+		volatile boolean inOtherRegistry;
 
 		private int requests;
 
@@ -187,15 +188,15 @@ public final class CalledServices {
 
 		/**
 		 * Counts a request, and marks the service as busy when the current window reaches
-		 * {@link #BUSY} requests.
+		 * {@link #BUSY_THRESHOLD} requests.
 		 */
-		private synchronized void count(long now) {
+		private synchronized void countRequest(long now) {
 			if (this.requests == 0 || now - this.windowStart >= WINDOW) {
 				this.requests = 0;
 				this.windowStart = now;
 			}
 			this.requests++;
-			if (this.requests == BUSY) {
+			if (this.requests == BUSY_THRESHOLD) {
 				this.requests = 0;
 				this.busyAt = now;
 			}

@@ -25,19 +25,19 @@ final class RecentResults {
 	 * The log-likelihood ratio above which a change is significant. Random variation
 	 * exceeds it in about one of 100,000 comparisons.
 	 */
-	private static final double CLEAR_CHANGE = 10;
+	private static final double SIGNIFICANCE_THRESHOLD = 10;
 
 	/**
 	 * One bucket for each second in which requests have ended, oldest first.
 	 */
-	private final Deque<Second> seconds = new ArrayDeque<>();
+	private final Deque<Bucket> buckets = new ArrayDeque<>();
 
 	void add(boolean failed, long now) {
-		if (this.seconds.isEmpty() || now - this.seconds.getLast().start >= SECOND) {
+		if (this.buckets.isEmpty() || now - this.buckets.getLast().start >= SECOND) {
 			removeUntil(now - WINDOW);
-			this.seconds.add(new Second(now));
+			this.buckets.add(new Bucket(now));
 		}
-		Second current = this.seconds.getLast();
+		Bucket current = this.buckets.getLast();
 		current.requests++;
 		if (failed) {
 			current.failures++;
@@ -61,18 +61,18 @@ final class RecentResults {
 		if (all.failures() == 0) {
 			return;
 		}
-		double best = logLikelihood(all.failures(), all.requests()) + CLEAR_CHANGE;
-		Second lastBeforeChange = null;
+		double best = logLikelihood(all.failures(), all.requests()) + SIGNIFICANCE_THRESHOLD;
+		Bucket lastBeforeChange = null;
 		long requests = 0;
 		long failures = 0;
-		for (Second second : this.seconds) {
-			requests += second.requests;
-			failures += second.failures;
-			double divided = logLikelihood(failures, requests)
+		for (Bucket bucket : this.buckets) {
+			requests += bucket.requests;
+			failures += bucket.failures;
+			double splitLikelihood = logLikelihood(failures, requests)
 					+ logLikelihood(all.failures() - failures, all.requests() - requests);
-			if (divided > best) {
-				best = divided;
-				lastBeforeChange = second;
+			if (splitLikelihood > best) {
+				best = splitLikelihood;
+				lastBeforeChange = bucket;
 			}
 		}
 		if (lastBeforeChange != null) {
@@ -95,7 +95,7 @@ final class RecentResults {
 	 * Discards the buckets that started at or before the given time.
 	 */
 	private void removeUntil(long time) {
-		this.seconds.removeIf((second) -> second.start - time <= 0);
+		this.buckets.removeIf((bucket) -> bucket.start - time <= 0);
 	}
 
 	private Sum sum() {
@@ -103,11 +103,11 @@ final class RecentResults {
 		long failures = 0;
 		long previous = 0;
 		long largestBurst = 0;
-		for (Second second : this.seconds) {
-			requests += second.requests;
-			failures += second.failures;
-			largestBurst = Math.max(largestBurst, previous + second.failures);
-			previous = second.failures;
+		for (Bucket bucket : this.buckets) {
+			requests += bucket.requests;
+			failures += bucket.failures;
+			largestBurst = Math.max(largestBurst, previous + bucket.failures);
+			previous = bucket.failures;
 		}
 		return new Sum(requests, failures, largestBurst);
 	}
@@ -122,7 +122,7 @@ final class RecentResults {
 	record Sum(long requests, long failures, long largestBurst) {
 	}
 
-	private static final class Second {
+	private static final class Bucket {
 
 		private final long start;
 
@@ -130,7 +130,7 @@ final class RecentResults {
 
 		private int failures;
 
-		Second(long start) {
+		Bucket(long start) {
 			this.start = start;
 		}
 

@@ -11,33 +11,33 @@ import io.roster.discovery.report.ReportOnCalls;
 import io.roster.discovery.report.ReportOnCalls.Failures;
 import io.roster.discovery.report.ReportOnCalls.FaultyInstance;
 import io.roster.discovery.report.ReportOnCalls.Service;
-import io.roster.discovery.spring.calls.CalledServices.Called;
-import io.roster.discovery.spring.calls.FailedShare.Figure;
+import io.roster.discovery.spring.calls.CalledServices.ServiceStatistics;
+import io.roster.discovery.spring.calls.FailureRateTracker.ReportedRate;
 
 /**
  * The data from which a {@link ReportOnCalls} is written. All times are in nanoseconds.
  *
  * @param caller this application
- * @param edges the called services. Unhealthy services are sorted first, so that they
+ * @param summaries the called services. Unhealthy services are sorted first, so that they
  * survive truncation
  * @param truncated whether some service names were dropped
  */
-record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
+record ReportContent(ReportingApplication caller, List<CallSummary> summaries, boolean truncated) {
 
-	private static final int MOST_SERVICES = 200;
+	private static final int MAX_SERVICES = 200;
 
-	private static final int MOST_FAULTS = 100;
+	private static final int MAX_FAULTS = 100;
 
 	ReportContent {
-		edges = edges.stream().sorted(Comparator.comparing(Edge::isWell)).toList();
+		summaries = summaries.stream().sorted(Comparator.comparing(CallSummary::isHealthy)).toList();
 	}
 
 	/**
 	 * Returns a key for detecting changes. The report is worth rewriting only if this key
 	 * differs from the previous one.
 	 */
-	Object news() {
-		return List.of(this.caller, this.truncated, this.edges.stream().map(Edge::news).toList());
+	Object changeKey() {
+		return List.of(this.caller, this.truncated, this.summaries.stream().map(CallSummary::changeKey).toList());
 	}
 
 	/**
@@ -45,44 +45,44 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 	 */
 	String toJson(long now) {
 		List<Service> calls = new ArrayList<>();
-		int room = MOST_FAULTS;
-		for (Edge edge : this.edges.subList(0, Math.min(this.edges.size(), MOST_SERVICES))) {
+		int remainingFaults = MAX_FAULTS;
+		for (CallSummary summary : this.summaries.subList(0, Math.min(this.summaries.size(), MAX_SERVICES))) {
 			// Keep at least one fault per service, or the service would appear healthy.
-			calls.add(edge.reported(Math.max(room, 1), now));
-			room -= edge.faults().size();
+			calls.add(summary.toReportEntry(Math.max(remainingFaults, 1), now));
+			remainingFaults -= summary.faults().size();
 		}
-		boolean isCut = this.truncated || room < 0 || this.edges.size() > MOST_SERVICES;
-		return new ReportOnCalls(this.caller.application(), this.caller.instance(), calls, isCut).toJson();
+		boolean isTruncated = this.truncated || remainingFaults < 0 || this.summaries.size() > MAX_SERVICES;
+		return new ReportOnCalls(this.caller.application(), this.caller.instance(), calls, isTruncated).toJson();
 	}
 
 	/**
 	 * The name and the instance address of the reporting application.
 	 */
-	record Caller(String application, String instance) {
+	record ReportingApplication(String application, String instance) {
 	}
 
 	/**
 	 * A summary of the calls to one service.
 	 */
-	record Edge(String service, int instances, boolean idle, Figure failed, List<Fault> faults) {
+	record CallSummary(String service, int instances, boolean idle, ReportedRate failed, List<Fault> faults) {
 
 		/**
 		 * Creates a summary from the statistics of a service. A service with failures is
 		 * never idle, and a service from another registry counts as having at least one
 		 * instance.
 		 */
-		static Edge of(String service, Called called, int listed, List<Fault> faults, long now) {
-			Figure failed = called.share.current(now);
-			boolean idle = faults.isEmpty() && failed.percent() == 0 && called.isIdle(now);
-			int minInstances = called.foreign ? 1 : 0;
-			return new Edge(service, Math.max(listed, minInstances), idle, failed, faults);
+		static CallSummary of(String service, ServiceStatistics statistics, int listed, List<Fault> faults, long now) {
+			ReportedRate failed = statistics.failureRate.current(now);
+			boolean idle = faults.isEmpty() && failed.percent() == 0 && statistics.isIdle(now);
+			int minInstances = statistics.inOtherRegistry ? 1 : 0;
+			return new CallSummary(service, Math.max(listed, minInstances), idle, failed, faults);
 		}
 
 		/**
 		 * Returns whether the service has instances, and neither faults nor failed
 		 * requests.
 		 */
-		private boolean isWell() {
+		private boolean isHealthy() {
 			return this.instances > 0 && this.faults.isEmpty() && this.failed.percent() == 0;
 		}
 
@@ -91,7 +91,7 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 		 * that a new instance does not make all callers of its service rewrite their
 		 * reports.
 		 */
-		private Object news() {
+		private Object changeKey() {
 			boolean allInstancesFaulty = this.instances == this.faults.size();
 			List<?> faultKeys = this.faults.stream()
 				.map((fault) -> List.of(fault.address(), fault.symptom().ejected(), fault.symptom().cause()))
@@ -103,12 +103,12 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 		 * Converts this summary to a report entry with at most the given number of
 		 * faults, split into ejected and failing instances.
 		 */
-		private Service reported(int mostFaults, long now) {
+		private Service toReportEntry(int maxFaults, long now) {
 			List<FaultyInstance> ejected = new ArrayList<>();
 			List<FaultyInstance> failing = new ArrayList<>();
-			for (Fault fault : this.faults.stream().limit(mostFaults).toList()) {
+			for (Fault fault : this.faults.stream().limit(maxFaults).toList()) {
 				List<FaultyInstance> list = fault.symptom().ejected() ? ejected : failing;
-				list.add(fault.reported(now));
+				list.add(fault.toReportEntry(now));
 			}
 			Failures failures = new Failures(this.failed.percent(), this.failed.reason(),
 					TimeUnit.NANOSECONDS.toMillis(now - this.failed.since()));
@@ -122,7 +122,7 @@ record ReportContent(Caller caller, List<Edge> edges, boolean truncated) {
 	 */
 	record Fault(String address, Symptom symptom, boolean grpc) {
 
-		private FaultyInstance reported(long now) {
+		private FaultyInstance toReportEntry(long now) {
 			return new FaultyInstance(this.address, this.symptom.cause().name(), reason(),
 					TimeUnit.NANOSECONDS.toMillis(now - this.symptom.since()));
 		}

@@ -2,7 +2,7 @@ package io.roster.discovery.spring.failover;
 
 import java.time.Duration;
 
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -21,7 +21,7 @@ public final class RequestResult {
 
 	private @Nullable Destination destination;
 
-	private Outcome outcome = Outcome.UNKNOWN;
+	private AttemptOutcome outcome = AttemptOutcome.UNKNOWN;
 
 	private int status;
 
@@ -32,9 +32,9 @@ public final class RequestResult {
 	 * @param instance the instance that receives the attempt
 	 * @param listener the listener to notify of the final result
 	 */
-	public synchronized void sent(ServiceInstance instance, Listener listener) {
+	public synchronized void attemptStarted(ServiceInstance instance, Listener listener) {
 		this.destination = new Destination(instance, listener, System.nanoTime());
-		ended(Outcome.UNKNOWN, 0);
+		attemptEnded(AttemptOutcome.UNKNOWN, 0);
 	}
 
 	/**
@@ -42,7 +42,7 @@ public final class RequestResult {
 	 * @param outcome the outcome of the attempt
 	 * @param status the HTTP status, or 0 if there was no response
 	 */
-	public synchronized void ended(Outcome outcome, int status) {
+	public synchronized void attemptEnded(AttemptOutcome outcome, int status) {
 		this.outcome = outcome;
 		this.status = status;
 	}
@@ -58,10 +58,10 @@ public final class RequestResult {
 			return;
 		}
 		this.reported = true;
-		boolean cancelled = this.outcome == Outcome.CANCELLED;
+		boolean cancelled = this.outcome == AttemptOutcome.CANCELLED;
 		boolean cancelledEarly = cancelled && System.nanoTime() - last.sentAt() < SHORTEST_TIMEOUT;
-		if (this.outcome != Outcome.UNKNOWN && !cancelledEarly) {
-			boolean failed = cancelled || this.outcome == Outcome.FAILED || this.outcome.isOfConnection();
+		if (this.outcome != AttemptOutcome.UNKNOWN && !cancelledEarly) {
+			boolean failed = cancelled || this.outcome == AttemptOutcome.FAILED || this.outcome.isConnectionFailure();
 			last.listener().finished(last.instance(), failed, this.status);
 		}
 	}
@@ -73,7 +73,7 @@ public final class RequestResult {
 	 */
 	public synchronized void moveTo(RequestResult other) {
 		if (this.destination != null) {
-			other.sent(this.destination.instance(), this.destination.listener());
+			other.attemptStarted(this.destination.instance(), this.destination.listener());
 		}
 		this.reported = true;
 	}

@@ -7,7 +7,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.roster.discovery.balance.Call;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.loadbalancer.Attempt;
 import org.jspecify.annotations.Nullable;
 
@@ -18,35 +18,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallTracer extends ClientStreamTracer {
 
-	private final boolean stream;
+	private final boolean streaming;
 
 	/**
 	 * Starts a call that the load balancer counts as in flight.
 	 */
-	private final Supplier<Call> counts;
+	private final Supplier<Call> callStarter;
 
 	/**
 	 * Starts the observed attempt for a counted call.
 	 */
-	private final Function<Call, Attempt> observes;
+	private final Function<Call, Attempt> attemptStarter;
 
-	private @Nullable Call count;
+	private @Nullable Call countedCall;
 
 	private @Nullable Attempt attempt;
 
 	/**
 	 * Whether a streaming call has received its headers, but nothing since.
 	 */
-	private boolean quiet;
+	private boolean onlyHeadersReceived;
 
 	private boolean endedByServer;
 
 	private boolean closed;
 
-	CallTracer(boolean stream, Supplier<Call> counts, Function<Call, Attempt> observes) {
-		this.stream = stream;
-		this.counts = counts;
-		this.observes = observes;
+	CallTracer(boolean streaming, Supplier<Call> callStarter, Function<Call, Attempt> attemptStarter) {
+		this.streaming = streaming;
+		this.callStarter = callStarter;
+		this.attemptStarter = attemptStarter;
 	}
 
 	/**
@@ -54,9 +54,9 @@ final class CallTracer extends ClientStreamTracer {
 	 */
 	@Override
 	public synchronized void outboundHeaders() {
-		if (this.count == null && !this.closed) {
-			this.count = this.counts.get();
-			this.attempt = this.observes.apply(this.count);
+		if (this.countedCall == null && !this.closed) {
+			this.countedCall = this.callStarter.get();
+			this.attempt = this.attemptStarter.apply(this.countedCall);
 		}
 	}
 
@@ -76,10 +76,10 @@ final class CallTracer extends ClientStreamTracer {
 	 */
 	@Override
 	public synchronized void inboundHeaders() {
-		if (this.stream && this.count != null) {
-			this.count.end(Outcome.UNKNOWN);
-			answered(200);
-			this.quiet = true;
+		if (this.streaming && this.countedCall != null) {
+			this.countedCall.end(AttemptOutcome.UNKNOWN);
+			reportResponse(200);
+			this.onlyHeadersReceived = true;
 		}
 	}
 
@@ -88,7 +88,7 @@ final class CallTracer extends ClientStreamTracer {
 	 */
 	@Override
 	public void inboundMessage(int number) {
-		answered(200);
+		reportResponse(200);
 	}
 
 	@Override
@@ -104,13 +104,13 @@ final class CallTracer extends ClientStreamTracer {
 	@Override
 	public synchronized void streamClosed(Status status) {
 		this.closed = true;
-		if (this.attempt != null && (this.endedByServer || !this.quiet)) {
+		if (this.attempt != null && (this.endedByServer || !this.onlyHeadersReceived)) {
 			if (status.getCode() == Status.Code.CANCELLED) {
-				Outcome outcome = this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED;
+				AttemptOutcome outcome = this.streaming ? AttemptOutcome.UNKNOWN : AttemptOutcome.CANCELLED;
 				this.attempt.end(outcome);
 			}
 			else {
-				answered(httpStatus(status));
+				reportResponse(httpStatus(status));
 			}
 		}
 	}
@@ -133,13 +133,13 @@ final class CallTracer extends ClientStreamTracer {
 	 * already ended with the headers of a stream, the outcome is reported to the load
 	 * balancer as a separate call.
 	 */
-	private synchronized void answered(int status) {
-		if (this.quiet) {
-			this.quiet = false;
-			this.counts.get().end(Outcome.of(status));
+	private synchronized void reportResponse(int status) {
+		if (this.onlyHeadersReceived) {
+			this.onlyHeadersReceived = false;
+			this.callStarter.get().end(AttemptOutcome.of(status));
 		}
 		else if (this.attempt != null) {
-			this.attempt.answered(status);
+			this.attempt.recordResponse(status);
 		}
 	}
 

@@ -14,7 +14,7 @@ import io.micrometer.observation.Observation;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.Call;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Routing;
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.failover.RequestResult;
@@ -47,7 +47,7 @@ final class ChannelCall {
 
 	private final @Nullable String lane;
 
-	private final Discovery discovery;
+	private final DiscoveryBeans discovery;
 
 	private final @Nullable Observation parent;
 
@@ -56,7 +56,7 @@ final class ChannelCall {
 	 */
 	private @Nullable ServiceInstance chosen;
 
-	ChannelCall(MethodDescriptor<?, ?> method, @Nullable String lane, Discovery discovery) {
+	ChannelCall(MethodDescriptor<?, ?> method, @Nullable String lane, DiscoveryBeans discovery) {
 		this.method = method;
 		this.lane = lane;
 		this.discovery = discovery;
@@ -68,8 +68,8 @@ final class ChannelCall {
 	 * call was created.
 	 */
 	@Nullable String lane(Metadata headers) {
-		String named = Baggage.lane(baggage(headers));
-		return (named != null) ? named : this.lane;
+		String laneInHeader = Baggage.lane(baggageValues(headers));
+		return (laneInHeader != null) ? laneInHeader : this.lane;
 	}
 
 	/**
@@ -93,7 +93,8 @@ final class ChannelCall {
 			instance = choose(group, group.instances(), place);
 		}
 		if (instance != null && !group.ready().containsKey(instance)) {
-			instance = Objects.requireNonNullElse(choose(group, group.readyLike(instance), place), instance);
+			instance = Objects.requireNonNullElse(choose(group, group.findConnectedEquivalents(instance), place),
+					instance);
 		}
 		if (instance == null) {
 			return null;
@@ -103,7 +104,7 @@ final class ChannelCall {
 		if (subchannel == null) {
 			return PickResult.withNoResult();
 		}
-		return PickResult.withSubchannel(subchannel, tracers(instance));
+		return PickResult.withSubchannel(subchannel, createTracerFactory(instance));
 	}
 
 	/**
@@ -119,12 +120,12 @@ final class ChannelCall {
 			.orElse(null);
 	}
 
-	private ClientStreamTracer.Factory tracers(ServiceInstance instance) {
+	private ClientStreamTracer.Factory createTracerFactory(ServiceInstance instance) {
 		return new ClientStreamTracer.Factory() {
 
 			@Override
 			public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
-				return send(instance, headers);
+				return startAttempt(instance, headers);
 			}
 
 		};
@@ -134,13 +135,13 @@ final class ChannelCall {
 	 * Records that an attempt is being sent to the instance, adds the lane to the baggage
 	 * header unless it already names one, and returns the tracer for the attempt.
 	 */
-	private synchronized CallTracer send(ServiceInstance instance, Metadata headers) {
+	private synchronized CallTracer startAttempt(ServiceInstance instance, Metadata headers) {
 		this.chosen = null;
-		this.result.sent(instance, this.discovery.balancers()::finished);
+		this.result.attemptStarted(instance, this.discovery.balancers()::recordResult);
 		// With hedging, the next attempt begins before this one ends.
-		this.attempts.repeatAfter(Outcome.UNKNOWN, 0);
+		this.attempts.retryAfter(AttemptOutcome.UNKNOWN, 0);
 		if (this.lane != null) {
-			String baggage = Baggage.withDefaultLane(baggage(headers), this.lane);
+			String baggage = Baggage.withDefaultLane(baggageValues(headers), this.lane);
 			headers.discardAll(BAGGAGE);
 			headers.put(BAGGAGE, baggage);
 		}
@@ -153,10 +154,10 @@ final class ChannelCall {
 	 * Starts an attempt as a child of the observation in which the gRPC call was created.
 	 */
 	private Attempt observeAttempt(ServiceInstance instance, Call call) {
-		return Observation.tryScoped(this.parent, () -> Attempt.begun(instance, call, this.discovery.observations()));
+		return Observation.tryScoped(this.parent, () -> Attempt.start(instance, call, this.discovery.observations()));
 	}
 
-	private static List<String> baggage(Metadata headers) {
+	private static List<String> baggageValues(Metadata headers) {
 		List<String> lines = new ArrayList<>();
 		Iterable<String> values = headers.getAll(BAGGAGE);
 		if (values != null) {

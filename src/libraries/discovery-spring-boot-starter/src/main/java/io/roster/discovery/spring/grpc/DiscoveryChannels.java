@@ -20,7 +20,7 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
  *
  * @param <T> the type of the channel builder
  */
-record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environment, Discovery discovery,
+record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environment, DiscoveryBeans discovery,
 		CurrentLane lane) implements GrpcChannelBuilderCustomizer<T>, ClientInterceptor {
 
 	static {
@@ -37,22 +37,22 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 	 */
 	@Override
 	public void customize(String channel, T builder) {
-		String properties = "spring.grpc.client.channel." + channel;
-		String target = this.environment.getProperty(properties + ".target",
+		String propertyPrefix = "spring.grpc.client.channel." + channel;
+		String target = this.environment.getProperty(propertyPrefix + ".target",
 				this.environment.resolvePlaceholders(channel));
-		boolean isOwn = NameResolverRegistry.getDefaultRegistry()
+		boolean usesRosterResolver = NameResolverRegistry.getDefaultRegistry()
 			.getProviderForScheme(DiscoveryResolver.SCHEME) instanceof DiscoveryResolver.Provider;
-		if (isOwn && target.startsWith(DiscoveryResolver.SCHEME + ":")) {
-			builder.setNameResolverArg(Discovery.KEY, this.discovery).intercept(this);
+		if (usesRosterResolver && target.startsWith(DiscoveryResolver.SCHEME + ":")) {
+			builder.setNameResolverArg(DiscoveryBeans.KEY, this.discovery).intercept(this);
 			// Set the policy here, because a service config from the resolver would
 			// replace the application's own.
-			if (!this.environment.containsProperty(properties + ".default.load-balancing-policy")) {
+			if (!this.environment.containsProperty(propertyPrefix + ".default.load-balancing-policy")) {
 				builder.defaultLoadBalancingPolicy(InstanceConnections.POLICY);
-				if (this.environment.getProperty(properties + ".health.enabled", Boolean.class, false)) {
+				if (this.environment.getProperty(propertyPrefix + ".health.enabled", Boolean.class, false)) {
 					logger.warn(
 							"{}.health.enabled has no effect on {}. Roster ejects instances whose calls fail; "
 									+ "for gRPC's checks, set the load-balancing-policy round_robin",
-							properties, target);
+							propertyPrefix, target);
 				}
 			}
 		}

@@ -34,7 +34,8 @@ import org.springframework.cloud.client.ServiceInstance;
 /**
  * A {@link NameResolver} that supplies a channel with the instances of its service. The
  * resolved addresses are those of the local data centre and work with any gRPC policy.
- * The instances in lanes and in the reserve are passed in the {@link Lists} attribute.
+ * The instances in lanes and in the reserve are passed in the {@link ResolvedInstances}
+ * attribute.
  */
 final class DiscoveryResolver extends NameResolver {
 
@@ -44,7 +45,7 @@ final class DiscoveryResolver extends NameResolver {
 
 	private final String service;
 
-	private final Discovery discovery;
+	private final DiscoveryBeans discovery;
 
 	private final Args channel;
 
@@ -70,9 +71,9 @@ final class DiscoveryResolver extends NameResolver {
 
 	private boolean resolving;
 
-	private boolean outdated;
+	private boolean refreshRequested;
 
-	private DiscoveryResolver(String service, Discovery discovery, Args args) {
+	private DiscoveryResolver(String service, DiscoveryBeans discovery, Args args) {
 		this.service = service;
 		this.discovery = discovery;
 		this.channel = args;
@@ -102,14 +103,14 @@ final class DiscoveryResolver extends NameResolver {
 	 */
 	@Override
 	public void refresh() {
-		this.outdated = true;
+		this.refreshRequested = true;
 		if (this.listener != null && !this.resolving) {
-			this.outdated = false;
+			this.refreshRequested = false;
 			this.resolving = true;
 			// Reading a service and resolving a host name may block.
 			Objects.requireNonNull(this.channel.getOffloadExecutor()).execute(() -> {
 				ResolutionResult result = resolve();
-				this.channel.getSynchronizationContext().execute(() -> resolved(result));
+				this.channel.getSynchronizationContext().execute(() -> publishResult(result));
 			});
 		}
 	}
@@ -118,11 +119,11 @@ final class DiscoveryResolver extends NameResolver {
 	 * Passes a result to the listener. Then resolves again: immediately if a refresh was
 	 * requested in the meantime, or after one second if a DNS lookup failed.
 	 */
-	private void resolved(ResolutionResult result) {
+	private void publishResult(ResolutionResult result) {
 		this.resolving = false;
 		if (this.listener != null) {
 			Status unused = this.listener.onResult2(result);
-			if (this.outdated) {
+			if (this.refreshRequested) {
 				refresh();
 			}
 			else if (needsDnsRetry()) {
@@ -144,22 +145,22 @@ final class DiscoveryResolver extends NameResolver {
 	 * errors. Lanes that contain only suspects are omitted. May block.
 	 */
 	private ResolutionResult resolve() {
-		Map<String, Exception> logged = this.errors;
+		Map<String, Exception> previousErrors = this.errors;
 		this.errors = new HashMap<>();
 		ServiceLookup lookup = this.discovery.lookup();
-		List<Endpoint> home = endpoints(lookup.routable(this.service)
+		List<Endpoint> home = resolveEndpoints(lookup.routable(this.service)
 			.stream()
 			.filter((instance) -> !ReserveLookup.isAbroad(instance))
 			.toList());
-		Map<String, List<Endpoint>> groups = new HashMap<>(Map.of(Lists.HOME, home));
+		Map<String, List<Endpoint>> groups = new HashMap<>(Map.of(ResolvedInstances.HOME, home));
 		for (String name : lookup.lanes(this.service)) {
 			List<ServiceInstance> inLane = lookup.routable(name);
 			if (!this.discovery.reserves().areSuspects(inLane)) {
-				groups.put(Objects.requireNonNull(Lanes.laneOf(name)), endpoints(inLane));
+				groups.put(Objects.requireNonNull(Lanes.laneOf(name)), resolveEndpoints(inLane));
 			}
 		}
 		this.discovery.reserves().read(this.service).block();
-		groups.put(Lists.RESERVE, endpoints(this.discovery.reserves().instances(this.service)));
+		groups.put(ResolvedInstances.RESERVE, resolveEndpoints(this.discovery.reserves().instances(this.service)));
 		Set<String> listedHosts = groups.values()
 			.stream()
 			.flatMap(List::stream)
@@ -167,7 +168,7 @@ final class DiscoveryResolver extends NameResolver {
 			.collect(Collectors.toSet());
 		this.addresses.keySet().retainAll(listedHosts);
 		this.errors.forEach((id, error) -> {
-			if (!logged.containsKey(id)) {
+			if (!previousErrors.containsKey(id)) {
 				logger.warn("The host or the gRPC port of {} is unknown, and only an earlier address gets calls: {}",
 						id, error.toString());
 			}
@@ -175,10 +176,11 @@ final class DiscoveryResolver extends NameResolver {
 		List<ServiceInstance> homeInstances = home.stream().map(Endpoint::instance).toList();
 		boolean registeredAtHome = !this.discovery.reserves().areSuspects(homeInstances);
 		String anyError = this.errors.values().stream().findAny().map(Exception::toString).orElse("");
-		Lists lists = new Lists(this.service, this.discovery, groups, registeredAtHome, anyError);
+		ResolvedInstances lists = new ResolvedInstances(this.service, this.discovery, groups, registeredAtHome,
+				anyError);
 		return ResolutionResult.newBuilder()
 			.setAddressesOrError(StatusOr.fromValue(home.stream().map(Endpoint::address).toList()))
-			.setAttributes(Attributes.newBuilder().set(Lists.KEY, lists).build())
+			.setAttributes(Attributes.newBuilder().set(ResolvedInstances.KEY, lists).build())
 			.build();
 	}
 
@@ -186,14 +188,14 @@ final class DiscoveryResolver extends NameResolver {
 	 * Resolves the gRPC endpoints of the given instances. An instance without a usable
 	 * address or port is skipped, and its error is recorded.
 	 */
-	private List<Endpoint> endpoints(List<ServiceInstance> instances) {
+	private List<Endpoint> resolveEndpoints(List<ServiceInstance> instances) {
 		List<Endpoint> endpoints = new ArrayList<>();
 		for (ServiceInstance instance : instances) {
 			try {
 				Map<String, String> metadata = Objects.requireNonNull(instance.getMetadata());
-				String named = metadata.get(Instance.GRPC_PORT_KEY);
-				int port = (named != null) ? Integer.parseInt(named.strip()) : instance.getPort();
-				InetSocketAddress socketAddress = new InetSocketAddress(address(instance), port);
+				String grpcPort = metadata.get(Instance.GRPC_PORT_KEY);
+				int port = (grpcPort != null) ? Integer.parseInt(grpcPort.strip()) : instance.getPort();
+				InetSocketAddress socketAddress = new InetSocketAddress(resolveHost(instance), port);
 				String authority = metadata.getOrDefault(Instance.GRPC_AUTHORITY_KEY, instance.getHost()) + ':' + port;
 				Attributes attributes = Attributes.newBuilder()
 					.set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, authority)
@@ -212,7 +214,7 @@ final class DiscoveryResolver extends NameResolver {
 	 * last known address, so that the existing connection is kept.
 	 * @throws IOException if DNS fails and no earlier address is known
 	 */
-	private InetAddress address(ServiceInstance instance) throws IOException {
+	private InetAddress resolveHost(ServiceInstance instance) throws IOException {
 		try {
 			InetAddress address = InetAddress.getByName(instance.getHost());
 			this.addresses.put(instance.getHost(), address);
@@ -253,10 +255,10 @@ final class DiscoveryResolver extends NameResolver {
 	 * @param unresolved the error of an instance that could not be resolved, or an empty
 	 * string if there is none
 	 */
-	record Lists(String service, Discovery discovery, Map<String, List<Endpoint>> groups, boolean registeredAtHome,
-			String unresolved) {
+	record ResolvedInstances(String service, DiscoveryBeans discovery, Map<String, List<Endpoint>> groups,
+			boolean registeredAtHome, String unresolved) {
 
-		static final Attributes.Key<Lists> KEY = Attributes.Key.create(Lists.class.getName());
+		static final Attributes.Key<ResolvedInstances> KEY = Attributes.Key.create(ResolvedInstances.class.getName());
 
 		static final String HOME = "(home)";
 
@@ -294,7 +296,7 @@ final class DiscoveryResolver extends NameResolver {
 			if (!SCHEME.equals(target.getScheme())) {
 				return null;
 			}
-			Discovery discovery = args.getArg(Discovery.KEY);
+			DiscoveryBeans discovery = args.getArg(DiscoveryBeans.KEY);
 			if (discovery == null) {
 				throw new IllegalArgumentException(target + " needs a channel of Spring's GrpcChannelFactory");
 			}

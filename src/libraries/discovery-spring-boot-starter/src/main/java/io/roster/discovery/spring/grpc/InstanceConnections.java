@@ -17,7 +17,7 @@ import io.grpc.LoadBalancerProvider;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.roster.discovery.spring.grpc.DiscoveryResolver.Endpoint;
-import io.roster.discovery.spring.grpc.DiscoveryResolver.Lists;
+import io.roster.discovery.spring.grpc.DiscoveryResolver.ResolvedInstances;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -35,23 +35,23 @@ final class InstanceConnections extends LoadBalancer {
 	 * The time for which a call waits for a connection if it could use another instance.
 	 * The same as for HTTP.
 	 */
-	private static final int CONNECT_SECONDS = 2;
+	private static final int CONNECT_TIMEOUT_SECONDS = 2;
 
 	private final Helper helper;
 
 	/**
 	 * The names of the instance groups to which connections are kept.
 	 */
-	private final Set<String> needed = new HashSet<>(Set.of(Lists.HOME));
+	private final Set<String> neededGroups = new HashSet<>(Set.of(ResolvedInstances.HOME));
 
 	/**
 	 * The connections, keyed by instance id and address.
 	 */
 	private Map<List<Object>, Link> links = Map.of();
 
-	private @Nullable Lists lists;
+	private @Nullable ResolvedInstances lists;
 
-	private Status failure = Status.UNAVAILABLE;
+	private Status lastFailure = Status.UNAVAILABLE;
 
 	private InstanceConnections(Helper helper) {
 		this.helper = helper;
@@ -59,13 +59,13 @@ final class InstanceConnections extends LoadBalancer {
 
 	@Override
 	public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
-		this.lists = resolved.getAttributes().get(Lists.KEY);
+		this.lists = resolved.getAttributes().get(ResolvedInstances.KEY);
 		if (this.lists == null) {
-			Status wrong = Status.UNAVAILABLE.withDescription("the policy " + POLICY + " needs Roster's resolver");
-			handleNameResolutionError(wrong);
-			return wrong;
+			Status error = Status.UNAVAILABLE.withDescription("the policy " + POLICY + " needs Roster's resolver");
+			handleNameResolutionError(error);
+			return error;
 		}
-		this.needed.retainAll(this.lists.groups().keySet());
+		this.neededGroups.retainAll(this.lists.groups().keySet());
 		update();
 		return Status.OK;
 	}
@@ -80,9 +80,9 @@ final class InstanceConnections extends LoadBalancer {
 	 * Marks a group as needed and connects to its instances. May be called from any
 	 * thread.
 	 */
-	private void need(String group) {
+	private void requestGroup(String group) {
 		this.helper.getSynchronizationContext().execute(() -> {
-			if (this.needed.add(group)) {
+			if (this.neededGroups.add(group)) {
 				update();
 			}
 		});
@@ -97,7 +97,7 @@ final class InstanceConnections extends LoadBalancer {
 		if (this.lists == null) {
 			return;
 		}
-		Map<List<Object>, Link> before = new HashMap<>(this.links);
+		Map<List<Object>, Link> previousLinks = new HashMap<>(this.links);
 		this.links = new HashMap<>();
 		Map<String, InstancePicker.Group> groups = new HashMap<>();
 		for (Map.Entry<String, List<Endpoint>> group : this.lists.groups().entrySet()) {
@@ -106,15 +106,16 @@ final class InstanceConnections extends LoadBalancer {
 			if (endpoints.isEmpty()) {
 				continue;
 			}
-			if (this.needed.contains(name)) {
-				groups.put(name, connect(endpoints, before));
+			if (this.neededGroups.contains(name)) {
+				groups.put(name, connect(endpoints, previousLinks));
 			}
 			else {
-				groups.put(name, new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, () -> need(name)));
+				groups.put(name,
+						new InstancePicker.Group(List.of(), new IdentityHashMap<>(), true, () -> requestGroup(name)));
 			}
 		}
-		before.values().forEach(Link::close);
-		this.helper.updateBalancingState(aggregateState(), new InstancePicker(this.lists, groups, this.failure));
+		previousLinks.values().forEach(Link::close);
+		this.helper.updateBalancingState(aggregateState(), new InstancePicker(this.lists, groups, this.lastFailure));
 	}
 
 	/** Returns the best state of any connection: ready, connecting, or else failed. */
@@ -135,17 +136,17 @@ final class InstanceConnections extends LoadBalancer {
 	/**
 	 * Ensures that there is a connection to each endpoint, and returns the group for the
 	 * picker.
-	 * @param before the previous connections; those that are reused are removed from this
-	 * map
+	 * @param previousLinks the previous connections; those that are reused are removed
+	 * from this map
 	 */
-	private InstancePicker.Group connect(List<Endpoint> endpoints, Map<List<Object>, Link> before) {
+	private InstancePicker.Group connect(List<Endpoint> endpoints, Map<List<Object>, Link> previousLinks) {
 		List<ServiceInstance> instances = new ArrayList<>();
 		IdentityHashMap<ServiceInstance, Subchannel> subchannels = new IdentityHashMap<>();
-		boolean connects = false;
+		boolean connecting = false;
 		for (Endpoint endpoint : endpoints) {
 			List<Object> linkKey = List.of(String.valueOf(endpoint.instance().getInstanceId()), endpoint.address());
 			Link link = this.links.computeIfAbsent(linkKey, (key) -> {
-				Link existing = before.remove(key);
+				Link existing = previousLinks.remove(key);
 				if (existing != null) {
 					return existing;
 				}
@@ -154,13 +155,13 @@ final class InstanceConnections extends LoadBalancer {
 			if (link.state == ConnectivityState.READY) {
 				subchannels.put(endpoint.instance(), link.subchannel);
 			}
-			connects |= link.state == ConnectivityState.CONNECTING;
+			connecting |= link.state == ConnectivityState.CONNECTING;
 			boolean worthWaitingFor = link.state == ConnectivityState.CONNECTING && link.timer.isPending();
 			if (link.state == ConnectivityState.READY || worthWaitingFor) {
 				instances.add(endpoint.instance());
 			}
 		}
-		return new InstancePicker.Group(List.copyOf(instances), subchannels, connects, null);
+		return new InstancePicker.Group(List.copyOf(instances), subchannels, connecting, null);
 	}
 
 	@Override
@@ -185,7 +186,7 @@ final class InstanceConnections extends LoadBalancer {
 		Link(EquivalentAddressGroup address) {
 			this.subchannel = InstanceConnections.this.helper
 				.createSubchannel(CreateSubchannelArgs.newBuilder().setAddresses(address).build());
-			this.subchannel.start(this::changed);
+			this.subchannel.start(this::onStateChange);
 			this.timer = connect();
 		}
 
@@ -197,7 +198,7 @@ final class InstanceConnections extends LoadBalancer {
 			Helper channel = InstanceConnections.this.helper;
 			this.subchannel.requestConnection();
 			return channel.getSynchronizationContext()
-				.schedule(InstanceConnections.this::update, CONNECT_SECONDS, TimeUnit.SECONDS,
+				.schedule(InstanceConnections.this::update, CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS,
 						channel.getScheduledExecutorService());
 		}
 
@@ -205,8 +206,8 @@ final class InstanceConnections extends LoadBalancer {
 		 * Handles a state change of the subchannel and updates the picker. Reconnects if
 		 * the subchannel has become idle, and refreshes name resolution if it has failed.
 		 */
-		private void changed(ConnectivityStateInfo now) {
-			ConnectivityState next = now.getState();
+		private void onStateChange(ConnectivityStateInfo stateInfo) {
+			ConnectivityState next = stateInfo.getState();
 			if (this.state == ConnectivityState.SHUTDOWN || next == ConnectivityState.CONNECTING) {
 				return;
 			}
@@ -216,7 +217,7 @@ final class InstanceConnections extends LoadBalancer {
 				next = (this.state == ConnectivityState.READY) ? ConnectivityState.CONNECTING : this.state;
 			}
 			else if (next == ConnectivityState.TRANSIENT_FAILURE) {
-				InstanceConnections.this.failure = now.getStatus();
+				InstanceConnections.this.lastFailure = stateInfo.getStatus();
 				// The host may have another address by now.
 				InstanceConnections.this.helper.refreshNameResolution();
 			}

@@ -14,7 +14,7 @@ import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.spring.RosterServiceInstance;
-import io.roster.discovery.spring.grpc.DiscoveryResolver.Lists;
+import io.roster.discovery.spring.grpc.DiscoveryResolver.ResolvedInstances;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -25,7 +25,7 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class InstancePicker extends SubchannelPicker {
 
-	private final Lists lists;
+	private final ResolvedInstances lists;
 
 	private final Map<String, Group> groups;
 
@@ -34,7 +34,7 @@ final class InstancePicker extends SubchannelPicker {
 	 */
 	private final Status failure;
 
-	InstancePicker(Lists lists, Map<String, Group> groups, Status failure) {
+	InstancePicker(ResolvedInstances lists, Map<String, Group> groups, Status failure) {
 		this.lists = lists;
 		this.groups = groups;
 		this.failure = failure;
@@ -54,8 +54,8 @@ final class InstancePicker extends SubchannelPicker {
 			if (group == null) {
 				continue;
 			}
-			if (group.need() != null) {
-				group.need().run();
+			if (group.connector() != null) {
+				group.connector().run();
 				return PickResult.withNoResult();
 			}
 			PickResult result = call.pick(group, place);
@@ -64,7 +64,7 @@ final class InstancePicker extends SubchannelPicker {
 			}
 			offered.add(group);
 		}
-		return lastResort(call, offered);
+		return pickLastResort(call, offered);
 	}
 
 	private @Nullable Group findGroup(Place place, @Nullable String lane) {
@@ -72,9 +72,9 @@ final class InstancePicker extends SubchannelPicker {
 			return this.groups.get(lane);
 		}
 		if (place == Place.HOME) {
-			return this.groups.get(Lists.HOME);
+			return this.groups.get(ResolvedInstances.HOME);
 		}
-		return this.groups.get(Lists.RESERVE);
+		return this.groups.get(ResolvedInstances.RESERVE);
 	}
 
 	/**
@@ -83,22 +83,22 @@ final class InstancePicker extends SubchannelPicker {
 	 * otherwise fails with {@code UNAVAILABLE}. A service without instances is recorded
 	 * for the call report.
 	 */
-	private PickResult lastResort(ChannelCall call, List<Group> offered) {
+	private PickResult pickLastResort(ChannelCall call, List<Group> offered) {
 		for (Group group : offered) {
 			PickResult result = call.pick(group, null);
 			if (result != null) {
 				return result;
 			}
 		}
-		if (offered.stream().anyMatch(Group::connects)) {
+		if (offered.stream().anyMatch(Group::connecting)) {
 			return PickResult.withNoResult();
 		}
 		String service = this.lists.service();
 		String reason = offered.isEmpty() ? this.lists.unresolved() : String.valueOf(this.failure.getDescription());
 		String description;
 		if (reason.isEmpty()) {
-			Discovery discovery = this.lists.discovery();
-			discovery.balancers().missed(discovery.lookup().name(service));
+			DiscoveryBeans discovery = this.lists.discovery();
+			discovery.balancers().recordMiss(discovery.lookup().name(service));
 			description = discovery.lookup().explainMissing(service);
 		}
 		else {
@@ -113,25 +113,28 @@ final class InstancePicker extends SubchannelPicker {
 	 * @param instances the instances that are connected or have only just started to
 	 * connect
 	 * @param ready the established connections
-	 * @param connects whether any connection is being established, regardless of how long
-	 * it has taken
-	 * @param need the callback that opens the connections, or {@code null} once a call
-	 * has requested them
+	 * @param connecting whether any connection is being established, regardless of how
+	 * long it has taken
+	 * @param connector the callback that opens the connections, or {@code null} once a
+	 * call has requested them
 	 */
-	record Group(List<ServiceInstance> instances, IdentityHashMap<ServiceInstance, Subchannel> ready, boolean connects,
-			@Nullable Runnable need) {
+	record Group(List<ServiceInstance> instances, IdentityHashMap<ServiceInstance, Subchannel> ready,
+			boolean connecting, @Nullable Runnable connector) {
 
 		/**
 		 * Returns the connected instances that have the same zone and weight as the given
 		 * instance.
 		 */
-		List<ServiceInstance> readyLike(ServiceInstance instance) {
-			return this.ready.keySet().stream().filter((other) -> kind(other).equals(kind(instance))).toList();
+		List<ServiceInstance> findConnectedEquivalents(ServiceInstance instance) {
+			return this.ready.keySet()
+				.stream()
+				.filter((other) -> zoneAndWeight(other).equals(zoneAndWeight(instance)))
+				.toList();
 		}
 
-		private static List<Object> kind(ServiceInstance instance) {
-			Candidate known = ((RosterServiceInstance) instance).candidate();
-			return List.of(String.valueOf(known.zone()), known.weight());
+		private static List<Object> zoneAndWeight(ServiceInstance instance) {
+			Candidate candidate = ((RosterServiceInstance) instance).candidate();
+			return List.of(String.valueOf(candidate.zone()), candidate.weight());
 		}
 
 	}

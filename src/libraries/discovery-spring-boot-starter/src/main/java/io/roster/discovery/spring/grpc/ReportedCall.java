@@ -5,7 +5,7 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.failover.RequestResult;
 
 /**
@@ -17,15 +17,15 @@ import io.roster.discovery.spring.failover.RequestResult;
  */
 final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
-	private final boolean stream;
+	private final boolean streaming;
 
 	private final RequestResult result;
 
 	private volatile boolean hasHeaders;
 
-	ReportedCall(ClientCall<Q, A> call, boolean stream, RequestResult result) {
+	ReportedCall(ClientCall<Q, A> call, boolean streaming, RequestResult result) {
 		super(call);
-		this.stream = stream;
+		this.streaming = streaming;
 		this.result = result;
 	}
 
@@ -41,7 +41,7 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
 			@Override
 			public void onMessage(A message) {
-				if (ReportedCall.this.stream) {
+				if (ReportedCall.this.streaming) {
 					report(Status.OK);
 				}
 				super.onMessage(message);
@@ -61,18 +61,18 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 	 * that exceeds its deadline after receiving headers, is not counted.
 	 */
 	private void report(Status status) {
-		boolean isOpenStream = this.stream && this.hasHeaders;
+		boolean isOpenStream = this.streaming && this.hasHeaders;
 		int httpStatus = CallTracer.httpStatus(status);
 		switch (status.getCode()) {
 			case CANCELLED -> {
-				Outcome outcome = this.stream ? Outcome.UNKNOWN : Outcome.CANCELLED;
-				this.result.ended(outcome, 0);
+				AttemptOutcome outcome = this.streaming ? AttemptOutcome.UNKNOWN : AttemptOutcome.CANCELLED;
+				this.result.attemptEnded(outcome, 0);
 			}
 			case DEADLINE_EXCEEDED -> {
-				Outcome outcome = isOpenStream ? Outcome.UNKNOWN : Outcome.FAILED;
-				this.result.ended(outcome, 0);
+				AttemptOutcome outcome = isOpenStream ? AttemptOutcome.UNKNOWN : AttemptOutcome.FAILED;
+				this.result.attemptEnded(outcome, 0);
 			}
-			default -> this.result.ended(Outcome.of(httpStatus), httpStatus);
+			default -> this.result.attemptEnded(AttemptOutcome.of(httpStatus), httpStatus);
 		}
 		this.result.report();
 	}

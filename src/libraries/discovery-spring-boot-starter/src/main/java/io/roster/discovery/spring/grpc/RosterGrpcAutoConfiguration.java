@@ -27,9 +27,8 @@ public final class RosterGrpcAutoConfiguration {
 	<T extends ManagedChannelBuilder<T>> DiscoveryChannels<T> rosterDiscoveryChannels(Environment environment,
 			ServiceLookup lookup, ReserveLookup reserves, ServiceBalancers balancers, CurrentLane lane,
 			ObjectProvider<ObservationRegistry> observations) {
-		return new DiscoveryChannels<>(environment,
-				new Discovery(lookup, reserves, balancers, observations.getIfUnique(() -> ObservationRegistry.NOOP)),
-				lane);
+		return new DiscoveryChannels<>(environment, new DiscoveryBeans(lookup, reserves, balancers,
+				observations.getIfUnique(() -> ObservationRegistry.NOOP)), lane);
 	}
 
 }

@@ -26,9 +26,9 @@ final class AsyncLanes implements BeanPostProcessor {
 		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
 			for (Advisor advisor : proxy.getAdvisors()) {
 				if (advisor instanceof AsyncAnnotationAdvisor async) {
-					int place = proxy.indexOf(async);
-					proxy.addAdvisor(place + 1, advisor(async, AsyncLanes::enter));
-					proxy.addAdvisor(place, advisor(async, AsyncLanes::remember));
+					int index = proxy.indexOf(async);
+					proxy.addAdvisor(index + 1, advisor(async, AsyncLanes::proceedInCapturedLane));
+					proxy.addAdvisor(index, advisor(async, AsyncLanes::captureLane));
 				}
 			}
 		}
@@ -42,8 +42,8 @@ final class AsyncLanes implements BeanPostProcessor {
 	/**
 	 * Stores the calling thread's lane in the invocation and proceeds.
 	 */
-	private static @Nullable Object remember(MethodInvocation call) throws Throwable {
-		((ProxyMethodInvocation) call).setUserAttribute(CurrentLane.KEY, CurrentLane.ofThread());
+	private static @Nullable Object captureLane(MethodInvocation call) throws Throwable {
+		((ProxyMethodInvocation) call).setUserAttribute(CurrentLane.KEY, CurrentLane.getThreadLane());
 		return call.proceed();
 	}
 
@@ -51,14 +51,14 @@ final class AsyncLanes implements BeanPostProcessor {
 	 * Proceeds in the lane that is stored in the invocation, and then restores the
 	 * thread's previous lane.
 	 */
-	private static @Nullable Object enter(MethodInvocation call) throws Throwable {
+	private static @Nullable Object proceedInCapturedLane(MethodInvocation call) throws Throwable {
 		String callerLane = (String) ((ProxyMethodInvocation) call).getUserAttribute(CurrentLane.KEY);
-		String before = CurrentLane.enter(callerLane);
+		String previousLane = CurrentLane.enter(callerLane);
 		try {
 			return call.proceed();
 		}
 		finally {
-			CurrentLane.enter(before);
+			CurrentLane.enter(previousLane);
 		}
 	}
 

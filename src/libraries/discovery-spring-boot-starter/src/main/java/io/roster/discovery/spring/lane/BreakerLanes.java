@@ -35,21 +35,21 @@ final class BreakerLanes implements BeanPostProcessor {
 		if (!isFactory || !SubclassProxies.canExtend(bean.getClass())) {
 			return bean;
 		}
-		return SubclassProxies.create(bean, BreakerLanes::create);
+		return SubclassProxies.create(bean, BreakerLanes::wrapCreatedBreaker);
 	}
 
 	/**
 	 * Invokes a factory method and, if it returns a circuit breaker, wraps the result to
 	 * propagate the lane.
 	 */
-	private static @Nullable Object create(MethodInvocation call) throws Throwable {
+	private static @Nullable Object wrapCreatedBreaker(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();
 		Class<?> type = call.getMethod().getReturnType();
 		if (type == ReactiveCircuitBreaker.class && result instanceof ReactiveCircuitBreaker breaker) {
-			return new InLaneOfChain(breaker);
+			return new LaneAwareReactiveBreaker(breaker);
 		}
 		if (type == CircuitBreaker.class && result instanceof CircuitBreaker breaker) {
-			return new InLane(breaker);
+			return new LaneAwareBreaker(breaker);
 		}
 		return result;
 	}
@@ -57,15 +57,15 @@ final class BreakerLanes implements BeanPostProcessor {
 	/**
 	 * A circuit breaker that runs the protected code in the lane of the calling thread.
 	 */
-	private record InLane(CircuitBreaker breaker) implements CircuitBreaker {
+	private record LaneAwareBreaker(CircuitBreaker breaker) implements CircuitBreaker {
 
 		@Override
 		public <T extends @Nullable Object> T run(Supplier<T> work, Function<@Nullable Throwable, T> fallback) {
-			String lane = CurrentLane.ofThread();
+			String lane = CurrentLane.getThreadLane();
 			if (lane == null) {
 				return this.breaker.run(work, fallback);
 			}
-			return this.breaker.run(() -> CurrentLane.in(lane, work), fallback);
+			return this.breaker.run(() -> CurrentLane.callInLane(lane, work), fallback);
 		}
 
 	}
@@ -74,17 +74,17 @@ final class BreakerLanes implements BeanPostProcessor {
 	 * A reactive circuit breaker that calls its delegate on subscription, in the lane
 	 * from the Reactor context.
 	 */
-	private record InLaneOfChain(ReactiveCircuitBreaker breaker) implements ReactiveCircuitBreaker {
+	private record LaneAwareReactiveBreaker(ReactiveCircuitBreaker breaker) implements ReactiveCircuitBreaker {
 
 		@Override
 		public <T> Mono<T> run(Mono<T> work, Function<Throwable, Mono<T>> fallback) {
-			return Mono.deferContextual((context) -> CurrentLane.in(context.getOrDefault(CurrentLane.KEY, null),
+			return Mono.deferContextual((context) -> CurrentLane.callInLane(context.getOrDefault(CurrentLane.KEY, null),
 					() -> this.breaker.run(work, fallback)));
 		}
 
 		@Override
 		public <T> Flux<T> run(Flux<T> work, Function<Throwable, Flux<T>> fallback) {
-			return Flux.deferContextual((context) -> CurrentLane.in(context.getOrDefault(CurrentLane.KEY, null),
+			return Flux.deferContextual((context) -> CurrentLane.callInLane(context.getOrDefault(CurrentLane.KEY, null),
 					() -> this.breaker.run(work, fallback)));
 		}
 

@@ -19,7 +19,7 @@ final class CacheLanes implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		if (!(bean instanceof CacheKeyGenerator keys)) {
+		if (!(bean instanceof CacheKeyGenerator generator)) {
 			return bean;
 		}
 		if (bean.getClass() != CacheKeyGenerator.class && SubclassProxies.canExtend(bean.getClass())) {
@@ -28,12 +28,12 @@ final class CacheLanes implements BeanPostProcessor {
 		return new CacheKeyGenerator() {
 			@Override
 			public String generateKey(ServerHttpRequest request, List<String> varyHeaders) {
-				return keys.generateKey(request, varyHeaders) + laneOf(request);
+				return generator.generateKey(request, varyHeaders) + laneSuffix(request);
 			}
 
 			@Override
 			public String generateKey(ServerWebExchange exchange, List<String> varyHeaders) {
-				return keys.generateKey(exchange, varyHeaders) + laneOf(exchange.getRequest());
+				return generator.generateKey(exchange, varyHeaders) + laneSuffix(exchange.getRequest());
 			}
 		};
 	}
@@ -47,10 +47,10 @@ final class CacheLanes implements BeanPostProcessor {
 		if (result instanceof String key && ClassUtils.hasMethod(CacheKeyGenerator.class, call.getMethod())) {
 			for (Object argument : call.getArguments()) {
 				if (argument instanceof ServerHttpRequest request) {
-					return key + laneOf(request);
+					return key + laneSuffix(request);
 				}
 				if (argument instanceof ServerWebExchange exchange) {
-					return key + laneOf(exchange.getRequest());
+					return key + laneSuffix(exchange.getRequest());
 				}
 			}
 		}
@@ -61,7 +61,7 @@ final class CacheLanes implements BeanPostProcessor {
 	 * Returns the key suffix for the lane in the request's baggage, or an empty string if
 	 * there is no lane.
 	 */
-	private static String laneOf(ServerHttpRequest request) {
+	private static String laneSuffix(ServerHttpRequest request) {
 		return Lanes.registeredName("", Baggage.lane(request.getHeaders().getOrEmpty(Baggage.HEADER)));
 	}
 

@@ -24,16 +24,16 @@ import reactor.util.context.Context;
  */
 record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePublisher<Object>, Scannable {
 
-	private static volatile boolean followed;
+	private static volatile boolean hookInstalled;
 
 	/**
 	 * Installs the global Reactor hook if necessary. This is deferred until a thread
 	 * first enters a lane, so that applications without lanes have no overhead.
 	 */
-	static void follow() {
-		if (!followed) {
-			Hooks.onLastOperator(CurrentLane.KEY, ChainInLane::ofThread);
-			followed = true;
+	static void installHook() {
+		if (!hookInstalled) {
+			Hooks.onLastOperator(CurrentLane.KEY, ChainInLane::wrapIfInLane);
+			hookInstalled = true;
 		}
 	}
 
@@ -41,8 +41,8 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 	 * Wraps a {@code Mono} or {@code Flux} if the current thread is in a lane, and
 	 * otherwise returns the publisher unchanged.
 	 */
-	private static Publisher<Object> ofThread(Publisher<Object> chain) {
-		String lane = CurrentLane.ofThread();
+	private static Publisher<Object> wrapIfInLane(Publisher<Object> chain) {
+		String lane = CurrentLane.getThreadLane();
 		if (lane != null && (chain instanceof Mono || chain instanceof Flux)) {
 			return new ChainInLane((CorePublisher<Object>) chain, lane);
 		}
@@ -71,14 +71,15 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 			this.chain.subscribe(subscriber);
 		}
 		else {
-			this.chain.subscribe(new WithContext(subscriber, context.put(CurrentLane.KEY, this.lane)));
+			this.chain.subscribe(new ContextOverridingSubscriber(subscriber, context.put(CurrentLane.KEY, this.lane)));
 		}
 	}
 
 	/**
 	 * A subscriber that forwards all signals and exposes a different context.
 	 */
-	private record WithContext(Subscriber<Object> actual, Context currentContext) implements CoreSubscriber<Object> {
+	private record ContextOverridingSubscriber(Subscriber<Object> actual,
+			Context currentContext) implements CoreSubscriber<Object> {
 
 		@Override
 		public void onSubscribe(Subscription subscription) {

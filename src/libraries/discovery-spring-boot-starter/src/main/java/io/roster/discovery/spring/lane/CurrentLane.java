@@ -18,7 +18,7 @@ public final class CurrentLane {
 	 */
 	static final String KEY = CurrentLane.class.getName();
 
-	private static final ThreadLocal<@Nullable String> OF_THREAD = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable String> THREAD_LANE = new ThreadLocal<>();
 
 	private final @Nullable String own;
 
@@ -39,7 +39,7 @@ public final class CurrentLane {
 	 * @return the name of the lane, or {@code null} if there is none
 	 */
 	public @Nullable String get() {
-		String lane = OF_THREAD.get();
+		String lane = THREAD_LANE.get();
 		return (lane != null) ? lane : this.own;
 	}
 
@@ -56,8 +56,8 @@ public final class CurrentLane {
 	/**
 	 * Returns the lane that is bound to the current thread, without any fallback.
 	 */
-	static @Nullable String ofThread() {
-		return OF_THREAD.get();
+	static @Nullable String getThreadLane() {
+		return THREAD_LANE.get();
 	}
 
 	/**
@@ -67,28 +67,28 @@ public final class CurrentLane {
 	 * again
 	 */
 	static @Nullable String enter(@Nullable String lane) {
-		String before = OF_THREAD.get();
+		String previousLane = THREAD_LANE.get();
 		if (lane != null) {
-			ChainInLane.follow();
-			OF_THREAD.set(lane);
+			ChainInLane.installHook();
+			THREAD_LANE.set(lane);
 		}
-		else if (before != null) {
-			OF_THREAD.remove();
+		else if (previousLane != null) {
+			THREAD_LANE.remove();
 		}
-		return before;
+		return previousLane;
 	}
 
 	/**
 	 * Calls the supplier with the given lane (or none) bound to the current thread, and
 	 * then restores the previous lane.
 	 */
-	static <T extends @Nullable Object> T in(@Nullable String lane, Supplier<T> work) {
-		String before = enter(lane);
+	static <T extends @Nullable Object> T callInLane(@Nullable String lane, Supplier<T> work) {
+		String previousLane = enter(lane);
 		try {
 			return work.get();
 		}
 		finally {
-			enter(before);
+			enter(previousLane);
 		}
 	}
 

@@ -16,7 +16,7 @@ public final class LaneAccessor implements ThreadLocalAccessor<String> {
 
 	@Override
 	public @Nullable String getValue() {
-		return CurrentLane.ofThread();
+		return CurrentLane.getThreadLane();
 	}
 
 	@Override

@@ -31,15 +31,15 @@ final class LaneEntry implements AutoCloseable {
 	 * The name of a header that tracing converts to baggage if it is configured as a
 	 * remote field.
 	 */
-	static final String FIELD = "lane";
+	static final String LANE_HEADER = "lane";
 
 	/**
-	 * Tests whether a value of the {@link #FIELD} header could move a request into a
-	 * lane.
+	 * Tests whether a value of the {@link #LANE_HEADER} header could move a request into
+	 * a lane.
 	 */
 	private final Predicate<String> becomesLane;
 
-	private final @Nullable String own;
+	private final @Nullable String ownLane;
 
 	private final LaneProperties.Entry properties;
 
@@ -61,11 +61,11 @@ final class LaneEntry implements AutoCloseable {
 
 	LaneEntry(LaneProperties properties, boolean isGateway, Coordination coordination, Predicate<String> becomesLane) {
 		this.becomesLane = becomesLane;
-		this.own = properties.ownLane();
+		this.ownLane = properties.ownLane();
 		this.properties = properties.lanes();
 		this.allowed = this.properties.allowedLanes();
 		if (isGateway) {
-			this.mirror = follow(coordination.mirror(Shares.PATH, MirrorOptions.withData()));
+			this.mirror = watchShares(coordination.mirror(Shares.PATH, MirrorOptions.withData()));
 		}
 		else {
 			this.mirror = null;
@@ -76,8 +76,8 @@ final class LaneEntry implements AutoCloseable {
 	 * Subscribes to the mirror to keep the traffic shares up to date, and returns the
 	 * mirror.
 	 */
-	private Mirror follow(Mirror mirror) {
-		Subscription unused = mirror.subscribe((event) -> this.shares = Shares.in(mirror.snapshot()));
+	private Mirror watchShares(Mirror mirror) {
+		Subscription unused = mirror.subscribe((event) -> this.shares = Shares.fromSnapshot(mirror.snapshot()));
 		return mirror;
 	}
 
@@ -89,19 +89,20 @@ final class LaneEntry implements AutoCloseable {
 	 */
 	Decision decide(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
 		List<String> baggage = headers.apply(Baggage.HEADER);
-		String asked = Baggage.lane(baggage);
-		String lane = chooseLane(asked, headers, cookies);
+		String requestedLane = Baggage.lane(baggage);
+		String lane = chooseLane(requestedLane, headers, cookies);
 		Map<String, List<String>> corrected = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		// A gateway always rewrites baggage: a later hop may read a lane that is invalid
 		// here.
 		boolean hasBaggageAtGateway = this.mirror != null && !baggage.isEmpty();
-		if (!Objects.equals(lane, asked) || hasBaggageAtGateway) {
+		if (!Objects.equals(lane, requestedLane) || hasBaggageAtGateway) {
 			corrected.put(Baggage.HEADER, Baggage.withLane(baggage, lane));
 		}
-		List<String> field = new ArrayList<>(headers.apply(FIELD));
-		boolean removedOtherLane = field.removeIf((value) -> !value.equals(lane) && this.becomesLane.test(value));
+		List<String> laneHeaderValues = new ArrayList<>(headers.apply(LANE_HEADER));
+		boolean removedOtherLane = laneHeaderValues
+			.removeIf((value) -> !value.equals(lane) && this.becomesLane.test(value));
 		if (removedOtherLane) {
-			corrected.put(FIELD, field);
+			corrected.put(LANE_HEADER, laneHeaderValues);
 		}
 		return new Decision(lane, corrected);
 	}
@@ -110,15 +111,15 @@ final class LaneEntry implements AutoCloseable {
 	 * Returns the requested lane if it is allowed, otherwise the lane of this instance,
 	 * otherwise the lane that the traffic shares assign, if any.
 	 */
-	private @Nullable String chooseLane(@Nullable String asked, Function<String, List<String>> headers,
+	private @Nullable String chooseLane(@Nullable String requestedLane, Function<String, List<String>> headers,
 			Function<String, @Nullable String> cookies) {
-		if (asked != null && isAllowed(asked)) {
-			return asked;
+		if (requestedLane != null && isAllowed(requestedLane)) {
+			return requestedLane;
 		}
-		if (this.own != null) {
-			return this.own;
+		if (this.ownLane != null) {
+			return this.ownLane;
 		}
-		return draw(headers, cookies);
+		return assignByShares(headers, cookies);
 	}
 
 	/**
@@ -133,26 +134,28 @@ final class LaneEntry implements AutoCloseable {
 	 * cookie is present, and otherwise per request.
 	 * @return the lane, or {@code null} for the normal instances
 	 */
-	private @Nullable String draw(Function<String, List<String>> headers, Function<String, @Nullable String> cookies) {
-		Shares now = this.shares;
-		if (now.lanes().isEmpty()) {
+	private @Nullable String assignByShares(Function<String, List<String>> headers,
+			Function<String, @Nullable String> cookies) {
+		Shares currentShares = this.shares;
+		if (currentShares.lanes().isEmpty()) {
 			return null;
 		}
-		String user = find(this.properties.stickyHeader(), (name) -> CollectionUtils.firstElement(headers.apply(name)));
+		String user = findValue(this.properties.stickyHeader(),
+				(name) -> CollectionUtils.firstElement(headers.apply(name)));
 		if (user == null) {
-			user = find(this.properties.stickyCookie(), cookies);
+			user = findValue(this.properties.stickyCookie(), cookies);
 		}
 		if (user != null) {
-			return now.ofUser(user);
+			return currentShares.chooseLaneForUser(user);
 		}
-		return now.ofRequest(this.requests.incrementAndGet());
+		return currentShares.chooseLaneForRequest(this.requests.incrementAndGet());
 	}
 
 	/**
 	 * Returns the value for a name, or {@code null} if the name or the value is missing
 	 * or blank.
 	 */
-	private static @Nullable String find(@Nullable String name, Function<String, @Nullable String> values) {
+	private static @Nullable String findValue(@Nullable String name, Function<String, @Nullable String> values) {
 		if (!StringUtils.hasText(name)) {
 			return null;
 		}

@@ -53,17 +53,17 @@ final class LaneFilter extends OncePerRequestFilter {
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
 		LaneEntry.Decision decision = decide(request);
-		String before = CurrentLane.enter(decision.lane());
+		String previousLane = CurrentLane.enter(decision.lane());
 		try {
 			if (decision.headers().isEmpty()) {
 				chain.doFilter(request, response);
 			}
 			else {
-				chain.doFilter(new WithHeaders(request, decision.headers()), response);
+				chain.doFilter(new HeaderOverridingRequest(request, decision.headers()), response);
 			}
 		}
 		finally {
-			CurrentLane.enter(before);
+			CurrentLane.enter(previousLane);
 		}
 	}
 
@@ -80,7 +80,8 @@ final class LaneFilter extends OncePerRequestFilter {
 				(name) -> cookieValue(request, name));
 		request.setAttribute(DECISION, decision);
 		if (decision.lane() != null) {
-			WebAsyncUtils.getAsyncManager(request).registerCallableInterceptor(DECISION, new InLane(decision.lane()));
+			WebAsyncUtils.getAsyncManager(request)
+				.registerCallableInterceptor(DECISION, new LaneCallableInterceptor(decision.lane()));
 		}
 		return decision;
 	}
@@ -94,7 +95,7 @@ final class LaneFilter extends OncePerRequestFilter {
 	 * Binds the lane to the thread that runs a controller's {@link Callable} or streams
 	 * its response.
 	 */
-	private record InLane(String lane) implements CallableProcessingInterceptor {
+	private record LaneCallableInterceptor(String lane) implements CallableProcessingInterceptor {
 
 		@Override
 		public <T> void preProcess(NativeWebRequest request, Callable<T> task) {
@@ -112,11 +113,11 @@ final class LaneFilter extends OncePerRequestFilter {
 	 * A request wrapper that overrides the given headers, and hides those that have no
 	 * values.
 	 */
-	private static final class WithHeaders extends HttpServletRequestWrapper {
+	private static final class HeaderOverridingRequest extends HttpServletRequestWrapper {
 
 		private final Map<String, List<String>> headers;
 
-		WithHeaders(HttpServletRequest request, Map<String, List<String>> headers) {
+		HeaderOverridingRequest(HttpServletRequest request, Map<String, List<String>> headers) {
 			super(request);
 			this.headers = headers;
 		}

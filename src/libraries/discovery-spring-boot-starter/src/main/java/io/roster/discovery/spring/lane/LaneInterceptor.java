@@ -28,8 +28,8 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 		if (lane == null) {
 			return next.startCall(call, headers);
 		}
-		ServerCall.Listener<Q> listener = CurrentLane.in(lane, () -> next.startCall(call, headers));
-		return new InLane<>(listener, lane);
+		ServerCall.Listener<Q> listener = CurrentLane.callInLane(lane, () -> next.startCall(call, headers));
+		return new LaneBindingListener<>(listener, lane);
 	}
 
 	private static List<String> headerValues(Metadata headers, String name) {
@@ -49,37 +49,38 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 	 * A listener that binds the lane to the current thread while its delegate handles an
 	 * event.
 	 */
-	private static final class InLane<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
+	private static final class LaneBindingListener<Q>
+			extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
 
 		private final String lane;
 
-		InLane(ServerCall.Listener<Q> listener, String lane) {
+		LaneBindingListener(ServerCall.Listener<Q> listener, String lane) {
 			super(listener);
 			this.lane = lane;
 		}
 
 		@Override
 		public void onMessage(Q message) {
-			run(() -> super.onMessage(message));
+			runInLane(() -> super.onMessage(message));
 		}
 
 		@Override
 		public void onHalfClose() {
-			run(super::onHalfClose);
+			runInLane(super::onHalfClose);
 		}
 
 		@Override
 		public void onReady() {
-			run(super::onReady);
+			runInLane(super::onReady);
 		}
 
-		private void run(Runnable event) {
-			String before = CurrentLane.enter(this.lane);
+		private void runInLane(Runnable event) {
+			String previousLane = CurrentLane.enter(this.lane);
 			try {
 				event.run();
 			}
 			finally {
-				CurrentLane.enter(before);
+				CurrentLane.enter(previousLane);
 			}
 		}
 

@@ -45,7 +45,7 @@ final class LanePropagationConfiguration {
 			.bind("management.tracing.baggage.remote-fields", Bindable.listOf(String.class))
 			.orElseGet(List::of)
 			.stream()
-			.anyMatch(LaneEntry.FIELD::equalsIgnoreCase);
+			.anyMatch(LaneEntry.LANE_HEADER::equalsIgnoreCase);
 		// A gateway does not know the remote fields of the services behind it.
 		return new LaneEntry(properties, isGateway, coordination,
 				(value) -> isRemoteField || (isGateway && others.running().contains(Lanes.parse(value))));

@@ -29,26 +29,26 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 		if (this.lane == null || this.lane.isBlank()) {
 			return null;
 		}
-		return require("roster.lane", this.lane);
+		return requireValidLane("roster.lane", this.lane);
 	}
 
 	/** Rejects the settings that it would be unsafe to ignore when lanes are off. */
 	void requireNoUseOfLanes() {
 		if (ownLane() != null) {
-			throw needsLanes("roster.lane", this.lane);
+			throw lanesDisabledException("roster.lane", this.lane);
 		}
 		if (Boolean.TRUE.equals(this.lanes.gateway())) {
-			throw needsLanes("roster.lanes.gateway", true);
+			throw lanesDisabledException("roster.lanes.gateway", true);
 		}
 		if (!this.lanes.allowed().isEmpty()) {
-			throw needsLanes("roster.lanes.allowed", this.lanes.allowed());
+			throw lanesDisabledException("roster.lanes.allowed", this.lanes.allowed());
 		}
 	}
 
 	/**
 	 * Creates the exception for a property that cannot be used while lanes are disabled.
 	 */
-	private static RuntimeException needsLanes(String property, @Nullable Object value) {
+	private static RuntimeException lanesDisabledException(String property, @Nullable Object value) {
 		return new InvalidConfigurationPropertyValueException(property, value,
 				"It cannot work with roster.lanes.enabled=false. Remove one of the two properties.");
 	}
@@ -57,7 +57,7 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 	 * Validates and returns a lane name, reporting an invalid name as an error in the
 	 * given property.
 	 */
-	private static String require(String property, String lane) {
+	private static String requireValidLane(String property, String lane) {
 		try {
 			return Lanes.require(lane);
 		}
@@ -94,7 +94,7 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 					lanes.add(ALL);
 				}
 				else {
-					lanes.add(require("roster.lanes.allowed", lane));
+					lanes.add(requireValidLane("roster.lanes.allowed", lane));
 				}
 			}
 			return Set.copyOf(lanes);

@@ -22,7 +22,7 @@ final class OtherLanes {
 
 	private final Directory directory;
 
-	private final @Nullable String own;
+	private final @Nullable String ownLane;
 
 	/**
 	 * The cached lane names, paired with the directory revision from which they were
@@ -34,7 +34,7 @@ final class OtherLanes {
 
 	OtherLanes(Directory directory, CurrentLane lane) {
 		this.directory = directory;
-		this.own = lane.own();
+		this.ownLane = lane.own();
 	}
 
 	/**
@@ -42,15 +42,15 @@ final class OtherLanes {
 	 */
 	Set<String> running() {
 		String revision = this.directory.revision();
-		Map.Entry<String, Set<String>> known = this.running;
-		if (!known.getKey().equals(revision)) {
-			Set<String> lanes = names().map(Lanes::laneOf)
-				.filter((lane) -> lane != null && !lane.equals(this.own))
+		Map.Entry<String, Set<String>> cached = this.running;
+		if (!cached.getKey().equals(revision)) {
+			Set<String> lanes = registeredNames().map(Lanes::laneOf)
+				.filter((lane) -> lane != null && !lane.equals(this.ownLane))
 				.collect(Collectors.toSet());
-			known = Map.entry(revision, lanes);
-			this.running = known;
+			cached = Map.entry(revision, lanes);
+			this.running = cached;
 		}
-		return known.getValue();
+		return cached.getValue();
 	}
 
 	/**
@@ -59,7 +59,7 @@ final class OtherLanes {
 	 * service, because that route would also take normal requests away from other routes.
 	 */
 	synchronized void logMissingRoutes() {
-		Set<String> names = names().collect(Collectors.toSet());
+		Set<String> names = registeredNames().collect(Collectors.toSet());
 		List<String> missing = names.stream().filter((name) -> !names.contains(Lanes.serviceOf(name))).toList();
 		for (String name : missing) {
 			if (!this.withoutRoute.contains(name)) {
@@ -70,7 +70,7 @@ final class OtherLanes {
 		this.withoutRoute = missing;
 	}
 
-	private Stream<String> names() {
+	private Stream<String> registeredNames() {
 		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
 	}
 

@@ -40,7 +40,7 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 * The registry methods to intercept. Matched by name, because the bulkhead classes
 	 * may not be on the class path.
 	 */
-	private static final Set<String> LOOKUPS = Set.of("circuitBreaker", "bulkhead");
+	private static final Set<String> LOOKUP_METHODS = Set.of("circuitBreaker", "bulkhead");
 
 	private final Map<Key, Object> copies = new ConcurrentHashMap<>();
 
@@ -77,7 +77,7 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 * by name.
 	 */
 	private static boolean hasLookup(Class<?> type) {
-		return LOOKUPS.stream().anyMatch((lookup) -> ClassUtils.hasMethod(type, lookup, String.class));
+		return LOOKUP_METHODS.stream().anyMatch((lookup) -> ClassUtils.hasMethod(type, lookup, String.class));
 	}
 
 	private boolean isDeclaredAsInterface(String name) {
@@ -100,17 +100,17 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 * discards the copies of lanes that no longer have instances.
 	 */
 	private @Nullable Object lookUp(MethodInvocation call) throws Throwable {
-		Object normal = call.proceed();
-		String lane = CurrentLane.ofThread();
-		if (lane == null || normal == null || !LOOKUPS.contains(call.getMethod().getName())) {
-			return normal;
+		Object original = call.proceed();
+		String lane = CurrentLane.getThreadLane();
+		if (lane == null || original == null || !LOOKUP_METHODS.contains(call.getMethod().getName())) {
+			return original;
 		}
-		if (isSetByHand(normal) || !this.lanes.get().running().contains(lane)) {
-			return normal;
+		if (hasManualState(original) || !this.lanes.get().running().contains(lane)) {
+			return original;
 		}
-		Key key = new Key(normal, lane);
+		Key key = new Key(original, lane);
 		if (!this.copies.containsKey(key)) {
-			keepOnly(this.lanes.get().running());
+			retainCopiesOf(this.lanes.get().running());
 		}
 		return this.copies.computeIfAbsent(key, Key::copy);
 	}
@@ -119,8 +119,8 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 * Returns whether the object is a circuit breaker in a manually set state, which the
 	 * outcome of calls never changes.
 	 */
-	private static boolean isSetByHand(Object normal) {
-		if (!(normal instanceof CircuitBreaker breaker)) {
+	private static boolean hasManualState(Object original) {
+		if (!(original instanceof CircuitBreaker breaker)) {
 			return false;
 		}
 		return switch (breaker.getState()) {
@@ -133,7 +133,7 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	 * Removes the copies of all lanes other than the given ones, and closes their thread
 	 * pools.
 	 */
-	private void keepOnly(Set<String> running) throws Exception {
+	private void retainCopiesOf(Set<String> running) throws Exception {
 		for (Key key : Set.copyOf(this.copies.keySet())) {
 			if (running.contains(key.lane())) {
 				continue;
@@ -147,23 +147,23 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 
 	@Override
 	public void destroy() throws Exception {
-		keepOnly(Set.of());
+		retainCopiesOf(Set.of());
 	}
 
-	private record Key(Object normal, String lane) {
+	private record Key(Object original, String lane) {
 
 		/**
 		 * Creates a circuit breaker or bulkhead named {@code name@lane} with the
 		 * configuration of the original.
 		 */
 		Object copy() {
-			if (this.normal instanceof CircuitBreaker breaker) {
+			if (this.original instanceof CircuitBreaker breaker) {
 				return CircuitBreaker.of(breaker.getName() + '@' + this.lane, breaker.getCircuitBreakerConfig());
 			}
-			if (this.normal instanceof Bulkhead bulkhead) {
+			if (this.original instanceof Bulkhead bulkhead) {
 				return Bulkhead.of(bulkhead.getName() + '@' + this.lane, bulkhead.getBulkheadConfig());
 			}
-			ThreadPoolBulkhead pool = (ThreadPoolBulkhead) this.normal;
+			ThreadPoolBulkhead pool = (ThreadPoolBulkhead) this.original;
 			return ThreadPoolBulkhead.of(pool.getName() + '@' + this.lane, pool.getBulkheadConfig());
 		}
 

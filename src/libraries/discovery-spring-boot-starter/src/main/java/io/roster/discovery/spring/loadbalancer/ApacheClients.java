@@ -46,14 +46,14 @@ final class ApacheClients {
 	static void observe(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.REDIRECT.name(), Attempt.class.getName(),
 				(request, scope, chain) -> {
-					Attempt attempt = sending(scope.route);
+					Attempt attempt = currentAttemptFor(scope.route);
 					if (attempt == null) {
 						return chain.proceed(request, scope);
 					}
-					attempt.alone = true;
-					ClassicHttpResponse answer = chain.proceed(request, scope);
-					attempt.answered(answer.getCode());
-					return answer;
+					attempt.directExchange = true;
+					ClassicHttpResponse response = chain.proceed(request, scope);
+					attempt.recordResponse(response.getCode());
+					return response;
 				});
 	}
 
@@ -65,14 +65,14 @@ final class ApacheClients {
 	 * Used for a builder that the application defines. Its retry strategy cannot be read,
 	 * and must remain in effect for other calls.
 	 */
-	static void sendPostsOnce(HttpClientBuilder client) {
+	static void preventNonIdempotentRetries(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.RETRY.name(), Failover.class.getName(), (request, scope, chain) -> {
-			ClassicHttpResponse answer = chain.proceed(request, scope);
-			boolean isErrorStatus = answer.getCode() >= HttpStatus.SC_CLIENT_ERROR;
-			if (isErrorStatus && !Method.isIdempotent(request.getMethod()) && sending(scope.route) != null) {
+			ClassicHttpResponse response = chain.proceed(request, scope);
+			boolean isErrorStatus = response.getCode() >= HttpStatus.SC_CLIENT_ERROR;
+			if (isErrorStatus && !Method.isIdempotent(request.getMethod()) && currentAttemptFor(scope.route) != null) {
 				request.setEntity(new InputStreamEntity(InputStream.nullInputStream(), null));
 			}
-			return answer;
+			return response;
 		});
 	}
 
@@ -80,19 +80,19 @@ final class ApacheClients {
 	 * Returns the current thread's attempt if the route leads to its instance, and
 	 * otherwise {@code null}.
 	 */
-	private static @Nullable Attempt sending(@Nullable RouteInfo route) {
+	private static @Nullable Attempt currentAttemptFor(@Nullable RouteInfo route) {
 		if (route == null) {
 			return null;
 		}
 		HttpHost target = route.getTargetHost();
-		return Attempt.sending(target.getSchemeName(), target.getHostName(), target.getPort());
+		return Attempt.currentFor(target.getSchemeName(), target.getHostName(), target.getPort());
 	}
 
 	/**
 	 * Sets the connect timeout and the retry strategy of the blocking client.
 	 */
 	@Order(Ordered.HIGHEST_PRECEDENCE)
-	static final class Blocking implements HttpClientReplacement.Neutral,
+	static final class Blocking implements HttpClientReplacement.RedirectNeutral,
 			ClientHttpRequestFactoryBuilderCustomizer<HttpComponentsClientHttpRequestFactoryBuilder> {
 
 		/**
@@ -107,7 +107,7 @@ final class ApacheClients {
 				HttpComponentsClientHttpRequestFactoryBuilder builder) {
 			return builder.withConnectionConfigCustomizer(CONFIG::set)
 				.withConnectionManagerCustomizer(Blocking::setConnectTimeout)
-				.withHttpClientCustomizer((client) -> client.setRetryStrategy(new AnswersAreFinal()));
+				.withHttpClientCustomizer((client) -> client.setRetryStrategy(new NoRetryAfterResponseStrategy()));
 		}
 
 		/**
@@ -120,14 +120,14 @@ final class ApacheClients {
 			if (config == null) {
 				return;
 			}
-			ConnectionConfig usual = config.build();
-			if (usual.getConnectTimeout().equals(ConnectionConfig.DEFAULT.getConnectTimeout())) {
-				ConnectionConfig balanced = ConnectionConfig.copy(usual)
+			ConnectionConfig defaultConfig = config.build();
+			if (defaultConfig.getConnectTimeout().equals(ConnectionConfig.DEFAULT.getConnectTimeout())) {
+				ConnectionConfig balanced = ConnectionConfig.copy(defaultConfig)
 					.setConnectTimeout(Timeout.of(Failover.CONNECT_TIMEOUT))
 					.build();
 				connections.setConnectionConfigResolver((route) -> {
-					boolean isLoadBalanced = sending(route) != null;
-					return isLoadBalanced ? balanced : usual;
+					boolean isLoadBalanced = currentAttemptFor(route) != null;
+					return isLoadBalanced ? balanced : defaultConfig;
 				});
 			}
 		}
@@ -138,12 +138,13 @@ final class ApacheClients {
 	 * Sets the retry strategy of the reactive client.
 	 */
 	@Order(Ordered.HIGHEST_PRECEDENCE)
-	static final class Reactive implements HttpClientReplacement.Neutral,
+	static final class Reactive implements HttpClientReplacement.RedirectNeutral,
 			ClientHttpConnectorBuilderCustomizer<HttpComponentsClientHttpConnectorBuilder> {
 
 		@Override
 		public HttpComponentsClientHttpConnectorBuilder customize(HttpComponentsClientHttpConnectorBuilder builder) {
-			return builder.withHttpClientCustomizer((client) -> client.setRetryStrategy(new AnswersAreFinal()));
+			return builder
+				.withHttpClientCustomizer((client) -> client.setRetryStrategy(new NoRetryAfterResponseStrategy()));
 		}
 
 	}
@@ -156,7 +157,7 @@ final class ApacheClients {
 
 		@Override
 		public void customize(HttpClientBuilder client) {
-			client.setRetryStrategy(new AnswersAreFinal());
+			client.setRetryStrategy(new NoRetryAfterResponseStrategy());
 		}
 
 	}
@@ -169,7 +170,7 @@ final class ApacheClients {
 	 * An idempotent request without a response is still retried, because this replaces a
 	 * pooled connection that a healthy instance has closed.
 	 */
-	private static final class AnswersAreFinal extends DefaultHttpRequestRetryStrategy {
+	private static final class NoRetryAfterResponseStrategy extends DefaultHttpRequestRetryStrategy {
 
 		@Override
 		public boolean retryRequest(HttpResponse response, int count, HttpContext context) {
@@ -183,7 +184,7 @@ final class ApacheClients {
 		 */
 		private static boolean isBalanced(HttpContext context) {
 			return context.getAttribute(Attempt.ATTRIBUTE) != null
-					|| sending(HttpClientContext.cast(context).getHttpRoute()) != null;
+					|| currentAttemptFor(HttpClientContext.cast(context).getHttpRoute()) != null;
 		}
 
 	}

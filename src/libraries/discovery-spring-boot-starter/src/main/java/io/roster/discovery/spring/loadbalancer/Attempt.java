@@ -12,7 +12,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Call;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.spring.failover.RequestResult;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public final class Attempt implements AutoCloseable {
 	 */
 	public static final String OBSERVATION = "roster.discovery.attempts";
 
-	private static final int LONGEST_CONNECT_MILLIS = 1_000;
+	private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
 	/**
 	 * The size above which a body counts as an upload. A smaller body fits into the
@@ -67,14 +67,14 @@ public final class Attempt implements AutoCloseable {
 	/**
 	 * The exception of the previous attempt, if any.
 	 */
-	final @Nullable Throwable earlier;
+	final @Nullable Throwable previousFailure;
 
 	/**
 	 * The final result, which all attempts of the request share.
 	 */
 	final RequestResult result;
 
-	private long begunAt;
+	private long startNanos;
 
 	private volatile @Nullable ServiceInstance instance;
 
@@ -84,13 +84,13 @@ public final class Attempt implements AutoCloseable {
 
 	private boolean ended;
 
-	private @Nullable Outcome outcome;
+	private @Nullable AttemptOutcome outcome;
 
 	/**
 	 * Whether the client follows no redirects within the exchange, so that a failure
 	 * cannot come from another server.
 	 */
-	volatile boolean alone;
+	volatile boolean directExchange;
 
 	/**
 	 * Whether a gateway is waiting for the request body from its own caller. A timeout in
@@ -126,7 +126,7 @@ public final class Attempt implements AutoCloseable {
 		this.attempts = attempts;
 		this.parent = parent;
 		this.repeated = false;
-		this.earlier = null;
+		this.previousFailure = null;
 		this.result = new RequestResult();
 	}
 
@@ -137,9 +137,9 @@ public final class Attempt implements AutoCloseable {
 		this.attempts = previous.attempts;
 		this.parent = previous.parent;
 		this.repeated = true;
-		this.earlier = failure;
+		this.previousFailure = failure;
 		this.result = previous.result;
-		this.result.ended(Outcome.UNKNOWN, 0);
+		this.result.attemptEnded(AttemptOutcome.UNKNOWN, 0);
 	}
 
 	/**
@@ -197,10 +197,10 @@ public final class Attempt implements AutoCloseable {
 		}
 		boolean repeats;
 		if (retry.isEnabled() && retry.getRetryableStatusCodes().contains(this.lastStatus)) {
-			repeats = attempts().repeatAfterRetryableStatus(retry.getMaxRetriesOnNextServiceInstance());
+			repeats = attempts().retryAfterRetryableStatus(retry.getMaxRetriesOnNextServiceInstance());
 		}
 		else {
-			repeats = failure != null && attempts().repeatAfter(this.outcome, System.nanoTime() - this.begunAt);
+			repeats = failure != null && attempts().retryAfter(this.outcome, System.nanoTime() - this.startNanos);
 		}
 		if (!repeats) {
 			return null;
@@ -213,15 +213,15 @@ public final class Attempt implements AutoCloseable {
 	 * outlasts the client's call. Ending this attempt then has no effect.
 	 */
 	synchronized Attempt takeOver() {
-		Attempt taken = new Attempt(this.attempts, this.parent);
-		this.result.moveTo(taken.result);
-		taken.begunAt = this.begunAt;
-		taken.instance = this.instance;
-		taken.call = this.call;
-		taken.observation = this.observation;
-		taken.ended = this.ended;
+		Attempt successor = new Attempt(this.attempts, this.parent);
+		this.result.moveTo(successor.result);
+		successor.startNanos = this.startNanos;
+		successor.instance = this.instance;
+		successor.call = this.call;
+		successor.observation = this.observation;
+		successor.ended = this.ended;
 		this.ended = true;
-		return taken;
+		return successor;
 	}
 
 	/**
@@ -230,24 +230,24 @@ public final class Attempt implements AutoCloseable {
 	 * @return the attempt, or {@code null} if there is none or the request goes to
 	 * another server, as an interceptor's own calls do
 	 */
-	static @Nullable Attempt sending(URI uri) {
-		return sending(uri.getScheme(), uri.getHost(), uri.getPort());
+	static @Nullable Attempt currentFor(URI uri) {
+		return currentFor(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
-	static @Nullable Attempt sending(@Nullable String scheme, @Nullable String host, int port) {
+	static @Nullable Attempt currentFor(@Nullable String scheme, @Nullable String host, int port) {
 		Attempt current = CURRENT.get();
-		return (current != null && current.isTo(scheme, host, port)) ? current : null;
+		return (current != null && current.targets(scheme, host, port)) ? current : null;
 	}
 
 	/**
 	 * Runs a blocking call with this attempt bound to the current thread, where the
-	 * client's components can find it through {@link #sending}.
+	 * client's components can find it through {@link #currentFor}.
 	 */
-	<T> T onThisThread(Sending<T> request) throws IOException {
+	<T> T runAsCurrent(BlockingCall<T> request) throws IOException {
 		Attempt outer = CURRENT.get();
 		CURRENT.set(this);
 		try {
-			return request.send();
+			return request.call();
 		}
 		finally {
 			CURRENT.set(outer);
@@ -257,13 +257,13 @@ public final class Attempt implements AutoCloseable {
 	/**
 	 * Creates and starts an attempt for a client that chooses its instance by itself.
 	 * @param chosen the instance that receives the request
-	 * @param begun the call that counts the request as in flight
+	 * @param inFlightCall the call that counts the request as in flight
 	 * @param registry the registry for the observation
 	 * @return the started attempt
 	 */
-	public static Attempt begun(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
+	public static Attempt start(ServiceInstance chosen, Call inFlightCall, ObservationRegistry registry) {
 		Attempt attempt = withoutAdapter();
-		attempt.begin(chosen, begun, registry);
+		attempt.begin(chosen, inFlightCall, registry);
 		return attempt;
 	}
 
@@ -271,14 +271,14 @@ public final class Attempt implements AutoCloseable {
 	 * Records the chosen instance and starts the observation. If the request was
 	 * cancelled while the instance was being chosen, only ends the call.
 	 */
-	synchronized void begin(ServiceInstance chosen, Call begun, ObservationRegistry registry) {
+	synchronized void begin(ServiceInstance chosen, Call inFlightCall, ObservationRegistry registry) {
 		if (this.ended) {
-			begun.end(Outcome.UNKNOWN);
+			inFlightCall.end(AttemptOutcome.UNKNOWN);
 			return;
 		}
 		this.instance = chosen;
-		this.call = begun;
-		this.begunAt = System.nanoTime();
+		this.call = inFlightCall;
+		this.startNanos = System.nanoTime();
 		this.observation = Observation.createNotStarted(OBSERVATION, registry)
 			.contextualName("attempt " + chosen.getServiceId())
 			.lowCardinalityKeyValue("service", Lanes.serviceOf(chosen.getServiceId()))
@@ -298,23 +298,23 @@ public final class Attempt implements AutoCloseable {
 	/**
 	 * Returns whether a URI has the host and port of the chosen instance.
 	 */
-	boolean isTo(URI uri) {
-		return isTo(uri.getScheme(), uri.getHost(), uri.getPort());
+	boolean targets(URI uri) {
+		return targets(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
-	private boolean isTo(@Nullable String scheme, @Nullable String host, int port) {
+	private boolean targets(@Nullable String scheme, @Nullable String host, int port) {
 		ServiceInstance chosen = instance();
 		if (chosen == null || host == null) {
 			return false;
 		}
-		boolean sameHost = bare(chosen.getHost()).equalsIgnoreCase(bare(host));
-		return sameHost && port(chosen.getPort(), scheme) == port(port, scheme);
+		boolean sameHost = stripBrackets(chosen.getHost()).equalsIgnoreCase(stripBrackets(host));
+		return sameHost && portOrDefault(chosen.getPort(), scheme) == portOrDefault(port, scheme);
 	}
 
 	/**
 	 * Removes the brackets that enclose an IPv6 address in a URI.
 	 */
-	private static String bare(String host) {
+	private static String stripBrackets(String host) {
 		if (host.startsWith("[")) {
 			return host.substring(1, host.length() - 1);
 		}
@@ -325,11 +325,11 @@ public final class Attempt implements AutoCloseable {
 	 * Returns the given port or, if it is negative, the default port of the URI's scheme.
 	 * Both URIs and instances may lack a port.
 	 */
-	static int port(int port, URI uri) {
-		return port(port, uri.getScheme());
+	static int portOrDefault(int port, URI uri) {
+		return portOrDefault(port, uri.getScheme());
 	}
 
-	private static int port(int port, @Nullable String scheme) {
+	private static int portOrDefault(int port, @Nullable String scheme) {
 		if (port >= 0) {
 			return port;
 		}
@@ -341,7 +341,7 @@ public final class Attempt implements AutoCloseable {
 	 * Records whether the request is an upload, which is a large or streamed body.
 	 * @param bytes the length of the body, or a negative number for a stream
 	 */
-	void sends(long bytes) {
+	void recordBodyLength(long bytes) {
 		this.upload = bytes < 0 || bytes > UPLOAD_BYTES;
 	}
 
@@ -349,22 +349,22 @@ public final class Attempt implements AutoCloseable {
 	 * Runs the exchange with the instance, and records its status or failure. Rethrows a
 	 * failure, wrapping an unchecked connection failure in an {@link IOException}.
 	 */
-	<T> T exchange(Sending<T> exchange, Failover.Blocking<T, Integer> status) throws IOException {
+	<T> T exchange(BlockingCall<T> exchange, Failover.BlockingFunction<T, Integer> status) throws IOException {
 		try {
-			T answer = exchange.send();
-			answered(status.apply(answer));
-			return answer;
+			T response = exchange.call();
+			recordResponse(status.apply(response));
+			return response;
 		}
 		catch (IOException ex) {
-			failedHereOrElsewhere(ex);
+			recordFailureOfUnknownOrigin(ex);
 			throw ex;
 		}
 		catch (RuntimeException ex) {
 			// Jetty's client throws an unchecked exception for a request that the
 			// instance has not processed.
-			if (ConnectionFailure.of(ex) != Outcome.UNKNOWN) {
-				Outcome recorded = failedHereOrElsewhere(ex);
-				if (recorded.isOfConnection()) {
+			if (ConnectionFailure.of(ex) != AttemptOutcome.UNKNOWN) {
+				AttemptOutcome recorded = recordFailureOfUnknownOrigin(ex);
+				if (recorded.isConnectionFailure()) {
 					throw new IOException(ex.getMessage(), ex);
 				}
 			}
@@ -382,15 +382,15 @@ public final class Attempt implements AutoCloseable {
 	 * dropped, because the instance may have processed it before redirecting.
 	 * @return the outcome that determines whether the request is retried
 	 */
-	Outcome failedHereOrElsewhere(Throwable cause) {
-		Outcome how = ConnectionFailure.of(cause);
-		if (!this.alone && how == Outcome.REFUSED && acceptsConnections()) {
-			return exchanged(Outcome.UNKNOWN, cause);
+	AttemptOutcome recordFailureOfUnknownOrigin(Throwable cause) {
+		AttemptOutcome failureOutcome = ConnectionFailure.of(cause);
+		if (!this.directExchange && failureOutcome == AttemptOutcome.REFUSED && acceptsConnections()) {
+			return recordOutcome(AttemptOutcome.UNKNOWN, cause);
 		}
-		if (!this.alone && how == Outcome.NOT_PROCESSED) {
-			return exchanged(Outcome.DROPPED, cause);
+		if (!this.directExchange && failureOutcome == AttemptOutcome.NOT_PROCESSED) {
+			return recordOutcome(AttemptOutcome.DROPPED, cause);
 		}
-		return failed(cause);
+		return recordFailure(cause);
 	}
 
 	/**
@@ -404,9 +404,9 @@ public final class Attempt implements AutoCloseable {
 		try (Socket socket = new Socket()) {
 			int port = chosen.getPort();
 			if (port < 0) {
-				port = port(port, chosen.getUri());
+				port = portOrDefault(port, chosen.getUri());
 			}
-			socket.connect(new InetSocketAddress(bare(chosen.getHost()), port), LONGEST_CONNECT_MILLIS);
+			socket.connect(new InetSocketAddress(stripBrackets(chosen.getHost()), port), PROBE_TIMEOUT_MILLIS);
 			return true;
 		}
 		catch (IOException ex) {
@@ -418,17 +418,17 @@ public final class Attempt implements AutoCloseable {
 	 * Ends the attempt because the response headers of the instance have arrived.
 	 * @param status the HTTP status code
 	 */
-	public void answered(int status) {
+	public void recordResponse(int status) {
 		synchronized (this) {
-			this.outcome = Outcome.of(status);
+			this.outcome = AttemptOutcome.of(status);
 			this.lastStatus = status;
-			this.result.ended(this.outcome, status);
+			this.result.attemptEnded(this.outcome, status);
 			if (!this.ended && status > 0) {
 				this.status = status;
 				this.observation.lowCardinalityKeyValue("status", status / 100 + "xx");
 			}
 		}
-		end("answered", null, Outcome.of(status));
+		end("answered", null, AttemptOutcome.of(status));
 	}
 
 	/**
@@ -437,23 +437,24 @@ public final class Attempt implements AutoCloseable {
 	 * response's outcome.
 	 * @return the outcome that determines whether the request is retried
 	 */
-	Outcome failed(Throwable cause) {
-		Outcome how = ConnectionFailure.of(cause);
-		if (how == Outcome.UNKNOWN && this.attempts != null && ConnectionFailure.isNoHttp(cause)) {
-			how = Outcome.FAILED;
+	AttemptOutcome recordFailure(Throwable cause) {
+		AttemptOutcome failureOutcome = ConnectionFailure.of(cause);
+		if (failureOutcome == AttemptOutcome.UNKNOWN && this.attempts != null
+				&& ConnectionFailure.isMalformedResponse(cause)) {
+			failureOutcome = AttemptOutcome.FAILED;
 		}
-		if (how == Outcome.DROPPED && this.upload) {
-			how = Outcome.UPLOAD_DROPPED;
+		if (failureOutcome == AttemptOutcome.DROPPED && this.upload) {
+			failureOutcome = AttemptOutcome.UPLOAD_DROPPED;
 		}
-		return exchanged(how, cause);
+		return recordOutcome(failureOutcome, cause);
 	}
 
 	/**
 	 * Ends the attempt with a failure that does not count against the instance, because
 	 * it comes from the source of the body or from the caller of a gateway.
 	 */
-	void endedElsewhere(Throwable cause) {
-		exchanged(Outcome.UNKNOWN, cause);
+	void recordCallerFailure(Throwable cause) {
+		recordOutcome(AttemptOutcome.UNKNOWN, cause);
 	}
 
 	/**
@@ -462,17 +463,17 @@ public final class Attempt implements AutoCloseable {
 	 * likely processed the request.
 	 * @return the outcome that is kept
 	 */
-	private Outcome exchanged(Outcome how, Throwable cause) {
-		Outcome furthest;
+	private AttemptOutcome recordOutcome(AttemptOutcome failureOutcome, Throwable cause) {
+		AttemptOutcome furthest;
 		synchronized (this) {
-			if (this.outcome == null || this.outcome.compareTo(how) < 0) {
-				this.outcome = how;
+			if (this.outcome == null || this.outcome.compareTo(failureOutcome) < 0) {
+				this.outcome = failureOutcome;
 			}
 			furthest = this.outcome;
 		}
-		String tag = how.isOfConnection() ? "refused" : "failed";
-		boolean causedByCaller = this.awaitsBody && !how.isOfConnection();
-		Outcome outcomeForInstance = causedByCaller ? Outcome.UNKNOWN : how;
+		String tag = failureOutcome.isConnectionFailure() ? "refused" : "failed";
+		boolean causedByCaller = this.awaitsBody && !failureOutcome.isConnectionFailure();
+		AttemptOutcome outcomeForInstance = causedByCaller ? AttemptOutcome.UNKNOWN : failureOutcome;
 		end(tag, cause, outcomeForInstance);
 		return furthest;
 	}
@@ -483,16 +484,16 @@ public final class Attempt implements AutoCloseable {
 	 * so this result comes from an interceptor. An unwrapped {@link TimeoutException}
 	 * also comes from an interceptor, because HTTP libraries wrap their timeouts.
 	 */
-	void completed(int status, @Nullable Throwable cause) {
+	void recordCompletion(int status, @Nullable Throwable cause) {
 		if (this.attempts != null || cause instanceof TimeoutException) {
 			String tag = (cause != null) ? "failed" : "answered";
-			end(tag, cause, Outcome.UNKNOWN);
+			end(tag, cause, AttemptOutcome.UNKNOWN);
 		}
 		else if (cause != null) {
-			failed(cause);
+			recordFailure(cause);
 		}
 		else {
-			answered(status);
+			recordResponse(status);
 		}
 	}
 
@@ -501,7 +502,7 @@ public final class Attempt implements AutoCloseable {
 	 * ended.
 	 * @param outcome the outcome to record for the instance
 	 */
-	public void end(Outcome outcome) {
+	public void end(AttemptOutcome outcome) {
 		end("unknown", null, outcome);
 	}
 
@@ -511,7 +512,7 @@ public final class Attempt implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		Outcome outcomeForInstance = this.awaitsBody ? Outcome.UNKNOWN : Outcome.CANCELLED;
+		AttemptOutcome outcomeForInstance = this.awaitsBody ? AttemptOutcome.UNKNOWN : AttemptOutcome.CANCELLED;
 		end(outcomeForInstance);
 	}
 
@@ -520,17 +521,17 @@ public final class Attempt implements AutoCloseable {
 	 * first invocation has an effect.
 	 * @param tag the value of the observation's {@code outcome} tag
 	 */
-	private void end(String tag, @Nullable Throwable cause, Outcome end) {
+	private void end(String tag, @Nullable Throwable cause, AttemptOutcome finalOutcome) {
 		Call running;
 		synchronized (this) {
 			running = this.ended ? null : this.call;
 			this.ended = true;
 			if (running != null) {
-				this.result.ended(end, this.status);
+				this.result.attemptEnded(finalOutcome, this.status);
 			}
 		}
 		if (running != null) {
-			running.end(end, this.status);
+			running.end(finalOutcome, this.status);
 			this.observation.lowCardinalityKeyValue("outcome", tag);
 			if (cause != null) {
 				this.observation.error(cause);
@@ -544,9 +545,9 @@ public final class Attempt implements AutoCloseable {
 	 *
 	 * @param <T> the result type
 	 */
-	interface Sending<T> {
+	interface BlockingCall<T> {
 
-		T send() throws IOException;
+		T call() throws IOException;
 
 	}
 

@@ -29,7 +29,7 @@ abstract class ClientPair<C> implements DisposableBean {
 
 	final HttpClientSettings settings;
 
-	final C usual;
+	final C originalClient;
 
 	/**
 	 * Whether the application has customized the client. A customized client follows
@@ -43,39 +43,39 @@ abstract class ClientPair<C> implements DisposableBean {
 	 * The calls to replay on the second client: the latest arguments of each setter and
 	 * lifecycle method, in call order.
 	 */
-	private final Map<Method, @Nullable Object[]> changes = new LinkedHashMap<>();
+	private final Map<Method, @Nullable Object[]> recordedCalls = new LinkedHashMap<>();
 
 	private @Nullable C balanced;
 
 	ClientPair(Function<HttpClientSettings, C> builder, @Nullable HttpClientSettings settings, boolean customized) {
 		this.builder = builder;
 		this.settings = (settings != null) ? settings : HttpClientSettings.defaults();
-		this.usual = builder.apply(this.settings);
+		this.originalClient = builder.apply(this.settings);
 		this.customized = customized;
 	}
 
 	/**
 	 * Returns whether the client's read timeout includes the time to connect.
 	 */
-	abstract boolean timesWholeExchange();
+	abstract boolean readTimeoutIncludesConnect();
 
 	/**
 	 * Returns the client for load-balanced requests, creating it on first use. This
 	 * client has a default connect timeout and, unless customized, follows no redirects.
 	 * The original client is reused if it already has these settings.
 	 */
-	synchronized C balanced() {
+	synchronized C loadBalancedClient() {
 		if (this.balanced == null) {
-			HttpClientSettings own = this.settings
+			HttpClientSettings balancedSettings = this.settings
 				.orElse(HttpClientSettings.defaults().withConnectTimeout(connectTimeout()));
 			if (!this.customized) {
-				own = own.withRedirects(HttpRedirects.DONT_FOLLOW);
+				balancedSettings = balancedSettings.withRedirects(HttpRedirects.DONT_FOLLOW);
 			}
-			if (own.equals(this.settings)) {
-				this.balanced = this.usual;
+			if (balancedSettings.equals(this.settings)) {
+				this.balanced = this.originalClient;
 			}
 			else {
-				this.balanced = build(own);
+				this.balanced = build(balancedSettings);
 			}
 		}
 		return this.balanced;
@@ -86,7 +86,7 @@ abstract class ClientPair<C> implements DisposableBean {
 	 */
 	private C build(HttpClientSettings settings) {
 		C client = this.builder.apply(settings);
-		this.changes.forEach((method, arguments) -> ReflectionUtils.invokeMethod(method, client, arguments));
+		this.recordedCalls.forEach((method, arguments) -> ReflectionUtils.invokeMethod(method, client, arguments));
 		return client;
 	}
 
@@ -95,7 +95,7 @@ abstract class ClientPair<C> implements DisposableBean {
 	 * The proxy's setters and lifecycle methods apply to both clients.
 	 */
 	C withOriginalClass(Class<C> contract) {
-		return SubclassProxies.decorate(contract, this.usual, contract.cast(this), this::applyToBoth);
+		return SubclassProxies.decorate(contract, this.originalClient, contract.cast(this), this::applyToBoth);
 	}
 
 	/**
@@ -104,7 +104,7 @@ abstract class ClientPair<C> implements DisposableBean {
 	 */
 	private synchronized @Nullable Object applyToBoth(MethodInvocation call) throws Throwable {
 		Method method = call.getMethod();
-		boolean isStopWithCallback = this.usual instanceof SmartLifecycle && method.getName().equals("stop")
+		boolean isStopWithCallback = this.originalClient instanceof SmartLifecycle && method.getName().equals("stop")
 				&& method.getParameterCount() == 1;
 		if (isStopWithCallback) {
 			// The callback must run only once.
@@ -125,10 +125,10 @@ abstract class ClientPair<C> implements DisposableBean {
 	private void applyToBalanced(Method method, @Nullable Object... arguments) throws Throwable {
 		ReflectionUtils.makeAccessible(method);
 		if (this.balanced == null) {
-			this.changes.remove(method);
-			this.changes.put(method, arguments);
+			this.recordedCalls.remove(method);
+			this.recordedCalls.put(method, arguments);
 		}
-		else if (this.balanced != this.usual) {
+		else if (this.balanced != this.originalClient) {
 			AopUtils.invokeJoinpointUsingReflection(this.balanced, method, arguments);
 		}
 	}
@@ -139,9 +139,9 @@ abstract class ClientPair<C> implements DisposableBean {
 	 * unreachable host would look like a slow response.
 	 */
 	private Duration connectTimeout() {
-		Duration read = this.settings.readTimeout();
-		if (read != null && timesWholeExchange()) {
-			Duration limit = read.multipliedBy(3).dividedBy(4);
+		Duration readTimeout = this.settings.readTimeout();
+		if (readTimeout != null && readTimeoutIncludesConnect()) {
+			Duration limit = readTimeout.multipliedBy(3).dividedBy(4);
 			if (limit.toMillis() > 0 && limit.compareTo(Failover.CONNECT_TIMEOUT) < 0) {
 				return limit;
 			}
@@ -151,7 +151,7 @@ abstract class ClientPair<C> implements DisposableBean {
 
 	@Override
 	public synchronized void destroy() throws Exception {
-		for (Object client : Stream.of(this.usual, this.balanced).distinct().toList()) {
+		for (Object client : Stream.of(this.originalClient, this.balanced).distinct().toList()) {
 			if (client instanceof DisposableBean blocking) {
 				blocking.destroy();
 			}

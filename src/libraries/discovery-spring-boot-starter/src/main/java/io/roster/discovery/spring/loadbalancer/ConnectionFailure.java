@@ -19,10 +19,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the exceptions of the HTTP libraries into an {@link Outcome}. */
+/** Translates the exceptions of the HTTP libraries into an {@link AttemptOutcome}. */
 public final class ConnectionFailure {
 
 	private static final Set<Class<? extends Throwable>> BEFORE_SENDING = Set.of(ConnectException.class,
@@ -52,7 +52,7 @@ public final class ConnectionFailure {
 	 * The message with which the JDK's client itself rejects a request that exceeds the
 	 * connection's stream limit.
 	 */
-	private static final String NO_ROOM = "too many concurrent streams";
+	private static final String STREAM_LIMIT_MESSAGE = "too many concurrent streams";
 
 	/**
 	 * The read timeouts of Reactor Netty, Jetty and the WebFlux gateway. The class must
@@ -77,7 +77,7 @@ public final class ConnectionFailure {
 	 * The exceptions that indicate an exhausted connection pool or a malformed response,
 	 * rather than a broken connection.
 	 */
-	private static final Set<Class<? extends Throwable>> NOT_THE_CONNECTION = Set.of(InterruptedIOException.class,
+	private static final Set<Class<? extends Throwable>> NON_CONNECTION_FAILURES = Set.of(InterruptedIOException.class,
 			TimeoutException.class, ProtocolException.class);
 
 	private ConnectionFailure() {
@@ -86,27 +86,27 @@ public final class ConnectionFailure {
 	/**
 	 * Classifies an exception by its chain of causes.
 	 * @param failure the exception of an HTTP client, or {@code null}
-	 * @return the outcome, which is {@link Outcome#UNKNOWN} if the exception is not
-	 * recognized
+	 * @return the outcome, which is {@link AttemptOutcome#UNKNOWN} if the exception is
+	 * not recognized
 	 */
-	public static Outcome of(@Nullable Throwable failure) {
+	public static AttemptOutcome of(@Nullable Throwable failure) {
 		if (isCausedBy(failure, ConnectionFailure::isBeforeSending)) {
-			return Outcome.REFUSED;
+			return AttemptOutcome.REFUSED;
 		}
 		if (isCausedBy(failure, ConnectionFailure::isUnprocessedStream)) {
-			return Outcome.NOT_PROCESSED;
+			return AttemptOutcome.NOT_PROCESSED;
 		}
 		if (isCausedBy(failure, ConnectionFailure::isReadTimeout)) {
-			return Outcome.FAILED;
+			return AttemptOutcome.FAILED;
 		}
 		if (isCausedBy(failure, ConnectionFailure::isInterrupt)) {
-			return Outcome.CANCELLED;
+			return AttemptOutcome.CANCELLED;
 		}
-		if (isCausedBy(failure, ConnectionFailure::isOfTheConnection)
-				&& !isCausedBy(failure, ConnectionFailure::isOfTheCaller)) {
-			return Outcome.DROPPED;
+		if (isCausedBy(failure, ConnectionFailure::isIoFailure)
+				&& !isCausedBy(failure, ConnectionFailure::isUnrelatedToConnection)) {
+			return AttemptOutcome.DROPPED;
 		}
-		return Outcome.UNKNOWN;
+		return AttemptOutcome.UNKNOWN;
 	}
 
 	private static boolean isReadTimeout(Throwable cause) {
@@ -127,7 +127,7 @@ public final class ConnectionFailure {
 	 * Returns whether a failure was caused by a response that is not valid HTTP. Netty's
 	 * decoder reports this with an {@link IllegalArgumentException}.
 	 */
-	static boolean isNoHttp(@Nullable Throwable failure) {
+	static boolean isMalformedResponse(@Nullable Throwable failure) {
 		return isCausedBy(failure,
 				(cause) -> cause instanceof ProtocolException || cause instanceof IllegalArgumentException);
 	}
@@ -137,21 +137,21 @@ public final class ConnectionFailure {
 	 * also wrap other problems in an {@code IOException}, such as an exhausted pool. An
 	 * invalid certificate does count as a connection failure.
 	 */
-	private static boolean isOfTheCaller(Throwable cause) {
-		if (isInstance(cause, NOT_THE_CONNECTION) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
-				|| NO_ROOM.equals(cause.getMessage())) {
+	private static boolean isUnrelatedToConnection(Throwable cause) {
+		if (isInstanceOfAny(cause, NON_CONNECTION_FAILURES) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
+				|| STREAM_LIMIT_MESSAGE.equals(cause.getMessage())) {
 			return true;
 		}
 		boolean isRootCause = cause.getCause() == null;
-		return isRootCause && !isOfTheConnection(cause) && !(cause instanceof GeneralSecurityException);
+		return isRootCause && !isIoFailure(cause) && !(cause instanceof GeneralSecurityException);
 	}
 
 	/**
 	 * Returns whether no connection could be opened, so that nothing was sent.
 	 */
 	private static boolean isBeforeSending(Throwable cause) {
-		return isInstance(cause, BEFORE_SENDING) || cause.getClass().getName().equals(APACHE_CONNECT_TIMEOUT)
-				|| isConnectTimeoutOfASocket(cause);
+		return isInstanceOfAny(cause, BEFORE_SENDING) || cause.getClass().getName().equals(APACHE_CONNECT_TIMEOUT)
+				|| isSocketConnectTimeout(cause);
 	}
 
 	private static boolean isUnprocessedStream(Throwable cause) {
@@ -164,7 +164,7 @@ public final class ConnectionFailure {
 	 * distinguishes it from a read timeout. The known messages come from
 	 * {@code sun.nio.ch.NioSocketImpl} and Jetty's {@code ClientConnector}.
 	 */
-	private static boolean isConnectTimeoutOfASocket(Throwable cause) {
+	private static boolean isSocketConnectTimeout(Throwable cause) {
 		return cause instanceof SocketTimeoutException && cause.getMessage() != null
 				&& CONNECT_TIMEOUTS.contains(cause.getMessage().toLowerCase(Locale.ROOT));
 	}
@@ -173,7 +173,7 @@ public final class ConnectionFailure {
 	 * Returns whether an exception is an {@link IOException}, or Reactor Netty's
 	 * exception for a closed connection.
 	 */
-	private static boolean isOfTheConnection(Throwable cause) {
+	private static boolean isIoFailure(Throwable cause) {
 		return cause instanceof IOException || cause.getClass().getName().equals(REACTOR_NETTY_ABORTED);
 	}
 
@@ -184,7 +184,7 @@ public final class ConnectionFailure {
 		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(kind);
 	}
 
-	private static boolean isInstance(Throwable cause, Set<Class<? extends Throwable>> types) {
+	private static boolean isInstanceOfAny(Throwable cause, Set<Class<? extends Throwable>> types) {
 		return types.stream().anyMatch((type) -> type.isInstance(cause));
 	}
 

@@ -26,8 +26,8 @@ record DependencyHeaders(ZookeeperDependencies dependencies) implements LoadBala
 
 	@Override
 	public HttpRequest transformRequest(HttpRequest request, @Nullable ServiceInstance instance) {
-		HttpRequest asked = (request instanceof HttpRequestWrapper wrapper) ? wrapper.getRequest() : request;
-		ZookeeperDependency dependency = this.dependencies.getDependencyForAlias(asked.getURI().getHost());
+		HttpRequest original = (request instanceof HttpRequestWrapper wrapper) ? wrapper.getRequest() : request;
+		ZookeeperDependency dependency = this.dependencies.getDependencyForAlias(original.getURI().getHost());
 		if (dependency == null) {
 			return request;
 		}

@@ -28,23 +28,23 @@ record EjectionLog(
 			// leaves the list.
 			Level level = (ejection.cause() == Ejection.Cause.FAILURES) ? Level.WARN : Level.INFO;
 			log.atLevel(level)
-				.log("{} of {} is ejected, and gets no requests until it answers again: {}", name(instance),
+				.log("{} of {} is ejected, and gets no requests until it answers again: {}", displayName(instance),
 						instance.getServiceId(), ejection.reason());
 		}
-		each((listener) -> listener.ejected(instance, ejection));
+		notifyListeners((listener) -> listener.ejected(instance, ejection));
 	}
 
 	@Override
 	public void readmitted(ServiceInstance instance, String reason) {
-		log.info("{} of {} gets requests again: {}", name(instance), instance.getServiceId(), reason);
-		each((listener) -> listener.readmitted(instance, reason));
+		log.info("{} of {} gets requests again: {}", displayName(instance), instance.getServiceId(), reason);
+		notifyListeners((listener) -> listener.readmitted(instance, reason));
 	}
 
 	/**
 	 * Invokes each listener in order. Logs a listener's exception, so that it does not
 	 * fail the request that triggered the event.
 	 */
-	private void each(Consumer<EjectionListener<ServiceInstance>> call) {
+	private void notifyListeners(Consumer<EjectionListener<ServiceInstance>> call) {
 		Iterator<EjectionListener<ServiceInstance>> ordered = this.listeners.orderedStream().iterator();
 		while (ordered.hasNext()) {
 			EjectionListener<ServiceInstance> listener = ordered.next();
@@ -60,7 +60,7 @@ record EjectionLog(
 	/**
 	 * Returns the id of an instance, or its {@code host:port} if it has no id.
 	 */
-	private static String name(ServiceInstance instance) {
+	private static String displayName(ServiceInstance instance) {
 		String id = instance.getInstanceId();
 		return (id != null) ? id : instance.getHost() + ':' + instance.getPort();
 	}

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.roster.discovery.balance.Attempts;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.failover.ClientDisconnectHandler;
 import io.roster.discovery.spring.failover.RequestResult;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param parent the client's own observation, or {@code null} to use the current
 	 * thread's observation
 	 */
-	Attempt first(HttpMethod method, @Nullable Observation parent) {
+	Attempt firstAttempt(HttpMethod method, @Nullable Observation parent) {
 		return new Attempt(new Attempts(this.maxAttempts, IDEMPOTENT.contains(method.name())), parent);
 	}
 
@@ -57,10 +57,10 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param discard releases the connection of a response that is not returned to the
 	 * caller
 	 */
-	<T> T send(@Nullable String service, Attempt first, Blocking<Attempt, T> adapter, Consumer<T> discard)
+	<T> T send(@Nullable String service, Attempt first, BlockingFunction<Attempt, T> adapter, Consumer<T> discard)
 			throws IOException {
 		try {
-			return repeat(first, retry(service), adapter, discard);
+			return sendWithRetries(first, retrySettings(service), adapter, discard);
 		}
 		finally {
 			first.result.report();
@@ -71,35 +71,35 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * Runs an attempt and any retries on the current thread. Returns the response, or
 	 * throws the exception, of the last attempt.
 	 */
-	private static <T> T repeat(Attempt attempt, Retry retry, Blocking<Attempt, T> adapter, Consumer<T> discard)
-			throws IOException {
-		T answer;
+	private static <T> T sendWithRetries(Attempt attempt, Retry retry, BlockingFunction<Attempt, T> adapter,
+			Consumer<T> discard) throws IOException {
+		T response;
 		try (attempt) {
-			answer = attempt.onThisThread(() -> adapter.apply(attempt));
+			response = attempt.runAsCurrent(() -> adapter.apply(attempt));
 		}
 		catch (IOException | RuntimeException ex) {
 			Attempt next = attempt.next(ex, retry);
 			if (next == null) {
 				throw ex;
 			}
-			return repeat(next, retry, adapter, discard);
+			return sendWithRetries(next, retry, adapter, discard);
 		}
 		Attempt next = attempt.next(null, retry);
 		if (next == null) {
-			return answer;
+			return response;
 		}
-		discard.accept(answer);
-		return repeat(next, retry, adapter, discard);
+		discard.accept(response);
+		return sendWithRetries(next, retry, adapter, discard);
 	}
 
 	/**
 	 * Sends a request with a reactive client. Creates the first attempt on subscription,
 	 * with the client's observation from the subscriber's context as its parent.
 	 */
-	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, Async<T> adapter) {
+	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, AsyncAdapter<T> adapter) {
 		return Mono.deferContextual((context) -> {
 			Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
-			return sendAsync(service, first(method, parent), adapter, context);
+			return sendAsync(service, firstAttempt(method, parent), adapter, context);
 		});
 	}
 
@@ -107,8 +107,9 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * Runs the given attempt and any retries, and reports the final result on termination
 	 * or cancellation.
 	 */
-	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, Async<T> adapter, ContextView context) {
-		return Mono.using(() -> first.result, (result) -> repeatAsync(first, retry(service), adapter, context),
+	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, AsyncAdapter<T> adapter, ContextView context) {
+		return Mono.using(() -> first.result,
+				(result) -> sendWithRetriesAsync(first, retrySettings(service), adapter, context),
 				RequestResult::report);
 	}
 
@@ -116,22 +117,23 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * Runs an attempt and any retries, discarding the responses that are retried. Emits
 	 * the response or the error of the last attempt.
 	 */
-	private static <T> Mono<T> repeatAsync(Attempt attempt, Retry retry, Async<T> adapter, ContextView context) {
+	private static <T> Mono<T> sendWithRetriesAsync(Attempt attempt, Retry retry, AsyncAdapter<T> adapter,
+			ContextView context) {
 		return sendOnce(attempt, adapter, context).materialize().flatMap((signal) -> {
 			Throwable failure = signal.getThrowable();
-			T answer = signal.get();
+			T response = signal.get();
 			Attempt next = attempt.next(failure, retry);
 			if (next == null) {
 				if (failure != null) {
 					return Mono.error(failure);
 				}
-				return Mono.justOrEmpty(answer);
+				return Mono.justOrEmpty(response);
 			}
 			Mono<Void> discarded = Mono.empty();
-			if (answer != null) {
-				discarded = adapter.discard(answer);
+			if (response != null) {
+				discarded = adapter.discard(response);
 			}
-			return discarded.onErrorComplete().then(repeatAsync(next, retry, adapter, context));
+			return discarded.onErrorComplete().then(sendWithRetriesAsync(next, retry, adapter, context));
 		});
 	}
 
@@ -144,7 +146,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * passes its value on to nested calls. This keeps the context small: Reactor Netty
 	 * modifies it many times, which is much more expensive with more than three entries.
 	 */
-	private static <T> Mono<T> sendOnce(Attempt attempt, Async<T> adapter, ContextView context) {
+	private static <T> Mono<T> sendOnce(Attempt attempt, AsyncAdapter<T> adapter, ContextView context) {
 		Attempt enclosing = context.getOrDefault(Attempt.class, null);
 		if (enclosing != null) {
 			attempt.clientDisconnected = enclosing.clientDisconnected;
@@ -154,7 +156,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		}
 		return Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
 			if (attempt.clientDisconnected.getAsBoolean()) {
-				attempt.end(Outcome.UNKNOWN);
+				attempt.end(AttemptOutcome.UNKNOWN);
 			}
 		}).contextWrite((outer) -> outer.delete(ClientDisconnectHandler.class).put(Attempt.class, attempt));
 	}
@@ -163,7 +165,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * Returns Spring Cloud's retry settings for a service, or the defaults if there are
 	 * none.
 	 */
-	private Retry retry(@Nullable String service) {
+	private Retry retrySettings(@Nullable String service) {
 		if (service != null) {
 			LoadBalancerProperties settings = this.properties.apply(service);
 			if (settings != null) {
@@ -178,7 +180,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 *
 	 * @param <T> the response type
 	 */
-	interface Async<T> {
+	interface AsyncAdapter<T> {
 
 		Mono<T> send(Attempt attempt);
 
@@ -186,7 +188,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		 * Releases the connection of a response that is not returned to the caller. Does
 		 * nothing by default.
 		 */
-		default Mono<Void> discard(T answer) {
+		default Mono<Void> discard(T response) {
 			return Mono.empty();
 		}
 
@@ -198,7 +200,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param <A> the argument type
 	 * @param <T> the result type
 	 */
-	interface Blocking<A, T> {
+	interface BlockingFunction<A, T> {
 
 		T apply(A argument) throws IOException;
 

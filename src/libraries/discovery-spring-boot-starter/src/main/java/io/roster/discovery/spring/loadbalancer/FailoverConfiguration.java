@@ -201,7 +201,7 @@ class FailoverConfiguration {
 
 		@Bean
 		HttpClientCustomizer rosterGatewayHttpClientCustomizer() {
-			return ReactorNettyClients::observed;
+			return ReactorNettyClients::instrument;
 		}
 
 		@Bean

@@ -47,19 +47,19 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 
 	@Override
 	public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-		return this.failover.sendAsync(request.url().getHost(), request.method(), new Failover.Async<>() {
+		return this.failover.sendAsync(request.url().getHost(), request.method(), new Failover.AsyncAdapter<>() {
 
 			@Override
 			public Mono<ClientResponse> send(Attempt attempt) {
 				return Mono.deferContextual((context) -> {
 					String contextLane = FailoverExchangeFilter.this.lane.get(context);
-					return exchange(inLane(request, contextLane), next, attempt);
+					return exchange(withLane(request, contextLane), next, attempt);
 				});
 			}
 
 			@Override
-			public Mono<Void> discard(ClientResponse answer) {
-				return answer.releaseBody();
+			public Mono<Void> discard(ClientResponse response) {
+				return response.releaseBody();
 			}
 
 		});
@@ -71,14 +71,14 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	 * has written the headers. A tracer uses the thread's baggage, which may belong to
 	 * another request after a shared {@code Mono}.
 	 */
-	private static ClientRequest inLane(ClientRequest request, @Nullable String ofChain) {
+	private static ClientRequest withLane(ClientRequest request, @Nullable String chainLane) {
 		List<String> baggage = request.headers().getOrEmpty(Baggage.HEADER);
-		String named = Baggage.lane(baggage);
-		if (named == null && ofChain == null) {
+		String headerLane = Baggage.lane(baggage);
+		if (headerLane == null && chainLane == null) {
 			return request;
 		}
-		boolean namedByCaller = named != null && !request.headers().containsHeader("traceparent");
-		String lane = namedByCaller ? named : ofChain;
+		boolean namedByCaller = headerLane != null && !request.headers().containsHeader("traceparent");
+		String lane = namedByCaller ? headerLane : chainLane;
 		return ClientRequest.from(request).headers((headers) -> {
 			headers.remove(Baggage.HEADER);
 			Baggage.withLane(baggage, lane).forEach((line) -> headers.add(Baggage.HEADER, line));
@@ -95,7 +95,7 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		ClientRequest attemptRequest = new AttemptRequest(request, ObservedBody.of(request.body(), attempt),
 				Collections.unmodifiableMap(attributes));
 		ExchangeFunction reportingExchange = (sent) -> next.exchange(sent)
-			.doOnNext((answer) -> report(answer, attempt))
+			.doOnNext((response) -> report(response, attempt))
 			.onErrorResume((failure) -> report(failure, attempt).then(Mono.error(failure)));
 		return super.filter(attemptRequest, reportingExchange);
 	}
@@ -104,9 +104,9 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	 * Reports a response's status to the attempt if the response comes from the instance.
 	 * A response that a filter has created has no request to the instance.
 	 */
-	private static void report(ClientResponse answer, Attempt attempt) {
-		if (attempt.isTo(answer.request().getURI())) {
-			attempt.answered(answer.statusCode().value());
+	private static void report(ClientResponse response, Attempt attempt) {
+		if (attempt.targets(response.request().getURI())) {
+			attempt.recordResponse(response.statusCode().value());
 		}
 	}
 
@@ -117,9 +117,9 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	 */
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-			if (cause instanceof WebClientRequestException request && attempt.isTo(request.getUri())) {
-				Mono<Void> report = Mono.fromRunnable(() -> attempt.failedHereOrElsewhere(failure));
-				if (attempt.alone) {
+			if (cause instanceof WebClientRequestException request && attempt.targets(request.getUri())) {
+				Mono<Void> report = Mono.fromRunnable(() -> attempt.recordFailureOfUnknownOrigin(failure));
+				if (attempt.directExchange) {
 					return report;
 				}
 				return report.subscribeOn(Schedulers.boundedElastic());

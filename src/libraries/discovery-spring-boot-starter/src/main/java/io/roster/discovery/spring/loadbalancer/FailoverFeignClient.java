@@ -41,7 +41,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * The only Feign client that follows a redirect with the headers of the original
 	 * request.
 	 */
-	private static final String WITH_SAME_HEADERS = "feign.http2client.Http2Client";
+	private static final String HEADER_PRESERVING_CLIENT = "feign.http2client.Http2Client";
 
 	private static final Set<String> DEFAULT_CLIENTS = Set.of("feign.Client$Default", "feign.DefaultClient");
 
@@ -78,8 +78,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	public Response execute(Request request, Request.Options options) throws IOException {
 		Request.Options balanced = withDefaultConnectTimeout(options);
 		String service = URI.create(request.url()).getHost();
-		Attempt first = this.failover.first(HttpMethod.valueOf(request.httpMethod().name()), null);
-		return this.failover.send(service, first, (attempt) -> super.execute(inLane(request), balanced),
+		Attempt first = this.failover.firstAttempt(HttpMethod.valueOf(request.httpMethod().name()), null);
+		return this.failover.send(service, first, (attempt) -> super.execute(withCurrentLane(request), balanced),
 				Response::close);
 	}
 
@@ -99,7 +99,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * Returns the request with the current lane, if any, in its baggage header. A lane
 	 * that the header already names is kept.
 	 */
-	private Request inLane(Request request) {
+	private Request withCurrentLane(Request request) {
 		String current = this.lane.get();
 		if (current == null) {
 			return request;
@@ -139,44 +139,45 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	private static Response exchange(Client client, boolean ownTls, Request request, Request.Options options)
 			throws IOException {
 		URI uri = URI.create(request.url());
-		Attempt attempt = Attempt.sending(uri);
+		Attempt attempt = Attempt.currentFor(uri);
 		if (attempt == null) {
 			return client.execute(request, options);
 		}
 		boolean emptyPost = request.httpMethod() == Request.HttpMethod.POST && request.length() == 0;
-		boolean ofJdk = DEFAULT_CLIENTS.contains(client.getClass().getName());
-		Request once = emptyPost ? withEmptyBody(request, ofJdk) : request;
+		boolean usesUrlConnection = DEFAULT_CLIENTS.contains(client.getClass().getName());
+		Request instanceRequest = emptyPost ? withEmptyBody(request, usesUrlConnection) : request;
 		// Feign's default client does not expose its TLS settings, so a substitute would
 		// lose them.
 		boolean needsOwnTls = ownTls && "https".equals(uri.getScheme());
-		boolean useEmptyPostClient = emptyPost && ofJdk && !needsOwnTls;
+		boolean useEmptyPostClient = emptyPost && usesUrlConnection && !needsOwnTls;
 		Client sender = useEmptyPostClient ? new EmptyPostClient() : client;
-		attempt.alone = true;
-		Response answer = attempt.exchange(() -> sender.execute(once, withoutRedirects(options)), Response::status);
-		if (answer.status() / 100 != 3) {
-			return answer;
+		attempt.directExchange = true;
+		Response response = attempt.exchange(() -> sender.execute(instanceRequest, withoutRedirects(options)),
+				Response::status);
+		if (response.status() / 100 != 3) {
+			return response;
 		}
 		HttpMethod method = HttpMethod.valueOf(request.httpMethod().name());
-		String location = answer.headers()
+		String location = response.headers()
 			.getOrDefault(HttpHeaders.LOCATION, List.of())
 			.stream()
 			.findFirst()
 			.orElse(null);
-		boolean keepsHeaders = client.getClass().getName().equals(WITH_SAME_HEADERS);
-		Redirect redirect = Redirect.of(method, uri, answer.status(), location, !keepsHeaders);
+		boolean keepsHeaders = client.getClass().getName().equals(HEADER_PRESERVING_CLIENT);
+		Redirect redirect = Redirect.of(method, uri, response.status(), location, !keepsHeaders);
 		if (redirect == null || !options.isFollowRedirects() || redirect.leavesTls(uri)) {
-			return answer;
+			return response;
 		}
-		answer.close();
+		response.close();
 		HttpHeaders headers = new HttpHeaders();
 		request.headers().forEach((name, values) -> headers.addAll(name, List.copyOf(values)));
-		redirect.adapt(headers);
-		Map<String, Collection<String>> next = new HashMap<>();
-		headers.forEach(next::put);
+		redirect.removeInapplicableHeaders(headers);
+		Map<String, Collection<String>> redirectHeaders = new HashMap<>();
+		headers.forEach(redirectHeaders::put);
 		byte[] body = redirect.sameBody() ? request.body() : null;
-		Request second = Request.create(Request.HttpMethod.valueOf(redirect.method().name()), redirect.uri().toString(),
-				next, body, request.charset(), request.requestTemplate());
-		return client.execute(second, options).toBuilder().request(request).build();
+		Request redirectRequest = Request.create(Request.HttpMethod.valueOf(redirect.method().name()),
+				redirect.uri().toString(), redirectHeaders, body, request.charset(), request.requestTemplate());
+		return client.execute(redirectRequest, options).toBuilder().request(request).build();
 	}
 
 	/**
@@ -184,9 +185,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * client uses {@link HttpURLConnection}, which resends a {@code POST} if the
 	 * connection closes without a response, unless the body has a fixed length.
 	 */
-	private static Request withEmptyBody(Request request, boolean ofJdk) {
+	private static Request withEmptyBody(Request request, boolean usesUrlConnection) {
 		Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-		if (ofJdk) {
+		if (usesUrlConnection) {
 			// Without a content type, HttpURLConnection declares a form, which Spring
 			// rejects with 415.
 			headers.put(HttpHeaders.CONTENT_TYPE, List.of(""));
@@ -232,11 +233,11 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
 			if (bean instanceof RetryableFeignBlockingLoadBalancerClient client) {
-				return failingOver(client.getDelegate(), name);
+				return createFailoverClient(client.getDelegate(), name);
 			}
 			// A subclass belongs to the application, and is not replaced.
 			if (bean.getClass() == FeignBlockingLoadBalancerClient.class) {
-				return failingOver(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
+				return createFailoverClient(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
 			}
 			return bean;
 		}
@@ -245,7 +246,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		 * Wraps a client for failover. Assumes custom TLS settings unless Spring Cloud
 		 * has defined the named bean.
 		 */
-		private FailoverFeignClient failingOver(Client client, String name) {
+		private FailoverFeignClient createFailoverClient(Client client, String name) {
 			String factoryBeanName = null;
 			if (this.beans.containsBeanDefinition(name)) {
 				factoryBeanName = this.beans.getBeanDefinition(name).getFactoryBeanName();

@@ -67,15 +67,15 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	 */
 	private static Mono<Void> send(ServerWebExchange exchange, URI url, GatewayFilterChain chain, Attempt attempt) {
 		if (attempt.repeated) {
-			reset(exchange, url, attempt.earlier);
+			reset(exchange, url, attempt.previousFailure);
 		}
 		exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
-		return chain.filter(exchange.mutate().request(observed(exchange.getRequest(), attempt)).build())
-			.doOnEach((end) -> {
+		return chain.filter(exchange.mutate().request(withObservedBody(exchange.getRequest(), attempt)).build())
+			.doOnEach((signal) -> {
 				if (exchange.getResponse().isCommitted()) {
 					attempt.consumed = true;
-					if (end.getThrowable() != null) {
-						attempt.endedElsewhere(end.getThrowable());
+					if (signal.getThrowable() != null) {
+						attempt.recordCallerFailure(signal.getThrowable());
 					}
 				}
 			});
@@ -85,7 +85,7 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	 * Decorates a request so that the progress and any failure of reading its body are
 	 * recorded in the attempt.
 	 */
-	private static ServerHttpRequest observed(ServerHttpRequest request, Attempt attempt) {
+	private static ServerHttpRequest withObservedBody(ServerHttpRequest request, Attempt attempt) {
 		return new ServerHttpRequestDecorator(request) {
 
 			@Override
@@ -93,7 +93,7 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 				return super.getBody().doOnSubscribe((subscription) -> attempt.awaitsBody = true)
 					.doOnNext((buffer) -> attempt.consumed = true)
 					.doOnComplete(() -> attempt.awaitsBody = false)
-					.doOnError(attempt::endedElsewhere);
+					.doOnError(attempt::recordCallerFailure);
 			}
 
 		};
@@ -135,7 +135,7 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 			// The gateway's Retry filter leaves the previous instance's response in this
 			// attribute.
 			exchange.getAttributes().remove(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
-			return chain.filter(exchange).doOnEach((end) -> report(exchange, end.getThrowable(), attempt));
+			return chain.filter(exchange).doOnEach((signal) -> report(exchange, signal.getThrowable(), attempt));
 		}
 
 		/**
@@ -145,11 +145,11 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		 */
 		private static void report(ServerWebExchange exchange, @Nullable Throwable failure, Attempt attempt) {
 			Object clientResponse = exchange.getAttribute(ServerWebExchangeUtils.CLIENT_RESPONSE_ATTR);
-			if (clientResponse instanceof HttpClientResponse answer) {
-				attempt.answered(answer.status().code());
+			if (clientResponse instanceof HttpClientResponse response) {
+				attempt.recordResponse(response.status().code());
 			}
 			else if (failure != null && ServerWebExchangeUtils.isAlreadyRouted(exchange)) {
-				attempt.failed(failure);
+				attempt.recordFailure(failure);
 			}
 		}
 

@@ -46,22 +46,22 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
 		String service = request.getURI().getHost();
-		Attempt first = this.failover.first(request.getMethod(), null);
+		Attempt first = this.failover.firstAttempt(request.getMethod(), null);
 		return this.failover.send(service, first, (attempt) -> {
 			ClientHttpRequestExecution sendToInstance = (instanceRequest, content) -> send(attempt, execution,
 					instanceRequest, content);
-			return super.intercept(withOwnHeaders(request), body, sendToInstance);
+			return super.intercept(withCopiedHeaders(request), body, sendToInstance);
 		}, ClientHttpResponse::close);
 	}
 
 	/**
 	 * Runs the rest of the chain for one attempt, and reports the outcome. A
-	 * {@link WatchedExecution} reports the outcome by itself, and only needs the attempt
-	 * as a request attribute.
+	 * {@link ReportingExecution} reports the outcome by itself, and only needs the
+	 * attempt as a request attribute.
 	 */
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,
 			byte[] body) throws IOException {
-		if (execution instanceof WatchedExecution) {
+		if (execution instanceof ReportingExecution) {
 			request.getAttributes().put(ATTEMPT, attempt);
 			return execution.execute(request, body);
 		}
@@ -83,7 +83,7 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	 * attempt needs a copy, because later interceptors add their headers again on a
 	 * retry.
 	 */
-	private HttpRequest withOwnHeaders(HttpRequest request) {
+	private HttpRequest withCopiedHeaders(HttpRequest request) {
 		HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
 		String current = this.lane.get();
 		if (current != null) {
@@ -92,8 +92,8 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		return new RequestWithHeaders(request, headers);
 	}
 
-	static int status(ClientHttpResponse answer) throws IOException {
-		return answer.getStatusCode().value();
+	static int status(ClientHttpResponse response) throws IOException {
+		return response.getStatusCode().value();
 	}
 
 	/**
@@ -103,14 +103,14 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	 * attributed to the instance.
 	 */
 	private record FirstInterceptor(ClientHttpRequestInterceptor loadBalancer,
-			@Nullable ClientHttpRequestInterceptor behind) implements ClientHttpRequestInterceptor {
+			@Nullable ClientHttpRequestInterceptor laterInterceptors) implements ClientHttpRequestInterceptor {
 
 		@Override
 		public FirstInterceptor andThen(ClientHttpRequestInterceptor next) {
-			if (this.behind == null) {
+			if (this.laterInterceptors == null) {
 				return new FirstInterceptor(this.loadBalancer, next);
 			}
-			return new FirstInterceptor(this.loadBalancer, this.behind.andThen(next));
+			return new FirstInterceptor(this.loadBalancer, this.laterInterceptors.andThen(next));
 		}
 
 		/**
@@ -120,25 +120,25 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		@Override
 		public ClientHttpRequestExecution apply(ClientHttpRequestExecution end) {
 			ClientHttpRequestExecution reportingEnd = (request, body) -> exchange(end, request, body);
-			WatchedExecution rest = rest(reportingEnd)::execute;
+			ReportingExecution rest = withLaterInterceptors(reportingEnd)::execute;
 			return (request, body) -> this.loadBalancer.intercept(request, body, rest);
 		}
 
 		@Override
 		public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 				throws IOException {
-			return this.loadBalancer.intercept(request, body, rest(execution));
+			return this.loadBalancer.intercept(request, body, withLaterInterceptors(execution));
 		}
 
 		/**
 		 * Returns an execution that runs the later interceptors, if any, and then the
 		 * given execution.
 		 */
-		private ClientHttpRequestExecution rest(ClientHttpRequestExecution end) {
-			if (this.behind == null) {
+		private ClientHttpRequestExecution withLaterInterceptors(ClientHttpRequestExecution end) {
+			if (this.laterInterceptors == null) {
 				return end;
 			}
-			return this.behind.apply(end);
+			return this.laterInterceptors.apply(end);
 		}
 
 		/**
@@ -148,8 +148,8 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		private static ClientHttpResponse exchange(ClientHttpRequestExecution end, HttpRequest request, byte[] body)
 				throws IOException {
 			HttpRequest resolved = new ResolvedRequest(request);
-			if (request.getAttributes().get(ATTEMPT) instanceof Attempt attempt && attempt.isTo(resolved.getURI())) {
-				return attempt.onThisThread(
+			if (request.getAttributes().get(ATTEMPT) instanceof Attempt attempt && attempt.targets(resolved.getURI())) {
+				return attempt.runAsCurrent(
 						() -> attempt.exchange(() -> end.execute(resolved, body), FailoverInterceptor::status));
 			}
 			return end.execute(resolved, body);
@@ -181,7 +181,7 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	 * Marker for a chain of the interceptors after the load balancer whose end reports to
 	 * the {@link Attempt}.
 	 */
-	private interface WatchedExecution extends ClientHttpRequestExecution {
+	private interface ReportingExecution extends ClientHttpRequestExecution {
 
 	}
 

@@ -59,14 +59,14 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		ServiceInstance instance = (attempt != null) ? attempt.instance() : null;
 		// Check the URI, because a route's fallback may be another route that shares the
 		// request attributes.
-		if (attempt == null || instance == null || !attempt.isTo(uri(request))) {
+		if (attempt == null || instance == null || !attempt.targets(uri(request))) {
 			return this.gateway.exchange(request);
 		}
 		String service = Lanes.serviceOf(instance.getServiceId());
 		try {
 			return this.failover.get()
-				.send(service, attempt, (each) -> chooseAndSend(service, request, each),
-						(answer) -> closeAnswer(request));
+				.send(service, attempt, (current) -> chooseAndSend(service, request, current),
+						(answer) -> closeResponse(request));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -82,14 +82,14 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			return send(request, uri(request), attempt);
 		}
 		return this.loadBalancer.getObject()
-			.execute(service, new NextRequest(request, (next) -> send(request, uri(request, next), attempt)));
+			.execute(service, new RetryRequest(request, (next) -> send(request, uri(request, next), attempt)));
 	}
 
 	/**
 	 * Closes the instance's response, which the gateway has stored in a request
 	 * attribute.
 	 */
-	private static void closeAnswer(Request request) {
+	private static void closeResponse(Request request) {
 		Object answer = MvcUtils.getAttribute(request.getServerRequest(), MvcUtils.CLIENT_RESPONSE_ATTR);
 		if (answer instanceof ClientHttpResponse response) {
 			response.close();
@@ -101,17 +101,17 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	 * attempt.
 	 */
 	private ServerResponse send(Request request, URI uri, Attempt attempt) {
-		RequestBuilder copy = request(observed(request.getServerRequest(), attempt)).method(request.getMethod())
+		RequestBuilder copy = request(withObservedBody(request.getServerRequest(), attempt)).method(request.getMethod())
 			.headers(request.getHeaders())
 			.uri(uri);
 		request.getResponseConsumers().forEach(copy::responseConsumer);
 		try {
 			ServerResponse answer = this.gateway.exchange(copy.build());
-			attempt.answered(answer.statusCode().value());
+			attempt.recordResponse(answer.statusCode().value());
 			return answer;
 		}
 		catch (RuntimeException ex) {
-			attempt.failedHereOrElsewhere(ex);
+			attempt.recordFailureOfUnknownOrigin(ex);
 			throw ex;
 		}
 	}
@@ -121,8 +121,8 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	 * copy of the request would have its own attributes, so the route's filters would not
 	 * find the response.
 	 */
-	private static ServerRequest observed(ServerRequest request, Attempt attempt) {
-		HttpServletRequest served = new HttpServletRequestWrapper(request.servletRequest()) {
+	private static ServerRequest withObservedBody(ServerRequest request, Attempt attempt) {
+		HttpServletRequest observedRequest = new HttpServletRequestWrapper(request.servletRequest()) {
 
 			@Override
 			public ServletInputStream getInputStream() throws IOException {
@@ -132,7 +132,7 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		};
 		InvocationHandler handler = (proxy, method, arguments) -> {
 			if (method.getName().equals("servletRequest")) {
-				return served;
+				return observedRequest;
 			}
 			return AopUtils.invokeJoinpointUsingReflection(request, method, arguments);
 		};
@@ -162,7 +162,7 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	 * The load balancer request for a retry. Exposes the method, URI and headers to the
 	 * load balancer, as the first attempt does.
 	 */
-	private record NextRequest(Request request, Function<ServiceInstance, ServerResponse> send)
+	private record RetryRequest(Request request, Function<ServiceInstance, ServerResponse> send)
 			implements
 				HttpRequestLoadBalancerRequest<ServerResponse>,
 				HttpRequest {

@@ -51,15 +51,15 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		return Mono.deferContextual((context) -> {
 			Attempt attempt = context.getOrDefault(Attempt.class, null);
 			BalancedExchange balanced = context.getOrDefault(BalancedExchange.class, null);
-			if (attempt == null || balanced == null || !attempt.isTo(url)) {
+			if (attempt == null || balanced == null || !attempt.targets(url)) {
 				return this.client.execute(url, headers, handler);
 			}
-			Failover.Async<Void> adapter = (current) -> {
+			Failover.AsyncAdapter<Void> adapter = (current) -> {
 				if (!current.repeated) {
 					return connect(url, headers, handler, current);
 				}
-				return choose(balanced, current,
-						(chosen) -> Mono.defer(() -> connect(url(url, chosen), headers, handler, current)));
+				return chooseInstance(balanced, current,
+						(chosen) -> Mono.defer(() -> connect(urlForInstance(url, chosen), headers, handler, current)));
 			};
 			Failover failover = this.beans.getBean(Failover.class);
 			return failover.sendAsync(balanced.url().getHost(), attempt.takeOver(), adapter, context);
@@ -71,15 +71,15 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	 * attempt.
 	 */
 	private Mono<Void> connect(URI url, HttpHeaders headers, WebSocketHandler handler, Attempt attempt) {
-		return this.client.execute(url, headers, new Opened(handler, attempt))
-			.doOnError((failure) -> ReactorNettyClients.report(failure, attempt));
+		return this.client.execute(url, headers, new ReportingHandler(handler, attempt))
+			.doOnError((failure) -> ReactorNettyClients.reportFailure(failure, attempt));
 	}
 
 	/**
 	 * Chooses another instance by running only the gateway's load balancer filter again,
 	 * and then continues with the given chain.
 	 */
-	private Mono<Void> choose(BalancedExchange balanced, Attempt attempt, GatewayFilterChain then) {
+	private Mono<Void> chooseInstance(BalancedExchange balanced, Attempt attempt, GatewayFilterChain then) {
 		balanced.exchange().getAttributes().put(Attempt.ATTRIBUTE, attempt);
 		balanced.exchange().getAttributes().put(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR, balanced.url());
 		return this.beans.getBean(ReactiveLoadBalancerClientFilter.class).filter(balanced.exchange(), then);
@@ -90,7 +90,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	 * newly chosen instance. Keeps the path, which filters after the load balancer may
 	 * have changed.
 	 */
-	private static URI url(URI first, ServerWebExchange chosen) {
+	private static URI urlForInstance(URI first, ServerWebExchange chosen) {
 		URI instance = chosen.getRequiredAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
 		boolean secure = List.of("https", "wss").contains(instance.getScheme());
 		String scheme = secure ? "wss" : "ws";
@@ -115,7 +115,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	 * Handler decorator that reports the attempt and the request as successful as soon as
 	 * the WebSocket is open.
 	 */
-	private record Opened(WebSocketHandler handler, Attempt attempt) implements WebSocketHandler {
+	private record ReportingHandler(WebSocketHandler handler, Attempt attempt) implements WebSocketHandler {
 
 		@Override
 		public List<String> getSubProtocols() {
@@ -124,7 +124,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 
 		@Override
 		public Mono<Void> handle(WebSocketSession session) {
-			this.attempt.answered(HttpStatus.SWITCHING_PROTOCOLS.value());
+			this.attempt.recordResponse(HttpStatus.SWITCHING_PROTOCOLS.value());
 			this.attempt.result.report();
 			return this.handler.handle(session);
 		}

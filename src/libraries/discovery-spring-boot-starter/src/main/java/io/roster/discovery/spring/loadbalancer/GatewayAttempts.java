@@ -18,9 +18,9 @@ record GatewayAttempts(Failover failover) implements LoadBalancerLifecycle<Objec
 
 	@Override
 	public void onStart(Request<Object> request) {
-		RequestData data = ServiceBalancers.data(request);
+		RequestData data = ServiceBalancers.requestData(request);
 		if (data != null && data.getAttributes().containsKey(MvcUtils.GATEWAY_ORIGINAL_REQUEST_URL_ATTR)) {
-			data.getAttributes().put(Attempt.ATTRIBUTE, this.failover.first(data.getHttpMethod(), null));
+			data.getAttributes().put(Attempt.ATTRIBUTE, this.failover.firstAttempt(data.getHttpMethod(), null));
 		}
 	}
 

@@ -32,19 +32,19 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof HttpComponentsClientHttpRequestFactoryBuilder builder) {
-			if (isOfSpringBoot(name)) {
+			if (isDefinedBySpringBoot(name)) {
 				return builder.withHttpClientCustomizer(ApacheClients::observe);
 			}
-			return builder.withHttpClientCustomizer(ApacheClients::sendPostsOnce)
+			return builder.withHttpClientCustomizer(ApacheClients::preventNonIdempotentRetries)
 				.withHttpClientCustomizer(ApacheClients::observe);
 		}
-		if (bean instanceof ClientHttpRequestFactoryBuilder<?> builder && isOfSpringBoot(name)) {
-			return replaced(builder, isCustomized(ClientHttpRequestFactoryBuilderCustomizer.class));
+		if (bean instanceof ClientHttpRequestFactoryBuilder<?> builder && isDefinedBySpringBoot(name)) {
+			return decorateBuilder(builder, isCustomized(ClientHttpRequestFactoryBuilderCustomizer.class));
 		}
 		if (bean instanceof ReactorClientHttpConnectorBuilder builder) {
-			return builder.withHttpClientCustomizer(ReactorNettyClients::observed);
+			return builder.withHttpClientCustomizer(ReactorNettyClients::instrument);
 		}
-		if (bean instanceof ClientHttpConnectorBuilder<?> builder && isOfSpringBoot(name)) {
+		if (bean instanceof ClientHttpConnectorBuilder<?> builder && isDefinedBySpringBoot(name)) {
 			boolean customized = isCustomized(ClientHttpConnectorBuilderCustomizer.class);
 			return (ClientHttpConnectorBuilder<ClientHttpConnector>) (settings) -> {
 				if (customized && settings == null) {
@@ -63,7 +63,7 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	 * always passes settings, so such a call comes from the application, which may expect
 	 * the class that it has customized.
 	 */
-	private static ClientHttpRequestFactoryBuilder<ClientHttpRequestFactory> replaced(
+	private static ClientHttpRequestFactoryBuilder<ClientHttpRequestFactory> decorateBuilder(
 			ClientHttpRequestFactoryBuilder<?> builder, boolean customized) {
 		return (settings) -> {
 			if (customized && settings == null) {
@@ -80,7 +80,7 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	 */
 	private boolean isCustomized(Class<?> customizer) {
 		for (String name : this.beans.getBeanNamesForType(customizer, true, false)) {
-			if (!isOfSpringBoot(name) && !this.beans.isTypeMatch(name, Neutral.class)) {
+			if (!isDefinedBySpringBoot(name) && !this.beans.isTypeMatch(name, RedirectNeutral.class)) {
 				return true;
 			}
 		}
@@ -90,7 +90,7 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	/**
 	 * Returns whether the named bean is created by a {@code @Bean} method of Spring Boot.
 	 */
-	private boolean isOfSpringBoot(String name) {
+	private boolean isDefinedBySpringBoot(String name) {
 		if (this.beans.containsBeanDefinition(name)
 				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition) {
 			Method method = definition.getResolvedFactoryMethod();
@@ -102,7 +102,7 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 	/**
 	 * Marker for Roster's own customizers, which do not affect redirects.
 	 */
-	interface Neutral {
+	interface RedirectNeutral {
 
 	}
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Call;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Routing;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 
 	private final ObservationRegistry observations;
 
-	private final Map<Key, Attempt> attempts = new ConcurrentHashMap<>();
+	private final Map<WeakIdentityKey, Attempt> attempts = new ConcurrentHashMap<>();
 
 	private final ReferenceQueue<Object> abandoned = new ReferenceQueue<>();
 
@@ -62,7 +62,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 			Attempt attempt = this.attempts.remove(key);
 			if (attempt != null) {
 				// The time and the cause of the request's end are unknown.
-				attempt.end(Outcome.UNKNOWN);
+				attempt.end(AttemptOutcome.UNKNOWN);
 			}
 		}
 	}
@@ -75,18 +75,18 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
 		if (response.getServer() != null) {
 			ServiceInstance instance = this.balancers.unwrap(response.getServer());
-			RequestData data = ServiceBalancers.data(request);
+			RequestData data = ServiceBalancers.requestData(request);
 			Attempt attempt = Attempt.of(data);
 			if (data != null && data.getHeaders() != null) {
 				HttpHeaders headers = data.getHeaders();
 				boolean streamed = headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
 				long bodyLength = streamed ? -1 : Math.max(0, headers.getContentLength());
-				attempt.sends(bodyLength);
+				attempt.recordBodyLength(bodyLength);
 			}
 			Call call = this.balancers.begin(instance, routing(attempt, data, instance), false);
-			attempt.result.sent(instance, this.balancers::finished);
+			attempt.result.attemptStarted(instance, this.balancers::recordResult);
 			attempt.begin(instance, call, this.observations);
-			Attempt previous = this.attempts.put(new Key(request, this.abandoned), attempt);
+			Attempt previous = this.attempts.put(new WeakIdentityKey(request, this.abandoned), attempt);
 			if (previous != null) {
 				previous.close();
 			}
@@ -119,15 +119,15 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	 */
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
-		Attempt attempt = this.attempts.remove(new Key(completion.getLoadBalancerRequest(), null));
+		Attempt attempt = this.attempts.remove(new WeakIdentityKey(completion.getLoadBalancerRequest(), null));
 		if (attempt == null) {
 			return;
 		}
 		if (completion.status() != CompletionContext.Status.DISCARD) {
-			attempt.completed(status(completion.getClientResponse()), completion.getThrowable());
+			attempt.recordCompletion(status(completion.getClientResponse()), completion.getThrowable());
 		}
 		if (!attempt.hasAdapter()) {
-			attempt.end(Outcome.UNKNOWN);
+			attempt.end(AttemptOutcome.UNKNOWN);
 			attempt.result.report();
 		}
 		attempt.close();
@@ -137,11 +137,11 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	 * Returns the HTTP status of a response, or 0 if the client does not provide it.
 	 * Without Roster's failover, this is the only information about a response.
 	 */
-	private static int status(@Nullable Object answer) {
-		if (answer instanceof ResponseData data && data.getHttpStatus() != null) {
+	private static int status(@Nullable Object response) {
+		if (response instanceof ResponseData data && data.getHttpStatus() != null) {
 			return data.getHttpStatus().value();
 		}
-		if (WEB_MVC && answer instanceof ServerResponse gatewayResponse) {
+		if (WEB_MVC && response instanceof ServerResponse gatewayResponse) {
 			return gatewayResponse.statusCode().value();
 		}
 		return 0;
@@ -151,18 +151,18 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	 * A weak map key that compares requests by identity, because different requests with
 	 * the same content are equal.
 	 */
-	private static final class Key extends WeakReference<Object> {
+	private static final class WeakIdentityKey extends WeakReference<Object> {
 
 		private final int hash;
 
-		Key(Object request, @Nullable ReferenceQueue<Object> queue) {
+		WeakIdentityKey(Object request, @Nullable ReferenceQueue<Object> queue) {
 			super(request, queue);
 			this.hash = System.identityHashCode(request);
 		}
 
 		@Override
 		public boolean equals(@Nullable Object other) {
-			return this == other || (other instanceof Key key && get() != null && key.refersTo(get()));
+			return this == other || (other instanceof WeakIdentityKey key && get() != null && key.refersTo(get()));
 		}
 
 		@Override

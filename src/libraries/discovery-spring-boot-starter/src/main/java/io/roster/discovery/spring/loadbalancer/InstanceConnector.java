@@ -37,8 +37,8 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	}
 
 	@Override
-	boolean timesWholeExchange() {
-		return this.usual instanceof JettyClientHttpConnector;
+	boolean readTimeoutIncludesConnect() {
+		return this.originalClient instanceof JettyClientHttpConnector;
 	}
 
 	@Override
@@ -46,10 +46,10 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
 		return Mono.deferContextual((context) -> {
 			Attempt attempt = context.getOrDefault(Attempt.class, null);
-			if (attempt != null && attempt.isTo(uri)) {
+			if (attempt != null && attempt.targets(uri)) {
 				return exchange(attempt, method, uri, request);
 			}
-			return this.usual.connect(method, uri, request);
+			return this.originalClient.connect(method, uri, request);
 		});
 	}
 
@@ -60,16 +60,17 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	private Mono<ClientHttpResponse> exchange(Attempt attempt, HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
 		if (this.customized) {
-			return balanced().connect(method, uri, request)
-				.doOnNext((answer) -> attempt.answered(answer.getStatusCode().value()));
+			return loadBalancedClient().connect(method, uri, request)
+				.doOnNext((response) -> attempt.recordResponse(response.getStatusCode().value()));
 		}
-		attempt.alone = true;
+		attempt.directExchange = true;
 		HttpHeaders headers = new HttpHeaders();
-		return balanced().connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))
-			.doOnError(attempt::failed)
-			.flatMap((answer) -> {
-				attempt.answered(answer.getStatusCode().value());
-				return followed(answer, method, uri, headers, request, Redirect.MOST);
+		return loadBalancedClient()
+			.connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))
+			.doOnError(attempt::recordFailure)
+			.flatMap((response) -> {
+				attempt.recordResponse(response.getStatusCode().value());
+				return followRedirects(response, method, uri, headers, request, Redirect.MAX_REDIRECTS);
 			});
 	}
 
@@ -77,31 +78,32 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	 * Follows redirects up to the given limit, and emits the final response. Uses the
 	 * same client as the first request, because that client may have received a cookie.
 	 */
-	private Mono<ClientHttpResponse> followed(ClientHttpResponse answer, HttpMethod method, URI uri,
-			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int most) {
-		Redirect redirect = Redirect.of(method, uri, answer.getStatusCode().value(),
-				answer.getHeaders().getFirst(HttpHeaders.LOCATION), isApache());
-		if (redirect == null || most == 0 || !follows(redirect, uri, headers)) {
-			return Mono.just(answer);
+	private Mono<ClientHttpResponse> followRedirects(ClientHttpResponse response, HttpMethod method, URI uri,
+			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int remainingRedirects) {
+		Redirect redirect = Redirect.of(method, uri, response.getStatusCode().value(),
+				response.getHeaders().getFirst(HttpHeaders.LOCATION), isApache());
+		if (redirect == null || remainingRedirects == 0 || !shouldFollow(redirect, uri, headers)) {
+			return Mono.just(response);
 		}
-		redirect.adapt(headers);
+		redirect.removeInapplicableHeaders(headers);
 		Function<ClientHttpRequest, Mono<Void>> next = (sent) -> {
 			Consumer<HttpHeaders> adaptHeaders = (nextHeaders) -> {
-				redirect.adapt(nextHeaders);
+				redirect.removeInapplicableHeaders(nextHeaders);
 				if (!redirect.sameServer()) {
 					sent.getCookies().clear();
 				}
 			};
 			return request.apply(new AdaptedRequest(sent, redirect.sameBody(), adaptHeaders));
 		};
-		return answer.getBody()
+		return response.getBody()
 			.doOnNext(DataBufferUtils.releaseConsumer())
-			.then(Mono.defer(() -> balanced().connect(redirect.method(), redirect.uri(), next)))
-			.flatMap((second) -> followed(second, redirect.method(), redirect.uri(), headers, next, most - 1));
+			.then(Mono.defer(() -> loadBalancedClient().connect(redirect.method(), redirect.uri(), next)))
+			.flatMap((nextResponse) -> followRedirects(nextResponse, redirect.method(), redirect.uri(), headers, next,
+					remainingRedirects - 1));
 	}
 
 	private boolean isApache() {
-		return this.usual instanceof HttpComponentsClientHttpConnector;
+		return this.originalClient instanceof HttpComponentsClientHttpConnector;
 	}
 
 	/**
@@ -109,14 +111,14 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	 * not take credentials to another server, and the JDK's client does not go from HTTPS
 	 * to HTTP.
 	 */
-	private boolean follows(Redirect redirect, URI from, HttpHeaders headers) {
-		if (isApache() && redirect.takesCredentials(headers)) {
+	private boolean shouldFollow(Redirect redirect, URI from, HttpHeaders headers) {
+		if (isApache() && redirect.exposesCredentials(headers)) {
 			return false;
 		}
 		if (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) {
 			return false;
 		}
-		boolean refusesDowngrade = redirect.leavesTls(from) && this.usual instanceof JdkClientHttpConnector;
+		boolean refusesDowngrade = redirect.leavesTls(from) && this.originalClient instanceof JdkClientHttpConnector;
 		return !refusesDowngrade;
 	}
 
@@ -128,12 +130,12 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 
 		private final boolean withBody;
 
-		private final Consumer<HttpHeaders> headers;
+		private final Consumer<HttpHeaders> headersCallback;
 
-		AdaptedRequest(ClientHttpRequest request, boolean withBody, Consumer<HttpHeaders> headers) {
+		AdaptedRequest(ClientHttpRequest request, boolean withBody, Consumer<HttpHeaders> headersCallback) {
 			super(request);
 			this.withBody = withBody;
-			this.headers = headers;
+			this.headersCallback = headersCallback;
 		}
 
 		@Override
@@ -141,7 +143,7 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			if (!this.withBody) {
 				return setComplete();
 			}
-			return adapted().writeWith(body);
+			return prepareDelegate().writeWith(body);
 		}
 
 		@Override
@@ -149,19 +151,19 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			if (!this.withBody) {
 				return setComplete();
 			}
-			return adapted().writeAndFlushWith(body);
+			return prepareDelegate().writeAndFlushWith(body);
 		}
 
 		@Override
 		public Mono<Void> setComplete() {
-			return adapted().setComplete();
+			return prepareDelegate().setComplete();
 		}
 
 		/**
 		 * Invokes the callback with the headers, and returns the underlying request.
 		 */
-		private ClientHttpRequest adapted() {
-			this.headers.accept(getHeaders());
+		private ClientHttpRequest prepareDelegate() {
+			this.headersCallback.accept(getHeaders());
 			return getDelegate();
 		}
 

@@ -35,18 +35,19 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 	}
 
 	@Override
-	boolean timesWholeExchange() {
-		return this.usual instanceof JdkClientHttpRequestFactory || this.usual instanceof JettyClientHttpRequestFactory;
+	boolean readTimeoutIncludesConnect() {
+		return this.originalClient instanceof JdkClientHttpRequestFactory
+				|| this.originalClient instanceof JettyClientHttpRequestFactory;
 	}
 
 	@Override
 	public ClientHttpRequest createRequest(URI uri, HttpMethod method) throws IOException {
-		Attempt attempt = Attempt.sending(uri);
+		Attempt attempt = Attempt.currentFor(uri);
 		if (attempt == null) {
-			return this.usual.createRequest(uri, method);
+			return this.originalClient.createRequest(uri, method);
 		}
 		if (this.customized) {
-			return balanced().createRequest(uri, method);
+			return loadBalancedClient().createRequest(uri, method);
 		}
 		return new InstanceRequest(attempt, uri, method);
 	}
@@ -56,17 +57,18 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 	 * not send a body twice, the simple client redirects only {@code GET} requests, and
 	 * neither the simple nor the JDK client goes from HTTPS to HTTP.
 	 */
-	private boolean follows(Redirect redirect, URI from, HttpMethod method, boolean hasBody) {
-		if (this.usual instanceof JettyClientHttpRequestFactory && redirect.sameBody() && hasBody) {
+	private boolean shouldFollow(Redirect redirect, URI from, HttpMethod method, boolean hasBody) {
+		if (this.originalClient instanceof JettyClientHttpRequestFactory && redirect.sameBody() && hasBody) {
 			return false;
 		}
 		if (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) {
 			return false;
 		}
-		if (this.usual instanceof SimpleClientHttpRequestFactory) {
+		if (this.originalClient instanceof SimpleClientHttpRequestFactory) {
 			return method.equals(HttpMethod.GET) && !redirect.leavesTls(from);
 		}
-		boolean refusesDowngrade = redirect.leavesTls(from) && this.usual instanceof JdkClientHttpRequestFactory;
+		boolean refusesDowngrade = redirect.leavesTls(from)
+				&& this.originalClient instanceof JdkClientHttpRequestFactory;
 		return !refusesDowngrade;
 	}
 
@@ -107,52 +109,53 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 
 		@Override
 		protected OutputStream getBodyInternal(HttpHeaders headers) {
-			if (this.body instanceof CollectedBody existing) {
+			if (this.body instanceof BufferedBody existing) {
 				return existing.content();
 			}
-			CollectedBody collected = new CollectedBody(new ByteArrayOutputStream());
+			BufferedBody collected = new BufferedBody(new ByteArrayOutputStream());
 			this.body = collected;
 			return collected.content();
 		}
 
 		@Override
 		protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
-			this.attempt.alone = true;
-			ClientHttpResponse answer = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
+			this.attempt.directExchange = true;
+			ClientHttpResponse response = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
 					FailoverInterceptor::status);
-			if (answer.getStatusCode().is3xxRedirection()) {
-				return follow(answer, HttpHeaders.copyOf(headers));
+			if (response.getStatusCode().is3xxRedirection()) {
+				return followRedirects(response, HttpHeaders.copyOf(headers));
 			}
-			return answer;
+			return response;
 		}
 
 		/**
-		 * Follows up to {@link Redirect#MOST} redirects, and returns the final response.
-		 * Stops if the body would have to be resent but is not repeatable. Uses the same
-		 * client as the first request, because that client may have received a cookie.
+		 * Follows up to {@link Redirect#MAX_REDIRECTS} redirects, and returns the final
+		 * response. Stops if the body would have to be resent but is not repeatable. Uses
+		 * the same client as the first request, because that client may have received a
+		 * cookie.
 		 */
-		private ClientHttpResponse follow(ClientHttpResponse first, HttpHeaders headers) throws IOException {
-			ClientHttpResponse answer = first;
+		private ClientHttpResponse followRedirects(ClientHttpResponse first, HttpHeaders headers) throws IOException {
+			ClientHttpResponse response = first;
 			Redirect last = new Redirect(this.method, this.uri, true, true, false);
 			Body content = this.body;
-			for (int followed = 0; followed < Redirect.MOST; followed++) {
-				Redirect next = Redirect.of(last.method(), last.uri(), answer.getStatusCode().value(),
-						answer.getHeaders().getFirst(HttpHeaders.LOCATION), false);
-				if (next == null || !follows(next, last.uri(), last.method(), content != null)) {
+			for (int followed = 0; followed < Redirect.MAX_REDIRECTS; followed++) {
+				Redirect next = Redirect.of(last.method(), last.uri(), response.getStatusCode().value(),
+						response.getHeaders().getFirst(HttpHeaders.LOCATION), false);
+				if (next == null || !shouldFollow(next, last.uri(), last.method(), content != null)) {
 					break;
 				}
 				if (next.sameBody() && content != null && !content.repeatable()) {
 					break;
 				}
-				answer.close();
-				next.adapt(headers);
+				response.close();
+				next.removeInapplicableHeaders(headers);
 				if (!next.sameBody()) {
 					content = null;
 				}
-				answer = send(next.method(), next.uri(), headers, content);
+				response = send(next.method(), next.uri(), headers, content);
 				last = next;
 			}
-			return answer;
+			return response;
 		}
 
 		/**
@@ -160,7 +163,7 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		 */
 		private ClientHttpResponse send(HttpMethod method, URI uri, HttpHeaders headers, @Nullable Body body)
 				throws IOException {
-			ClientHttpRequest request = balanced().createRequest(uri, method);
+			ClientHttpRequest request = loadBalancedClient().createRequest(uri, method);
 			request.getHeaders().putAll(headers);
 			request.getAttributes().putAll(getAttributes());
 			if (body != null && request instanceof StreamingHttpOutputMessage streaming) {
@@ -177,7 +180,7 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 	/**
 	 * A body that is buffered in memory, and can therefore be sent repeatedly.
 	 */
-	private record CollectedBody(ByteArrayOutputStream content) implements StreamingHttpOutputMessage.Body {
+	private record BufferedBody(ByteArrayOutputStream content) implements StreamingHttpOutputMessage.Body {
 
 		@Override
 		public void writeTo(OutputStream output) throws IOException {

@@ -62,9 +62,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	/**
 	 * Whether the current lack of instances has already been logged.
 	 */
-	private final AtomicBoolean missing = new AtomicBoolean();
+	private final AtomicBoolean missingLogged = new AtomicBoolean();
 
-	private volatile Home home = new Home(List.of(), List.of(), true);
+	private volatile HomeInstances home = new HomeInstances(List.of(), List.of(), true);
 
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
 			String service, ServiceLookup lookup, ReserveLookup reserves, boolean lanesEnabled) {
@@ -79,7 +79,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	@Override
 	@SuppressWarnings("rawtypes") // the interface declares the raw type
 	public Mono<Response<ServiceInstance>> choose(Request request) {
-		RequestData data = ServiceBalancers.data(request);
+		RequestData data = ServiceBalancers.requestData(request);
 		Attempts attempts = Attempt.of(data).attempts();
 		String lane = null;
 		if (this.lanesEnabled && data != null && data.getHeaders() != null) {
@@ -107,7 +107,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 				if (all == null) {
 					return chooseWhenSupplied(request, attempts, lane);
 				}
-				return choose(new Search(attempts, lane, home(all), all));
+				return choose(new Search(attempts, lane, findHomeInstances(all), all));
 			});
 		}
 		return chooseWhenSupplied(request, attempts, lane);
@@ -120,12 +120,14 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	private Mono<Response<ServiceInstance>> chooseWhenSupplied(Request<?> request, Attempts attempts,
 			List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
-		ServiceInstanceListSupplier whole = withoutPreferences(supplier);
+		ServiceInstanceListSupplier unfiltered = withoutPreferences(supplier);
 		return supplier.get(request).next().flatMap((preferred) -> {
-			if (whole == supplier) {
-				return choose(new Search(attempts, lane, home(preferred), preferred));
+			if (unfiltered == supplier) {
+				return choose(new Search(attempts, lane, findHomeInstances(preferred), preferred));
 			}
-			return whole.get(request).next().flatMap((all) -> choose(new Search(attempts, lane, home(all), preferred)));
+			return unfiltered.get(request)
+				.next()
+				.flatMap((all) -> choose(new Search(attempts, lane, findHomeInstances(all), preferred)));
 		});
 	}
 
@@ -141,12 +143,12 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	/**
 	 * Chooses an instance from the first remaining place that has a usable one, and
-	 * otherwise falls back to {@link #lastResort}. The reserve is read only when the
-	 * search reaches it.
+	 * otherwise falls back to {@link #chooseAsLastResort}. The reserve is read only when
+	 * the search reaches it.
 	 */
 	private Mono<Response<ServiceInstance>> choose(Search search, Iterator<Place> places) {
 		if (!places.hasNext()) {
-			return Mono.just(lastResort(search));
+			return Mono.just(chooseAsLastResort(search));
 		}
 		Place place = places.next();
 		return switch (place) {
@@ -161,9 +163,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * Chooses one of the given instances, or continues with the remaining places if none
 	 * is usable.
 	 */
-	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> there, Place place,
-			Iterator<Place> remaining) {
-		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, there, place);
+	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> candidates,
+			Place place, Iterator<Place> remaining) {
+		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, candidates, place);
 		if (chosen.isPresent()) {
 			return Mono.just(chosen.get());
 		}
@@ -176,16 +178,16 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * last resort.
 	 * @param place the place of the instances, or {@code null} for the last resort
 	 */
-	private Optional<Response<ServiceInstance>> chooseAmong(Search search, List<ServiceInstance> there,
+	private Optional<Response<ServiceInstance>> chooseAmong(Search search, List<ServiceInstance> candidates,
 			@Nullable Place place) {
-		if (there.isEmpty()) {
+		if (candidates.isEmpty()) {
 			return Optional.empty();
 		}
-		LeastRequests<ServiceInstance> balancer = this.balancers.of(there.get(0).getServiceId());
+		LeastRequests<ServiceInstance> balancer = this.balancers.of(candidates.get(0).getServiceId());
 		if (place == null || place == Place.HOME) {
-			return balancer.choose(there, search.preferred(), search.attempts(), place).map(this::selected);
+			return balancer.choose(candidates, search.preferred(), search.attempts(), place).map(this::onSelected);
 		}
-		return balancer.choose(there, there, search.attempts(), place).map(DefaultResponse::new);
+		return balancer.choose(candidates, candidates, search.attempts(), place).map(DefaultResponse::new);
 	}
 
 	/**
@@ -205,9 +207,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		}
 		if (supplier instanceof RetryAwareServiceInstanceListSupplier
 				|| supplier instanceof CachingServiceInstanceListSupplier) {
-			ServiceInstanceListSupplier behind = ((DelegatingServiceInstanceListSupplier) supplier).getDelegate();
-			ServiceInstanceListSupplier whole = withoutPreferences(behind);
-			return (whole != behind) ? whole : supplier;
+			ServiceInstanceListSupplier delegate = ((DelegatingServiceInstanceListSupplier) supplier).getDelegate();
+			ServiceInstanceListSupplier unfiltered = withoutPreferences(delegate);
+			return (unfiltered != delegate) ? unfiltered : supplier;
 		}
 		return supplier;
 	}
@@ -217,17 +219,17 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * list is replaced.
 	 */
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
-	private Home home(List<ServiceInstance> all) {
-		Home known = this.home;
-		if (known.all() != all) {
+	private HomeInstances findHomeInstances(List<ServiceInstance> all) {
+		HomeInstances cached = this.home;
+		if (cached.all() != all) {
 			List<ServiceInstance> atHome = all;
 			if (all.stream().anyMatch(ReserveLookup::isAbroad)) {
 				atHome = List.copyOf(all.stream().filter((instance) -> !ReserveLookup.isAbroad(instance)).toList());
 			}
-			known = new Home(all, atHome, this.reserves.areSuspects(atHome));
-			this.home = known;
+			cached = new HomeInstances(all, atHome, this.reserves.areSuspects(atHome));
+			this.home = cached;
 		}
-		return known;
+		return cached;
 	}
 
 	/**
@@ -236,7 +238,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * reserve, and then all supplied instances. If there is none, counts the miss, logs a
 	 * warning once, and returns an empty response.
 	 */
-	private Response<ServiceInstance> lastResort(Search search) {
+	private Response<ServiceInstance> chooseAsLastResort(Search search) {
 		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null);
 		if (chosen.isEmpty()) {
 			chosen = chooseAmong(search, this.reserves.instances(this.service), null);
@@ -247,8 +249,8 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		if (chosen.isPresent()) {
 			return chosen.get();
 		}
-		this.balancers.missed(this.lookup.name(this.service));
-		boolean alreadyLogged = this.missing.getAndSet(true);
+		this.balancers.recordMiss(this.lookup.name(this.service));
+		boolean alreadyLogged = this.missingLogged.getAndSet(true);
 		if (!alreadyLogged) {
 			logger.warn(this.lookup.explainMissing(this.service));
 		}
@@ -259,8 +261,8 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * Returns the response for a chosen instance. Notifies the supplier of the choice,
 	 * and re-enables the warning about missing instances.
 	 */
-	private Response<ServiceInstance> selected(ServiceInstance chosen) {
-		this.missing.set(false);
+	private Response<ServiceInstance> onSelected(ServiceInstance chosen) {
+		this.missingLogged.set(false);
 		if (this.instances.obtain() instanceof SelectedInstanceCallback callback) {
 			callback.selectedServiceInstance(chosen);
 		}
@@ -270,7 +272,8 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	/**
 	 * The retry state of a request, and the instances from which one attempt can choose.
 	 */
-	private record Search(Attempts attempts, List<ServiceInstance> lane, Home home, List<ServiceInstance> preferred) {
+	private record Search(Attempts attempts, List<ServiceInstance> lane, HomeInstances home,
+			List<ServiceInstance> preferred) {
 	}
 
 	/**
@@ -281,7 +284,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * @param suspects whether all home instances are suspects, which are still listed
 	 * although their registration is gone
 	 */
-	private record Home(List<ServiceInstance> all, List<ServiceInstance> atHome, boolean suspects) {
+	private record HomeInstances(List<ServiceInstance> all, List<ServiceInstance> atHome, boolean suspects) {
 
 	}
 

@@ -39,7 +39,7 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 		ObservedRequest observed = new ObservedRequest(request);
 		return this.body.insert(observed, context).doOnError((failure) -> {
 			if (!observed.written) {
-				this.attempt.endedElsewhere(failure);
+				this.attempt.recordCallerFailure(failure);
 			}
 		});
 	}
@@ -48,14 +48,14 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 	 * Records the body's length in the attempt, and returns a publisher whose errors are
 	 * attributed to the application. Subscribing to a stream prevents further retries.
 	 */
-	private <T> Publisher<T> observed(Publisher<T> content, HttpHeaders headers) {
-		this.attempt.sends(headers.getContentLength());
+	private <T> Publisher<T> observe(Publisher<T> content, HttpHeaders headers) {
+		this.attempt.recordBodyLength(headers.getContentLength());
 		if (content instanceof Mono<T> value) {
-			return value.doOnError(this.attempt::endedElsewhere);
+			return value.doOnError(this.attempt::recordCallerFailure);
 		}
 		return Flux.from(content)
 			.doOnSubscribe((subscription) -> this.attempt.consumed = true)
-			.doOnError(this.attempt::endedElsewhere);
+			.doOnError(this.attempt::recordCallerFailure);
 	}
 
 	/**
@@ -73,13 +73,13 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 		@Override
 		public Mono<Void> writeWith(Publisher<? extends DataBuffer> content) {
 			this.written = true;
-			return super.writeWith(observed(content, getHeaders()));
+			return super.writeWith(observe(content, getHeaders()));
 		}
 
 		@Override
 		public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> content) {
 			this.written = true;
-			return super.writeAndFlushWith(observed(content, getHeaders()));
+			return super.writeAndFlushWith(observe(content, getHeaders()));
 		}
 
 		@Override

@@ -23,28 +23,28 @@ final class ObservedServletInput extends ServletInputStream {
 
 	@Override
 	public int read() throws IOException {
-		return observed(this.input::read);
+		return observeRead(this.input::read);
 	}
 
 	@Override
 	public int read(byte[] bytes, int offset, int length) throws IOException {
-		return observed(() -> this.input.read(bytes, offset, length));
+		return observeRead(() -> this.input.read(bytes, offset, length));
 	}
 
 	/**
 	 * Performs a read. Records in the attempt that the body is consumed, whether more of
 	 * it is expected, and any failure.
 	 */
-	private int observed(Attempt.Sending<Integer> reading) throws IOException {
+	private int observeRead(Attempt.BlockingCall<Integer> reading) throws IOException {
 		this.attempt.consumed = true;
 		this.attempt.awaitsBody = true;
 		try {
-			int result = reading.send();
+			int result = reading.call();
 			this.attempt.awaitsBody = result >= 0 && !isFinished();
 			return result;
 		}
 		catch (IOException ex) {
-			this.attempt.endedElsewhere(ex);
+			this.attempt.recordCallerFailure(ex);
 			throw ex;
 		}
 	}

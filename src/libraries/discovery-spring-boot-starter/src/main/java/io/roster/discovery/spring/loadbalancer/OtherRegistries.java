@@ -32,11 +32,11 @@ final class OtherRegistries {
 
 	private static final Logger logger = LoggerFactory.getLogger(OtherRegistries.class);
 
-	private static final Duration FRESH = Duration.ofSeconds(1);
+	private static final Duration CACHE_DURATION = Duration.ofSeconds(1);
 
-	private static final Duration BOUND = Duration.ofSeconds(5);
+	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final long OLD_NANOS = Duration.ofSeconds(30).toNanos();
+	private static final long MAX_RESULT_AGE_NANOS = Duration.ofSeconds(30).toNanos();
 
 	/**
 	 * The time for which other registries' entries for an instance are ignored after it
@@ -51,9 +51,9 @@ final class OtherRegistries {
 
 	private final Mono<List<ServiceInstance>> instances;
 
-	private volatile List<ServiceInstance> last = List.of();
+	private volatile List<ServiceInstance> lastResult = List.of();
 
-	private volatile long lastAt = System.nanoTime();
+	private volatile long lastResultNanos = System.nanoTime();
 
 	private volatile boolean failing;
 
@@ -71,10 +71,10 @@ final class OtherRegistries {
 		this.instances = Mono
 			.fromCallable(() -> clients.stream().flatMap((client) -> client.getInstances(service).stream()).toList())
 			.subscribeOn(Schedulers.boundedElastic())
-			.timeout(BOUND)
+			.timeout(QUERY_TIMEOUT)
 			.doOnNext((answer) -> {
-				this.last = answer;
-				this.lastAt = System.nanoTime();
+				this.lastResult = answer;
+				this.lastResultNanos = System.nanoTime();
 				this.failing = false;
 			})
 			.onErrorResume((failure) -> {
@@ -83,9 +83,9 @@ final class OtherRegistries {
 							failure);
 				}
 				this.failing = true;
-				return Mono.just(this.last);
+				return Mono.just(this.lastResult);
 			})
-			.cache(FRESH);
+			.cache(CACHE_DURATION);
 	}
 
 	/**
@@ -116,7 +116,7 @@ final class OtherRegistries {
 		if (routable.isEmpty()) {
 			return this.instances.map((others) -> merge(routable, all, others));
 		}
-		return Mono.just(merge(routable, all, last()));
+		return Mono.just(merge(routable, all, getLastAndRefresh()));
 	}
 
 	/**
@@ -130,9 +130,10 @@ final class OtherRegistries {
 			return routable;
 		}
 		long now = System.nanoTime();
-		Merged known = this.merged;
-		if (known != null && known.isOf(routable, all, others) && now - known.at < FRESH.toNanos()) {
-			return known.instances;
+		Merged cached = this.merged;
+		if (cached != null && cached.hasInputs(routable, all, others)
+				&& now - cached.createdNanos < CACHE_DURATION.toNanos()) {
+			return cached.instances;
 		}
 		Set<String> registered = all.stream()
 			.map((each) -> each.address() + ':' + each.port())
@@ -142,16 +143,17 @@ final class OtherRegistries {
 		List<ServiceInstance> unregistered = others.stream()
 			.filter((each) -> !registered.contains(endpoint(each)))
 			.toList();
-		List<ServiceInstance> onlyThere = unregistered.stream()
+		List<ServiceInstance> onlyInOthers = unregistered.stream()
 			.filter((each) -> !this.lastRegistered.containsKey(endpoint(each)))
 			.toList();
 		List<ServiceInstance> instances;
-		if (routable.isEmpty() && onlyThere.isEmpty()) {
+		if (routable.isEmpty() && onlyInOthers.isEmpty()) {
 			// The only instance may have moved back to the other registry.
 			instances = List.copyOf(unregistered);
 		}
 		else {
-			instances = Stream.concat(routable.stream(), onlyThere.stream()).collect(Collectors.toUnmodifiableList());
+			instances = Stream.concat(routable.stream(), onlyInOthers.stream())
+				.collect(Collectors.toUnmodifiableList());
 		}
 		this.merged = new Merged(routable, all, others, now, instances);
 		return instances;
@@ -166,22 +168,22 @@ final class OtherRegistries {
 	 * Returns an empty list if the result is old because there were no recent queries,
 	 * since other programs may use these addresses by now.
 	 */
-	private List<ServiceInstance> last() {
-		boolean old = !this.failing && System.nanoTime() - this.lastAt > OLD_NANOS;
+	private List<ServiceInstance> getLastAndRefresh() {
+		boolean old = !this.failing && System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
 		Disposable unused = this.instances.subscribe();
-		return old ? List.of() : this.last;
+		return old ? List.of() : this.lastResult;
 	}
 
 	/**
 	 * A cached result of a merge, with its three input lists and its creation time.
 	 */
-	private record Merged(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others, long at,
-			List<ServiceInstance> instances) {
+	private record Merged(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others,
+			long createdNanos, List<ServiceInstance> instances) {
 
 		/**
 		 * Returns whether this result was merged from the very same list objects.
 		 */
-		boolean isOf(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
+		boolean hasInputs(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
 			return this.routable == routable && this.all == all && this.others == others;
 		}
 

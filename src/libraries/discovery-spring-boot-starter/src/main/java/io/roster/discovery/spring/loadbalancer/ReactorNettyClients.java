@@ -44,14 +44,14 @@ final class ReactorNettyClients {
 	 * Returns a client that reports responses, redirects and request errors to the
 	 * attempt, and applies the default connect timeout.
 	 */
-	static HttpClient observed(HttpClient client) {
+	static HttpClient instrument(HttpClient client) {
 		return withConnectTimeout(client)
-			.doOnRequestError((request, failure) -> attempt(request, request::uri).ifPresent((attempt) -> {
-				attempt.alone = true;
-				report(failure, attempt);
+			.doOnRequestError((request, failure) -> findAttempt(request, request::uri).ifPresent((attempt) -> {
+				attempt.directExchange = true;
+				reportFailure(failure, attempt);
 			}))
-			.doOnRedirect((answer, connection) -> answered(answer))
-			.doOnResponse((answer, connection) -> answered(answer));
+			.doOnRedirect((response, connection) -> reportResponse(response))
+			.doOnResponse((response, connection) -> reportResponse(response));
 	}
 
 	/**
@@ -63,23 +63,23 @@ final class ReactorNettyClients {
 			return client;
 		}
 		return client.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, NO_OWN_TIMEOUT_MILLIS)
-			.doOnChannelInit((observer, channel, address) -> channel.pipeline().addLast(new BeforeConnect()));
+			.doOnChannelInit((observer, channel, address) -> channel.pipeline().addLast(new ConnectTimeoutHandler()));
 	}
 
 	/**
 	 * Reports a failure to the attempt. A WebSocket handshake that has failed with an
 	 * HTTP response is reported as a response with that status.
 	 */
-	static void report(Throwable failure, Attempt attempt) {
+	static void reportFailure(Throwable failure, Attempt attempt) {
 		if (!(failure instanceof WebSocketClientHandshakeException handshake)) {
-			attempt.failed(failure);
+			attempt.recordFailure(failure);
 		}
 		else if (handshake.response() != null) {
-			attempt.answered(handshake.response().status().code());
+			attempt.recordResponse(handshake.response().status().code());
 		}
 		else {
 			// The connection was closed without a response.
-			attempt.failed(new IOException(handshake.getMessage()));
+			attempt.recordFailure(new IOException(handshake.getMessage()));
 		}
 	}
 
@@ -87,32 +87,33 @@ final class ReactorNettyClients {
 	 * Reports a response's status to the attempt, if the response comes from its
 	 * instance.
 	 */
-	private static void answered(HttpClientResponse answer) {
-		attempt(answer, answer::resourceUrl).ifPresent((attempt) -> attempt.answered(answer.status().code()));
+	private static void reportResponse(HttpClientResponse response) {
+		findAttempt(response, response::resourceUrl)
+			.ifPresent((attempt) -> attempt.recordResponse(response.status().code()));
 	}
 
 	/**
 	 * Returns the attempt in the subscriber's context if the URL addresses its instance.
 	 * Filters after the load balancer may call other servers in the same context.
 	 */
-	private static Optional<Attempt> attempt(HttpClientInfos exchange, Supplier<@Nullable String> url) {
+	private static Optional<Attempt> findAttempt(HttpClientInfos exchange, Supplier<@Nullable String> url) {
 		return exchange.currentContextView()
 			.<Attempt>getOrEmpty(Attempt.class)
-			.filter((attempt) -> isTo(attempt, url.get()));
+			.filter((attempt) -> targets(attempt, url.get()));
 	}
 
 	/**
 	 * Returns whether a URL addresses the attempt's instance. Parses the URL only if a
 	 * comparison of its prefix fails.
 	 */
-	private static boolean isTo(Attempt attempt, @Nullable String url) {
+	private static boolean targets(Attempt attempt, @Nullable String url) {
 		ServiceInstance chosen = attempt.instance();
 		if (url == null || chosen == null) {
 			return false;
 		}
 		String scheme = chosen.isSecure() ? "https" : "http";
 		String origin = scheme + "://" + chosen.getHost() + ':' + chosen.getPort() + '/';
-		return url.startsWith(origin) || attempt.isTo(URI.create(url));
+		return url.startsWith(origin) || attempt.targets(URI.create(url));
 	}
 
 	/**
@@ -121,14 +122,14 @@ final class ReactorNettyClients {
 	 * Netty's default. This cannot be done earlier, because a new channel receives the
 	 * subscriber's context only after its initialization.
 	 */
-	private static final class BeforeConnect extends ChannelOutboundHandlerAdapter {
+	private static final class ConnectTimeoutHandler extends ChannelOutboundHandlerAdapter {
 
 		@Override
 		public void connect(ChannelHandlerContext handler, SocketAddress remote, SocketAddress local,
 				ChannelPromise promise) throws Exception {
 			ChannelConfig config = handler.channel().config();
 			if (config.getConnectTimeoutMillis() == NO_OWN_TIMEOUT_MILLIS) {
-				boolean balanced = isInstance(remote, ReactorNetty.getChannelContext(handler.channel()));
+				boolean balanced = isAttemptTarget(remote, ReactorNetty.getChannelContext(handler.channel()));
 				int timeoutMillis = balanced ? (int) Failover.CONNECT_TIMEOUT.toMillis() : NETTY_TIMEOUT_MILLIS;
 				config.setConnectTimeoutMillis(timeoutMillis);
 			}
@@ -139,7 +140,7 @@ final class ReactorNettyClients {
 		 * Returns whether an address belongs to the instance of the attempt in the
 		 * context.
 		 */
-		private static boolean isInstance(SocketAddress remote, @Nullable ContextView context) {
+		private static boolean isAttemptTarget(SocketAddress remote, @Nullable ContextView context) {
 			if (context == null) {
 				return false;
 			}

@@ -19,25 +19,25 @@ import org.springframework.http.HttpMethod;
  * @param uri the target of the new request
  * @param sameBody whether the original body is sent again
  * @param sameServer whether the target is on the same server
- * @param anew whether all original headers are dropped
+ * @param dropsHeaders whether all original headers are dropped
  */
-record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer, boolean anew) {
+record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer, boolean dropsHeaders) {
 
 	/**
 	 * The maximum number of consecutive redirects, as in the JDK's
 	 * {@code HttpURLConnection}.
 	 */
-	static final int MOST = 20;
+	static final int MAX_REDIRECTS = 20;
 
 	private static final List<Integer> STATUSES = List.of(301, 302, 303, 307, 308);
 
-	private static final List<String> OF_THE_BODY = List.of(HttpHeaders.CONTENT_LENGTH, HttpHeaders.CONTENT_TYPE,
+	private static final List<String> BODY_HEADERS = List.of(HttpHeaders.CONTENT_LENGTH, HttpHeaders.CONTENT_TYPE,
 			HttpHeaders.CONTENT_ENCODING, HttpHeaders.TRANSFER_ENCODING);
 
 	/**
 	 * The headers, such as credentials, that must not be sent to another server.
 	 */
-	private static final List<String> FOR_ONE_SERVER = List.of(HttpHeaders.AUTHORIZATION, HttpHeaders.COOKIE,
+	private static final List<String> SERVER_SPECIFIC_HEADERS = List.of(HttpHeaders.AUTHORIZATION, HttpHeaders.COOKIE,
 			HttpHeaders.ORIGIN, HttpHeaders.REFERER, HttpHeaders.HOST);
 
 	/**
@@ -46,11 +46,13 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	 * @param uri the URI of the original request
 	 * @param status the status of the response
 	 * @param location the {@code Location} header of the response, if any
-	 * @param anew whether the client drops all headers if the method changes
+	 * @param dropsHeadersOnMethodChange whether the client drops all headers if the
+	 * method changes
 	 * @return the redirect, or {@code null} if the response is not a redirect with a
 	 * valid location
 	 */
-	static @Nullable Redirect of(HttpMethod method, URI uri, int status, @Nullable String location, boolean anew) {
+	static @Nullable Redirect of(HttpMethod method, URI uri, int status, @Nullable String location,
+			boolean dropsHeadersOnMethodChange) {
 		if (location == null || !STATUSES.contains(status)) {
 			return null;
 		}
@@ -63,7 +65,7 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 			return new Redirect(method, target, true, sameServer, false);
 		}
 		boolean methodChanges = !method.equals(HttpMethod.GET);
-		return new Redirect(HttpMethod.GET, target, false, sameServer, anew && methodChanges);
+		return new Redirect(HttpMethod.GET, target, false, sameServer, dropsHeadersOnMethodChange && methodChanges);
 	}
 
 	/**
@@ -84,7 +86,7 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	private static boolean isSameServer(URI uri, URI target) {
 		return uri.getScheme().equalsIgnoreCase(target.getScheme()) && uri.getHost() != null
 				&& uri.getHost().equalsIgnoreCase(target.getHost())
-				&& Attempt.port(uri.getPort(), uri) == Attempt.port(target.getPort(), target);
+				&& Attempt.portOrDefault(uri.getPort(), uri) == Attempt.portOrDefault(target.getPort(), target);
 	}
 
 	/**
@@ -111,23 +113,23 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	 * header to another server. Apache's client does not follow such a redirect.
 	 * @param headers the headers of the original request
 	 */
-	boolean takesCredentials(HttpHeaders headers) {
-		return !this.sameServer && !this.anew
+	boolean exposesCredentials(HttpHeaders headers) {
+		return !this.sameServer && !this.dropsHeaders
 				&& (headers.containsHeader(HttpHeaders.AUTHORIZATION) || headers.containsHeader(HttpHeaders.COOKIE));
 	}
 
 	/**
 	 * Removes the headers that do not apply to the new request.
 	 */
-	void adapt(HttpHeaders headers) {
-		if (this.anew) {
+	void removeInapplicableHeaders(HttpHeaders headers) {
+		if (this.dropsHeaders) {
 			headers.clear();
 		}
 		if (!this.sameBody) {
-			OF_THE_BODY.forEach(headers::remove);
+			BODY_HEADERS.forEach(headers::remove);
 		}
 		if (!this.sameServer) {
-			FOR_ONE_SERVER.forEach(headers::remove);
+			SERVER_SPECIFIC_HEADERS.forEach(headers::remove);
 		}
 	}
 

@@ -77,7 +77,7 @@ public final class ServiceBalancers {
 	 * @return the load balancer
 	 */
 	public LeastRequests<ServiceInstance> of(String service) {
-		return this.balancers.computeIfAbsent(service, (name) -> create());
+		return this.balancers.computeIfAbsent(service, (name) -> createBalancer());
 	}
 
 	/**
@@ -90,7 +90,7 @@ public final class ServiceBalancers {
 	public Call begin(ServiceInstance instance, Routing routing, boolean grpc) {
 		String name = grpc ? instance.getServiceId() + GRPC : instance.getServiceId();
 		LeastRequests<ServiceInstance> balancer = of(name);
-		this.called.sent(instance, balancer, grpc);
+		this.called.recordSent(instance, balancer, grpc);
 		return balancer.begin(instance, routing);
 	}
 
@@ -98,8 +98,8 @@ public final class ServiceBalancers {
 	 * Records a request for which no instance was found.
 	 * @param service the name under which instances would register
 	 */
-	public void missed(String service) {
-		this.called.missed(service);
+	public void recordMiss(String service) {
+		this.called.recordMiss(service);
 	}
 
 	/**
@@ -108,12 +108,12 @@ public final class ServiceBalancers {
 	 * @param failed whether the request received a server error or no response
 	 * @param status the HTTP status code, or 0 if there was no response
 	 */
-	public void finished(ServiceInstance instance, boolean failed, int status) {
-		this.called.finished(instance, failed, status);
+	public void recordResult(ServiceInstance instance, boolean failed, int status) {
+		this.called.recordResult(instance, failed, status);
 	}
 
-	private LeastRequests<ServiceInstance> create() {
-		LeastRequests<ServiceInstance> balancer = new LeastRequests<>((instance) -> candidate(unwrap(instance)),
+	private LeastRequests<ServiceInstance> createBalancer() {
+		LeastRequests<ServiceInstance> balancer = new LeastRequests<>((instance) -> toCandidate(unwrap(instance)),
 				this.zone, this.listener);
 		if (!this.detectsOutliers) {
 			balancer.ignoreFailures();
@@ -125,7 +125,7 @@ public final class ServiceBalancers {
 	 * Returns the load balancer's view of an instance. For an instance from another
 	 * {@code DiscoveryClient}, derives it from the id and the metadata.
 	 */
-	private static Candidate candidate(ServiceInstance instance) {
+	private static Candidate toCandidate(ServiceInstance instance) {
 		if (instance instanceof RosterServiceInstance own) {
 			return own.candidate();
 		}
@@ -170,7 +170,7 @@ public final class ServiceBalancers {
 	 * Returns the HTTP details of a load balancer request, or {@code null} if the client
 	 * does not provide them.
 	 */
-	static @Nullable RequestData data(Request<?> request) {
+	static @Nullable RequestData requestData(Request<?> request) {
 		if (request.getContext() instanceof RequestDataContext context) {
 			return context.getClientRequest();
 		}

@@ -8,9 +8,9 @@
  * reserve, in the order that {@code Attempts} specifies. {@code InFlightRequests} starts
  * the {@code Attempt} on the chosen instance.</li>
  * <li>The adapter sends the request, and reports the status or the exception.
- * {@code ConnectionFailure} maps an exception to an
- * {@link io.roster.discovery.balance.Outcome}, which determines whether the request is
- * retried and whether the failure counts against the instance.</li>
+ * {@code ConnectionFailure} maps an exception to an {@code AttemptOutcome}, which
+ * determines whether the request is retried and whether the failure counts against the
+ * instance.</li>
  * <li>After the last attempt, {@code RequestResult} records the result that the caller
  * received.</li>
  * </ol>

@@ -85,14 +85,14 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 */
 	private boolean ready;
 
-	private boolean refusing;
+	private boolean refusingTraffic;
 
 	private boolean paused;
 
 	/**
 	 * The reason why the application is unhealthy, or {@code null} if it is healthy.
 	 */
-	private @Nullable String ill;
+	private @Nullable String unhealthyReason;
 
 	private boolean healthKnown = true;
 
@@ -126,7 +126,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 					instance.getName(), instance.getName(), instance.getName().replaceAll("[^A-Za-z0-9.]+", "-"));
 		}
 		added.instance = instance;
-		this.address.follow(instance.getAddress(), this::reconcileAll);
+		this.address.watchForChanges(instance.getAddress(), this::reconcileAll);
 		reconcile(added);
 	}
 
@@ -216,14 +216,15 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 */
 	synchronized CompletableFuture<Boolean> deregisterAll() {
 		this.stopped = true;
-		List<CompletableFuture<Void>> gone = new ArrayList<>();
+		List<CompletableFuture<Void>> deregistrations = new ArrayList<>();
 		for (Registration registration : registrations().toList()) {
-			gone.add(registration.deregister());
+			deregistrations.add(registration.deregister());
 		}
 		for (AddedInstance added : this.instances.values()) {
 			added.registration = null;
 		}
-		return CompletableFuture.allOf(gone.toArray(CompletableFuture[]::new)).thenApply((done) -> !gone.isEmpty());
+		return CompletableFuture.allOf(deregistrations.toArray(CompletableFuture[]::new))
+			.thenApply((done) -> !deregistrations.isEmpty());
 	}
 
 	/**
@@ -248,14 +249,14 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	@EventListener
 	synchronized void readinessChanged(AvailabilityChangeEvent<ReadinessState> event) {
 		boolean accepts = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
-		if (!follows(event)) {
+		if (!isRelevant(event)) {
 			return;
 		}
-		boolean aboutToDeregister = !accepts && isClosing() && deregisters(event.getSource());
+		boolean aboutToDeregister = !accepts && isClosing() && deregistersOnClose(event.getSource());
 		if (aboutToDeregister) {
 			return;
 		}
-		this.refusing = !accepts;
+		this.refusingTraffic = !accepts;
 		this.ready |= accepts;
 		reconcileAll();
 	}
@@ -282,7 +283,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 * is the serving context or is not a context at all. The check is needed because
 	 * listeners also receive the events of child contexts.
 	 */
-	boolean follows(AvailabilityChangeEvent<ReadinessState> event) {
+	boolean isRelevant(AvailabilityChangeEvent<ReadinessState> event) {
 		return !(event.getSource() instanceof ApplicationContext) || isServedBy(event.getSource());
 	}
 
@@ -303,7 +304,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 * Returns whether the source is a context with a {@link GracefulDeregistration} bean.
 	 * A child context without auto-configuration has no such bean.
 	 */
-	private static boolean deregisters(Object source) {
+	private static boolean deregistersOnClose(Object source) {
 		return source instanceof ApplicationContext context
 				&& context.getBeanNamesForType(GracefulDeregistration.class, false, false).length > 0;
 	}
@@ -322,14 +323,14 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	/**
 	 * Records the result of a health check. Updates the instances on the first result,
 	 * and whenever the application switches between healthy and unhealthy.
-	 * @param illness the reason why the application is unhealthy, or {@code null} if it
-	 * is healthy
+	 * @param unhealthyReason the reason why the application is unhealthy, or {@code null}
+	 * if it is healthy
 	 */
-	synchronized void healthChanged(@Nullable String illness) {
-		boolean becameUnhealthy = this.ill == null && illness != null;
-		boolean recovered = this.ill != null && illness == null;
+	synchronized void healthChanged(@Nullable String unhealthyReason) {
+		boolean becameUnhealthy = this.unhealthyReason == null && unhealthyReason != null;
+		boolean recovered = this.unhealthyReason != null && unhealthyReason == null;
 		boolean needsUpdate = !this.healthKnown || becameUnhealthy || recovered;
-		this.ill = illness;
+		this.unhealthyReason = unhealthyReason;
 		this.healthKnown = true;
 		if (needsUpdate) {
 			reconcileAll();
@@ -371,7 +372,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 */
 	private InstanceData currentData(AddedInstance added) {
 		InstanceData configured = this.ownData.of(added.instance, added.localPort, this.localPort);
-		InstanceData data = configured.withAddress(this.address.now(added.instance.getAddress()));
+		InstanceData data = configured.withAddress(this.address.currentAddressFor(added.instance.getAddress()));
 		String reason = reasonForOutOfService();
 		if (reason != null && data.status() == InstanceStatus.UP) {
 			return outOfService(data, reason);
@@ -387,7 +388,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		if (this.paused) {
 			return "the application is paused";
 		}
-		return this.refusing ? "the application refuses traffic" : this.ill;
+		return this.refusingTraffic ? "the application refuses traffic" : this.unhealthyReason;
 	}
 
 	/**
@@ -406,13 +407,13 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		if (uriSpec == null) {
 			return options;
 		}
-		return options.withUriSpec(text(uriSpec));
+		return options.withUriSpec(toTemplate(uriSpec));
 	}
 
 	/**
 	 * Formats a URI specification as a template, with its variables in braces.
 	 */
-	private static String text(UriSpec uriSpec) {
+	private static String toTemplate(UriSpec uriSpec) {
 		StringBuilder template = new StringBuilder();
 		for (UriSpec.Part part : uriSpec.getParts()) {
 			if (part.isVariable()) {

@@ -43,19 +43,19 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 
 	@Override
 	public void registerService(ServiceInstance<ZookeeperInstance> service) {
-		this.registration.put(named(service));
+		this.registration.put(withServiceName(service));
 	}
 
 	@Override
 	public void updateService(ServiceInstance<ZookeeperInstance> service) {
-		this.registration.put(named(service));
+		this.registration.put(withServiceName(service));
 	}
 
 	/**
 	 * Returns the instance with its name converted from a path to a service name, if
 	 * necessary. The name is a path when {@code spring.cloud.zookeeper.prefix} is set.
 	 */
-	private static ServiceInstance<ZookeeperInstance> named(ServiceInstance<ZookeeperInstance> service) {
+	private static ServiceInstance<ZookeeperInstance> withServiceName(ServiceInstance<ZookeeperInstance> service) {
 		String name = ServiceNames.ofPath(service.getName());
 		if (name.equals(service.getName())) {
 			return service;

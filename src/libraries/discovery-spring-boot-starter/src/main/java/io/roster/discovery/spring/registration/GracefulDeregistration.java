@@ -58,7 +58,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	private static final Logger logger = LoggerFactory.getLogger(GracefulDeregistration.class);
 
-	private static final int BOUND_SECONDS = 3;
+	private static final int TIMEOUT_SECONDS = 3;
 
 	private final ApplicationContext context;
 
@@ -143,7 +143,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 */
 	synchronized CompletableFuture<Void> deregister() {
 		if (this.registration.needsDeregistration(this.context)) {
-			this.deregistered = deregisterAtOthers().thenCombine(deregisterAtRoster(), Boolean::logicalOr)
+			this.deregistered = deregisterFromOtherRegistries().thenCombine(deregisterFromRoster(), Boolean::logicalOr)
 				.thenCompose(this::startGracePeriod);
 		}
 		return this.deregistered;
@@ -163,21 +163,21 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 * removed, and with {@code false} if there was none or the attempt failed or timed
 	 * out.
 	 */
-	private CompletableFuture<Boolean> deregisterAtRoster() {
+	private CompletableFuture<Boolean> deregisterFromRoster() {
 		return this.registration.deregisterAll().exceptionally((failure) -> {
 			logger.warn("Stops while still registered: {}. The instance leaves the lists when its session ends",
 					NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 			return false;
 		})
 			// Roster's own timeout fires first, unless its thread is closing the context.
-			.completeOnTimeout(false, BOUND_SECONDS + 1, TimeUnit.SECONDS);
+			.completeOnTimeout(false, TIMEOUT_SECONDS + 1, TimeUnit.SECONDS);
 	}
 
 	/**
 	 * Deregisters from all other registries in parallel. The future completes with
 	 * {@code true} if at least one of them has removed the application.
 	 */
-	private CompletableFuture<Boolean> deregisterAtOthers() {
+	private CompletableFuture<Boolean> deregisterFromOtherRegistries() {
 		CompletableFuture<Boolean> anyConfirmed = CompletableFuture.completedFuture(false);
 		for (AutoServiceRegistration other : this.context.getBeanProvider(AutoServiceRegistration.class)) {
 			if (!(other instanceof ZookeeperAutoServiceRegistration)) {
@@ -201,7 +201,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		boolean registered = registration.isRunning();
 		// Use a dedicated thread, because stop() blocks.
 		return CompletableFuture.runAsync(registration::stop, (task) -> new Thread(task, "roster-deregister").start())
-			.orTimeout(BOUND_SECONDS, TimeUnit.SECONDS)
+			.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.thenApply((done) -> registered)
 			.exceptionally((failure) -> {
 				logger.warn("{} has not deregistered this application: its registry may still list it",

@@ -31,9 +31,9 @@ public final class HealthFollower
 
 	private static final Logger logger = LoggerFactory.getLogger(HealthFollower.class);
 
-	private static final Set<Status> BAD = Set.of(Status.DOWN, Status.OUT_OF_SERVICE);
+	private static final Set<Status> UNHEALTHY_STATUSES = Set.of(Status.DOWN, Status.OUT_OF_SERVICE);
 
-	private static final int PATIENCE = 2;
+	private static final int MAX_MISSED_INTERVALS = 2;
 
 	private final Supplier<Status> health;
 
@@ -41,19 +41,19 @@ public final class HealthFollower
 
 	private final Duration interval;
 
-	private @Nullable TaskThread ticks;
+	private @Nullable TaskThread timerThread;
 
-	private @Nullable TaskThread checks;
+	private @Nullable TaskThread checkThread;
 
 	private boolean healthy = true;
 
 	private boolean checking;
 
-	private boolean again;
+	private boolean recheckRequested;
 
-	private int missed;
+	private int missedIntervals;
 
-	private boolean accepting;
+	private boolean acceptingTraffic;
 
 	HealthFollower(Supplier<Status> health, ApplicationRegistration registration, Duration interval) {
 		this.health = health;
@@ -69,12 +69,12 @@ public final class HealthFollower
 	 */
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
-		if (!this.registration.follows(event)) {
+		if (!this.registration.isRelevant(event)) {
 			return;
 		}
-		this.accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
-		this.again = this.checking;
-		check();
+		this.acceptingTraffic = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+		this.recheckRequested = this.checking;
+		submitCheck();
 	}
 
 	/**
@@ -82,40 +82,40 @@ public final class HealthFollower
 	 * unhealthy if the current check has been running for two intervals.
 	 */
 	private synchronized void tick() {
-		if (this.checking && this.accepting) {
-			this.missed++;
-			if (this.missed == PATIENCE) {
-				long waitedMillis = this.interval.multipliedBy(PATIENCE).toMillis();
+		if (this.checking && this.acceptingTraffic) {
+			this.missedIntervals++;
+			if (this.missedIntervals == MAX_MISSED_INTERVALS) {
+				long waitedMillis = this.interval.multipliedBy(MAX_MISSED_INTERVALS).toMillis();
 				report("the health check has not answered for " + waitedMillis + " ms", null);
 			}
 		}
-		check();
+		submitCheck();
 	}
 
 	/**
 	 * Submits a health check, unless one is in progress, this bean is stopped, or the
 	 * application refuses traffic.
 	 */
-	private synchronized void check() {
-		if (this.checks != null && this.accepting && !this.checking) {
-			this.checks.execute(this::ask);
+	private synchronized void submitCheck() {
+		if (this.checkThread != null && this.acceptingTraffic && !this.checking) {
+			this.checkThread.execute(this::runCheck);
 			this.checking = true;
-			this.missed = 0;
+			this.missedIntervals = 0;
 		}
 	}
 
 	/**
 	 * Queries the health without holding the lock, and passes the result to
-	 * {@link #answered}.
+	 * {@link #onCheckCompleted}.
 	 */
-	private void ask() {
+	private void runCheck() {
 		try {
 			Status status = this.health.get();
-			String illness = BAD.contains(status) ? "the health is " + status : null;
-			answered(illness, null);
+			String unhealthyReason = UNHEALTHY_STATUSES.contains(status) ? "the health is " + status : null;
+			onCheckCompleted(unhealthyReason, null);
 		}
 		catch (RuntimeException | Error ex) {
-			answered("the health check failed", ex);
+			onCheckCompleted("the health check failed", ex);
 		}
 	}
 
@@ -123,35 +123,35 @@ public final class HealthFollower
 	 * Reports the result of a check if this bean is still running and the application
 	 * accepts traffic. Starts another check if one was requested in the meantime.
 	 */
-	private synchronized void answered(@Nullable String illness, @Nullable Throwable failure) {
+	private synchronized void onCheckCompleted(@Nullable String unhealthyReason, @Nullable Throwable failure) {
 		this.checking = false;
-		if (this.accepting && this.checks != null) {
-			report(illness, failure);
+		if (this.acceptingTraffic && this.checkThread != null) {
+			report(unhealthyReason, failure);
 		}
-		if (this.again) {
-			this.again = false;
-			check();
+		if (this.recheckRequested) {
+			this.recheckRequested = false;
+			submitCheck();
 		}
 	}
 
 	/**
 	 * Passes the health to the registration, and logs transitions between healthy and
 	 * unhealthy.
-	 * @param illness the reason why the application is unhealthy, or {@code null} if it
-	 * is healthy
+	 * @param unhealthyReason the reason why the application is unhealthy, or {@code null}
+	 * if it is healthy
 	 * @param failure the exception that the check threw, if any
 	 */
-	private void report(@Nullable String illness, @Nullable Throwable failure) {
-		boolean now = illness == null;
-		if (this.healthy && !now) {
-			logger.warn("Out of service: {}", illness, failure);
+	private void report(@Nullable String unhealthyReason, @Nullable Throwable failure) {
+		boolean healthyNow = unhealthyReason == null;
+		if (this.healthy && !healthyNow) {
+			logger.warn("Out of service: {}", unhealthyReason, failure);
 		}
-		else if (!this.healthy && now) {
+		else if (!this.healthy && healthyNow) {
 			logger.info("Healthy again");
 		}
-		this.healthy = now;
+		this.healthy = healthyNow;
 		try {
-			this.registration.healthChanged(illness);
+			this.registration.healthChanged(unhealthyReason);
 		}
 		catch (RuntimeException ex) {
 			logger.error("This application could not be registered, or its new status could not be written", ex);
@@ -161,24 +161,24 @@ public final class HealthFollower
 	@Override
 	public synchronized void start() {
 		this.checking = false;
-		this.checks = new TaskThread("roster-health-check");
-		this.ticks = new TaskThread("roster-health");
-		this.ticks.repeat(this::tick, this.interval);
+		this.checkThread = new TaskThread("roster-health-check");
+		this.timerThread = new TaskThread("roster-health");
+		this.timerThread.repeat(this::tick, this.interval);
 	}
 
 	@Override
 	public synchronized void stop() {
-		if (this.ticks != null && this.checks != null) {
-			this.ticks.close();
-			this.checks.close();
-			this.ticks = null;
-			this.checks = null;
+		if (this.timerThread != null && this.checkThread != null) {
+			this.timerThread.close();
+			this.checkThread.close();
+			this.timerThread = null;
+			this.checkThread = null;
 		}
 	}
 
 	@Override
 	public synchronized boolean isRunning() {
-		return this.ticks != null;
+		return this.timerThread != null;
 	}
 
 	/**

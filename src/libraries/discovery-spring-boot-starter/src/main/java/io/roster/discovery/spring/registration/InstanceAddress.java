@@ -84,7 +84,7 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			}
 			properties.setPreferIpAddress(true);
 			if (!isSet("instance-ip-address")) {
-				properties.setInstanceIpAddress(atStart(properties.getInstanceHost()));
+				properties.setInstanceIpAddress(determineInitialAddress(properties.getInstanceHost()));
 			}
 		}
 		return bean;
@@ -104,28 +104,29 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	 * of several networks. Otherwise, the address is chosen once and remembered, unless
 	 * the proposed address does not belong to this machine, in which case it is used as
 	 * is.
-	 * @param first the address that Spring Cloud proposes
+	 * @param proposed the address that Spring Cloud proposes
 	 */
-	private String atStart(String first) {
+	private String determineInitialAddress(String proposed) {
 		InetAddress server = Binder.get(this.environment).bind("server.address", InetAddress.class).orElse(null);
 		if (server != null && !server.isAnyLocalAddress() && !server.isLoopbackAddress()) {
 			return server.getHostAddress();
 		}
 		// Choose only once, because a refresh binds the properties again. An address that
 		// does not belong to this machine was chosen by the application.
-		if (this.detected.isEmpty() && (first.startsWith("127.") || this.networks.addresses().containsKey(first))) {
-			this.detected = first;
-			this.described = Objects.requireNonNullElse(choose(), first);
+		if (this.detected.isEmpty()
+				&& (proposed.startsWith("127.") || this.networks.addresses().containsKey(proposed))) {
+			this.detected = proposed;
+			this.described = Objects.requireNonNullElse(chooseAddress(), proposed);
 			this.current = this.described;
 		}
-		return this.detected.isEmpty() ? first : this.described;
+		return this.detected.isEmpty() ? proposed : this.described;
 	}
 
 	/**
 	 * Returns the current address of the machine if the given address is the one that was
 	 * chosen on startup, and otherwise the given address.
 	 */
-	String now(String address) {
+	String currentAddressFor(String address) {
 		return this.described.equals(address) ? this.current : address;
 	}
 
@@ -134,10 +135,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	 * and polling has not started yet. Polling is needed because Java has no event for
 	 * network changes.
 	 */
-	synchronized void follow(String address, Runnable changed) {
+	synchronized void watchForChanges(String address, Runnable onChange) {
 		if (this.thread == null && this.described.equals(address)) {
 			this.thread = new TaskThread("roster-address");
-			this.thread.repeat(() -> check(changed), INTERVAL);
+			this.thread.repeat(() -> checkForChange(onChange), INTERVAL);
 		}
 	}
 
@@ -146,8 +147,8 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	 * reachable address, logs a warning once and keeps the last address, because a
 	 * loopback address would send callers to their own machine.
 	 */
-	void check(Runnable changed) {
-		String chosen = choose();
+	void checkForChange(Runnable onChange) {
+		String chosen = chooseAddress();
 		if (chosen == null && !this.warned) {
 			log.warn("This machine has no address that others can reach, so the instance keeps {}. "
 					+ "Connect it to a network, or set {}instance-host", this.current, PREFIX);
@@ -156,7 +157,7 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		if (chosen != null && !chosen.equals(this.current)) {
 			log.info("The address of this instance has changed from {} to {}", this.current, chosen);
 			this.current = chosen;
-			changed.run();
+			onChange.run();
 		}
 	}
 
@@ -170,10 +171,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	 * takes precedence if an instance in a lane reaches ZooKeeper through a tunnel and
 	 * has no preferred networks.
 	 */
-	private @Nullable String choose() {
+	private @Nullable String chooseAddress() {
 		Map<String, Reach> addresses = this.networks.addresses();
 		if (addresses.containsValue(Reach.TUNNEL) && prefersTunnel()) {
-			String routed = this.networks.towardsEnsemble();
+			String routed = this.networks.localAddressTowardsEnsemble();
 			if (routed != null && addresses.get(routed) == Reach.TUNNEL) {
 				return routed;
 			}
@@ -181,11 +182,11 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		if (isReachableByOthers(this.detected, addresses)) {
 			return this.detected;
 		}
-		String first = this.networks.first(addresses);
+		String first = this.networks.firstNonLoopbackAddress(addresses);
 		if (isReachableByOthers(first, addresses)) {
 			return first;
 		}
-		return this.networks.towardsEnsemble();
+		return this.networks.localAddressTowardsEnsemble();
 	}
 
 	/**
@@ -230,12 +231,12 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 
 		private final Environment environment;
 
-		private Map<String, Reach> read = Map.of();
+		private Map<String, Reach> lastAddresses = Map.of();
 
 		/**
 		 * The addresses that the machine had when Spring Cloud was last asked to choose.
 		 */
-		private Map<String, Reach> known = Map.of();
+		private Map<String, Reach> addressesAtLastLookup = Map.of();
 
 		private String first = "";
 
@@ -259,12 +260,12 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 						addresses.put(withoutScopeId, reach);
 					}
 				}
-				this.read = addresses;
+				this.lastAddresses = addresses;
 			}
 			catch (IOException ex) {
 				log.debug("Failed to read the network interfaces; using the last known addresses", ex);
 			}
-			return this.read;
+			return this.lastAddresses;
 		}
 
 		/**
@@ -287,9 +288,9 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		 * string if there is none. The result is cached until the given addresses change,
 		 * because each lookup may log a warning.
 		 */
-		String first(Map<String, Reach> addresses) {
-			if (!addresses.equals(this.known)) {
-				this.known = addresses;
+		String firstNonLoopbackAddress(Map<String, Reach> addresses) {
+			if (!addresses.equals(this.addressesAtLastLookup)) {
+				this.addressesAtLastLookup = addresses;
 				try (InetUtils utils = new InetUtils(preferences())) {
 					InetAddress found = utils.findFirstNonLoopbackAddress();
 					this.first = (found != null) ? found.getHostAddress() : "";
@@ -303,16 +304,16 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		 * there is no route or it uses loopback. Consults the routing table by connecting
 		 * a datagram socket, which sends nothing.
 		 */
-		@Nullable String towardsEnsemble() {
+		@Nullable String localAddressTowardsEnsemble() {
 			String members = this.environment.getProperty("spring.cloud.zookeeper.connect-string", "localhost:2181");
 			for (InetSocketAddress member : new ConnectStringParser(members).getServerAddresses()) {
 				try (DatagramSocket socket = new DatagramSocket()) {
 					socket.connect(new InetSocketAddress(member.getHostString(), member.getPort()));
-					InetAddress own = socket.getLocalAddress();
-					if (own.isLoopbackAddress() || own.isAnyLocalAddress()) {
+					InetAddress localAddress = socket.getLocalAddress();
+					if (localAddress.isLoopbackAddress() || localAddress.isAnyLocalAddress()) {
 						return null;
 					}
-					return own.getHostAddress();
+					return localAddress.getHostAddress();
 				}
 				catch (IOException | RuntimeException ex) {
 					log.debug("No route to {}", member, ex);

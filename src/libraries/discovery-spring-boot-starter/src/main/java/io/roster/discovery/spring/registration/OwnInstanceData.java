@@ -55,13 +55,13 @@ final class OwnInstanceData {
 	 * The metadata keys whose configured values have changed since startup. Other keys
 	 * are left alone, because their values may have been set by application code.
 	 */
-	private final Set<String> changed = new HashSet<>();
+	private final Set<String> changedKeys = new HashSet<>();
 
 	private volatile @Nullable Integer grpcPort;
 
 	OwnInstanceData(Environment environment) {
 		this.environment = environment;
-		this.configuredAtStart = configured();
+		this.configuredAtStart = readConfiguredMetadata();
 		this.warmUp = Binder.get(environment).bind(WARM_UP, Duration.class).orElse(Duration.ZERO);
 		if (this.warmUp.isNegative()) {
 			throw new InvalidConfigurationPropertyValueException(WARM_UP, environment.getProperty(WARM_UP),
@@ -72,26 +72,26 @@ final class OwnInstanceData {
 	/**
 	 * Builds the data of an instance from the current configuration.
 	 * @param instance the instance as Spring Cloud ZooKeeper describes it
-	 * @param portThen the port of the web server at the time the instance was described,
-	 * or {@code null} if there was no web server
-	 * @param portNow the current port of the web server
+	 * @param originalPort the port of the web server at the time the instance was
+	 * described, or {@code null} if there was no web server
+	 * @param currentPort the current port of the web server
 	 * @return the data to register
 	 * @throws IllegalArgumentException if the instance has no valid endpoint
 	 */
-	InstanceData of(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer portThen,
-			@Nullable Integer portNow) {
+	InstanceData of(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer originalPort,
+			@Nullable Integer currentPort) {
 		Integer sslPort = instance.getSslPort();
 		Integer port = (sslPort != null) ? sslPort : instance.getPort();
-		boolean ofWebServer = port != null && port.equals(portThen);
-		boolean secure = sslPort != null || (ofWebServer && usesTls(this.environment, "server.ssl"));
-		Map<String, String> metadata = metadata(instance);
+		boolean isWebServerPort = port != null && port.equals(originalPort);
+		boolean secure = sslPort != null || (isWebServerPort && usesTls(this.environment, "server.ssl"));
+		Map<String, String> metadata = buildMetadata(instance);
 		// Without a web server, gRPC callers use the port of the instance, which may be a
 		// published port.
-		if (this.grpcPort != null && portNow != null) {
+		if (this.grpcPort != null && currentPort != null) {
 			metadata.putIfAbsent(Instance.GRPC_PORT_KEY, String.valueOf(this.grpcPort));
 		}
 		String status = metadata.getOrDefault(InstanceData.STATUS_KEY, "");
-		Integer registeredPort = ofWebServer ? portNow : port;
+		Integer registeredPort = isWebServerPort ? currentPort : port;
 		return new InstanceData(instance.getAddress(), registeredPort, secure, InstanceStatus.read(status), metadata);
 	}
 
@@ -107,21 +107,21 @@ final class OwnInstanceData {
 	 * Returns a copy of the instance's metadata with the configuration changes since
 	 * startup applied, and with the Actuator and warm-up entries added.
 	 */
-	private Map<String, String> metadata(ServiceInstance<ZookeeperInstance> instance) {
+	private Map<String, String> buildMetadata(ServiceInstance<ZookeeperInstance> instance) {
 		ZookeeperInstance payload = instance.getPayload();
 		Map<String, String> metadata = new HashMap<>();
 		if (payload != null && payload.getMetadata() != null) {
 			metadata.putAll(payload.getMetadata());
 		}
-		Map<String, String> configured = configured();
+		Map<String, String> configured = readConfiguredMetadata();
 		Set<String> keys = new HashSet<>(this.configuredAtStart.keySet());
 		keys.addAll(configured.keySet());
 		for (String key : keys) {
 			if (!Objects.equals(configured.get(key), this.configuredAtStart.get(key))) {
-				this.changed.add(key);
+				this.changedKeys.add(key);
 			}
 		}
-		for (String key : this.changed) {
+		for (String key : this.changedKeys) {
 			String value = configured.get(key);
 			if (value != null) {
 				metadata.put(key, value);
@@ -137,7 +137,7 @@ final class OwnInstanceData {
 		return metadata;
 	}
 
-	private Map<String, String> configured() {
+	private Map<String, String> readConfiguredMetadata() {
 		return Binder.get(this.environment).bind(METADATA, Bindable.mapOf(String.class, String.class)).orElse(Map.of());
 	}
 
@@ -150,18 +150,18 @@ final class OwnInstanceData {
 		if (port == null) {
 			return;
 		}
-		boolean apart = !port.equals(this.environment.getProperty("local.server.port"));
-		if (apart) {
+		boolean hasSeparatePort = !port.equals(this.environment.getProperty("local.server.port"));
+		if (hasSeparatePort) {
 			metadata.putIfAbsent(MANAGEMENT_PORT, port);
 			String scheme = managementUsesTls() ? "https" : "http";
 			metadata.putIfAbsent(MANAGEMENT_SCHEME, scheme);
 		}
-		String serverPath = apart ? property("management.server.base-path") : applicationPath();
+		String serverPath = hasSeparatePort ? propertyOrEmpty("management.server.base-path") : applicationPath();
 		String path = join(serverPath, this.environment.getProperty("management.endpoints.web.base-path", "/actuator"));
 		if (!path.equals("/actuator")) {
 			metadata.putIfAbsent(MANAGEMENT_PATH, path);
 		}
-		String health = property("management.endpoints.web.path-mapping.health");
+		String health = propertyOrEmpty("management.endpoints.web.path-mapping.health");
 		if (!health.isBlank()) {
 			metadata.putIfAbsent(HEALTH_PATH, health);
 		}
@@ -182,8 +182,8 @@ final class OwnInstanceData {
 	 * and the WebFlux base path.
 	 */
 	private String applicationPath() {
-		return join(property("server.servlet.context-path"), property("spring.mvc.servlet.path"),
-				property("spring.webflux.base-path"));
+		return join(propertyOrEmpty("server.servlet.context-path"), propertyOrEmpty("spring.mvc.servlet.path"),
+				propertyOrEmpty("spring.webflux.base-path"));
 	}
 
 	/** Joins paths, each of which may begin or end with a slash. */
@@ -192,7 +192,7 @@ final class OwnInstanceData {
 		return "/" + String.join("/", segments);
 	}
 
-	private String property(String name) {
+	private String propertyOrEmpty(String name) {
 		return this.environment.getProperty(name, "");
 	}
 

@@ -30,7 +30,7 @@ public final class RosterHealthFollowingAutoConfiguration {
 	@ConditionalOnMissingBean
 	HealthFollower rosterHealthFollower(HealthEndpoint endpoint, HealthEndpointGroups groups,
 			ApplicationRegistration registration, RosterDiscoveryProperties properties) {
-		return new HealthFollower(health(endpoint, groups, properties.health().group()), registration,
+		return new HealthFollower(createStatusSupplier(endpoint, groups, properties.health().group()), registration,
 				properties.health().interval());
 	}
 
@@ -39,7 +39,8 @@ public final class RosterHealthFollowingAutoConfiguration {
 	 * always UP.
 	 * @throws IllegalStateException if any other group does not exist
 	 */
-	private static Supplier<Status> health(HealthEndpoint endpoint, HealthEndpointGroups groups, String group) {
+	private static Supplier<Status> createStatusSupplier(HealthEndpoint endpoint, HealthEndpointGroups groups,
+			String group) {
 		if (!groups.getNames().contains(group)) {
 			if (group.equals(RosterDiscoveryProperties.Health.READINESS)) {
 				// The readiness group is disabled, so only the readiness state applies.

@@ -57,11 +57,11 @@ public final class RosterRegistrationAutoConfiguration {
 			ZookeeperDiscoveryProperties properties) {
 		Set<Layout> layouts = roster.registersIn();
 		if (!layouts.contains(Layout.CURATOR)) {
-			return Registrar.over(own(coordination, roster.root()));
+			return Registrar.over(mirrorOwnNodes(coordination, roster.root()));
 		}
-		Mirror curator = own(coordination, DiscoveryRoot.ofCurator(properties.getRoot()));
+		Mirror curator = mirrorOwnNodes(coordination, DiscoveryRoot.ofCurator(properties.getRoot()));
 		if (layouts.contains(Layout.SEQUENTIAL)) {
-			return Registrar.over(own(coordination, roster.root()), curator);
+			return Registrar.over(mirrorOwnNodes(coordination, roster.root()), curator);
 		}
 		return Registrar.byService(curator);
 	}
@@ -69,7 +69,7 @@ public final class RosterRegistrationAutoConfiguration {
 	/**
 	 * Opens a mirror of this session's own znodes below the given root.
 	 */
-	private static Mirror own(Coordination coordination, String root) {
+	private static Mirror mirrorOwnNodes(Coordination coordination, String root) {
 		return coordination.mirror(root, MirrorOptions.ownNodes());
 	}
 

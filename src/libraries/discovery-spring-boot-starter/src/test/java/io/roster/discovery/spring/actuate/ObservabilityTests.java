@@ -175,7 +175,7 @@ class ObservabilityTests {
 	}
 
 	private static Health health() {
-		return application.getBean(DirectoryHealthIndicator.class).health();
+		return application.getBean(RosterDiscoveryHealthIndicator.class).health();
 	}
 
 	private static MeterRegistry meters() {

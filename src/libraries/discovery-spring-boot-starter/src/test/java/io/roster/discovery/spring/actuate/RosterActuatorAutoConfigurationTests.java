@@ -77,7 +77,7 @@ class RosterActuatorAutoConfigurationTests {
 	@Test
 	void beforeTheFirstConnectionTheTruthIsTold() {
 		this.runner.run((context) -> {
-			Health health = context.getBean(DirectoryHealthIndicator.class).health();
+			Health health = context.getBean(RosterDiscoveryHealthIndicator.class).health();
 			assertThat(health.getStatus()).isEqualTo(Status.UNKNOWN);
 			assertThat(health.getDetails()).containsEntry("connected", false)
 				.containsEntry("loaded", false)
@@ -106,7 +106,7 @@ class RosterActuatorAutoConfigurationTests {
 	void aHealthIndicatorOfTheApplicationWins() {
 		this.few.withUserConfiguration(OwnHealth.class)
 			.run((context) -> assertThat(context).hasBean("rosterHealthIndicator")
-				.doesNotHaveBean(DirectoryHealthIndicator.class));
+				.doesNotHaveBean(RosterDiscoveryHealthIndicator.class));
 	}
 
 	@ParameterizedTest

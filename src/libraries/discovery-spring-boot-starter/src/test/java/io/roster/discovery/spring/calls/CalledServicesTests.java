@@ -22,9 +22,9 @@ class CalledServicesTests {
 	void inventedNamesAreBoundedAndLapseAndHideNoRealService() {
 		send("bikes");
 		for (int i = 0; i < 10_000; i++) {
-			this.services.missed("invented-" + i);
+			this.services.recordMiss("invented-" + i);
 		}
-		this.services.missed("BIKES");
+		this.services.recordMiss("BIKES");
 		assertThat(this.services.current()).hasSize(21);
 		assertThat(this.services.isMissed("bikes")).isTrue();
 		assertThat(this.services.isTruncated()).isTrue();
@@ -56,7 +56,7 @@ class CalledServicesTests {
 	}
 
 	private void send(String service) {
-		this.services.sent(new DefaultServiceInstance("one", service, "127.0.0.1", 1, false),
+		this.services.recordSent(new DefaultServiceInstance("one", service, "127.0.0.1", 1, false),
 				new LeastRequests<>(Candidate::of, null, (instance, ejection) -> {
 				}), false);
 	}

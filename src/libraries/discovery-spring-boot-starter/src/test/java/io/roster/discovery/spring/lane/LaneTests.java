@@ -93,7 +93,7 @@ class LaneTests {
 		roster = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(30),
 				CoordinationOptions.defaults().withAccess(new ZnodeAccess(List.of(ROSTER), List.of(APPS), List.of())));
 		roster.ensurePath("/servers").get(30, TimeUnit.SECONDS);
-		Znodes.of(roster).ensure("/roster", ZnodeGrant.PRIVATE).get(30, TimeUnit.SECONDS).required();
+		Znodes.of(roster).ensure("/roster", ZnodeGrant.PRIVATE).get(30, TimeUnit.SECONDS).requireSuccess();
 		for (String name : List.of("prices", "prices@anna", "orders", "orders@bob")) {
 			start(name, Hops.OnServlets.class, WebApplicationType.SERVLET,
 					"spring.http.serviceclient.calls.base-url=lb://nobody", Neighbours.RESILIENCE4J,
@@ -199,7 +199,7 @@ class LaneTests {
 			for (String gateway : GATEWAYS) {
 				assertThat(List.of(get(gateway, "/orders", "X-User", user),
 						get(gateway, "/orders", "Cookie", "user=" + user)))
-					.containsOnly(Lanes.registeredName("orders", shares.ofUser(user)));
+					.containsOnly(Lanes.registeredName("orders", shares.chooseLaneForUser(user)));
 			}
 		}
 		share("100");
@@ -306,8 +306,8 @@ class LaneTests {
 	}
 
 	private static void share(String percent) throws Exception {
-		Znodes.of(roster).ensure(Shares.PATH, ZnodeGrant.READABLE).get(30, TimeUnit.SECONDS).required();
-		roster.client().setData().forPath(Shares.PATH, Shares.NONE.with("bob", new BigDecimal(percent)).bytes());
+		Znodes.of(roster).ensure(Shares.PATH, ZnodeGrant.READABLE).get(30, TimeUnit.SECONDS).requireSuccess();
+		roster.client().setData().forPath(Shares.PATH, Shares.NONE.with("bob", new BigDecimal(percent)).toBytes());
 	}
 
 	private static String register(String name, Peer peer) throws Exception {
@@ -315,7 +315,7 @@ class LaneTests {
 			.create("/servers/" + name, ("127.0.0.1:" + peer.port()).getBytes(StandardCharsets.UTF_8),
 					ZnodeGrant.SHARED, CreateMode.EPHEMERAL_SEQUENTIAL)
 			.get(30, TimeUnit.SECONDS)
-			.required();
+			.requireSuccess();
 		awaitName(name);
 		return created.node().path();
 	}

@@ -30,22 +30,24 @@ class AttemptTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", -1, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null)) {
+		try (Attempt attempt = new Failover(1, (service) -> null).firstAttempt(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
-			assertThat(attempt.isTo(URI.create("http://127.0.0.1:80/"))).isTrue();
-			assertThat(attempt.isTo(URI.create("http://127.0.0.1/"))).isTrue();
-			assertThat(attempt.isTo(URI.create("http://127.0.0.1:8080/"))).isFalse();
+			assertThat(attempt.targets(URI.create("http://127.0.0.1:80/"))).isTrue();
+			assertThat(attempt.targets(URI.create("http://127.0.0.1/"))).isTrue();
+			assertThat(attempt.targets(URI.create("http://127.0.0.1:8080/"))).isFalse();
 		}
 	}
 
 	@Test
 	void aReadTimeoutCountsAgainstTheInstance() {
-		assertThat(isEjectedFor((attempt) -> attempt.failed(new SocketTimeoutException("Read timed out")))).isTrue();
+		assertThat(isEjectedFor((attempt) -> attempt.recordFailure(new SocketTimeoutException("Read timed out"))))
+			.isTrue();
 	}
 
 	@Test
 	void anAnswerThatIsNoHttpCountsAgainstTheInstance() {
-		assertThat(isEjectedFor((attempt) -> attempt.failed(new IllegalArgumentException("invalid version format"))))
+		assertThat(isEjectedFor(
+				(attempt) -> attempt.recordFailure(new IllegalArgumentException("invalid version format"))))
 			.isTrue();
 	}
 
@@ -53,13 +55,13 @@ class AttemptTests {
 	void aTimeoutWhileAGatewayWaitsForItsClientDoesNot() {
 		assertThat(isEjectedFor((attempt) -> {
 			attempt.awaitsBody = true;
-			attempt.failed(new SocketTimeoutException("Read timed out"));
+			attempt.recordFailure(new SocketTimeoutException("Read timed out"));
 		})).isFalse();
 	}
 
 	@Test
 	void anAnswerThatNoExchangeHasReportedDoesNot() {
-		assertThat(isEjectedFor((attempt) -> attempt.completed(500, null))).isFalse();
+		assertThat(isEjectedFor((attempt) -> attempt.recordCompletion(500, null))).isFalse();
 	}
 
 	/** All attempts at one of three instances end in the same way. */
@@ -74,13 +76,13 @@ class AttemptTests {
 		balancer.choose(instances, instances, new Attempts(1, false), null);
 		for (int i = 0; i < 60; i++) {
 			ServiceInstance instance = instances.get(i % 3);
-			Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null);
+			Attempt attempt = new Failover(1, (service) -> null).firstAttempt(HttpMethod.GET, null);
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			if (i % 3 == 0) {
 				end.accept(attempt);
 			}
 			else {
-				attempt.answered(200);
+				attempt.recordResponse(200);
 			}
 		}
 		return ejected.contains(instances.get(0));

@@ -2,7 +2,7 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.util.stream.Stream;
 
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.Peer;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,7 @@ class ConnectionFailureOfClientsTests {
 			client.post(peer.port());
 			Throwable failure = catchThrowable(() -> client.post(peer.port()));
 			if (failure != null) {
-				assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(Outcome.DROPPED);
+				assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(AttemptOutcome.DROPPED);
 			}
 		}
 	}

@@ -7,7 +7,7 @@ import java.net.SocketTimeoutException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,16 +21,16 @@ class ConnectionFailureTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "GET", "POST", "PATCH" })
 	void aRequestThatWasNeverSentMayGoToAnotherWhateverItIs(String method) {
-		Outcome refused = ConnectionFailure.of(new RuntimeException(new ConnectException("refused")));
-		assertThat(refused).isEqualTo(Outcome.REFUSED);
+		AttemptOutcome refused = ConnectionFailure.of(new RuntimeException(new ConnectException("refused")));
+		assertThat(refused).isEqualTo(AttemptOutcome.REFUSED);
 		assertThat(repeats(refused, HttpMethod.valueOf(method))).isTrue();
 		assertThat(ConnectionFailure.of(new HttpConnectTimeoutException("connect"))).isEqualTo(refused);
 	}
 
 	@Test
 	void aRequestThatMayHaveBeenCarriedOutGoesToAnotherOnlyIfItIsIdempotent() {
-		Outcome reset = ConnectionFailure.of(new IOException(new SocketException("reset")));
-		assertThat(reset).isEqualTo(Outcome.DROPPED);
+		AttemptOutcome reset = ConnectionFailure.of(new IOException(new SocketException("reset")));
+		assertThat(reset).isEqualTo(AttemptOutcome.DROPPED);
 		assertThat(repeats(reset, HttpMethod.GET)).isTrue();
 		assertThat(repeats(reset, HttpMethod.PUT)).isTrue();
 		assertThat(repeats(reset, HttpMethod.POST)).isFalse();
@@ -38,20 +38,21 @@ class ConnectionFailureTests {
 
 	@Test
 	void aTimeoutOrAnInterruptIsNoFailureOfTheConnection() {
-		assertThat(ConnectionFailure.of(new HttpTimeoutException("slow"))).isEqualTo(Outcome.FAILED);
-		assertThat(ConnectionFailure.of(new SocketTimeoutException("slow"))).isEqualTo(Outcome.FAILED);
-		assertThat(ConnectionFailure.of(new IOException(new InterruptedException()))).isEqualTo(Outcome.CANCELLED);
-		assertThat(repeats(Outcome.CANCELLED, HttpMethod.GET)).isFalse();
+		assertThat(ConnectionFailure.of(new HttpTimeoutException("slow"))).isEqualTo(AttemptOutcome.FAILED);
+		assertThat(ConnectionFailure.of(new SocketTimeoutException("slow"))).isEqualTo(AttemptOutcome.FAILED);
+		assertThat(ConnectionFailure.of(new IOException(new InterruptedException())))
+			.isEqualTo(AttemptOutcome.CANCELLED);
+		assertThat(repeats(AttemptOutcome.CANCELLED, HttpMethod.GET)).isFalse();
 	}
 
 	@Test
 	void aFailureOfTheApplicationSaysNothingAboutTheConnection() {
-		assertThat(ConnectionFailure.of(new IllegalStateException("bad"))).isEqualTo(Outcome.UNKNOWN);
-		assertThat(ConnectionFailure.of(null)).isEqualTo(Outcome.UNKNOWN);
+		assertThat(ConnectionFailure.of(new IllegalStateException("bad"))).isEqualTo(AttemptOutcome.UNKNOWN);
+		assertThat(ConnectionFailure.of(null)).isEqualTo(AttemptOutcome.UNKNOWN);
 	}
 
-	private static boolean repeats(Outcome outcome, HttpMethod method) {
-		return new Failover(5, (service) -> null).first(method, null).attempts().repeatAfter(outcome, 0);
+	private static boolean repeats(AttemptOutcome outcome, HttpMethod method) {
+		return new Failover(5, (service) -> null).firstAttempt(method, null).attempts().retryAfter(outcome, 0);
 	}
 
 }

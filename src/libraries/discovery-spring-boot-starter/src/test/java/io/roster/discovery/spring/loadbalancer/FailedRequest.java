@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.HttpMessage;
 import io.roster.discovery.spring.Peer;
 import io.roster.discovery.spring.ScriptedPeer;
@@ -103,7 +103,7 @@ final class FailedRequest implements AutoCloseable {
 			.stream()
 			.skip(before)
 			.map(Observation.Context::getError)
-			.anyMatch((error) -> ConnectionFailure.of(error) == Outcome.FAILED);
+			.anyMatch((error) -> ConnectionFailure.of(error) == AttemptOutcome.FAILED);
 		if (this.failure == Failure.CONNECTION_REFUSED_AFTER_A_FILTER) {
 			outcome = carriedOut.stream()
 				.map((received) -> received.headers().get(UserFilters.KEY))

@@ -20,7 +20,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.netty.channel.ChannelOption;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
-import io.roster.discovery.balance.Outcome;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Routing;
 import io.roster.discovery.spring.Peer;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -114,7 +114,7 @@ class HttpClientReplacementTests {
 					.setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(Timeout.of(OWN)).build()))),
 						true));
 		own.put("a gateway's route",
-				connect(reactive(new ReactorClientHttpConnector(ReactorNettyClients.observed(HttpClient.create())
+				connect(reactive(new ReactorClientHttpConnector(ReactorNettyClients.instrument(HttpClient.create())
 					.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) OWN.toMillis()))), true));
 		assertThat(rosters).allSatisfy((name, time) -> assertThat(time).succeedsWithin(Duration.ofSeconds(9))
 			.satisfies((waited) -> assertThat(waited).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(9))));
@@ -228,7 +228,7 @@ class HttpClientReplacementTests {
 		return CompletableFuture.supplyAsync(() -> {
 			long start = System.nanoTime();
 			Throwable failure = catchThrowable(() -> send(client, this.silent.port(), balanced));
-			assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(Outcome.REFUSED);
+			assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(AttemptOutcome.REFUSED);
 			return Duration.ofNanos(System.nanoTime() - start);
 		}, (call) -> {
 			Thread thread = new Thread(call);
@@ -242,7 +242,7 @@ class HttpClientReplacementTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", port, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null)) {
+		try (Attempt attempt = new Failover(1, (service) -> null).firstAttempt(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			client.post(uri, balanced ? attempt : null);
 		}
@@ -283,12 +283,12 @@ class HttpClientReplacementTests {
 
 	private static Client blocking(ClientHttpRequestFactory factory) {
 		return (uri, attempt) -> {
-			Attempt.Sending<?> request = () -> {
+			Attempt.BlockingCall<?> request = () -> {
 				try (ClientHttpResponse answer = factory.createRequest(uri, HttpMethod.POST).execute()) {
 					return answer.getStatusCode();
 				}
 			};
-			Object ignored = (attempt != null) ? attempt.onThisThread(request) : request.send();
+			Object ignored = (attempt != null) ? attempt.runAsCurrent(request) : request.call();
 		};
 	}
 

@@ -71,10 +71,10 @@ class InstanceRequestFactoryTests {
 		ServiceInstance instance = new DefaultServiceInstance("1", "bikes", "127.0.0.1", port, false);
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>(Candidate::of, null, (ejected, ejection) -> {
 		});
-		try (Attempt attempt = new Failover(1, (service) -> null).first(HttpMethod.GET, null)) {
+		try (Attempt attempt = new Failover(1, (service) -> null).firstAttempt(HttpMethod.GET, null)) {
 			attempt.begin(instance, balancer.begin(instance, Routing.BALANCED), ObservationRegistry.NOOP);
 			URI uri = URI.create("http://127.0.0.1:" + port + path);
-			return attempt.onThisThread(() -> client.createRequest(uri, HttpMethod.GET).execute());
+			return attempt.runAsCurrent(() -> client.createRequest(uri, HttpMethod.GET).execute());
 		}
 	}
 

@@ -60,7 +60,7 @@ class InstanceAddressTests {
 	void followsTheMachineToOtherNetworksAndBack() {
 		Laptop laptop = new Laptop(new MockEnvironment());
 		assertThat(laptop.moveTo("10.0.0.7", null, Map.of("10.0.0.7", Reach.NETWORK))).isEqualTo("10.0.0.7");
-		assertThat(laptop.address.now("bikes.example.org")).isEqualTo("bikes.example.org");
+		assertThat(laptop.address.currentAddressFor("bikes.example.org")).isEqualTo("bikes.example.org");
 		assertThat(laptop.moveTo("127.0.0.1", "fd00::7", Map.of("fd00::7", Reach.NETWORK))).isEqualTo("fd00::7");
 		assertThat(laptop.moveTo("10.0.0.7", "10.0.0.7", Map.of("10.0.0.7", Reach.NETWORK, "10.0.0.1", Reach.NETWORK)))
 			.isEqualTo("10.0.0.1");
@@ -98,7 +98,7 @@ class InstanceAddressTests {
 			this.first = first;
 			this.routed = routed;
 			this.addresses = addresses;
-			this.address.check(() -> this.registered = this.address.now("10.0.0.1"));
+			this.address.checkForChange(() -> this.registered = this.address.currentAddressFor("10.0.0.1"));
 			return this.registered;
 		}
 
@@ -108,12 +108,12 @@ class InstanceAddressTests {
 		}
 
 		@Override
-		String first(Map<String, Reach> addresses) {
+		String firstNonLoopbackAddress(Map<String, Reach> addresses) {
 			return this.first;
 		}
 
 		@Override
-		@Nullable String towardsEnsemble() {
+		@Nullable String localAddressTowardsEnsemble() {
 			return this.routed;
 		}
 

@@ -31,24 +31,24 @@ public final class JsonReader {
 	 */
 	public static @Nullable Object read(String text) {
 		JsonReader reader = new JsonReader(text);
-		Object value = reader.value(0);
+		Object value = reader.readValue(0);
 		if (reader.position < text.length()) {
-			throw reader.expected("the end");
+			throw reader.syntaxError("the end");
 		}
 		return value;
 	}
 
 	/** Reads a value, and the whitespace around it. */
-	private @Nullable Object value(int depth) {
+	private @Nullable Object readValue(int depth) {
 		skipWhitespace();
 		Object value = switch (peek()) {
-			case '{' -> object(deeper(depth));
-			case '[' -> array(deeper(depth));
-			case '"' -> string();
-			case 't' -> literal("true", true);
-			case 'f' -> literal("false", false);
-			case 'n' -> literal("null", null);
-			default -> number();
+			case '{' -> readObject(nextDepth(depth));
+			case '[' -> readArray(nextDepth(depth));
+			case '"' -> readString();
+			case 't' -> readLiteral("true", true);
+			case 'f' -> readLiteral("false", false);
+			case 'n' -> readLiteral("null", null);
+			default -> readNumber();
 		};
 		skipWhitespace();
 		return value;
@@ -58,24 +58,24 @@ public final class JsonReader {
 	 * Returns the next nesting depth, or throws an exception if that would exceed the
 	 * maximum.
 	 */
-	private int deeper(int depth) {
+	private int nextDepth(int depth) {
 		if (depth == MAX_DEPTH) {
-			throw expected("at most " + MAX_DEPTH + " levels of nesting");
+			throw syntaxError("at most " + MAX_DEPTH + " levels of nesting");
 		}
 		return depth + 1;
 	}
 
-	private Map<String, @Nullable Object> object(int depth) {
+	private Map<String, @Nullable Object> readObject(int depth) {
 		Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 		require('{');
 		skipWhitespace();
 		if (peek() != '}') {
 			do {
 				skipWhitespace();
-				String name = string();
+				String name = readString();
 				skipWhitespace();
 				require(':');
-				fields.put(name, value(depth));
+				fields.put(name, readValue(depth));
 			}
 			while (accept(','));
 		}
@@ -83,13 +83,13 @@ public final class JsonReader {
 		return fields;
 	}
 
-	private List<@Nullable Object> array(int depth) {
+	private List<@Nullable Object> readArray(int depth) {
 		List<@Nullable Object> elements = new ArrayList<>();
 		require('[');
 		skipWhitespace();
 		if (peek() != ']') {
 			do {
-				elements.add(value(depth));
+				elements.add(readValue(depth));
 			}
 			while (accept(','));
 		}
@@ -97,15 +97,15 @@ public final class JsonReader {
 		return elements;
 	}
 
-	private String string() {
+	private String readString() {
 		require('"');
-		String start = unescapedCharacters();
+		String start = readUnescapedCharacters();
 		if (accept('"')) {
 			return start;
 		}
 		StringBuilder string = new StringBuilder(start);
 		while (accept('\\')) {
-			string.append(escapedCharacter()).append(unescapedCharacters());
+			string.append(readEscapedCharacter()).append(readUnescapedCharacters());
 		}
 		require('"');
 		return string.toString();
@@ -115,7 +115,7 @@ public final class JsonReader {
 	 * Reads up to the next quote, backslash or control character, or to the end of the
 	 * text.
 	 */
-	private String unescapedCharacters() {
+	private String readUnescapedCharacters() {
 		int start = this.position;
 		for (int next = peek(); next >= ' ' && next != '"' && next != '\\'; next = peek()) {
 			this.position++;
@@ -127,9 +127,9 @@ public final class JsonReader {
 	 * Reads the escape sequence that follows a backslash, and returns the character that
 	 * it represents.
 	 */
-	private char escapedCharacter() {
+	private char readEscapedCharacter() {
 		if (accept('u')) {
-			return hexCharacter();
+			return readHexCharacter();
 		}
 		char character = switch (peek()) {
 			case '"', '\\', '/' -> (char) peek();
@@ -138,7 +138,7 @@ public final class JsonReader {
 			case 'n' -> '\n';
 			case 'r' -> '\r';
 			case 't' -> '\t';
-			default -> throw expected("an escape sequence");
+			default -> throw syntaxError("an escape sequence");
 		};
 		this.position++;
 		return character;
@@ -147,18 +147,18 @@ public final class JsonReader {
 	/**
 	 * Reads the four hexadecimal digits of a Unicode escape sequence.
 	 */
-	private char hexCharacter() {
+	private char readHexCharacter() {
 		int start = this.position;
 		while (this.position < start + 4) {
 			if (!HexFormat.isHexDigit(peek())) {
-				throw expected("a hexadecimal digit");
+				throw syntaxError("a hexadecimal digit");
 			}
 			this.position++;
 		}
 		return (char) HexFormat.fromHexDigits(this.text, start, this.position);
 	}
 
-	private Numeral number() {
+	private Numeral readNumber() {
 		int start = this.position;
 		accept('-');
 		if (!accept('0')) {
@@ -186,7 +186,7 @@ public final class JsonReader {
 			this.position++;
 		}
 		if (this.position == start) {
-			throw expected(description);
+			throw syntaxError(description);
 		}
 	}
 
@@ -194,9 +194,9 @@ public final class JsonReader {
 	 * Consumes the given keyword and returns the given value, or throws an exception if
 	 * the keyword does not follow.
 	 */
-	private @Nullable Boolean literal(String word, @Nullable Boolean value) {
+	private @Nullable Boolean readLiteral(String word, @Nullable Boolean value) {
 		if (!this.text.startsWith(word, this.position)) {
-			throw expected(word);
+			throw syntaxError(word);
 		}
 		this.position += word.length();
 		return value;
@@ -213,7 +213,7 @@ public final class JsonReader {
 	 */
 	private void require(char character) {
 		if (!accept(character)) {
-			throw expected("'" + character + "'");
+			throw syntaxError("'" + character + "'");
 		}
 	}
 
@@ -234,7 +234,7 @@ public final class JsonReader {
 	/**
 	 * Creates a syntax error that states what was expected at the current position.
 	 */
-	private IllegalArgumentException expected(String description) {
+	private IllegalArgumentException syntaxError(String description) {
 		return new IllegalArgumentException(
 				"this is not JSON: expected " + description + " at position " + (this.position + 1));
 	}

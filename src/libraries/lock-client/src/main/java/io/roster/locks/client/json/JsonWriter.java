@@ -25,50 +25,50 @@ public final class JsonWriter {
 	 */
 	public static String write(@Nullable Object value) {
 		JsonWriter writer = new JsonWriter();
-		writer.value(value);
+		writer.writeValue(value);
 		return writer.json.toString();
 	}
 
-	private void value(@Nullable Object value) {
+	private void writeValue(@Nullable Object value) {
 		if (value instanceof Map<?, ?> fields) {
-			object(fields);
+			writeObject(fields);
 		}
 		else if (value instanceof Collection<?> elements) {
-			array(elements);
+			writeArray(elements);
 		}
 		else if (value == null || value instanceof Number || value instanceof Numeral || value instanceof Boolean) {
 			this.json.append(value);
 		}
 		else {
-			string(value.toString());
+			writeString(value.toString());
 		}
 	}
 
-	private void object(Map<?, ?> fields) {
+	private void writeObject(Map<?, ?> fields) {
 		this.json.append('{');
 		String separator = "";
 		for (Map.Entry<?, ?> field : fields.entrySet()) {
 			this.json.append(separator);
-			string(String.valueOf(field.getKey()));
+			writeString(String.valueOf(field.getKey()));
 			this.json.append(':');
-			value(field.getValue());
+			writeValue(field.getValue());
 			separator = ",";
 		}
 		this.json.append('}');
 	}
 
-	private void array(Collection<?> elements) {
+	private void writeArray(Collection<?> elements) {
 		this.json.append('[');
 		String separator = "";
 		for (Object element : elements) {
 			this.json.append(separator);
-			value(element);
+			writeValue(element);
 			separator = ",";
 		}
 		this.json.append(']');
 	}
 
-	private void string(String text) {
+	private void writeString(String text) {
 		this.json.append('"');
 		int index = 0;
 		while (index < text.length()) {
@@ -78,7 +78,7 @@ public final class JsonWriter {
 				case '\n' -> this.json.append("\\n");
 				case '\r' -> this.json.append("\\r");
 				case '\t' -> this.json.append("\\t");
-				default -> character(codePoint);
+				default -> writeCodePoint(codePoint);
 			}
 			index += Character.charCount(codePoint);
 		}
@@ -89,7 +89,7 @@ public final class JsonWriter {
 	 * Appends a code point, as a Unicode escape sequence if it is a control character or
 	 * an unpaired surrogate.
 	 */
-	private void character(int codePoint) {
+	private void writeCodePoint(int codePoint) {
 		// UTF-8 cannot encode half of a surrogate pair.
 		if (codePoint < ' ' || Character.getType(codePoint) == Character.SURROGATE) {
 			this.json.append("\\u").append(HexFormat.of().toHexDigits((char) codePoint));

@@ -26,7 +26,7 @@ final class ColumnRounding {
 	 * Returns whether the stored value could be the written value after the column has
 	 * rounded it (decimals and times) or padded it with blanks (strings).
 	 */
-	static boolean explains(@Nullable Object written, @Nullable Object stored) {
+	static boolean explainsDifference(@Nullable Object written, @Nullable Object stored) {
 		if (written instanceof BigDecimal exact && stored instanceof BigDecimal rounded) {
 			return exact.setScale(rounded.scale(), RoundingMode.HALF_UP).compareTo(rounded) == 0;
 		}
@@ -50,11 +50,11 @@ final class ColumnRounding {
 	 */
 	private static boolean isRounded(Temporal exact, Temporal rounded) {
 		long nanos = rounded.getLong(ChronoField.NANO_OF_SECOND);
-		long lastDigit = 1;
-		while (lastDigit < NANOS_PER_SECOND && nanos % (lastDigit * 10) == 0) {
-			lastDigit *= 10;
+		long precisionNanos = 1;
+		while (precisionNanos < NANOS_PER_SECOND && nanos % (precisionNanos * 10) == 0) {
+			precisionNanos *= 10;
 		}
-		return Duration.between(exact, rounded).abs().compareTo(Duration.ofNanos(lastDigit)) < 0;
+		return Duration.between(exact, rounded).abs().compareTo(Duration.ofNanos(precisionNanos)) < 0;
 	}
 
 }

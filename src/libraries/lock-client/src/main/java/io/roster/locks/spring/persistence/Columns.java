@@ -36,17 +36,17 @@ final class Columns {
 	 * Returns whether a property only reads columns that another property writes, such as
 	 * the id of an association. The session's own writes leave such a property outdated.
 	 */
-	static boolean isSecondMapping(AttributeMapping property, List<Property> all) {
+	static boolean isReadOnlyDuplicate(AttributeMapping property, List<Property> allProperties) {
 		if (isWritable(property)) {
 			return false;
 		}
 		Set<String> written = new HashSet<>();
-		for (Property other : all) {
+		for (Property other : allProperties) {
 			if (isWritable(other.mapping())) {
-				written.addAll(namesOf(other.mapping()));
+				written.addAll(getColumnNames(other.mapping()));
 			}
 		}
-		Set<String> names = namesOf(property);
+		Set<String> names = getColumnNames(property);
 		return !names.isEmpty() && written.containsAll(names);
 	}
 
@@ -57,7 +57,7 @@ final class Columns {
 	/**
 	 * Returns the table-qualified names of the columns to which the property is mapped.
 	 */
-	private static Set<String> namesOf(AttributeMapping property) {
+	private static Set<String> getColumnNames(AttributeMapping property) {
 		Set<String> names = new HashSet<>();
 		property.forEachSelectable((index, column) -> names
 			.add(column.getContainingTableExpression() + "." + column.getSelectionExpression()));

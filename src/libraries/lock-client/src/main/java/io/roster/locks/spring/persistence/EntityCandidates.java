@@ -30,10 +30,10 @@ final class EntityCandidates {
 	 * Returns the candidates in all arguments. This includes the fields of an argument
 	 * that is not an entity, such as a command or an event.
 	 */
-	static List<Object> inArguments(@Nullable Object[] arguments, Predicate<Object> isEntity) {
+	static List<Object> findInArguments(@Nullable Object[] arguments, Predicate<Object> isEntity) {
 		List<Object> candidates = new ArrayList<>();
 		for (Object argument : arguments) {
-			candidates.addAll(in(argument));
+			candidates.addAll(findIn(argument));
 			if (argument != null && !isEntity.test(argument) && !(argument instanceof PersistentCollection)) {
 				addFields(argument, candidates);
 			}
@@ -46,21 +46,21 @@ final class EntityCandidates {
 	 * of an in-memory map, or else the value itself. Unwraps an {@link Optional}. Returns
 	 * an empty list for {@code null} and for a lazy value that has not been loaded.
 	 */
-	static List<Object> in(@Nullable Object value) {
+	static List<Object> findIn(@Nullable Object value) {
 		if (value == null || !Hibernate.isInitialized(value)) {
 			return List.of();
 		}
 		if (value instanceof Optional<?> optional) {
-			return in(optional.orElse(null));
+			return findIn(optional.orElse(null));
 		}
 		if (value instanceof Object[] array) {
-			return in(Arrays.asList(array));
+			return findIn(Arrays.asList(array));
 		}
 		if (!isInMemory(value)) {
 			return List.of(value);
 		}
 		if (value instanceof Map<?, ?> map) {
-			return in(map.values().toArray());
+			return findIn(map.values().toArray());
 		}
 		if (value instanceof Collection<?> collection) {
 			// Unlike an iterator, toArray tolerates other threads that add elements.

@@ -53,13 +53,13 @@ final class EntityRefresh {
 			return false;
 		}
 		Map<EntityKey, ManagedEntity> reached = new LinkedHashMap<>();
-		for (EntityKey key : reachOf(root, stored)) {
+		for (EntityKey key : findCascadeTargets(root, stored)) {
 			ManagedEntity copy = stored.copyOf(key);
 			// A refresh ignores the filters of the collections that it joins.
 			if (copy != null && copy.hasFilteredCollection()) {
 				return false;
 			}
-			ManagedEntity entity = inSession(key);
+			ManagedEntity entity = findInSession(key);
 			if (entity != null) {
 				if (!entity.isRefreshable(copy)) {
 					return false;
@@ -78,32 +78,32 @@ final class EntityRefresh {
 	 * associations are traversed too, because Hibernate 7.4 also follows the cascades of
 	 * the entities that it joins for them.
 	 */
-	private Set<EntityKey> reachOf(ManagedEntity root, StoredEntities stored) {
-		Set<EntityKey> reach = new LinkedHashSet<>(List.of(root.key()));
+	private Set<EntityKey> findCascadeTargets(ManagedEntity root, StoredEntities stored) {
+		Set<EntityKey> targets = new LinkedHashSet<>(List.of(root.key()));
 		Set<EntityKey> visited = new HashSet<>();
-		Deque<EntityKey> pending = new ArrayDeque<>(reach);
+		Deque<EntityKey> pending = new ArrayDeque<>(targets);
 		while (!pending.isEmpty()) {
 			EntityKey key = pending.remove();
 			if (this.affected.containsKey(key) || !visited.add(key)) {
 				continue;
 			}
 			List<EntityKey> cascaded = new ArrayList<>(stored.associatedKeys(key, Property::cascadesRefresh));
-			ManagedEntity entity = inSession(key);
+			ManagedEntity entity = findInSession(key);
 			if (entity != null) {
 				cascaded.addAll(entity.associatedKeys(Property::cascadesRefresh));
 			}
-			reach.addAll(cascaded);
+			targets.addAll(cascaded);
 			pending.addAll(cascaded);
 			pending.addAll(stored.associatedKeys(key, Property::isEagerAssociation));
 		}
-		return reach;
+		return targets;
 	}
 
 	/**
 	 * Returns the entity with the given key in the application's session, or {@code null}
 	 * if it has not been loaded.
 	 */
-	private @Nullable ManagedEntity inSession(EntityKey key) {
+	private @Nullable ManagedEntity findInSession(EntityKey key) {
 		return ManagedEntity.of(this.session, this.session.getPersistenceContext().getEntity(key));
 	}
 
@@ -123,13 +123,13 @@ final class EntityRefresh {
 			this.affected.values().forEach(this::protectReferences);
 		}
 		for (ManagedEntity entity : this.affected.values()) {
-			ManagedEntity refreshed = inSession(entity.key());
+			ManagedEntity refreshed = findInSession(entity.key());
 			if (refreshed != null && entity.hasOtherVersionThan(refreshed)) {
 				// Another writer has committed between the comparison and the refresh.
 				this.session.markForRollbackOnly();
-				throw failure(entity, this.method, "its version has just changed", null);
+				throw createConflictException(entity, this.method, "its version has just changed", null);
 			}
-			loadAgain(entity);
+			reloadAssociations(entity);
 		}
 	}
 
@@ -162,7 +162,7 @@ final class EntityRefresh {
 			}
 		}
 		if (!replaced.isEmpty()) {
-			this.session.addEventListeners(new ReplacedValues(entity.toString(), replaced));
+			this.session.addEventListeners(new ReplacedValuesListener(entity.toString(), replaced));
 		}
 	}
 
@@ -170,7 +170,7 @@ final class EntityRefresh {
 	 * Reloads the associations that had been loaded before the refresh, so that they
 	 * remain usable after the session has closed.
 	 */
-	private void loadAgain(ManagedEntity entity) {
+	private void reloadAssociations(ManagedEntity entity) {
 		for (Property property : entity.properties()) {
 			if (ValueComparison.isFetched(property.current()) && Hibernate.isInitialized(property.current())) {
 				Hibernate.initialize(property.mapping().getValue(entity.instance()));
@@ -182,7 +182,7 @@ final class EntityRefresh {
 	 * Creates the exception for an entity that was loaded before the lock was granted and
 	 * has since been changed by another writer.
 	 */
-	static ConcurrencyFailureException failure(ManagedEntity entity, String method, String reason,
+	static ConcurrencyFailureException createConflictException(ManagedEntity entity, String method, String reason,
 			@Nullable Throwable cause) {
 		return new ConcurrencyFailureException(
 				("%s is older than the lock of %s: another writer has changed it, and %s. "
@@ -195,7 +195,7 @@ final class EntityRefresh {
 	 * A session listener that fails a flush if the application has modified an object
 	 * that a refresh replaced. The flush would otherwise miss that modification.
 	 */
-	private record ReplacedValues(String entity, List<Property> properties) implements SessionEventListener {
+	private record ReplacedValuesListener(String entity, List<Property> properties) implements SessionEventListener {
 
 		@Override
 		public void flushStart() {

@@ -45,7 +45,7 @@ final class HibernateListener
 	 */
 	@Override
 	public void onLoad(LoadEvent event, LoadType type) {
-		SessionCheck check = LoadedEntities.checkOf(event.getSession());
+		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
 		Object entity = event.getResult();
 		if (check == null || entity == null) {
 			return;
@@ -64,7 +64,7 @@ final class HibernateListener
 	 */
 	@Override
 	public void onPostLoad(PostLoadEvent event) {
-		SessionCheck check = LoadedEntities.checkOf(event.getSession());
+		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
 		if (check != null) {
 			check.recordRead(event.getEntity());
 		}
@@ -76,9 +76,9 @@ final class HibernateListener
 	 */
 	@Override
 	public void onInitializeCollection(InitializeCollectionEvent event) {
-		SessionCheck check = LoadedEntities.checkOf(event.getSession());
+		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
 		if (check != null) {
-			check.inspect(EntityCandidates.in(event.getCollection()));
+			check.inspect(EntityCandidates.findIn(event.getCollection()));
 		}
 	}
 
@@ -88,7 +88,7 @@ final class HibernateListener
 	 */
 	@Override
 	public void onAutoFlush(AutoFlushEvent event) {
-		SessionCheck check = LoadedEntities.checkOf(event.getSession());
+		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
 		if (check != null && !LoadedEntities.isInRepositoryCall()) {
 			check.recordQuery(event.getQuerySpaces());
 		}

@@ -78,11 +78,11 @@ public final class LoadedEntities {
 	 * @return the result of the method
 	 * @throws Throwable if the method fails, or if an entity has conflicting changes
 	 */
-	public static @Nullable Object checkDuring(MethodInvocation invocation, Object method, boolean hasNewLock)
+	public static @Nullable Object invokeWithChecks(MethodInvocation invocation, Object method, boolean hasNewLock)
 			throws Throwable {
-		LoadedEntities ofCaller = CURRENT.get();
-		if (ofCaller != null && !hasNewLock) {
-			ofCaller.checkArguments(invocation);
+		LoadedEntities enclosing = CURRENT.get();
+		if (enclosing != null && !hasNewLock) {
+			enclosing.checkArguments(invocation);
 			return invocation.proceed();
 		}
 		LoadedEntities entities = new LoadedEntities(method);
@@ -94,7 +94,7 @@ public final class LoadedEntities {
 			return result;
 		}
 		finally {
-			CURRENT.set(ofCaller);
+			CURRENT.set(enclosing);
 		}
 	}
 
@@ -102,7 +102,7 @@ public final class LoadedEntities {
 	 * Invokes a repository method. Within a locked call, also checks the entities in the
 	 * result, unless the method returns a {@link Stream}.
 	 */
-	static @Nullable Object checkResultOf(MethodInvocation repositoryCall) throws Throwable {
+	static @Nullable Object invokeAndCheckResult(MethodInvocation repositoryCall) throws Throwable {
 		LoadedEntities entities = CURRENT.get();
 		if (entities == null || entities.checksBySession.isEmpty()) {
 			return repositoryCall.proceed();
@@ -114,7 +114,7 @@ public final class LoadedEntities {
 		try {
 			Object result = repositoryCall.proceed();
 			Object content = (result instanceof Streamable<?> page) ? page.toList() : result;
-			entities.check(EntityCandidates.in(content));
+			entities.check(EntityCandidates.findIn(content));
 			return result;
 		}
 		finally {
@@ -126,7 +126,7 @@ public final class LoadedEntities {
 	 * Returns the {@link SessionCheck} of the current locked call for the given session,
 	 * or {@code null} if there is no such call or the session needs no check.
 	 */
-	static @Nullable SessionCheck checkOf(@Nullable Object session) {
+	static @Nullable SessionCheck findSessionCheck(@Nullable Object session) {
 		LoadedEntities entities = CURRENT.get();
 		return (entities != null) ? entities.checksBySession.get(session) : null;
 	}
@@ -146,7 +146,7 @@ public final class LoadedEntities {
 	 */
 	private void checkArguments(MethodInvocation invocation) {
 		for (SessionCheck check : this.checksBySession.values()) {
-			check.check(EntityCandidates.inArguments(invocation.getArguments(), check::isEntity));
+			check.check(EntityCandidates.findInArguments(invocation.getArguments(), check::isEntity));
 		}
 	}
 

@@ -119,7 +119,7 @@ final class ManagedEntity {
 
 	/** Returns whether an enabled filter applies to a loaded collection. */
 	boolean hasFilteredCollection() {
-		for (Property part : parts().toList()) {
+		for (Property part : flattenProperties().toList()) {
 			if (part.mapping() instanceof PluralAttributeMapping plural) {
 				boolean isLoaded = Hibernate.isInitialized(part.current());
 				if (isLoaded && plural.getCollectionDescriptor().isAffectedByEnabledFilters(this.session)) {
@@ -155,7 +155,7 @@ final class ManagedEntity {
 	 * loaded. Ignores read-only properties whose columns another property writes.
 	 */
 	boolean differsFrom(ManagedEntity copy) {
-		return anyProperty(copy, (property) -> !Columns.isSecondMapping(property.mapping(), this.properties),
+		return anyPropertyMatches(copy, (property) -> !Columns.isReadOnlyDuplicate(property.mapping(), this.properties),
 				Property::isOutdated);
 	}
 
@@ -164,12 +164,12 @@ final class ManagedEntity {
 	 * {@code false} if the entity is read-only or the current transaction has written it.
 	 */
 	boolean isChangedInDatabase(ManagedEntity copy) {
-		return !isWrittenByTransaction() && !isReadOnly() && anyProperty(copy, Property::isChangedInDatabase);
+		return !isWrittenByTransaction() && !isReadOnly() && anyPropertyMatches(copy, Property::isChangedInDatabase);
 	}
 
 	/** Returns whether saving the entity would undo a change of another writer. */
 	boolean conflictsWith(ManagedEntity copy) {
-		return isChangedInDatabase(copy) && anyProperty(copy, this::isPartOfUpdate, Property::conflictsWith);
+		return isChangedInDatabase(copy) && anyPropertyMatches(copy, this::isPartOfUpdate, Property::conflictsWith);
 	}
 
 	/**
@@ -197,15 +197,15 @@ final class ManagedEntity {
 		if (copy == null) {
 			return this.properties.stream().noneMatch(Property::isChanged);
 		}
-		return !hasOtherVersionThan(copy) && !anyProperty(copy, Property::isUnsaved);
+		return !hasOtherVersionThan(copy) && !anyPropertyMatches(copy, Property::isUnsaved);
 	}
 
 	/**
 	 * Returns whether any property matches the predicate, which receives the property and
 	 * its value in the database.
 	 */
-	private boolean anyProperty(ManagedEntity copy, BiPredicate<Property, @Nullable Object> test) {
-		return anyProperty(copy, (property) -> true, test);
+	private boolean anyPropertyMatches(ManagedEntity copy, BiPredicate<Property, @Nullable Object> test) {
+		return anyPropertyMatches(copy, (property) -> true, test);
 	}
 
 	/**
@@ -213,7 +213,7 @@ final class ManagedEntity {
 	 * receives the property and its value in the database. Embeddables are tested part by
 	 * part.
 	 */
-	private boolean anyProperty(ManagedEntity copy, Predicate<Property> included,
+	private boolean anyPropertyMatches(ManagedEntity copy, Predicate<Property> included,
 			BiPredicate<Property, @Nullable Object> test) {
 		// Unlike the fields, the loaded state is not affected by @PostLoad methods.
 		Object[] stored = copy.entry.getLoadedState();
@@ -221,7 +221,8 @@ final class ManagedEntity {
 			stored = this.entry.getPersister().getValues(copy.instance);
 		}
 		for (Property property : this.properties) {
-			if (included.test(property) && property.anyPart(stored[property.mapping().getStateArrayPosition()], test)) {
+			if (included.test(property)
+					&& property.anyPartMatches(stored[property.mapping().getStateArrayPosition()], test)) {
 				return true;
 			}
 		}
@@ -233,7 +234,7 @@ final class ManagedEntity {
 	 * triggers lazy loading.
 	 */
 	List<Object> associatedEntities(Predicate<Property> associations) {
-		return parts().filter(associations).flatMap((part) -> part.entities().stream()).toList();
+		return flattenProperties().filter(associations).flatMap((part) -> part.getLoadedEntities().stream()).toList();
 	}
 
 	/**
@@ -254,8 +255,8 @@ final class ManagedEntity {
 	/**
 	 * Initializes the matching associations.
 	 */
-	void load(Predicate<Property> associations) {
-		for (Property part : parts().filter(associations).toList()) {
+	void loadAssociations(Predicate<Property> associations) {
+		for (Property part : flattenProperties().filter(associations).toList()) {
 			Hibernate.initialize(part.current());
 		}
 	}
@@ -263,7 +264,7 @@ final class ManagedEntity {
 	/**
 	 * Returns all properties, with each embeddable replaced by its innermost properties.
 	 */
-	private Stream<Property> parts() {
+	private Stream<Property> flattenProperties() {
 		return this.properties.stream().flatMap((property) -> property.flatten().stream());
 	}
 

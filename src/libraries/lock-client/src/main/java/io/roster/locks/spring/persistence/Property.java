@@ -51,7 +51,7 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * predicate, which receives that property and the corresponding part of the stored
 	 * value.
 	 */
-	boolean anyPart(@Nullable Object stored, BiPredicate<Property, @Nullable Object> test) {
+	boolean anyPartMatches(@Nullable Object stored, BiPredicate<Property, @Nullable Object> test) {
 		List<Property> parts = flatten();
 		List<Property> storedParts = new Property(this.mapping, stored, stored).flatten();
 		for (int i = 0; i < parts.size(); i++) {
@@ -85,7 +85,7 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * database, and that a refresh would therefore discard.
 	 */
 	boolean isUnsaved(@Nullable Object stored) {
-		return isChanged() && !isSavedByOtherSide(stored);
+		return isChanged() && !isSavedByOwningSide(stored);
 	}
 
 	/**
@@ -100,9 +100,9 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 			}
 			boolean matchesDatabase = ValueComparison.AS_STORED.hasSameElements(plural, collection.getStoredSnapshot(),
 					stored);
-			return !matchesDatabase && !isSavedByOtherSide(stored);
+			return !matchesDatabase && !isSavedByOwningSide(stored);
 		}
-		return !ValueComparison.AS_STORED.isSame(this.mapping, this.loaded, stored) && !isSavedByOtherSide(stored);
+		return !ValueComparison.AS_STORED.isSame(this.mapping, this.loaded, stored) && !isSavedByOwningSide(stored);
 	}
 
 	/**
@@ -147,7 +147,7 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * value already matches the database. Hibernate does not update the loaded value of
 	 * the inverse side when it writes the owning side.
 	 */
-	private boolean isSavedByOtherSide(@Nullable Object stored) {
+	private boolean isSavedByOwningSide(@Nullable Object stored) {
 		return isInverse() && Hibernate.isInitialized(this.current)
 				&& ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
 	}
@@ -176,11 +176,11 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * Returns the already loaded entities that this property refers to, or an empty list
 	 * if it is not an association.
 	 */
-	List<Object> entities() {
+	List<Object> getLoadedEntities() {
 		if (!refersToEntities()) {
 			return List.of();
 		}
-		return EntityCandidates.in(this.current);
+		return EntityCandidates.findIn(this.current);
 	}
 
 	/**

@@ -43,7 +43,7 @@ public final class RepositoryPostProcessor implements BeanPostProcessor {
 		// Remember the position now: Spring Data later appends the interceptors that run
 		// the query, and they do not proceed to any advice behind them.
 		int position = proxy.getAdvisorCount();
-		MethodInterceptor advice = LoadedEntities::checkResultOf;
+		MethodInterceptor advice = LoadedEntities::invokeAndCheckResult;
 		this.whenNeeded.accept(() -> proxy.addAdvice(position, advice));
 	}
 

@@ -34,7 +34,7 @@ final class SessionCheck {
 	private final String method;
 
 	/** The entities that Hibernate has read from the database during the call. */
-	private final Set<Object> read = identitySet();
+	private final Set<Object> readDuringCall = identitySet();
 
 	/** The entities that the method has received or loaded. */
 	private final Set<Object> checked = identitySet();
@@ -84,7 +84,7 @@ final class SessionCheck {
 	 * any problem recorded for it.
 	 */
 	void recordRead(Object entity) {
-		this.read.add(entity);
+		this.readDuringCall.add(entity);
 		this.problems.remove(entity);
 		forgetDetachedEntities();
 	}
@@ -122,7 +122,7 @@ final class SessionCheck {
 		if (!isIdle()) {
 			return;
 		}
-		List<ManagedEntity> older = new ArrayList<>();
+		List<ManagedEntity> olderThanLock = new ArrayList<>();
 		List<Object> associated = new ArrayList<>();
 		Deque<Object> pending = new ArrayDeque<>(candidates);
 		while (!pending.isEmpty()) {
@@ -131,14 +131,14 @@ final class SessionCheck {
 				pending.addAll(entity.associatedEntities(Property::cascadesRefresh));
 				associated.addAll(entity.associatedEntities(Property::refersToEntities));
 				if (isOlderThanLock(entity)) {
-					older.add(entity);
+					olderThanLock.add(entity);
 				}
 			}
 		}
 		EntityRefresh refresh = new EntityRefresh(this.session, this.method);
-		boolean wasCompared = tryCompare(older, (stored) -> findOutdated(older, stored, refresh));
+		boolean wasCompared = tryCompare(olderThanLock, (stored) -> collectOutdated(olderThanLock, stored, refresh));
 		if (wasCompared) {
-			withoutChecks(older, refresh::run);
+			runWithoutChecks(olderThanLock, refresh::run);
 		}
 		inspect(associated);
 		forgetDetachedEntities();
@@ -151,7 +151,7 @@ final class SessionCheck {
 	 * @throws ConcurrencyFailureException if an entity cannot be refreshed and saving it
 	 * would overwrite a change by another writer
 	 */
-	private void findOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
+	private void collectOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
 			this.problems.remove(entity.instance());
 			ManagedEntity copy = stored.copyOf(entity.key());
@@ -163,7 +163,7 @@ final class SessionCheck {
 			}
 			else if (entity.differsFrom(copy) && !refresh.tryAdd(entity, stored)) {
 				if (entity.conflictsWith(copy)) {
-					throw EntityRefresh.failure(entity, this.method,
+					throw EntityRefresh.createConflictException(entity, this.method,
 							"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
 				}
 				this.problems.put(entity.instance(), entity + " differs from the database, and cannot be refreshed");
@@ -198,15 +198,15 @@ final class SessionCheck {
 		if (!isIdle()) {
 			return;
 		}
-		List<ManagedEntity> older = new ArrayList<>();
+		List<ManagedEntity> olderThanLock = new ArrayList<>();
 		for (Object candidate : candidates) {
 			ManagedEntity entity = ManagedEntity.of(this.session, candidate);
 			if (entity != null && isUnprotected(entity) && this.inspected.add(entity.instance())) {
-				older.add(entity);
+				olderThanLock.add(entity);
 			}
 		}
-		tryCompare(older, (stored) -> {
-			for (ManagedEntity entity : older) {
+		tryCompare(olderThanLock, (stored) -> {
+			for (ManagedEntity entity : olderThanLock) {
 				ManagedEntity copy = stored.copyOf(entity.key());
 				if (copy != null && entity.isChangedInDatabase(copy)) {
 					this.problems.put(entity.instance(), "an association leads to " + entity + ", which is outdated");
@@ -223,7 +223,7 @@ final class SessionCheck {
 	 */
 	private boolean tryCompare(List<ManagedEntity> entities, Consumer<StoredEntities> comparison) {
 		try {
-			withoutChecks(entities, () -> StoredEntities.read(this.session, entities, comparison));
+			runWithoutChecks(entities, () -> StoredEntities.read(this.session, entities, comparison));
 			return true;
 		}
 		catch (HibernateException ex) {
@@ -244,7 +244,7 @@ final class SessionCheck {
 	 * @throws ConcurrencyFailureException if the work finds that a required row has been
 	 * deleted
 	 */
-	private void withoutChecks(List<ManagedEntity> entities, Runnable work) {
+	private void runWithoutChecks(List<ManagedEntity> entities, Runnable work) {
 		if (entities.isEmpty()) {
 			return;
 		}
@@ -254,7 +254,8 @@ final class SessionCheck {
 		}
 		catch (EntityNotFoundException | UnresolvableObjectException ex) {
 			// A surrounding find would return null for these exceptions.
-			throw EntityRefresh.failure(entities.get(0), this.method, "a row that belongs to it was deleted", ex);
+			throw EntityRefresh.createConflictException(entities.get(0), this.method,
+					"a row that belongs to it was deleted", ex);
 		}
 		finally {
 			this.comparing = false;
@@ -290,7 +291,7 @@ final class SessionCheck {
 	 * than during it.
 	 */
 	private boolean isOlderThanLock(ManagedEntity entity) {
-		return entity.hasRow() && !this.read.contains(entity.instance());
+		return entity.hasRow() && !this.readDuringCall.contains(entity.instance());
 	}
 
 	/**
@@ -324,7 +325,7 @@ final class SessionCheck {
 	 */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();
-		for (Set<Object> entities : List.of(this.read, this.checked, this.inspected)) {
+		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.inspected)) {
 			if (entities.size() > limit) {
 				entities.removeIf(this::isDetached);
 			}

@@ -41,7 +41,7 @@ final class StoredEntities {
 	 */
 	static void read(SessionImplementor original, List<ManagedEntity> entities, Consumer<StoredEntities> action) {
 		original.doWork((connection) -> {
-			try (Session temporary = open(original, connection)) {
+			try (Session temporary = openTemporarySession(original, connection)) {
 				StoredEntities stored = new StoredEntities(temporary.unwrap(SessionImplementor.class));
 				stored.prepareBatches(entities);
 				action.accept(stored);
@@ -54,7 +54,7 @@ final class StoredEntities {
 	 * filters of the original session. The new session bypasses the second-level cache
 	 * and does not flush automatically.
 	 */
-	private static Session open(SessionImplementor original, Connection connection) {
+	private static Session openTemporarySession(SessionImplementor original, Connection connection) {
 		Session session = original.getFactory()
 			.withOptions()
 			.connection(connection)
@@ -116,7 +116,7 @@ final class StoredEntities {
 		if (copy == null) {
 			return List.of();
 		}
-		copy.load(associations);
+		copy.loadAssociations(associations);
 		return copy.associatedKeys(associations);
 	}
 

@@ -131,7 +131,7 @@ enum ValueComparison {
 		if (Objects.deepEquals(written, stored)) {
 			return true;
 		}
-		return this == AS_STORED && ColumnRounding.explains(written, stored);
+		return this == AS_STORED && ColumnRounding.explainsDifference(written, stored);
 	}
 
 	/** Returns the key of an entity, or the entity itself if it has no id yet. */

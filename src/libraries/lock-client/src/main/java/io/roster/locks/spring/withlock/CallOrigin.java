@@ -17,11 +17,11 @@ import org.springframework.aop.framework.AopProxyUtils;
  */
 final class CallOrigin {
 
-	private static final ThreadLocal<Occurrence> CURRENT = new ThreadLocal<>();
+	private static final ThreadLocal<Occurrence> CURRENT_OCCURRENCE = new ThreadLocal<>();
 
-	private static final String ORIGIN = CallOrigin.class.getName();
+	private static final String ORIGIN_ATTRIBUTE = CallOrigin.class.getName();
 
-	private static final String BEAN_NAME = ORIGIN + ".beanName";
+	private static final String BEAN_NAME_ATTRIBUTE = ORIGIN_ATTRIBUTE + ".beanName";
 
 	/** The occurrence, if the call comes from a locked task. */
 	final @Nullable Occurrence occurrence;
@@ -35,20 +35,20 @@ final class CallOrigin {
 	 * Determines the origin of an invocation from the current thread.
 	 */
 	private CallOrigin(MethodInvocation invocation, TaskDetector detector) {
-		this.occurrence = CURRENT.get();
-		this.isTask = this.occurrence != null || detector.detectsTask(invocation);
+		this.occurrence = CURRENT_OCCURRENCE.get();
+		this.isTask = this.occurrence != null || detector.isCalledByTask(invocation);
 	}
 
 	/**
 	 * Runs a task with the given occurrence bound to the current thread.
 	 */
-	static void run(Occurrence occurrence, Runnable task) {
-		CURRENT.set(occurrence);
+	static void runWithOccurrence(Occurrence occurrence, Runnable task) {
+		CURRENT_OCCURRENCE.set(occurrence);
 		try {
 			task.run();
 		}
 		finally {
-			CURRENT.remove();
+			CURRENT_OCCURRENCE.remove();
 		}
 	}
 
@@ -57,11 +57,11 @@ final class CallOrigin {
 	 * The interceptor must be the bean's outermost advice, so that it runs on the
 	 * caller's thread.
 	 */
-	static MethodInterceptor recorder(String beanName, TaskDetector detector) {
+	static MethodInterceptor createRecorder(String beanName, TaskDetector detector) {
 		return (invocation) -> {
 			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-			call.setUserAttribute(BEAN_NAME, beanName);
-			call.setUserAttribute(ORIGIN, new CallOrigin(call, detector));
+			call.setUserAttribute(BEAN_NAME_ATTRIBUTE, beanName);
+			call.setUserAttribute(ORIGIN_ATTRIBUTE, new CallOrigin(call, detector));
 			return call.proceed();
 		};
 	}
@@ -73,7 +73,7 @@ final class CallOrigin {
 	 */
 	static CallOrigin of(MethodInvocation invocation, LockedMethod method, TaskDetector detector) {
 		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-		CallOrigin recorded = (CallOrigin) call.getUserAttribute(ORIGIN);
+		CallOrigin recorded = (CallOrigin) call.getUserAttribute(ORIGIN_ATTRIBUTE);
 		if (recorded != null && !method.isReactive()) {
 			return recorded;
 		}
@@ -82,7 +82,7 @@ final class CallOrigin {
 		if (recorded != null && !current.isTask) {
 			return recorded;
 		}
-		call.setUserAttribute(ORIGIN, current);
+		call.setUserAttribute(ORIGIN_ATTRIBUTE, current);
 		return current;
 	}
 
@@ -91,7 +91,7 @@ final class CallOrigin {
 	 * recorded because the proxy is frozen.
 	 */
 	static String beanNameOf(MethodInvocation invocation) {
-		if (((ProxyMethodInvocation) invocation).getUserAttribute(BEAN_NAME) instanceof String beanName) {
+		if (((ProxyMethodInvocation) invocation).getUserAttribute(BEAN_NAME_ATTRIBUTE) instanceof String beanName) {
 			return beanName;
 		}
 		return AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis())).getName();

@@ -13,33 +13,35 @@ final class CallQueue {
 	 * The monitor under which a call joins the queues of all its locks in one step, so
 	 * that no two calls wait for each other.
 	 */
-	static final Object ORDER = new Object();
+	static final Object ENQUEUE_MONITOR = new Object();
 
-	final CountedLock hold;
+	final CountedLock countedLock;
 
 	/**
 	 * A future that completes when all calls queued so far have ended.
 	 */
-	private CompletableFuture<?> last;
+	private CompletableFuture<?> tail;
 
 	/**
 	 * Creates an empty queue for the given lock.
-	 * @param first a future that must complete before the first queued call may begin
+	 * @param startSignal a future that must complete before the first queued call may
+	 * begin
 	 */
-	CallQueue(CountedLock hold, CompletableFuture<?> first) {
-		this.hold = hold;
-		this.last = first;
+	CallQueue(CountedLock countedLock, CompletableFuture<?> startSignal) {
+		this.countedLock = countedLock;
+		this.tail = startSignal;
 	}
 
 	/**
-	 * Adds a call to the end of the queue. The caller must synchronize on {@link #ORDER}.
+	 * Adds a call to the end of the queue. The caller must synchronize on
+	 * {@link #ENQUEUE_MONITOR}.
 	 * @param ended a future that completes when the call has ended or has stopped waiting
 	 * @return a future that completes when all earlier calls have ended
 	 */
-	CompletableFuture<?> take(CompletableFuture<?> ended) {
-		CompletableFuture<?> before = this.last;
-		this.last = CompletableFuture.allOf(before, ended);
-		return before;
+	CompletableFuture<?> enqueue(CompletableFuture<?> ended) {
+		CompletableFuture<?> earlierCalls = this.tail;
+		this.tail = CompletableFuture.allOf(earlierCalls, ended);
+		return earlierCalls;
 	}
 
 }

@@ -24,13 +24,13 @@ final class CountedLock {
 	/**
 	 * The sequence number of the most recent grant in this process.
 	 */
-	static final AtomicLong GRANTS = new AtomicLong();
+	static final AtomicLong GRANT_COUNTER = new AtomicLong();
 
 	/**
 	 * The sequence number of this grant within the process, starting at 1. Used to
 	 * determine whether a transaction began before the grant.
 	 */
-	final long grant = GRANTS.incrementAndGet();
+	final long grantNumber = GRANT_COUNTER.incrementAndGet();
 
 	final LockClient client;
 
@@ -50,7 +50,7 @@ final class CountedLock {
 
 	private final Observation observation;
 
-	private final AtomicInteger users = new AtomicInteger(1);
+	private final AtomicInteger referenceCount = new AtomicInteger(1);
 
 	CountedLock(LockClient client, HeldLock lock, AcquireOptions options, Observation observation) {
 		this.client = client;
@@ -65,7 +65,7 @@ final class CountedLock {
 	 * released
 	 */
 	boolean retain() {
-		int previousCount = this.users.getAndUpdate((count) -> {
+		int previousCount = this.referenceCount.getAndUpdate((count) -> {
 			if (count > 0) {
 				return count + 1;
 			}
@@ -82,7 +82,7 @@ final class CountedLock {
 	static CompletableFuture<Void> releaseAll(Collection<CallQueue> locks) {
 		List<CompletableFuture<?>> releases = new ArrayList<>();
 		for (CallQueue queue : locks) {
-			releases.add(queue.hold.release());
+			releases.add(queue.countedLock.release());
 		}
 		return CompletableFuture.allOf(releases.toArray(CompletableFuture<?>[]::new));
 	}
@@ -94,7 +94,7 @@ final class CountedLock {
 	 * remain
 	 */
 	private CompletableFuture<?> release() {
-		if (this.users.decrementAndGet() > 0) {
+		if (this.referenceCount.decrementAndGet() > 0) {
 			return CompletableFuture.completedFuture(null);
 		}
 		String outcome = this.lock.isHeld() ? "released" : "lost";
@@ -106,12 +106,12 @@ final class CountedLock {
 
 	/**
 	 * Asserts that the lock is still held.
-	 * @param otherwise the consequence of the loss, for the exception message
+	 * @param consequence the consequence of the loss, for the exception message
 	 * @throws LeaseLostException if the lock has been lost
 	 */
-	void requireHeld(String otherwise) {
+	void requireHeld(String consequence) {
 		if (!this.lock.isHeld()) {
-			throw new LeaseLostException("lock %s was lost, so %s".formatted(this.lock.lock(), otherwise));
+			throw new LeaseLostException("lock %s was lost, so %s".formatted(this.lock.lock(), consequence));
 		}
 	}
 

@@ -27,7 +27,7 @@ record DueTime(Instant instant, @Nullable Instant next, Duration rate) {
 	 * the next occurrence. A duration that is longer than the interval is meant to skip
 	 * occurrences, and is returned unchanged.
 	 */
-	Duration limit(Duration keepAtLeast, Instant now) {
+	Duration limitKeepAtLeast(Duration keepAtLeast, Instant now) {
 		if (this.next == null || this.instant.plus(keepAtLeast).isAfter(this.next)) {
 			return keepAtLeast;
 		}

@@ -67,12 +67,13 @@ final class DueTimeScheduler implements TaskScheduler {
 
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
-		return submit(task, periods(start, period), (work) -> this.scheduler.scheduleAtFixedRate(work, start, period));
+		return submit(task, createFixedRateDueTimes(start, period),
+				(work) -> this.scheduler.scheduleAtFixedRate(work, start, period));
 	}
 
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
-		return submit(task, periods(getClock().instant(), period),
+		return submit(task, createFixedRateDueTimes(getClock().instant(), period),
 				(work) -> this.scheduler.scheduleAtFixedRate(work, period));
 	}
 
@@ -110,11 +111,11 @@ final class DueTimeScheduler implements TaskScheduler {
 	 * the period that contains the start time. Periods are counted from the epoch, so
 	 * that instances agree on them even though they start at different times.
 	 */
-	private static Supplier<@Nullable DueTime> periods(Instant start, Duration period) {
+	private static Supplier<@Nullable DueTime> createFixedRateDueTimes(Instant start, Duration period) {
 		AtomicLong runs = new AtomicLong();
 		return () -> {
-			long number = Duration.between(Instant.EPOCH, start).dividedBy(period) + runs.getAndIncrement();
-			Instant due = Instant.EPOCH.plus(period.multipliedBy(number));
+			long periodNumber = Duration.between(Instant.EPOCH, start).dividedBy(period) + runs.getAndIncrement();
+			Instant due = Instant.EPOCH.plus(period.multipliedBy(periodNumber));
 			return new DueTime(due, due.plus(period), period);
 		};
 	}

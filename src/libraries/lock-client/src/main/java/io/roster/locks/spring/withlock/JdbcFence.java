@@ -25,14 +25,14 @@ final class JdbcFence {
 	/**
 	 * Checks the fencing token in every database that has a transaction on the current
 	 * thread.
-	 * @param beganEarlier whether a transaction began before the lock was granted
+	 * @param beganBeforeGrant whether a transaction began before the lock was granted
 	 * @throws IllegalStateException if there is no transactional JDBC connection
 	 */
-	static void check(String lock, long token, boolean beganEarlier) {
+	static void check(String lock, long token, boolean beganBeforeGrant) {
 		boolean checked = false;
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
 			if (resource instanceof DataSource database) {
-				checked |= check(database, lock, token, beganEarlier);
+				checked |= check(database, lock, token, beganBeforeGrant);
 			}
 		}
 		if (!checked) {
@@ -47,13 +47,13 @@ final class JdbcFence {
 	 * @return {@code false} if nothing was checked because the connection is in
 	 * auto-commit mode
 	 */
-	private static boolean check(DataSource database, String lock, long token, boolean beganEarlier) {
+	private static boolean check(DataSource database, String lock, long token, boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			if (connection.getAutoCommit()) {
 				return false;
 			}
-			if (beganEarlier) {
+			if (beganBeforeGrant) {
 				GUARD.requireCurrentSnapshot(connection, lock);
 			}
 			GUARD.check(connection, lock, token);
@@ -62,7 +62,7 @@ final class JdbcFence {
 		catch (SQLException ex) {
 			String task = "The check of lock " + lock + " in the table roster_fencing_token (see FencingGuard.ddl)";
 			boolean isSerializationFailure = "40001".equals(ex.getSQLState());
-			if (beganEarlier && isSerializationFailure) {
+			if (beganBeforeGrant && isSerializationFailure) {
 				task = "The transaction is older than the lock " + lock
 						+ ". Repeat the transaction, take the lock before it begins, or use READ_COMMITTED";
 			}

@@ -25,11 +25,11 @@ public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans
 	/**
 	 * Creates an advisor that applies the given advice to all annotated methods.
 	 */
-	public DefaultPointcutAdvisor advisor(MethodInterceptor advice) {
+	public DefaultPointcutAdvisor createAdvisor(MethodInterceptor advice) {
 		return new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, this.type, true), advice);
 	}
 
-	boolean isOn(Method method) {
+	boolean isPresentOn(Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, this.type);
 	}
 
@@ -39,7 +39,7 @@ public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans
 	 * @throws IllegalStateException if the annotation is invalid or cannot be applied to
 	 * the method
 	 */
-	LockedMethod read(Method declared, Class<?> beanClass) {
+	LockedMethod parse(Method declared, Class<?> beanClass) {
 		Method method = AopUtils.getMostSpecificMethod(declared, beanClass);
 		try {
 			return new LockedMethod(method, this.type, this.environment, this.beans);

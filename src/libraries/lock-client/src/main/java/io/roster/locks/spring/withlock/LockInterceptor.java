@@ -38,7 +38,7 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
 
-	private final Set<LockedMethod> warned = ConcurrentHashMap.newKeySet();
+	private final Set<LockedMethod> warnedMethods = ConcurrentHashMap.newKeySet();
 
 	private final Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
 
@@ -50,7 +50,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * A lazy bean reference, like the two fields below, because advisors are created
 	 * before ordinary beans.
 	 */
-	private final Supplier<RunningCalls> running;
+	private final Supplier<RunningCalls> runningCalls;
 
 	private final Supplier<ObservationRegistry> observations;
 
@@ -60,7 +60,7 @@ public final class LockInterceptor implements MethodInterceptor {
 		this.annotation = annotation;
 		this.detector = new TaskDetector(annotation);
 		BeanFactory beans = annotation.beans();
-		this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
+		this.runningCalls = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
 		this.tasks = SingletonSupplier.of(() -> beans.getBean(LockedTasks.class))::obtain;
 		this.observations = SingletonSupplier.of(() -> beans.getBeanProvider(ObservationRegistry.class)
 			.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
@@ -75,15 +75,16 @@ public final class LockInterceptor implements MethodInterceptor {
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		LockedMethod method = this.methods.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
-				(key) -> this.annotation.read(invocation.getMethod(), type));
+				(key) -> this.annotation.parse(invocation.getMethod(), type));
 		if (method.isReactive()) {
-			return ReactiveCalls.locked(() -> callOf(method, invocation), (ProxyMethodInvocation) invocation);
+			return ReactiveCalls.invokeUnderLock(() -> prepareCall(method, invocation),
+					(ProxyMethodInvocation) invocation);
 		}
 		if (method.resultType() != CompletableFuture.class && method.resultType() != CompletionStage.class) {
-			return run(method, invocation);
+			return invokeUnderLock(method, invocation);
 		}
 		try {
-			Object result = run(method, invocation);
+			Object result = invokeUnderLock(method, invocation);
 			if (result == null) {
 				return CompletableFuture.completedFuture(null);
 			}
@@ -103,11 +104,12 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * @throws IllegalStateException if a scheduled method is called directly in standby
 	 * mode and may not be skipped
 	 */
-	private @Nullable LockedCall callOf(LockedMethod method, MethodInvocation invocation) throws InterruptedException {
-		List<String> names = method.names(invocation.getArguments());
-		LockClient client = this.running.get().client;
+	private @Nullable LockedCall prepareCall(LockedMethod method, MethodInvocation invocation)
+			throws InterruptedException {
+		List<String> names = method.resolveLockNames(invocation.getArguments());
+		LockClient client = this.runningCalls.get().client;
 		CallOrigin origin = CallOrigin.of(invocation, method, this.detector);
-		boolean skipsIfBusy = method.skips(false);
+		boolean skipsIfBusy = method.skipsIfBusy(false);
 		boolean isAffectedByStandby = method.isScheduled() || (origin.isTask && skipsIfBusy);
 		if (client.isStandingBy() && isAffectedByStandby) {
 			if (!origin.isTask && !skipsIfBusy) {
@@ -116,16 +118,17 @@ public final class LockInterceptor implements MethodInterceptor {
 			}
 			return null;
 		}
-		warnIfOnlyLocked(method, origin);
-		boolean isDue = false;
+		warnIfMayRunInEveryInstance(method, origin);
+		boolean isFirstTaskAttempt = false;
 		if (origin.isTask && method.isScheduled()) {
-			isDue = origin.beginAttempt();
+			isFirstTaskAttempt = origin.beginAttempt();
 		}
-		Occurrence occurrence = occurrenceOf(method, invocation, origin, names);
+		Occurrence occurrence = bindOccurrence(method, invocation, origin, names);
 		if (occurrence != null && !occurrence.claim()) {
 			return null;
 		}
-		return new LockedCall(method, names, occurrence, isDue, this.running.get(), this.observations.get());
+		return new LockedCall(method, names, occurrence, isFirstTaskAttempt, this.runningCalls.get(),
+				this.observations.get());
 	}
 
 	/**
@@ -133,14 +136,15 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * scheduled task itself. Returns {@code null} if there is no occurrence or the method
 	 * is merely called by the task.
 	 */
-	private @Nullable Occurrence occurrenceOf(LockedMethod method, MethodInvocation invocation, CallOrigin origin,
+	private @Nullable Occurrence bindOccurrence(LockedMethod method, MethodInvocation invocation, CallOrigin origin,
 			List<String> names) {
 		Occurrence occurrence = origin.occurrence;
-		if (occurrence == null || !method.isScheduled() || LockedCall.onThisThread() != null) {
+		if (occurrence == null || !method.isScheduled() || LockedCall.findCurrent() != null) {
 			return null;
 		}
 		String beanName = CallOrigin.beanNameOf(invocation);
-		boolean isTaskMethod = occurrence.bind(method, beanName, names, this.running.get().client, this.tasks.get());
+		boolean isTaskMethod = occurrence.bind(method, beanName, names, this.runningCalls.get().client,
+				this.tasks.get());
 		return isTaskMethod ? occurrence : null;
 	}
 
@@ -149,8 +153,8 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * run in every instance. That is the case if the task claims no occurrences, or if
 	 * its fixed rate is longer than claims are retained.
 	 */
-	private void warnIfOnlyLocked(LockedMethod method, CallOrigin origin) {
-		if (!origin.isTask || method.mode() == Mode.SHARED || LockedCall.onThisThread() != null) {
+	private void warnIfMayRunInEveryInstance(LockedMethod method, CallOrigin origin) {
+		if (!origin.isTask || method.mode() == Mode.SHARED || LockedCall.findCurrent() != null) {
 			return;
 		}
 		Occurrence occurrence = origin.occurrence;
@@ -164,7 +168,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	}
 
 	private void warnOnce(LockedMethod method, String reason) {
-		if (this.warned.add(method)) {
+		if (this.warnedMethods.add(method)) {
 			log.warn("{} is only locked, and may run in each instance, because {}", method, reason);
 		}
 	}
@@ -178,23 +182,24 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * @throws IllegalStateException if the method returns a publisher without declaring
 	 * it as the return type
 	 */
-	private @Nullable Object run(LockedMethod method, MethodInvocation invocation) throws Throwable {
-		Object skipped = (method.resultType() == Optional.class) ? Optional.empty() : null;
-		LockedCall call = callOf(method, invocation);
+	private @Nullable Object invokeUnderLock(LockedMethod method, MethodInvocation invocation) throws Throwable {
+		Object skippedResult = (method.resultType() == Optional.class) ? Optional.empty() : null;
+		LockedCall call = prepareCall(method, invocation);
 		if (call == null) {
-			return skipped;
+			return skippedResult;
 		}
-		boolean goesOn = false;
+		boolean continuesAsynchronously = false;
 		try {
-			CompletableFuture<Boolean> mayRun = call.begin(LockedCall.onThisThread(), TransactionHolds.kept());
-			if (!await(mayRun, call)) {
-				return skipped;
+			CompletableFuture<Boolean> mayRun = call.begin(LockedCall.findCurrent(),
+					TransactionHolds.getRetainedLocks());
+			if (!awaitLocks(mayRun, call)) {
+				return skippedResult;
 			}
 			Object result = call.proceed(invocation);
 			if (result instanceof CompletionStage<?> stage
 					&& call.method.resultType().isAssignableFrom(CompletableFuture.class)) {
-				goesOn = true;
-				return endAfter(stage, call);
+				continuesAsynchronously = true;
+				return endCallOnCompletion(stage, call);
 			}
 			if (isPublisher(result)) {
 				throw new IllegalStateException(call.method
@@ -203,7 +208,7 @@ public final class LockInterceptor implements MethodInterceptor {
 			return result;
 		}
 		finally {
-			if (!goesOn) {
+			if (!continuesAsynchronously) {
 				call.end().join();
 			}
 		}
@@ -226,7 +231,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * transaction.
 	 * @throws IllegalStateException if the thread is interrupted
 	 */
-	private static boolean await(CompletableFuture<Boolean> granted, LockedCall call) throws Throwable {
+	private static boolean awaitLocks(CompletableFuture<Boolean> granted, LockedCall call) throws Throwable {
 		try {
 			return call.await(granted);
 		}
@@ -251,7 +256,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * then receives the outcome of the work. The caller is given a separate future
 	 * because cancelling the original would release the locks without stopping the work.
 	 */
-	private static CompletableFuture<?> endAfter(CompletionStage<?> work, LockedCall call) {
+	private static CompletableFuture<?> endCallOnCompletion(CompletionStage<?> work, LockedCall call) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletionStage<?> unused = work.handle((value, failure) -> call.end().thenRun(() -> {
 			if (failure != null) {

@@ -45,7 +45,7 @@ public final class LockedCall {
 
 	private static final ThreadLocal<@Nullable LockedCall> CURRENT = new ThreadLocal<>();
 
-	private static final AtomicLong OWNERS = new AtomicLong();
+	private static final AtomicLong OWNER_COUNTER = new AtomicLong();
 
 	final LockedMethod method;
 
@@ -55,9 +55,9 @@ public final class LockedCall {
 	private final @Nullable Occurrence occurrence;
 
 	/** Whether this call is the first attempt to run a task. */
-	private final boolean isDue;
+	private final boolean isFirstTaskAttempt;
 
-	private final RunningCalls running;
+	private final RunningCalls runningCalls;
 
 	private final ObservationRegistry observations;
 
@@ -72,7 +72,7 @@ public final class LockedCall {
 	 */
 	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-	private @Nullable LockedCall outer;
+	private @Nullable LockedCall enclosingCall;
 
 	/**
 	 * The owner name sent to the lock service. Nested calls and the calls of one
@@ -80,7 +80,7 @@ public final class LockedCall {
 	 */
 	private String owner;
 
-	private volatile long grant;
+	private volatile long grantNumber;
 
 	/**
 	 * The latest request to the lock service.
@@ -92,22 +92,23 @@ public final class LockedCall {
 	 */
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
-	LockedCall(LockedMethod method, List<String> names, @Nullable Occurrence occurrence, boolean isDue,
-			RunningCalls running, ObservationRegistry observations) {
+	LockedCall(LockedMethod method, List<String> names, @Nullable Occurrence occurrence, boolean isFirstTaskAttempt,
+			RunningCalls runningCalls, ObservationRegistry observations) {
 		this.method = method;
 		this.names = names;
 		this.occurrence = occurrence;
-		this.isDue = isDue;
-		this.running = running;
+		this.isFirstTaskAttempt = isFirstTaskAttempt;
+		this.runningCalls = runningCalls;
 		this.observations = observations;
-		this.owner = running.client.owner() + "/" + method.method().getName() + "#" + OWNERS.incrementAndGet();
+		this.owner = runningCalls.client.owner() + "/" + method.method().getName() + "#"
+				+ OWNER_COUNTER.incrementAndGet();
 	}
 
 	/**
 	 * Returns the innermost call that is running on the current thread, or {@code null}
 	 * if there is none.
 	 */
-	static @Nullable LockedCall onThisThread() {
+	static @Nullable LockedCall findCurrent() {
 		return CURRENT.get();
 	}
 
@@ -116,7 +117,7 @@ public final class LockedCall {
 	 * calls that have ended.
 	 */
 	static Stream<CallQueue> locksOfThisThread() {
-		return Stream.iterate(CURRENT.get(), Objects::nonNull, (call) -> call.outer)
+		return Stream.iterate(CURRENT.get(), Objects::nonNull, (call) -> call.enclosingCall)
 			.filter((call) -> !call.ended.isDone())
 			.flatMap((call) -> call.locks.values().stream());
 	}
@@ -140,41 +141,43 @@ public final class LockedCall {
 	 * held, requests the others, and then waits for earlier calls that reuse the same
 	 * locks. {@link #end()} must be called whatever the outcome.
 	 * @param caller the enclosing call, or {@code null} if there is none
-	 * @param ofTransactions the locks retained by the caller's open transactions, by name
+	 * @param transactionLocks the locks retained by the caller's open transactions, by
+	 * name
 	 * @return a future that completes with {@code true} if the method may run, with
 	 * {@code false} if it is skipped, or exceptionally if the call fails
 	 */
-	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller, Map<String, CallQueue> ofTransactions) {
+	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
+			Map<String, CallQueue> transactionLocks) {
 		// A subscriber may have cancelled already.
 		if (this.ended.isDone()) {
 			return this.granted;
 		}
-		this.outer = caller;
-		this.owner = resolveOwner(caller, ofTransactions);
-		AcquireOptions options = this.method.options(this.running.client.defaults(), this.owner);
-		List<String> missing = new ArrayList<>();
-		List<CallQueue> shared = new ArrayList<>();
+		this.enclosingCall = caller;
+		this.owner = resolveOwner(caller, transactionLocks);
+		AcquireOptions options = this.method.createOptions(this.runningCalls.client.defaults(), this.owner);
+		List<String> missingNames = new ArrayList<>();
+		List<CallQueue> queuesToJoin = new ArrayList<>();
 		for (String name : this.names) {
-			CallQueue callerLock = (caller != null) ? caller.find(name) : null;
-			boolean isReused = share(name, callerLock, shared);
+			CallQueue callerLock = (caller != null) ? caller.findHeldLock(name) : null;
+			boolean isReused = tryReuseLock(name, callerLock, queuesToJoin);
 			if (!isReused) {
-				isReused = share(name, ofTransactions.get(name), shared);
+				isReused = tryReuseLock(name, transactionLocks.get(name), queuesToJoin);
 			}
 			if (!isReused) {
-				missing.add(name);
+				missingNames.add(name);
 			}
 		}
-		if (missing.isEmpty()) {
+		if (missingNames.isEmpty()) {
 			this.granted = CompletableFuture.completedFuture(true);
 		}
 		else {
-			this.granted = acquire(missing, options);
+			this.granted = acquire(missingNames, options);
 		}
 		CompletableFuture<Boolean> ready = this.granted.thenCompose((isHeld) -> {
 			if (!isHeld) {
 				return CompletableFuture.completedFuture(false);
 			}
-			return awaitTurn(shared, options.maxWait());
+			return awaitTurn(queuesToJoin, options.maxWait());
 		});
 		return ready.handle((mayRun, failure) -> {
 			if (failure != null) {
@@ -192,15 +195,15 @@ public final class LockedCall {
 	 * Returns the owner of the enclosing call, or else the owner of a lock that a
 	 * transaction retains, or else this call's own owner.
 	 */
-	private String resolveOwner(@Nullable LockedCall caller, Map<String, CallQueue> ofTransactions) {
+	private String resolveOwner(@Nullable LockedCall caller, Map<String, CallQueue> transactionLocks) {
 		if (caller != null) {
 			return caller.owner;
 		}
-		if (ofTransactions.isEmpty()) {
+		if (transactionLocks.isEmpty()) {
 			return this.owner;
 		}
-		CallQueue retained = ofTransactions.values().iterator().next();
-		return Objects.requireNonNullElse(retained.hold.options.owner(), this.owner);
+		CallQueue retained = transactionLocks.values().iterator().next();
+		return Objects.requireNonNullElse(retained.countedLock.options.owner(), this.owner);
 	}
 
 	/**
@@ -210,7 +213,7 @@ public final class LockedCall {
 	 */
 	private void onFailure(Throwable failure) {
 		boolean isUnanswered = failure instanceof LockUnavailableException || failure instanceof TimeoutException;
-		if (this.occurrence != null && this.isDue && isUnanswered) {
+		if (this.occurrence != null && this.isFirstTaskAttempt && isUnanswered) {
 			this.occurrence.postpone(failure);
 			return;
 		}
@@ -232,7 +235,7 @@ public final class LockedCall {
 		String message = "lock %s of %s was not free within %s".formatted(String.join(", ", this.names), this.method,
 				maxWait);
 		reportSkip(Reason.BUSY, message);
-		if (!this.method.skips(this.isDue)) {
+		if (!this.method.skipsIfBusy(this.isFirstTaskAttempt)) {
 			throw new LockTimeoutException(message);
 		}
 	}
@@ -242,8 +245,8 @@ public final class LockedCall {
 	 * task.
 	 */
 	private void reportSkip(Reason reason, String detail) {
-		if (this.occurrence != null && this.isDue) {
-			this.occurrence.skip(reason, detail);
+		if (this.occurrence != null && this.isFirstTaskAttempt) {
+			this.occurrence.reportSkipped(reason, detail);
 		}
 	}
 
@@ -253,8 +256,8 @@ public final class LockedCall {
 	 * unreachable.
 	 */
 	boolean await(CompletableFuture<Boolean> mayRun) throws InterruptedException, ExecutionException {
-		if (this.occurrence != null && this.isDue) {
-			boolean isCompleted = this.occurrence.await(mayRun, Instant.MAX);
+		if (this.occurrence != null && this.isFirstTaskAttempt) {
+			boolean isCompleted = this.occurrence.awaitWhileReachable(mayRun, Instant.MAX);
 			if (!isCompleted) {
 				abandonAcquisition();
 			}
@@ -273,17 +276,17 @@ public final class LockedCall {
 	 * Returns the queue of the named lock from this call or the nearest enclosing call
 	 * that holds it and has not ended, or {@code null} if there is none.
 	 */
-	private @Nullable CallQueue find(String name) {
+	private @Nullable CallQueue findHeldLock(String name) {
 		if (!this.ended.isDone()) {
 			CallQueue queue = this.locks.get(name);
 			if (queue != null) {
 				return queue;
 			}
 		}
-		if (this.outer == null) {
+		if (this.enclosingCall == null) {
 			return null;
 		}
-		return this.outer.find(name);
+		return this.enclosingCall.findHeldLock(name);
 	}
 
 	/**
@@ -291,23 +294,24 @@ public final class LockedCall {
 	 * reference to it. Throws an exception if that lock has been lost, or if it is shared
 	 * and this call needs it exclusively.
 	 * @param queue the queue of the held lock, or {@code null} if the lock is not held
-	 * @param shared the queues in which this call must wait; the given queue is added if
-	 * its lock is exclusive
+	 * @param queuesToJoin the queues in which this call must wait; the given queue is
+	 * added if its lock is exclusive
 	 * @return {@code false} if the lock is not held, belongs to another client or has
 	 * already been released
 	 */
-	private boolean share(String name, @Nullable CallQueue queue, List<CallQueue> shared) {
-		if (queue == null || !queue.hold.client.equals(this.running.client) || !queue.hold.retain()) {
+	private boolean tryReuseLock(String name, @Nullable CallQueue queue, List<CallQueue> queuesToJoin) {
+		if (queue == null || !queue.countedLock.client.equals(this.runningCalls.client)
+				|| !queue.countedLock.retain()) {
 			return false;
 		}
-		use(name, queue.hold);
-		if (queue.hold.options.mode() == Mode.SHARED && this.method.mode() == Mode.EXCLUSIVE) {
+		addLock(name, queue.countedLock);
+		if (queue.countedLock.options.mode() == Mode.SHARED && this.method.mode() == Mode.EXCLUSIVE) {
 			throw new IllegalStateException(
 					"%s needs lock %s exclusively, and its caller holds it shared".formatted(this.method, name));
 		}
-		queue.hold.requireHeld(this.method + " does not run");
-		if (queue.hold.options.mode() == Mode.EXCLUSIVE) {
-			shared.add(queue);
+		queue.countedLock.requireHeld(this.method + " does not run");
+		if (queue.countedLock.options.mode() == Mode.EXCLUSIVE) {
+			queuesToJoin.add(queue);
 		}
 		return true;
 	}
@@ -315,7 +319,7 @@ public final class LockedCall {
 	/**
 	 * Records a lock as held by this call, with an empty queue for nested calls.
 	 */
-	private void use(String name, CountedLock hold) {
+	private void addLock(String name, CountedLock hold) {
 		this.locks.put(name, new CallQueue(hold, CompletableFuture.completedFuture(true)));
 	}
 
@@ -324,15 +328,15 @@ public final class LockedCall {
 	 * @return a future that completes with {@code true} when all earlier calls in the
 	 * queues have ended, or with {@code false} if the wait times out
 	 */
-	private CompletableFuture<Boolean> awaitTurn(List<CallQueue> shared, Duration maxWait) {
-		if (shared.isEmpty()) {
+	private CompletableFuture<Boolean> awaitTurn(List<CallQueue> queuesToJoin, Duration maxWait) {
+		if (queuesToJoin.isEmpty()) {
 			return CompletableFuture.completedFuture(true);
 		}
 		CompletableFuture<?> turn;
-		synchronized (CallQueue.ORDER) {
+		synchronized (CallQueue.ENQUEUE_MONITOR) {
 			List<CompletableFuture<?>> turns = new ArrayList<>();
-			for (CallQueue queue : shared) {
-				turns.add(queue.take(this.ended));
+			for (CallQueue queue : queuesToJoin) {
+				turns.add(queue.enqueue(this.ended));
 			}
 			turn = CompletableFuture.allOf(turns.toArray(CompletableFuture<?>[]::new));
 		}
@@ -351,34 +355,35 @@ public final class LockedCall {
 	 * @return a future that completes with {@code true} if the locks are granted, or with
 	 * {@code false} if they are busy or the request is cancelled
 	 */
-	private CompletableFuture<Boolean> acquire(List<String> missing, AcquireOptions options) {
-		LockClient client = this.running.client;
-		if (missing.size() == 1) {
-			this.acquisition = client.tryAcquireAsync(missing.get(0), options);
+	private CompletableFuture<Boolean> acquire(List<String> missingNames, AcquireOptions options) {
+		LockClient client = this.runningCalls.client;
+		if (missingNames.size() == 1) {
+			this.acquisition = client.tryAcquireAsync(missingNames.get(0), options);
 		}
 		else {
-			this.acquisition = client.tryAcquireAllAsync(missing, options);
+			this.acquisition = client.tryAcquireAllAsync(missingNames, options);
 		}
-		Observation wait = observation(WAIT_OBSERVATION, "failed").start();
+		Observation waitObservation = createObservation(WAIT_OBSERVATION, "failed").start();
 		// Create the observation here, because the thread that starts it has no access to
 		// the parent observation.
-		Observation hold = observation(HOLD_OBSERVATION, "released");
-		return this.acquisition.exceptionallyCompose((failure) -> joinMutex(missing.get(0), options, failure))
+		Observation holdObservation = createObservation(HOLD_OBSERVATION, "released");
+		return this.acquisition
+			.exceptionallyCompose((failure) -> retryAsExclusive(missingNames.get(0), options, failure))
 			.handle((lock, failure) -> {
 				if (failure != null) {
 					Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-					wait.error(cause).stop();
+					waitObservation.error(cause).stop();
 					if (cause instanceof CancellationException) {
 						return false;
 					}
 					throw new CompletionException(cause);
 				}
 				if (lock.isEmpty()) {
-					wait.lowCardinalityKeyValue("outcome", "busy").stop();
+					waitObservation.lowCardinalityKeyValue("outcome", "busy").stop();
 					return false;
 				}
-				keep(missing, new CountedLock(client, lock.get(), options, hold.start()));
-				wait.lowCardinalityKeyValue("outcome", "granted").stop();
+				recordGrant(missingNames, new CountedLock(client, lock.get(), options, holdObservation.start()));
+				waitObservation.lowCardinalityKeyValue("outcome", "granted").stop();
 				return true;
 			});
 	}
@@ -390,12 +395,12 @@ public final class LockedCall {
 	 * holds the lock exclusively.
 	 * @return the new request, or the failed request if it is not retried
 	 */
-	private synchronized CompletableFuture<Optional<HeldLock>> joinMutex(String name, AcquireOptions options,
+	private synchronized CompletableFuture<Optional<HeldLock>> retryAsExclusive(String name, AcquireOptions options,
 			Throwable failure) {
 		boolean isConflict = failure instanceof LockRefusedException refusal
 				&& refusal.status() == HttpURLConnection.HTTP_CONFLICT;
 		if (options.mode() == Mode.SHARED && !this.ended.isDone() && isConflict) {
-			this.acquisition = this.running.client.tryAcquireAsync(name, options.withMode(Mode.EXCLUSIVE));
+			this.acquisition = this.runningCalls.client.tryAcquireAsync(name, options.withMode(Mode.EXCLUSIVE));
 		}
 		return this.acquisition;
 	}
@@ -404,9 +409,9 @@ public final class LockedCall {
 	 * Creates an observation that has not been started, tagged with the lock name
 	 * templates and an initial outcome.
 	 */
-	private Observation observation(String name, String outcome) {
+	private Observation createObservation(String name, String outcome) {
 		return Observation.createNotStarted(name, this.observations)
-			.lowCardinalityKeyValue("lock", this.method.tag())
+			.lowCardinalityKeyValue("lock", this.method.getMetricTag())
 			.lowCardinalityKeyValue("outcome", outcome);
 	}
 
@@ -415,12 +420,12 @@ public final class LockedCall {
 	 * {@link RunningCalls}, and applies {@code keepAtLeast}. Each name counts as one
 	 * reference to the lock.
 	 */
-	private void keep(List<String> acquired, CountedLock hold) {
+	private void recordGrant(List<String> acquired, CountedLock hold) {
 		for (String name : acquired) {
-			use(name, hold);
+			addLock(name, hold);
 		}
-		this.grant = hold.grant;
-		this.running.add(hold);
+		this.grantNumber = hold.grantNumber;
+		this.runningCalls.track(hold);
 		// A new lock already has the reference for the first name.
 		for (int i = 1; i < acquired.size(); i++) {
 			hold.retain();
@@ -437,13 +442,13 @@ public final class LockedCall {
 	 * Proceeds with the invocation while this call is bound to the current thread.
 	 */
 	@Nullable Object proceed(MethodInvocation invocation) throws Throwable {
-		LockedCall before = CURRENT.get();
+		LockedCall previousCall = CURRENT.get();
 		CURRENT.set(this);
 		try {
 			return invocation.proceed();
 		}
 		finally {
-			CURRENT.set(before);
+			CURRENT.set(previousCall);
 		}
 	}
 
@@ -451,24 +456,24 @@ public final class LockedCall {
 	 * Returns the sequence number of this call's grant, or 0 if all its locks were
 	 * already held.
 	 */
-	long grant() {
-		return this.grant;
+	long grantNumber() {
+		return this.grantNumber;
 	}
 
 	/**
 	 * Returns the held lock for the first name in the annotation.
 	 */
 	public HeldLock firstLock() {
-		return Objects.requireNonNull(this.locks.get(this.names.get(0))).hold.lock;
+		return Objects.requireNonNull(this.locks.get(this.names.get(0))).countedLock.lock;
 	}
 
 	/**
 	 * Returns the locks of this call sorted by name, so that all transactions lock their
 	 * fencing rows in the same order.
 	 */
-	Map<String, CountedLock> holds() {
+	Map<String, CountedLock> getSortedLocks() {
 		Map<String, CountedLock> holds = new TreeMap<>();
-		this.locks.forEach((name, queue) -> holds.put(name, queue.hold));
+		this.locks.forEach((name, queue) -> holds.put(name, queue.countedLock));
 		return holds;
 	}
 
@@ -477,7 +482,7 @@ public final class LockedCall {
 	 * @return a queue in which later calls of the transaction wait until this call has
 	 * ended
 	 */
-	CallQueue keepForTransaction(CountedLock hold) {
+	CallQueue retainForTransaction(CountedLock hold) {
 		hold.retain();
 		return new CallQueue(hold, this.ended);
 	}

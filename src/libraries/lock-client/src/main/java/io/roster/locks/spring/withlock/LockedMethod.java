@@ -37,10 +37,10 @@ import org.springframework.util.ClassUtils;
  */
 final class LockedMethod {
 
-	static final String WITHOUT_PROXY = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
+	static final String WITHOUT_PROXY_MESSAGE = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
 
-	private static final boolean HAS_GUARD = isPresent("io.roster.fencing.FencingGuard")
-			&& isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
+	private static final boolean HAS_FENCING_GUARD = isClassPresent("io.roster.fencing.FencingGuard")
+			&& isClassPresent("org.springframework.jdbc.datasource.ConnectionHolder");
 
 	private final Method method;
 
@@ -67,12 +67,12 @@ final class LockedMethod {
 		this.isScheduled = isScheduled(method);
 		this.ifBusy = this.annotation.getEnum("ifBusy").name();
 		Duration defaultMaxWait = this.isScheduled ? Duration.ZERO : null;
-		this.maxWait = duration("maxWait", environment).orElse(defaultMaxWait);
-		this.keepAtLeast = duration("keepAtLeast", environment).orElse(Duration.ZERO);
-		check(annotationType);
+		this.maxWait = parseDuration("maxWait", environment).orElse(defaultMaxWait);
+		this.keepAtLeast = parseDuration("keepAtLeast", environment).orElse(Duration.ZERO);
+		validate(annotationType);
 	}
 
-	static boolean isPresent(String className) {
+	static boolean isClassPresent(String className) {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
 	}
 
@@ -82,7 +82,7 @@ final class LockedMethod {
 	 * @throws IllegalArgumentException if the duration is malformed, is negative or lacks
 	 * a unit
 	 */
-	private Optional<Duration> duration(String attribute, Environment environment) {
+	private Optional<Duration> parseDuration(String attribute, Environment environment) {
 		String text = this.annotation.getString(attribute);
 		if (text.isEmpty()) {
 			return Optional.empty();
@@ -99,9 +99,9 @@ final class LockedMethod {
 	 * attributes are compatible with each other and with the return type.
 	 * @throws IllegalArgumentException if the annotation cannot work on this method
 	 */
-	private void check(Class<? extends Annotation> annotationType) {
+	private void validate(Class<? extends Annotation> annotationType) {
 		int modifiers = this.method.getModifiers();
-		Class<?> result = this.method.getReturnType();
+		Class<?> returnType = this.method.getReturnType();
 		boolean shared = mode() == Mode.SHARED;
 		boolean isOverridable = !Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers)
 				&& !Modifier.isFinal(modifiers);
@@ -110,7 +110,7 @@ final class LockedMethod {
 		boolean isLifecycleCallback = annotations.isPresent("jakarta.annotation.PostConstruct")
 				|| annotations.isPresent("jakarta.annotation.PreDestroy")
 				|| this.method.getName().equals("afterPropertiesSet");
-		require(!isLifecycleCallback, WITHOUT_PROXY);
+		require(!isLifecycleCallback, WITHOUT_PROXY_MESSAGE);
 		require(annotations.stream(annotationType).count() <= 1,
 				"it has several @WithLock annotations. Name all locks in one annotation");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
@@ -118,19 +118,20 @@ final class LockedMethod {
 		if (shared) {
 			require(this.templates.size() == 1, "several locks at once are always exclusive");
 		}
-		if (skips(this.isScheduled)) {
-			require(!result.isPrimitive() || result == void.class, "a skipped call has no " + result + " to return");
+		if (skipsIfBusy(this.isScheduled)) {
+			require(!returnType.isPrimitive() || returnType == void.class,
+					"a skipped call has no " + returnType + " to return");
 		}
-		if (Future.class.isAssignableFrom(result)) {
-			require(result == CompletableFuture.class || isAsync(), "the completion of a " + result.getSimpleName()
-					+ " cannot be observed. Return a CompletableFuture");
+		if (Future.class.isAssignableFrom(returnType)) {
+			require(returnType == CompletableFuture.class || isAsync(), "the completion of a "
+					+ returnType.getSimpleName() + " cannot be observed. Return a CompletableFuture");
 		}
-		require(!BaseStream.class.isAssignableFrom(result),
+		require(!BaseStream.class.isAssignableFrom(returnType),
 				"the steps of a stream run after the method, without the lock. Return a List");
 		if (isFenced()) {
 			require(!shared, "the tokens of shared locks protect nothing, so it cannot be fenced");
 			require(!isReactive(), "fenced needs a JDBC or JPA transaction, and the method is reactive");
-			require(HAS_GUARD, "fenced needs the dependencies roster-fencing-guard and spring-jdbc");
+			require(HAS_FENCING_GUARD, "fenced needs the dependencies roster-fencing-guard and spring-jdbc");
 		}
 	}
 
@@ -146,15 +147,15 @@ final class LockedMethod {
 	 * Throws an {@link IllegalArgumentException} with the given message if the condition
 	 * is {@code false}.
 	 */
-	static void require(boolean condition, String otherwise) {
-		Assert.isTrue(condition, otherwise);
+	static void require(boolean condition, String message) {
+		Assert.isTrue(condition, message);
 	}
 
 	/**
 	 * Returns the distinct lock names for a call with the given arguments.
 	 */
-	List<String> names(@Nullable Object[] arguments) {
-		return this.templates.stream().map((template) -> template.name(arguments)).distinct().toList();
+	List<String> resolveLockNames(@Nullable Object[] arguments) {
+		return this.templates.stream().map((template) -> template.resolve(arguments)).distinct().toList();
 	}
 
 	/**
@@ -162,7 +163,7 @@ final class LockedMethod {
 	 * given defaults. The lease is always renewed, and its TTL is no shorter than
 	 * {@code keepAtLeast}.
 	 */
-	AcquireOptions options(AcquireOptions defaults, String owner) {
+	AcquireOptions createOptions(AcquireOptions defaults, String owner) {
 		Duration ttl = defaults.ttl();
 		if (this.keepAtLeast.compareTo(ttl) > 0) {
 			ttl = this.keepAtLeast;
@@ -187,11 +188,11 @@ final class LockedMethod {
 		if (KotlinDetector.isSuspendingFunction(method)) {
 			return true;
 		}
-		Class<?> result = method.getReturnType();
-		if (CompletionStage.class.isAssignableFrom(result)) {
+		Class<?> returnType = method.getReturnType();
+		if (CompletionStage.class.isAssignableFrom(returnType)) {
 			return false;
 		}
-		return ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
+		return ReactiveAdapterRegistry.getSharedInstance().getAdapter(returnType) != null;
 	}
 
 	Class<?> resultType() {
@@ -217,10 +218,11 @@ final class LockedMethod {
 	/**
 	 * Returns whether a call is skipped, rather than failed, when its lock is busy. By
 	 * default, only the scheduler's first attempt is skipped.
-	 * @param isDue whether the call is the scheduler's first attempt to run the task
+	 * @param isFirstTaskAttempt whether the call is the scheduler's first attempt to run
+	 * the task
 	 */
-	boolean skips(boolean isDue) {
-		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isDue);
+	boolean skipsIfBusy(boolean isFirstTaskAttempt) {
+		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isFirstTaskAttempt);
 	}
 
 	boolean isFenced() {
@@ -231,7 +233,7 @@ final class LockedMethod {
 	 * Returns the unresolved name templates, separated by commas, for use as a
 	 * low-cardinality metric tag.
 	 */
-	String tag() {
+	String getMetricTag() {
 		return String.join(",", this.annotation.getStringArray("value"));
 	}
 

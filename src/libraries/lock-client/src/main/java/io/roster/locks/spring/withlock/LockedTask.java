@@ -27,7 +27,7 @@ final class LockedTask implements SchedulingAwareRunnable {
 	 * The executor on which occurrences wait for the lock service. Its single thread
 	 * terminates after 10 seconds of idleness.
 	 */
-	final Executor background;
+	final Executor claimExecutor;
 
 	private final Runnable work;
 
@@ -40,9 +40,9 @@ final class LockedTask implements SchedulingAwareRunnable {
 	 * any other run. Regular runs take the read lock, so the scheduler decides whether
 	 * they overlap.
 	 */
-	private final ReadWriteLock runs = new ReentrantReadWriteLock();
+	private final ReadWriteLock runLock = new ReentrantReadWriteLock();
 
-	private volatile @Nullable Occurrence latest;
+	private volatile @Nullable Occurrence latestOccurrence;
 
 	private volatile @Nullable Future<?> schedule;
 
@@ -52,7 +52,7 @@ final class LockedTask implements SchedulingAwareRunnable {
 		this.scheduler = scheduler;
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("roster-task-claims-");
 		threads.setDaemon(true);
-		this.background = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+		this.claimExecutor = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
 	}
 
 	/**
@@ -66,8 +66,8 @@ final class LockedTask implements SchedulingAwareRunnable {
 	@Override
 	public void run() {
 		Occurrence occurrence = new Occurrence(this, this.dueTimes.get());
-		this.latest = occurrence;
-		runWith(this.runs.readLock(), () -> CallOrigin.run(occurrence, this.work));
+		this.latestOccurrence = occurrence;
+		runUnderLock(this.runLock.readLock(), () -> CallOrigin.runWithOccurrence(occurrence, this.work));
 	}
 
 	/**
@@ -77,7 +77,7 @@ final class LockedTask implements SchedulingAwareRunnable {
 		Future<?> unused = this.scheduler.schedule(new ResumedRun(occurrence), now());
 	}
 
-	private static void runWith(Lock lock, Runnable action) {
+	private static void runUnderLock(Lock lock, Runnable action) {
 		lock.lock();
 		try {
 			action.run();
@@ -92,12 +92,12 @@ final class LockedTask implements SchedulingAwareRunnable {
 	 * occurrence.
 	 */
 	boolean isLatest(Occurrence occurrence) {
-		return occurrence.equals(this.latest);
+		return occurrence.equals(this.latestOccurrence);
 	}
 
 	boolean isCancelled() {
-		Future<?> known = this.schedule;
-		return known != null && known.isCancelled();
+		Future<?> scheduledFuture = this.schedule;
+		return scheduledFuture != null && scheduledFuture.isCancelled();
 	}
 
 	/**
@@ -131,7 +131,8 @@ final class LockedTask implements SchedulingAwareRunnable {
 
 		@Override
 		public void run() {
-			runWith(LockedTask.this.runs.writeLock(), () -> CallOrigin.run(this.occurrence, LockedTask.this.work));
+			runUnderLock(LockedTask.this.runLock.writeLock(),
+					() -> CallOrigin.runWithOccurrence(this.occurrence, LockedTask.this.work));
 		}
 
 		@Override

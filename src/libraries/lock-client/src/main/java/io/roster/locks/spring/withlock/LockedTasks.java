@@ -63,7 +63,7 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
-		add(beanName, AopProxyUtils.ultimateTargetClass(bean));
+		registerTasks(beanName, AopProxyUtils.ultimateTargetClass(bean));
 		return bean;
 	}
 
@@ -85,7 +85,7 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	public void afterSingletonsInstantiated() {
 		for (String beanName : this.beans.getBeanNamesForType(Object.class, true, false)) {
 			if (!this.beans.containsSingleton(beanName)) {
-				addUncreated(beanName);
+				registerTasksOfUncreatedBean(beanName);
 			}
 		}
 		if (!this.descriptions.isEmpty()) {
@@ -112,11 +112,11 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	 * Spring schedules such tasks later. A failure to inspect the bean's type is only
 	 * logged.
 	 */
-	private void addUncreated(String beanName) {
+	private void registerTasksOfUncreatedBean(String beanName) {
 		try {
 			Class<?> type = this.beans.getType(beanName, false);
 			if (type != null) {
-				add(beanName, type);
+				registerTasks(beanName, type);
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
@@ -128,10 +128,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	 * Registers each locked task of a bean, recording the bean name and every description
 	 * that Spring may give to the task's runnable.
 	 */
-	private void add(String beanName, Class<?> beanClass) {
+	private void registerTasks(String beanName, Class<?> beanClass) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
 		for (Method method : this.methodsByClass.computeIfAbsent(type, this::findTasks)) {
-			this.beanNamesByTask.computeIfAbsent(identityOf(method), (task) -> ConcurrentHashMap.newKeySet())
+			this.beanNamesByTask.computeIfAbsent(getTaskKey(method), (task) -> ConcurrentHashMap.newKeySet())
 				.add(withoutScopePrefix(beanName));
 			this.descriptions.add(ClassUtils.getQualifiedMethodName(method));
 			this.descriptions.add(ClassUtils.getQualifiedMethodName(method, type));
@@ -155,7 +155,7 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	}
 
 	private boolean isTask(Method method) {
-		return this.annotation.isOn(method) && LockedMethod.isScheduled(method);
+		return this.annotation.isPresentOn(method) && LockedMethod.isScheduled(method);
 	}
 
 	/**
@@ -178,21 +178,21 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	 */
 	String claimName(Method method, String beanName, List<String> locks, Duration rate) {
 		String owner = method.getDeclaringClass().getSimpleName();
-		String hashed = locks + " " + rate;
-		Set<String> beansWithSameTask = this.beanNamesByTask.getOrDefault(identityOf(method), Set.of());
+		String hashInput = locks + " " + rate;
+		Set<String> beansWithSameTask = this.beanNamesByTask.getOrDefault(getTaskKey(method), Set.of());
 		if (beansWithSameTask.size() > 1) {
 			String bean = withoutScopePrefix(beanName);
 			owner = bean.replaceAll("[^\\w.$-]", "_");
-			hashed += " " + bean;
+			hashInput += " " + bean;
 		}
-		return "task:%.80s.%.80s:%08x".formatted(owner, method.getName(), hashed.hashCode());
+		return "task:%.80s.%.80s:%08x".formatted(owner, method.getName(), hashInput.hashCode());
 	}
 
 	/**
 	 * Returns a key made of the simple class name, the method name and the lock name
 	 * templates. The key is used to detect beans whose claim names would collide.
 	 */
-	private String identityOf(Method method) {
+	private String getTaskKey(Method method) {
 		AnnotationAttributes attributes = Objects.requireNonNull(
 				AnnotatedElementUtils.findMergedAnnotationAttributes(method, this.annotation.type(), false, false));
 		return method.getDeclaringClass().getSimpleName() + "." + method.getName()

@@ -43,7 +43,7 @@ import static io.roster.locks.spring.withlock.LockedMethod.require;
  */
 final class NameTemplate {
 
-	private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
+	private static final ParameterNameDiscoverer PARAMETER_NAME_DISCOVERER = new DefaultParameterNameDiscoverer();
 
 	/**
 	 * Matches an argument reference without enclosing braces, such as {@code #id}, as it
@@ -54,10 +54,10 @@ final class NameTemplate {
 	/**
 	 * Matches text that is not a valid lock name.
 	 */
-	private static final Pattern NO_NAME = Pattern
+	private static final Pattern INVALID_NAME = Pattern
 		.compile("^ | $|^(\\.\\.?|zookeeper)$|[\\p{Cc}\\p{Cf}\\x{10000}-\\x{10FFFF}]");
 
-	private static final String COLLECTION = "is a collection. Name each lock, or use LockClient.acquireAll";
+	private static final String COLLECTION_MESSAGE = "is a collection. Name each lock, or use LockClient.acquireAll";
 
 	private final BeanFactory beans;
 
@@ -84,25 +84,26 @@ final class NameTemplate {
 		else {
 			this.parts = List.of(parsed);
 		}
-		StringBuilder shortest = new StringBuilder();
+		StringBuilder shortestName = new StringBuilder();
 		for (Expression part : this.parts) {
 			if (part instanceof SpelExpression expression) {
-				checkBeginning(expression.getAST());
-				checkVariables(expression.getAST());
-				checkText(expression.getAST());
-				shortest.append("?");
+				checkArgumentPrefix(expression.getAST());
+				checkReferences(expression.getAST());
+				checkConvertibleToText(expression.getAST());
+				shortestName.append("?");
 			}
 			else {
-				shortest.append(part.getExpressionString());
+				shortestName.append(part.getExpressionString());
 			}
 		}
-		Matcher bareArgument = BARE_ARGUMENT.matcher(shortest);
+		Matcher bareArgument = BARE_ARGUMENT.matcher(shortestName);
 		while (bareArgument.find()) {
 			String corrected = text.replace(bareArgument.group(), "#{" + bareArgument.group() + "}");
-			require(parameter(bareArgument.group(1)) == null, "all calls would share one lock. Write " + corrected);
+			require(findParameterType(bareArgument.group(1)) == null,
+					"all calls would share one lock. Write " + corrected);
 		}
-		boolean isValidName = !NO_NAME.matcher(shortest).find()
-				&& LockNames.stored(shortest.toString()).length() <= LockNames.MAX_LENGTH;
+		boolean isValidName = !INVALID_NAME.matcher(shortestName).find()
+				&& LockNames.stored(shortestName.toString()).length() <= LockNames.MAX_LENGTH;
 		require(isValidName,
 				"no lock can have the name '" + text + "'. Use up to 200 characters, without outer spaces or emoji");
 	}
@@ -111,9 +112,10 @@ final class NameTemplate {
 	 * Rejects an expression that is just an argument with no usable string form: an
 	 * array, a collection, or a final class that does not override {@code toString()}.
 	 */
-	private void checkText(SpelNode node) {
-		Class<?> type = (node instanceof VariableReference) ? typeOf(node) : Object.class;
-		require(!type.isArray() && !Collection.class.isAssignableFrom(type), node.toStringAST() + " " + COLLECTION);
+	private void checkConvertibleToText(SpelNode node) {
+		Class<?> type = (node instanceof VariableReference) ? requireParameterType(node) : Object.class;
+		require(!type.isArray() && !Collection.class.isAssignableFrom(type),
+				node.toStringAST() + " " + COLLECTION_MESSAGE);
 		if (!type.isPrimitive() && Modifier.isFinal(type.getModifiers())) {
 			Method toStringMethod = ClassUtils.getMethod(type, "toString", new Class<?>[0]);
 			require(toStringMethod.getDeclaringClass() != Object.class, node.toStringAST() + " is a "
@@ -125,7 +127,7 @@ final class NameTemplate {
 	 * Rejects an expression that begins with a plain property name, which indicates an
 	 * argument that lacks its {@code #} prefix.
 	 */
-	private static void checkBeginning(SpelNode node) {
+	private static void checkArgumentPrefix(SpelNode node) {
 		SpelNode first = (node instanceof CompoundExpression) ? node.getChild(0) : node;
 		require(!(first instanceof PropertyOrFieldReference),
 				"write an argument with '#': #{#" + node.toStringAST() + "}");
@@ -136,17 +138,17 @@ final class NameTemplate {
 	 * exist, as well as the first property or method accessed on a parameter. Methods are
 	 * verified only on final types.
 	 */
-	private void checkVariables(SpelNode node) {
+	private void checkReferences(SpelNode node) {
 		if (node instanceof VariableReference) {
-			typeOf(node);
+			requireParameterType(node);
 		}
 		if (node instanceof CompoundExpression && node.getChild(0) instanceof VariableReference variable) {
 			SpelNode member = node.getChild(1);
 			if (member instanceof PropertyOrFieldReference property) {
-				checkProperty(typeOf(variable), property.getName());
+				checkProperty(requireParameterType(variable), property.getName());
 			}
 			if (member instanceof MethodReference call && !call.isNullSafe()) {
-				checkMethod(ClassUtils.resolvePrimitiveIfNecessary(typeOf(variable)), call.getName());
+				checkMethod(ClassUtils.resolvePrimitiveIfNecessary(requireParameterType(variable)), call.getName());
 			}
 		}
 		if (node instanceof BeanReference) {
@@ -154,7 +156,7 @@ final class NameTemplate {
 			require(this.beans.containsBean(bean), "there is no bean '" + bean + "'");
 		}
 		for (int i = 0; i < node.getChildCount(); i++) {
-			checkVariables(node.getChild(i));
+			checkReferences(node.getChild(i));
 		}
 	}
 
@@ -163,8 +165,8 @@ final class NameTemplate {
 	 * ({@code p0}, {@code a0}), or {@code null} if there is none. Returns {@code Object}
 	 * for {@code this}.
 	 */
-	private @Nullable Class<?> parameter(String name) {
-		String[] names = PARAMETERS.getParameterNames(this.method);
+	private @Nullable Class<?> findParameterType(String name) {
+		String[] names = PARAMETER_NAME_DISCOVERER.getParameterNames(this.method);
 		for (int i = 0; i < this.method.getParameterCount(); i++) {
 			boolean matchesPosition = name.equals("p" + i) || name.equals("a" + i);
 			boolean matchesName = names != null && i < names.length && name.equals(names[i]);
@@ -179,13 +181,13 @@ final class NameTemplate {
 	 * Returns the type of the method parameter that a variable refers to.
 	 * @throws IllegalArgumentException if there is no such parameter
 	 */
-	private Class<?> typeOf(SpelNode variable) {
+	private Class<?> requireParameterType(SpelNode variable) {
 		String name = variable.toStringAST().substring(1);
-		Class<?> type = parameter(name);
+		Class<?> type = findParameterType(name);
 		if (type != null) {
 			return type;
 		}
-		String[] names = PARAMETERS.getParameterNames(this.method);
+		String[] names = PARAMETER_NAME_DISCOVERER.getParameterNames(this.method);
 		String hint = "Compile with -parameters, or write #p0";
 		if (names != null) {
 			hint = "The method has " + Arrays.toString(names);
@@ -222,9 +224,9 @@ final class NameTemplate {
 	 * @throws IllegalArgumentException if an expression fails, or does not yield text
 	 * that is the same in all processes
 	 */
-	String name(@Nullable Object[] arguments) {
+	String resolve(@Nullable Object[] arguments) {
 		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(null, this.method, arguments,
-				PARAMETERS);
+				PARAMETER_NAME_DISCOVERER);
 		context.setBeanResolver(new BeanFactoryResolver(this.beans));
 		StringBuilder name = new StringBuilder();
 		for (Expression part : this.parts) {
@@ -250,24 +252,24 @@ final class NameTemplate {
 			value = part.getValue(context);
 		}
 		catch (EvaluationException ex) {
-			throw refused(part, "fails: " + ex.getMessage(), ex);
+			throw createInvalidNameException(part, "fails: " + ex.getMessage(), ex);
 		}
 		if (value instanceof Optional<?> optional) {
 			value = optional.orElse(null);
 		}
 		if (value == null) {
-			throw refused(part, "is null", null);
+			throw createInvalidNameException(part, "is null", null);
 		}
 		if (value.toString().isBlank()) {
-			throw refused(part, "is empty", null);
+			throw createInvalidNameException(part, "is empty", null);
 		}
 		if (value instanceof Collection) {
-			throw refused(part, COLLECTION, null);
+			throw createInvalidNameException(part, COLLECTION_MESSAGE, null);
 		}
 		boolean hasDefaultToString = value.toString()
 			.equals(value.getClass().getName() + "@" + Integer.toHexString(value.hashCode()));
 		if (hasDefaultToString) {
-			throw refused(part,
+			throw createInvalidNameException(part,
 					"is a " + value.getClass().getSimpleName() + " without toString(). Use its id in the lock name",
 					null);
 		}
@@ -278,9 +280,10 @@ final class NameTemplate {
 	 * Creates the exception for an expression that yields no usable text for the lock
 	 * name.
 	 */
-	private IllegalArgumentException refused(Expression part, String why, @Nullable Exception cause) {
+	private IllegalArgumentException createInvalidNameException(Expression part, String reason,
+			@Nullable Exception cause) {
 		return new IllegalArgumentException("the lock '%s' of %s has no name: %s %s".formatted(this.text,
-				ClassUtils.getQualifiedMethodName(this.method), part.getExpressionString(), why), cause);
+				ClassUtils.getQualifiedMethodName(this.method), part.getExpressionString(), reason), cause);
 	}
 
 }

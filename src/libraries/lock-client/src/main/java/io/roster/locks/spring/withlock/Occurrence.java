@@ -101,17 +101,18 @@ final class Occurrence {
 			if (!needsClaim() && target().client().isReachable()) {
 				return true;
 			}
-			pending = decideOn(this.task.background);
+			pending = startDecision(this.task.claimExecutor);
 		}
 		try {
-			if (!await(pending, this.task.now().plus(CLAIM_WAIT))) {
+			if (!awaitWhileReachable(pending, this.task.now().plus(CLAIM_WAIT))) {
 				resumeAfter(pending);
 				return false;
 			}
 			return pending.join();
 		}
 		catch (InterruptedException ex) {
-			CompletableFuture<?> unused = pending.thenRun(() -> skip(Reason.STOPPED, "its thread was interrupted"));
+			CompletableFuture<?> unused = pending
+				.thenRun(() -> reportSkipped(Reason.STOPPED, "its thread was interrupted"));
 			this.isPostponed = true;
 			throw ex;
 		}
@@ -134,10 +135,11 @@ final class Occurrence {
 	}
 
 	/**
-	 * Starts {@link #decide()} on the given executor, and stores and returns its future.
+	 * Starts {@link #decideWhetherToRun()} on the given executor, and stores and returns
+	 * its future.
 	 */
-	private CompletableFuture<Boolean> decideOn(Executor executor) {
-		CompletableFuture<Boolean> pending = CompletableFuture.supplyAsync(this::decide, executor);
+	private CompletableFuture<Boolean> startDecision(Executor executor) {
+		CompletableFuture<Boolean> pending = CompletableFuture.supplyAsync(this::decideWhetherToRun, executor);
 		this.decision = pending;
 		return pending;
 	}
@@ -145,18 +147,18 @@ final class Occurrence {
 	/**
 	 * Claims the occurrence at the lock service or, if no claim is needed, waits until
 	 * the service is reachable. Blocks and retries for as long as the occurrence
-	 * {@linkplain #isWanted() is still wanted}.
+	 * {@linkplain #shouldKeepTrying() is still wanted}.
 	 * @return whether this instance runs the occurrence
 	 */
-	private boolean decide() {
+	private boolean decideWhetherToRun() {
 		LockClient client = target().client();
 		try {
 			if (!needsClaim()) {
-				TaskClaims.awaitService(client, target().claimName(), this::isWanted);
+				TaskClaims.awaitService(client, target().claimName(), this::shouldKeepTrying);
 				return true;
 			}
 			Instant instant = Objects.requireNonNull(this.due).instant();
-			this.isClaimed = TaskClaims.claim(client, target().claimName(), instant, this::isWanted);
+			this.isClaimed = TaskClaims.claim(client, target().claimName(), instant, this::shouldKeepTrying);
 			return this.isClaimed;
 		}
 		catch (InterruptedException ex) {
@@ -170,7 +172,7 @@ final class Occurrence {
 	 * occurrence is abandoned once a newer occurrence has started or the task has been
 	 * cancelled.
 	 */
-	private boolean isWanted() {
+	private boolean shouldKeepTrying() {
 		return !this.isPostponed || (this.task.isLatest(this) && !this.task.isCancelled());
 	}
 
@@ -179,15 +181,15 @@ final class Occurrence {
 	 * the lock service becomes unreachable.
 	 * @return whether the future has completed
 	 */
-	boolean await(CompletableFuture<?> answer, Instant deadline) throws InterruptedException {
-		CountDownLatch answered = new CountDownLatch(1);
-		CompletableFuture<?> unused = answer.whenComplete((result, failure) -> answered.countDown());
+	boolean awaitWhileReachable(CompletableFuture<?> future, Instant deadline) throws InterruptedException {
+		CountDownLatch completed = new CountDownLatch(1);
+		CompletableFuture<?> unused = future.whenComplete((result, failure) -> completed.countDown());
 		while (target().client().isReachable() && this.task.now().isBefore(deadline)) {
-			if (answered.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+			if (completed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
 				return true;
 			}
 		}
-		return answer.isDone();
+		return future.isDone();
 	}
 
 	/**
@@ -198,7 +200,7 @@ final class Occurrence {
 	void postpone(Throwable cause) {
 		log.warn("Task {} is postponed: {}", target().method(), cause.getMessage());
 		// The pause prevents a busy loop if only the requests for the lock fail.
-		resumeAfter(decideOn(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, this.task.background)));
+		resumeAfter(startDecision(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, this.task.claimExecutor)));
 	}
 
 	/**
@@ -223,14 +225,14 @@ final class Occurrence {
 	 */
 	private void resume() {
 		if (this.task.isCancelled()) {
-			skip(Reason.STOPPED, "the task was cancelled");
+			reportSkipped(Reason.STOPPED, "the task was cancelled");
 		}
 		else if (this.task.isLatest(this)) {
 			try {
 				this.task.resume(this);
 			}
 			catch (RejectedExecutionException ex) {
-				skip(Reason.STOPPED, "the scheduler has rejected the run: " + ex.getMessage());
+				reportSkipped(Reason.STOPPED, "the scheduler has rejected the run: " + ex.getMessage());
 			}
 		}
 		else if (needsClaim()) {
@@ -238,7 +240,7 @@ final class Occurrence {
 					Objects.requireNonNull(this.due).instant());
 		}
 		else {
-			skip(Reason.LATE, "the next occurrence was due before the lock service answered");
+			reportSkipped(Reason.LATE, "the next occurrence was due before the lock service answered");
 		}
 	}
 
@@ -246,7 +248,7 @@ final class Occurrence {
 	 * Logs and counts the occurrence as skipped, provided that this instance has claimed
 	 * it.
 	 */
-	void skip(Reason reason, String detail) {
+	void reportSkipped(Reason reason, String detail) {
 		if (this.isClaimed) {
 			Instant instant = Objects.requireNonNull(this.due).instant();
 			target().skipped().add(target().method().toString(), instant, reason, detail);
@@ -263,7 +265,7 @@ final class Occurrence {
 		if (!this.isClaimed) {
 			return declared;
 		}
-		return Objects.requireNonNull(this.due).limit(declared, this.task.now());
+		return Objects.requireNonNull(this.due).limitKeepAtLeast(declared, this.task.now());
 	}
 
 	/**

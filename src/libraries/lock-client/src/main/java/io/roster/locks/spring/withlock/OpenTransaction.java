@@ -23,9 +23,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * The open transactions of each thread, outermost first, including suspended
 	 * transactions.
 	 */
-	private static final ThreadLocal<List<OpenTransaction>> OPEN = ThreadLocal.withInitial(ArrayList::new);
+	private static final ThreadLocal<List<OpenTransaction>> OPEN_TRANSACTIONS = ThreadLocal.withInitial(ArrayList::new);
 
-	private final Map<String, CallQueue> holds = new HashMap<>();
+	private final Map<String, CallQueue> retainedLocks = new HashMap<>();
 
 	/** The connections and sessions that this transaction has bound to the thread. */
 	private final List<Object> resources = new ArrayList<>(TransactionSynchronizationManager.getResourceMap().values());
@@ -34,7 +34,7 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * The sequence number of the last grant before this transaction began, or 0 if
 	 * unknown.
 	 */
-	private long lastGrant;
+	private long lastGrantBeforeStart;
 
 	/**
 	 * Whether this transaction is writable and declares {@code REPEATABLE_READ}
@@ -55,11 +55,11 @@ final class OpenTransaction implements TransactionSynchronization {
 		}
 		OpenTransaction added = new OpenTransaction();
 		added.resources.removeIf((bound) -> !(bound instanceof ResourceHolderSupport));
-		for (OpenTransaction outer : OPEN.get()) {
+		for (OpenTransaction outer : OPEN_TRANSACTIONS.get()) {
 			added.resources.removeAll(outer.resources);
 		}
 		TransactionSynchronizationManager.registerSynchronization(added);
-		OPEN.get().add(added);
+		OPEN_TRANSACTIONS.get().add(added);
 		return added;
 	}
 
@@ -68,20 +68,20 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * latest grant, and whether the transaction writes with {@code REPEATABLE_READ}
 	 * isolation.
 	 */
-	void begin(boolean readOnly) {
+	void recordStart(boolean readOnly) {
 		Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
 		this.writesOnSnapshot = !readOnly && isolation != null && isolation == Connection.TRANSACTION_REPEATABLE_READ;
-		this.lastGrant = CountedLock.GRANTS.get();
+		this.lastGrantBeforeStart = CountedLock.GRANT_COUNTER.get();
 	}
 
 	/**
 	 * Returns the locks retained by all open transactions of the current thread, by name.
 	 * The outermost transaction takes precedence.
 	 */
-	static Map<String, CallQueue> keptLocks() {
+	static Map<String, CallQueue> getRetainedLocks() {
 		Map<String, CallQueue> kept = new HashMap<>();
-		for (OpenTransaction open : OPEN.get()) {
-			open.holds.forEach(kept::putIfAbsent);
+		for (OpenTransaction open : OPEN_TRANSACTIONS.get()) {
+			open.retainedLocks.forEach(kept::putIfAbsent);
 		}
 		return kept;
 	}
@@ -91,20 +91,23 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * are the current transaction and the enclosing transactions of other transaction
 	 * managers. For a fenced method, also checks the fencing tokens.
 	 */
-	static void join(LockedCall call) {
+	static void enlistCall(LockedCall call) {
 		OpenTransaction current = TransactionHolds.isInTransaction() ? current() : null;
 		Collection<Object> bound = TransactionSynchronizationManager.getResourceMap().values();
-		boolean beganEarlier = false;
-		for (OpenTransaction open : OPEN.get()) {
+		boolean beganBeforeGrant = false;
+		for (OpenTransaction open : OPEN_TRANSACTIONS.get()) {
 			boolean isActive = open.equals(current) || !Collections.disjoint(open.resources, bound);
 			if (isActive) {
-				beganEarlier |= call.holds().values().stream().anyMatch((hold) -> hold.grant > open.lastGrant);
-				open.keep(call);
+				beganBeforeGrant |= call.getSortedLocks()
+					.values()
+					.stream()
+					.anyMatch((hold) -> hold.grantNumber > open.lastGrantBeforeStart);
+				open.retainLocks(call);
 			}
 		}
 		if (current != null && call.method.isFenced()) {
-			for (Map.Entry<String, CountedLock> hold : call.holds().entrySet()) {
-				current.fence(hold.getKey(), hold.getValue(), call.method, beganEarlier);
+			for (Map.Entry<String, CountedLock> hold : call.getSortedLocks().entrySet()) {
+				current.checkFencingToken(hold.getKey(), hold.getValue(), call.method, beganBeforeGrant);
 			}
 		}
 	}
@@ -114,13 +117,13 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * fenced and the transaction began before the grant, first checks whether the
 	 * transaction's snapshot may be older than the lock.
 	 */
-	private void keep(LockedCall call) {
-		boolean beganBeforeGrant = call.grant() > this.lastGrant;
+	private void retainLocks(LockedCall call) {
+		boolean beganBeforeGrant = call.grantNumber() > this.lastGrantBeforeStart;
 		if (TransactionHolds.HAS_JDBC && !call.method.isFenced() && beganBeforeGrant) {
 			UnfencedSnapshots.check(this.resources, this.writesOnSnapshot, call.method);
 		}
-		for (Map.Entry<String, CountedLock> entry : call.holds().entrySet()) {
-			this.holds.computeIfAbsent(entry.getKey(), (name) -> call.keepForTransaction(entry.getValue()));
+		for (Map.Entry<String, CountedLock> entry : call.getSortedLocks().entrySet()) {
+			this.retainedLocks.computeIfAbsent(entry.getKey(), (name) -> call.retainForTransaction(entry.getValue()));
 		}
 	}
 
@@ -130,14 +133,14 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * @throws IllegalStateException if another open transaction has checked the same
 	 * token, because this check would wait for that transaction forever
 	 */
-	private void fence(String name, CountedLock hold, LockedMethod method, boolean beganEarlier) {
+	private void checkFencingToken(String name, CountedLock hold, LockedMethod method, boolean beganBeforeGrant) {
 		Object fencingTransaction = hold.fencedBy.computeIfAbsent(name, (key) -> this);
 		if (!fencingTransaction.equals(this)) {
 			throw new IllegalStateException(("%s would wait forever: another open transaction of its caller "
 					+ "has checked the token of lock %s")
 				.formatted(method, name));
 		}
-		JdbcFence.check(name, hold.lock.fencingToken(), beganEarlier);
+		JdbcFence.check(name, hold.lock.fencingToken(), beganBeforeGrant);
 	}
 
 	/**
@@ -146,8 +149,8 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	@Override
 	public void beforeCommit(boolean readOnly) {
-		Stream<CallQueue> queues = Stream.concat(this.holds.values().stream(), LockedCall.locksOfThisThread());
-		queues.forEach((queue) -> queue.hold.requireHeld("the transaction does not commit"));
+		Stream<CallQueue> queues = Stream.concat(this.retainedLocks.values().stream(), LockedCall.locksOfThisThread());
+		queues.forEach((queue) -> queue.countedLock.requireHeld("the transaction does not commit"));
 	}
 
 	/**
@@ -158,7 +161,7 @@ final class OpenTransaction implements TransactionSynchronization {
 	@Override
 	public void beforeCompletion() {
 		this.resources.clear();
-		this.holds.forEach((name, queue) -> queue.hold.fencedBy.remove(name, this));
+		this.retainedLocks.forEach((name, queue) -> queue.countedLock.fencedBy.remove(name, this));
 	}
 
 	/**
@@ -167,8 +170,8 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	@Override
 	public void afterCompletion(int status) {
-		OPEN.get().remove(this);
-		CountedLock.releaseAll(this.holds.values()).join();
+		OPEN_TRANSACTIONS.get().remove(this);
+		CountedLock.releaseAll(this.retainedLocks.values()).join();
 	}
 
 }

@@ -33,15 +33,15 @@ final class ReactiveCalls {
 	 * Returns a publisher that, for each subscription, acquires the locks, invokes the
 	 * method, and releases the locks on termination or cancellation. Implements the outer
 	 * advice, which runs outside the transaction.
-	 * @param calls creates the call for a subscription, or returns {@code null} to skip
-	 * the method. A {@link Callable} creates the call immediately, so that the call
+	 * @param callFactory creates the call for a subscription, or returns {@code null} to
+	 * skip the method. A {@link Callable} creates the call immediately, so that the call
 	 * cannot be lost to a cancellation
 	 */
-	static Object locked(Callable<@Nullable LockedCall> calls, ProxyMethodInvocation invocation) {
-		Flux<Object> values = Flux.usingWhen(Mono.fromCallable(calls),
-				(call) -> Flux.deferContextual((context) -> run(call, context, invocation)),
+	static Object invokeUnderLock(Callable<@Nullable LockedCall> callFactory, ProxyMethodInvocation invocation) {
+		Flux<Object> values = Flux.usingWhen(Mono.fromCallable(callFactory),
+				(call) -> Flux.deferContextual((context) -> acquireAndProceed(call, context, invocation)),
 				(call) -> Mono.fromFuture(call.end(), true));
-		return asResult(invocation.getMethod(), values);
+		return adaptToReturnType(invocation.getMethod(), values);
 	}
 
 	/**
@@ -49,14 +49,15 @@ final class ReactiveCalls {
 	 * calls and transactions, and then invokes the method with the call and its first
 	 * lock in Reactor's context. The publisher is empty if the call is skipped.
 	 */
-	private static Flux<Object> run(LockedCall call, ContextView context, ProxyMethodInvocation invocation) {
-		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.onThisThread());
+	private static Flux<Object> acquireAndProceed(LockedCall call, ContextView context,
+			ProxyMethodInvocation invocation) {
+		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.findCurrent());
 		Mono<Map<String, CallQueue>> reactiveLocks = Mono.just(Map.of());
 		if (TransactionHolds.HAS_TRANSACTIONS) {
-			reactiveLocks = ReactiveTransactionHolds.find();
+			reactiveLocks = ReactiveTransactionHolds.getRetainedLocks();
 		}
 		Mono<Boolean> granted = reactiveLocks.flatMap((locks) -> {
-			Map<String, CallQueue> transactionLocks = new HashMap<>(TransactionHolds.kept());
+			Map<String, CallQueue> transactionLocks = new HashMap<>(TransactionHolds.getRetainedLocks());
 			transactionLocks.putAll(locks);
 			return Mono.fromFuture(call.begin(caller, transactionLocks), true);
 		});
@@ -74,13 +75,13 @@ final class ReactiveCalls {
 	 * another thread. The current thread's call is the fallback, because only Reactor's
 	 * publishers have a context.
 	 */
-	static Object inTransaction(ProxyMethodInvocation invocation) {
-		LockedCall onThread = LockedCall.onThisThread();
-		return asResult(invocation.getMethod(), Flux.deferContextual((context) -> {
-			LockedCall call = Objects.requireNonNull(context.getOrDefault(LockedCall.class, onThread));
+	static Object invokeInTransaction(ProxyMethodInvocation invocation) {
+		LockedCall threadBoundCall = LockedCall.findCurrent();
+		return adaptToReturnType(invocation.getMethod(), Flux.deferContextual((context) -> {
+			LockedCall call = Objects.requireNonNull(context.getOrDefault(LockedCall.class, threadBoundCall));
 			Mono<Void> joined = Mono.empty();
 			if (TransactionHolds.HAS_TRANSACTIONS) {
-				joined = ReactiveTransactionHolds.add(call);
+				joined = ReactiveTransactionHolds.retainLocks(call);
 			}
 			return joined.thenMany(Flux.defer(() -> proceed(call, invocation)));
 		}));
@@ -108,7 +109,7 @@ final class ReactiveCalls {
 	 * Adapts a {@link Flux} to the method's reactive return type, or to the publisher
 	 * that Spring's proxy expects for a suspending function.
 	 */
-	private static Object asResult(Method method, Flux<Object> values) {
+	private static Object adaptToReturnType(Method method, Flux<Object> values) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
 			String resultType = new MethodParameter(method, -1).getParameterType().getName();
 			if (resultType.equals("kotlinx.coroutines.flow.Flow")) {

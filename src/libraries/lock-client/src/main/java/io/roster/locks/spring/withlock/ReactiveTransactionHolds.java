@@ -17,15 +17,15 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  */
 final class ReactiveTransactionHolds implements TransactionSynchronization {
 
-	private final Map<String, CallQueue> holds = new ConcurrentHashMap<>();
+	private final Map<String, CallQueue> retainedLocks = new ConcurrentHashMap<>();
 
 	/**
 	 * Returns the locks that the subscriber's transaction retains, by name, or an empty
 	 * map if there are none.
 	 */
-	static Mono<Map<String, CallQueue>> find() {
-		return transaction().flatMap((transaction) -> Mono.justOrEmpty(of(transaction)))
-			.map((kept) -> kept.holds)
+	static Mono<Map<String, CallQueue>> getRetainedLocks() {
+		return findActiveTransaction().flatMap((transaction) -> Mono.justOrEmpty(findRegistered(transaction)))
+			.map((synchronization) -> synchronization.retainedLocks)
 			.defaultIfEmpty(Map.of());
 	}
 
@@ -33,12 +33,14 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	 * Makes the subscriber's transaction retain the locks of the given call. Does nothing
 	 * if there is no transaction.
 	 */
-	static Mono<Void> add(LockedCall call) {
-		return transaction().doOnNext((transaction) -> {
-			ReactiveTransactionHolds kept = of(transaction).orElseGet(ReactiveTransactionHolds::new);
-			transaction.registerSynchronization(kept);
-			for (Map.Entry<String, CountedLock> entry : call.holds().entrySet()) {
-				kept.holds.computeIfAbsent(entry.getKey(), (name) -> call.keepForTransaction(entry.getValue()));
+	static Mono<Void> retainLocks(LockedCall call) {
+		return findActiveTransaction().doOnNext((transaction) -> {
+			ReactiveTransactionHolds synchronization = findRegistered(transaction)
+				.orElseGet(ReactiveTransactionHolds::new);
+			transaction.registerSynchronization(synchronization);
+			for (Map.Entry<String, CountedLock> entry : call.getSortedLocks().entrySet()) {
+				synchronization.retainedLocks.computeIfAbsent(entry.getKey(),
+						(name) -> call.retainForTransaction(entry.getValue()));
 			}
 		}).then();
 	}
@@ -47,7 +49,7 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	 * Returns the synchronization manager of the subscriber's active transaction, or an
 	 * empty {@link Mono} if there is none.
 	 */
-	private static Mono<TransactionSynchronizationManager> transaction() {
+	private static Mono<TransactionSynchronizationManager> findActiveTransaction() {
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.onErrorComplete(NoTransactionException.class)
 			.filter((transaction) -> transaction.isActualTransactionActive() && transaction.isSynchronizationActive());
@@ -57,7 +59,7 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	 * Returns the instance of this class that is registered with the given transaction,
 	 * if any.
 	 */
-	private static Optional<ReactiveTransactionHolds> of(TransactionSynchronizationManager transaction) {
+	private static Optional<ReactiveTransactionHolds> findRegistered(TransactionSynchronizationManager transaction) {
 		for (TransactionSynchronization synchronization : transaction.getSynchronizations()) {
 			if (synchronization instanceof ReactiveTransactionHolds registered) {
 				return Optional.of(registered);
@@ -69,15 +71,15 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	@Override
 	public Mono<Void> beforeCommit(boolean readOnly) {
 		return Mono.fromRunnable(() -> {
-			for (CallQueue queue : this.holds.values()) {
-				queue.hold.requireHeld("the transaction does not commit");
+			for (CallQueue queue : this.retainedLocks.values()) {
+				queue.countedLock.requireHeld("the transaction does not commit");
 			}
 		});
 	}
 
 	@Override
 	public Mono<Void> afterCompletion(int status) {
-		return Mono.fromFuture(() -> CountedLock.releaseAll(this.holds.values()), true);
+		return Mono.fromFuture(() -> CountedLock.releaseAll(this.retainedLocks.values()), true);
 	}
 
 }

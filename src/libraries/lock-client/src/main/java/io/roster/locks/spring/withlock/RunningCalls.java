@@ -19,11 +19,11 @@ public final class RunningCalls implements AutoCloseable {
 
 	private static final Logger log = LoggerFactory.getLogger(RunningCalls.class);
 
-	private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
 	final LockClient client;
 
-	private final Set<CountedLock> holds = ConcurrentHashMap.newKeySet();
+	private final Set<CountedLock> heldLocks = ConcurrentHashMap.newKeySet();
 
 	public RunningCalls(LockClient client) {
 		this.client = client;
@@ -32,9 +32,9 @@ public final class RunningCalls implements AutoCloseable {
 	/**
 	 * Tracks the given lock until it is released.
 	 */
-	void add(CountedLock hold) {
-		this.holds.add(hold);
-		CompletableFuture<?> unused = hold.ended.thenRun(() -> this.holds.remove(hold));
+	void track(CountedLock countedLock) {
+		this.heldLocks.add(countedLock);
+		CompletableFuture<?> unused = countedLock.ended.thenRun(() -> this.heldLocks.remove(countedLock));
 	}
 
 	/**
@@ -44,16 +44,16 @@ public final class RunningCalls implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		CompletableFuture<?>[] releases = this.holds.stream()
-			.map((hold) -> hold.ended)
+		CompletableFuture<?>[] releases = this.heldLocks.stream()
+			.map((countedLock) -> countedLock.ended)
 			.toArray(CompletableFuture<?>[]::new);
 		CompletableFuture.allOf(releases)
-			.completeOnTimeout(null, LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+			.completeOnTimeout(null, SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
-		for (CountedLock hold : this.holds) {
+		for (CountedLock countedLock : this.heldLocks) {
 			log.warn("The application is stopping while work under lock {} is still running. The lock is kept for {}",
-					hold.lock.lock(), hold.lock.ttl());
-			hold.lock.keepAtLeast(hold.lock.ttl());
+					countedLock.lock.lock(), countedLock.lock.ttl());
+			countedLock.lock.keepAtLeast(countedLock.lock.ttl());
 		}
 	}
 

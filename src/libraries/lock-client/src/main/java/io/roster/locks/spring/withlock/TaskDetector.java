@@ -28,7 +28,7 @@ final class TaskDetector {
 	 * The class name prefix of a task's stack frame. Spring runs each registered task
 	 * through an inner class of {@link Task}.
 	 */
-	private static final String TASK_FRAME = Task.class.getName() + "$";
+	private static final String TASK_FRAME_PREFIX = Task.class.getName() + "$";
 
 	private final Map<MethodClassKey, Usage> usages = new ConcurrentHashMap<>();
 
@@ -50,16 +50,16 @@ final class TaskDetector {
 	 * {@value #CALLS_THAT_MAY_WARN} calls of a method, returns {@code false} without
 	 * searching, unless the result affects how the method runs.
 	 */
-	boolean detectsTask(MethodInvocation invocation) {
+	boolean isCalledByTask(MethodInvocation invocation) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
 		Usage usage = this.usages.computeIfAbsent(new MethodClassKey(invocation.getMethod(), type),
-				(key) -> new Usage(this.annotation.read(invocation.getMethod(), type), new AtomicLong()));
+				(key) -> new Usage(this.annotation.parse(invocation.getMethod(), type), new AtomicLong()));
 		long callCount = usage.calls().incrementAndGet();
 		if (callCount > CALLS_THAT_MAY_WARN && !treatsTasksDifferently(usage.method())) {
 			return false;
 		}
 		return StackWalker.getInstance()
-			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().startsWith(TASK_FRAME)));
+			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().startsWith(TASK_FRAME_PREFIX)));
 	}
 
 	/**
@@ -68,7 +68,7 @@ final class TaskDetector {
 	 * lock is busy.
 	 */
 	private boolean treatsTasksDifferently(LockedMethod method) {
-		return method.isScheduled() || (method.skips(false) && isStandingBy());
+		return method.isScheduled() || (method.skipsIfBusy(false) && isStandingBy());
 	}
 
 	/**

@@ -19,15 +19,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class TransactionHolds implements MethodInterceptor {
 
 	static final boolean HAS_TRANSACTIONS = LockedMethod
-		.isPresent("org.springframework.transaction.support.TransactionSynchronizationManager");
+		.isClassPresent("org.springframework.transaction.support.TransactionSynchronizationManager");
 
-	static final boolean HAS_JDBC = LockedMethod.isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
+	static final boolean HAS_JDBC = LockedMethod.isClassPresent("org.springframework.jdbc.datasource.ConnectionHolder");
 
-	private static final boolean HAS_HIBERNATE = LockedMethod.isPresent("org.hibernate.Session")
-			&& LockedMethod.isPresent("org.springframework.orm.jpa.EntityManagerHolder");
+	private static final boolean HAS_HIBERNATE = LockedMethod.isClassPresent("org.hibernate.Session")
+			&& LockedMethod.isClassPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
 	private static final boolean HAS_MYBATIS = HAS_TRANSACTIONS
-			&& LockedMethod.isPresent("org.mybatis.spring.SqlSessionHolder");
+			&& LockedMethod.isClassPresent("org.mybatis.spring.SqlSessionHolder");
 
 	static boolean isInTransaction() {
 		return HAS_TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive()
@@ -37,11 +37,11 @@ final class TransactionHolds implements MethodInterceptor {
 	/**
 	 * Returns the locks that the transactions of the current thread retain, by name.
 	 */
-	static Map<String, CallQueue> kept() {
+	static Map<String, CallQueue> getRetainedLocks() {
 		if (!HAS_TRANSACTIONS) {
 			return Map.of();
 		}
-		return OpenTransaction.keptLocks();
+		return OpenTransaction.getRetainedLocks();
 	}
 
 	/**
@@ -54,7 +54,7 @@ final class TransactionHolds implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		if (LockedMethod.isReactive(invocation.getMethod())) {
-			return ReactiveCalls.inTransaction((ProxyMethodInvocation) invocation);
+			return ReactiveCalls.invokeInTransaction((ProxyMethodInvocation) invocation);
 		}
 		LockedCall call = LockedCall.current();
 		if (call.method.isFenced() && !isInTransaction()) {
@@ -62,14 +62,14 @@ final class TransactionHolds implements MethodInterceptor {
 					+ " is fenced, and runs in no transaction. Add @Transactional to it or its caller; for a repository, to its caller");
 		}
 		if (HAS_TRANSACTIONS) {
-			OpenTransaction.join(call);
+			OpenTransaction.enlistCall(call);
 		}
-		boolean hasNewLock = call.grant() > 0;
+		boolean hasNewLock = call.grantNumber() > 0;
 		if (HAS_MYBATIS && hasNewLock) {
 			MyBatisCaches.clear();
 		}
 		if (HAS_HIBERNATE) {
-			return LoadedEntities.checkDuring(invocation, call.method, hasNewLock);
+			return LoadedEntities.invokeWithChecks(invocation, call.method, hasNewLock);
 		}
 		return invocation.proceed();
 	}

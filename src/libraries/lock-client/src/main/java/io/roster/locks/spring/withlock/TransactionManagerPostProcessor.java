@@ -43,7 +43,7 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	private static void addListener(@Nullable AbstractPlatformTransactionManager manager) {
 		if (manager != null) {
 			List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-			listeners.add(new Events());
+			listeners.add(new OpenTransactionListener());
 			manager.setTransactionExecutionListeners(listeners);
 		}
 	}
@@ -53,12 +53,12 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	 * {@link OpenTransaction}. The listener is not a bean, because Spring Boot would then
 	 * add it to reactive transaction managers too.
 	 */
-	private static final class Events implements TransactionExecutionListener {
+	private static final class OpenTransactionListener implements TransactionExecutionListener {
 
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null && transaction.isNewTransaction() && TransactionHolds.isInTransaction()) {
-				OpenTransaction.current().begin(transaction.isReadOnly());
+				OpenTransaction.current().recordStart(transaction.isReadOnly());
 			}
 		}
 

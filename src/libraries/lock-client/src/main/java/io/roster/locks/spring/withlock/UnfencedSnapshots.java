@@ -25,24 +25,24 @@ final class UnfencedSnapshots {
 	private static final String PROBLEM = " runs in a transaction whose snapshot may be older than the lock. "
 			+ "Take the lock before the transaction begins, use READ_COMMITTED, or set fenced = true";
 
-	private static final Map<LockedMethod, Boolean> WARNED = Collections.synchronizedMap(new WeakHashMap<>());
+	private static final Map<LockedMethod, Boolean> WARNED_METHODS = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private UnfencedSnapshots() {
 	}
 
 	/**
 	 * Checks each JDBC connection among the resources of a transaction.
-	 * @param refuses {@code true} to fail if the transaction may already have a snapshot,
-	 * or {@code false} to warn, once per method, if the isolation level is
+	 * @param failOnSnapshot {@code true} to fail if the transaction may already have a
+	 * snapshot, or {@code false} to warn, once per method, if the isolation level is
 	 * {@code REPEATABLE_READ} or higher
 	 * @throws IllegalStateException if the transaction is rejected or a connection cannot
 	 * be checked
 	 */
-	static void check(List<Object> resources, boolean refuses, LockedMethod method) {
+	static void check(List<Object> resources, boolean failOnSnapshot, LockedMethod method) {
 		try {
 			for (Object resource : resources) {
 				if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
-					if (refuses) {
+					if (failOnSnapshot) {
 						requireNoSnapshot(holder.getConnection());
 					}
 					else if (holder.getConnection()
@@ -58,7 +58,7 @@ final class UnfencedSnapshots {
 	}
 
 	private static void warnOnce(LockedMethod method) {
-		boolean isFirstWarning = WARNED.put(method, true) == null;
+		boolean isFirstWarning = WARNED_METHODS.put(method, true) == null;
 		if (isFirstWarning) {
 			log.warn("{}{}", method, PROBLEM);
 		}

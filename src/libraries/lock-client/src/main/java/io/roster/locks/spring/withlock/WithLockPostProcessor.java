@@ -35,7 +35,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	private final transient TaskDetector detector;
 
-	private final transient Map<Class<?>, List<LockedMethod>> checked = new ConcurrentHashMap<>();
+	private final transient Map<Class<?>, List<LockedMethod>> lockedMethodsByType = new ConcurrentHashMap<>();
 
 	private final transient WithLockUsage usage;
 
@@ -43,7 +43,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		this.usage = usage;
 		this.annotation = annotation;
 		this.detector = new TaskDetector(annotation);
-		this.advisor = annotation.advisor(new TransactionHolds());
+		this.advisor = annotation.createAdvisor(new TransactionHolds());
 	}
 
 	/**
@@ -55,7 +55,8 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		List<LockedMethod> methods = this.checked.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean), this::check);
+		List<LockedMethod> methods = this.lockedMethodsByType.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean),
+				this::parseLockedMethods);
 		for (LockedMethod method : methods) {
 			if (method.isScheduled() && !AopUtils.isAopProxy(bean)) {
 				throw new IllegalStateException("@WithLock on " + method + " cannot work: the scheduler would call it "
@@ -67,7 +68,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			this.usage.markFound();
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
-			proxy.addAdvisor(0, this.annotation.advisor(CallOrigin.recorder(beanName, this.detector)));
+			proxy.addAdvisor(0, this.annotation.createAdvisor(CallOrigin.createRecorder(beanName, this.detector)));
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
 	}
@@ -79,7 +80,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.usage.searchUncreatedBeans(this::isEligible);
-		Optional<LockedMethod> longestKept = this.checked.values()
+		Optional<LockedMethod> longestKept = this.lockedMethodsByType.values()
 			.stream()
 			.flatMap(List::stream)
 			.max(Comparator.comparing(LockedMethod::keepAtLeast));
@@ -91,11 +92,11 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	/**
 	 * Parses, validates and returns the locked methods of the given type.
 	 */
-	private List<LockedMethod> check(Class<?> type) {
+	private List<LockedMethod> parseLockedMethods(Class<?> type) {
 		List<LockedMethod> methods = new ArrayList<>();
 		if (AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
-			ReflectionUtils.doWithMethods(type, (method) -> methods.add(this.annotation.read(method, type)),
-					ReflectionUtils.USER_DECLARED_METHODS.and(this.annotation::isOn));
+			ReflectionUtils.doWithMethods(type, (method) -> methods.add(this.annotation.parse(method, type)),
+					ReflectionUtils.USER_DECLARED_METHODS.and(this.annotation::isPresentOn));
 		}
 		return methods;
 	}
@@ -120,9 +121,9 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		}
 		for (String name : methodNames) {
 			Method method = ReflectionUtils.findMethod(type, name);
-			if (method != null && this.annotation.isOn(method)) {
+			if (method != null && this.annotation.isPresentOn(method)) {
 				throw new IllegalStateException("@WithLock on %s cannot work: %s"
-					.formatted(ClassUtils.getQualifiedMethodName(method), LockedMethod.WITHOUT_PROXY));
+					.formatted(ClassUtils.getQualifiedMethodName(method), LockedMethod.WITHOUT_PROXY_MESSAGE));
 			}
 		}
 	}

@@ -21,7 +21,7 @@ public final class WithLockUsage {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final List<Runnable> pending = new ArrayList<>();
+	private final List<Runnable> pendingActions = new ArrayList<>();
 
 	private boolean found;
 
@@ -42,7 +42,7 @@ public final class WithLockUsage {
 			action.run();
 		}
 		else {
-			this.pending.add(action);
+			this.pendingActions.add(action);
 		}
 	}
 
@@ -57,8 +57,8 @@ public final class WithLockUsage {
 		}
 		synchronized (this) {
 			this.found = true;
-			this.pending.forEach(Runnable::run);
-			this.pending.clear();
+			this.pendingActions.forEach(Runnable::run);
+			this.pendingActions.clear();
 		}
 	}
 

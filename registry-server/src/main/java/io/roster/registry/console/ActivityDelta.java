@@ -1,0 +1,47 @@
+package io.roster.registry.console;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.roster.http.stream.StreamEvent;
+
+/**
+ * The difference between two states of the activity feed, sent as the data of an
+ * {@code activity} event.
+ *
+ * @param changed the new and changed lines
+ * @param gone the ids of the removed lines
+ */
+public record ActivityDelta(List<Activity> changed, List<String> gone) {
+
+	/**
+	 * Computes the difference between two states of the feed.
+	 * @param before the lines that the subscriber already has
+	 * @param current the current lines
+	 * @return the difference
+	 */
+	public static ActivityDelta between(List<Activity> before, List<Activity> current) {
+		Set<Activity> known = new HashSet<>(before);
+		Set<String> ids = new HashSet<>(current.stream().map(Activity::id).toList());
+		return new ActivityDelta(current.stream().filter((line) -> !known.contains(line)).toList(),
+				before.stream().map(Activity::id).filter((id) -> !ids.contains(id)).toList());
+	}
+
+	/**
+	 * Returns whether this difference is empty.
+	 * @return {@code true} if no line was added, changed or removed
+	 */
+	public boolean empty() {
+		return this.changed.isEmpty() && this.gone.isEmpty();
+	}
+
+	/**
+	 * Wraps this difference in an {@code activity} event.
+	 * @return an event without an id
+	 */
+	public StreamEvent toEvent() {
+		return new StreamEvent("activity", null, () -> this);
+	}
+
+}

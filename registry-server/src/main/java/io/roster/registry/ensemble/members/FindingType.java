@@ -1,0 +1,138 @@
+package io.roster.registry.ensemble.members;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The types of problems that an ensemble can have, each with its cause and its remedy.
+ * The commands and the console show these texts. The console's translations use the same
+ * codes and placeholders.
+ */
+enum FindingType {
+
+	NO_QUORUM(Severity.CRITICAL,
+			"ZooKeeper has no quorum: too few members serve (needed: {needed} of {all}). Nothing can be written.",
+			"Repair the members that do not serve, and delete no data. See 'Check the members' in 'Operate Roster'."),
+
+	QUORUM_UNKNOWN(Severity.CRITICAL,
+			"ZooKeeper does not serve this server, and the quorum is unknown: too few members report their state.",
+			"Run 'roster status' on another machine. If Roster works there, check the network of this machine."),
+
+	NOT_CONNECTED(Severity.CRITICAL, "ZooKeeper has a quorum, but this server is not connected to it.",
+			"Use another server meanwhile. Repair the member that this server connects to, or read this server's log."),
+
+	SERVER_REFUSED(Severity.CRITICAL, "This server cannot read from ZooKeeper: {reason}.",
+			"Correct the setting, and restart this server."),
+
+	MEMBER_ALONE(Severity.WARNING, "ZooKeeper member {member} runs alone, with data and locks of its own.",
+			"Stop it at once, give it the list of members, and replace its data."),
+
+	MEMBER_DOWN(Severity.WARNING, "ZooKeeper member {member} is down: it refuses connections.",
+			"Read its log, and start it. If it runs, check that no firewall rejects its port."),
+
+	/**
+	 * The remedy is part of the reason that the member itself reports.
+	 */
+	MEMBER_WAITING(Severity.WARNING, "ZooKeeper member {member} does not serve.", "{reason}"),
+
+	MEMBER_WITHOUT_MAJORITY(Severity.WARNING, "ZooKeeper member {member} runs, and waits for a majority.",
+			"First repair the other members."),
+
+	MEMBER_CANNOT_JOIN(Severity.WARNING, "ZooKeeper member {member} runs, but has not joined the other members.",
+			"If this lasts, read its log. Compare the list of members and the TLS settings. "
+					+ "Check that the members reach each other by name, at the ports 2888 and 3888."),
+
+	MEMBER_CANNOT_LOG_IN(Severity.WARNING, "ZooKeeper member {member} runs, but has not joined the other members.",
+			"If this lasts, check that roster.zookeeper.password and roster.zookeeper.username are the same on all "
+					+ "machines: the members log in to each other with them. Then compare the list of members and "
+					+ "the TLS settings, and check the ports 2888 and 3888."),
+
+	MEMBER_UNREACHABLE(Severity.WARNING, "ZooKeeper member {member} is in an unknown state: it {reason}.",
+			"Check that its machine runs, and that the name and the firewall let this server reach that port."),
+
+	MEMBER_CLOSING(Severity.WARNING,
+			"ZooKeeper member {member} is in an unknown state: it closes new connections without an answer.",
+			"See maxClientCnxns in 'Run many applications'. If that limit is not reached, compare the TLS settings."),
+
+	MEMBER_UNTRUSTED(Severity.WARNING,
+			"ZooKeeper member {member} is in an unknown state: this server does not accept its certificate.",
+			"Check the certificate's names, dates and issuer, or set the same roster.embedded.tls-secret on all machines."),
+
+	MEMBER_HIDING(Severity.WARNING, "ZooKeeper member {member} is in an unknown state: it does not allow srvr.",
+			"Add srvr and conf to its 4lw.commands.whitelist."),
+
+	DISK_LOW(Severity.WARNING, "ZooKeeper member {member} has only {freeMb} MB free on the disk of {path}.",
+			"Make room, or enlarge the disk: a member with a full disk stops serving. Delete no files of ZooKeeper by hand."),
+
+	ADDRESS_UNLISTED(Severity.WARNING,
+			"ZooKeeper does not serve at {member}, and the members' own list does not have this address.",
+			"If it is not another name of a member, remove it from spring.cloud.zookeeper.connect-string."),
+
+	MEMBER_INDIRECT(Severity.NOTICE,
+			"ZooKeeper member {member} cannot be reached from this server, but still has a session in the ensemble.",
+			"If this lasts, open that port to the other members in the firewall.");
+
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+
+	private final Severity severity;
+
+	private final String detail;
+
+	private final String action;
+
+	FindingType(Severity severity, String detail, String action) {
+		this.severity = severity;
+		this.detail = detail;
+		this.action = action;
+	}
+
+	/**
+	 * Returns the code of this type in the API, such as {@code member-down}.
+	 */
+	String code() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+
+	/** Creates a finding. The values replace the placeholders in the texts. */
+	EnsembleFinding toFinding(Map<String, String> values) {
+		return new EnsembleFinding(code(), this.severity.text(), replacePlaceholders(this.detail, values),
+				replacePlaceholders(this.action, values), new TreeMap<>(values));
+	}
+
+	/**
+	 * Replaces each placeholder in the text with its value. Placeholders without a value
+	 * are left unchanged.
+	 */
+	private static String replacePlaceholders(String text, Map<String, String> values) {
+		return PLACEHOLDER.matcher(text)
+			.replaceAll((found) -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));
+	}
+
+	/**
+	 * The severity of a problem, in descending order.
+	 */
+	enum Severity {
+
+		/** This server does not work. */
+		CRITICAL,
+
+		/** A member needs attention. */
+		WARNING,
+
+		/** Nothing is broken. */
+		NOTICE;
+
+		static Severity of(EnsembleFinding finding) {
+			return valueOf(finding.severity().toUpperCase(Locale.ROOT));
+		}
+
+		String text() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+}

@@ -1,0 +1,26 @@
+package io.roster.command;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A problem that a command reports.
+ *
+ * @param headline what is wrong, and why
+ * @param detail a second line, such as the affected callers
+ */
+record ProblemMessage(String headline, @Nullable String detail) {
+
+	/** Returns the lines for a terminal. Control characters are not escaped yet. */
+	List<String> lines() {
+		String first = "! " + this.headline;
+		return (this.detail != null) ? List.of(first, "  " + this.detail) : List.of(first);
+	}
+
+	/** Returns the whole text in one line, for JSON. */
+	String text() {
+		return (this.detail != null) ? this.headline + " " + this.detail : this.headline;
+	}
+
+}

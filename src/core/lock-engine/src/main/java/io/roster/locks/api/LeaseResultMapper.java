@@ -1,0 +1,217 @@
+package io.roster.locks.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+
+import io.roster.locks.AcquireResult;
+import io.roster.locks.FindResult;
+import io.roster.locks.InvalidLockRequestException;
+import io.roster.locks.LeaseState;
+import io.roster.locks.LocksUnavailableException;
+import io.roster.locks.Place;
+import io.roster.locks.ReleaseResult;
+import io.roster.locks.RenewResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the results of lease operations to an HTTP status and a response body.
+ */
+public final class LeaseResultMapper {
+
+	/**
+	 * The limit for the total length of the holders' names in an error response, in
+	 * characters. Thousands of responses may be buffered for their clients, and each
+	 * could list a hundred holders with owner names of 2,048 characters.
+	 */
+	private static final int MAX_TOTAL_NAME_LENGTH = 8 * 1024;
+
+	private LeaseResultMapper() {
+	}
+
+	/**
+	 * Returns the response to an acquire request.
+	 * @param conceal a function that removes the fields of a holder that the caller must
+	 * not see
+	 */
+	public static LockApiResponse forAcquire(AcquireResult result, UnaryOperator<Place> conceal) {
+		if (result instanceof AcquireResult.Held held) {
+			return new LockApiResponse.Success(200, held.lease());
+		}
+		if (result instanceof AcquireResult.Waiting waiting) {
+			return new LockApiResponse.Success(202, waiting.lease());
+		}
+		if (result instanceof AcquireResult.Refused refused) {
+			List<Place> holders = truncateHolders(refused.holders()).stream().map(conceal).toList();
+			return LockProblem.LOCK_HELD.because(
+					"The lock was not free and the request did not ask to wait. The request left nothing in the queue.")
+				.with("holders", holders)
+				.with("holderCount", refused.holderCount());
+		}
+		if (result instanceof AcquireResult.NotYours) {
+			return notYours();
+		}
+		if (result instanceof AcquireResult.Deadlocked deadlocked) {
+			return LockProblem.DEADLOCK
+				.because("The owner would wait for itself: %s.".formatted(deadlocked.cycle().describe()))
+				.with("cycle", deadlocked.cycle());
+		}
+		if (result instanceof AcquireResult.WrongKind wrong) {
+			return LockProblem.MODE_NOT_AVAILABLE
+				.because("The lock is a %s, which does not have the requested mode.".formatted(wrong.kind()))
+				.with("kind", wrong.kind());
+		}
+		if (result instanceof AcquireResult.OtherMode other) {
+			return LockProblem.LEASE_IN_OTHER_MODE
+				.because("The lease is already in the queue with the mode %s.".formatted(other.mode()))
+				.with("mode", other.mode());
+		}
+		if (result instanceof AcquireResult.Revoked revoked) {
+			return revoked(revoked.reason());
+		}
+		if (result instanceof AcquireResult.QueueFull full) {
+			return limitExceeded(LockProblem.QUEUE_FULL, "%d waiters are already in the queue.", full.limit());
+		}
+		if (result instanceof AcquireResult.TooManyLocks tooMany) {
+			return limitExceeded(LockProblem.TOO_MANY_LOCKS, "There are %d locks already.", tooMany.limit());
+		}
+		if (result instanceof AcquireResult.TooManyOwnLocks tooMany) {
+			return limitExceeded(LockProblem.TOO_MANY_OWN_LOCKS, "Your principal uses %d locks already.",
+					tooMany.limit());
+		}
+		return gone();
+	}
+
+	/**
+	 * Returns the first holders, up to and including the holder at which the total length
+	 * of the owners, principals and revocation reasons exceeds
+	 * {@link #MAX_TOTAL_NAME_LENGTH}.
+	 */
+	private static List<Place> truncateHolders(List<Place> holders) {
+		int count = 0;
+		int totalLength = 0;
+		while (count < holders.size() && totalLength <= MAX_TOTAL_NAME_LENGTH) {
+			Place holder = holders.get(count);
+			totalLength += length(holder.owner()) + length(holder.principal()) + length(holder.revoked());
+			count++;
+		}
+		return holders.subList(0, count);
+	}
+
+	private static int length(@Nullable String name) {
+		return (name != null) ? name.length() : 0;
+	}
+
+	/**
+	 * Creates the error response for an exceeded limit, with the limit in the message and
+	 * as a member of the body.
+	 */
+	private static LockApiResponse limitExceeded(LockProblem kind, String description, int limit) {
+		return kind.because(description.formatted(limit)).with("limit", limit);
+	}
+
+	/**
+	 * Creates the error response for a lease that an operator has revoked.
+	 */
+	private static LockApiResponse revoked(String reason) {
+		String description = "An operator has revoked the lease: %s.".formatted(reason);
+		return LockProblem.LEASE_REVOKED.because(description).with("reason", reason);
+	}
+
+	/**
+	 * Returns the response to a renewal: status 200 with the lease, or an error if the
+	 * lease is revoked, gone or owned by another principal.
+	 */
+	public static LockApiResponse forRenew(RenewResult result) {
+		if (result instanceof RenewResult.Revoked revoked) {
+			return revoked(revoked.reason());
+		}
+		if (result instanceof RenewResult.NotYours) {
+			return notYours();
+		}
+		if (result instanceof RenewResult.Renewed renewed) {
+			return new LockApiResponse.Success(200, renewed.lease());
+		}
+		return gone();
+	}
+
+	/**
+	 * Returns the response to a lookup: status 200 with the lease, or an error if the
+	 * lease is gone or owned by another principal.
+	 */
+	public static LockApiResponse forFind(FindResult result) {
+		if (result instanceof FindResult.NotYours) {
+			return notYours();
+		}
+		if (result instanceof FindResult.Found found) {
+			return new LockApiResponse.Success(200, found.lease());
+		}
+		return gone();
+	}
+
+	/**
+	 * Returns the response to a release: status 200, even if the lease was already gone,
+	 * or an error if another principal owns the lease.
+	 */
+	public static LockApiResponse forRelease(ReleaseResult result) {
+		return switch (result) {
+			case RELEASED, GONE -> new LockApiResponse.Success(200, Map.of("state", result));
+			case NOT_YOURS -> notYours();
+		};
+	}
+
+	/**
+	 * Returns the response to a call whose wait was cut short, because the replica is
+	 * stopping or the client has closed the connection. The status is 202 if the lease is
+	 * still waiting, and 503 otherwise.
+	 * @param result the result of looking up the lease
+	 */
+	public static LockApiResponse forInterruptedWait(FindResult result) {
+		if (result instanceof FindResult.Found found && found.lease().state() == LeaseState.WAITING) {
+			return new LockApiResponse.Success(202, found.lease());
+		}
+		return LockProblem.REPLICA_STOPPING.because("The lease is no longer waiting at this replica.").retryAfter(1);
+	}
+
+	/**
+	 * Returns the error response to a request with an invalid field.
+	 */
+	public static LockApiResponse invalid(String field, String description) {
+		return LockProblem.INVALID_REQUEST.because(description).with("field", field);
+	}
+
+	/**
+	 * Returns the error response for an invalid request, an unavailable ensemble, a
+	 * timeout or a cancellation. Returns {@code null} for any other exception.
+	 */
+	public static @Nullable LockApiResponse forException(Throwable cause) {
+		if (cause instanceof InvalidLockRequestException invalid) {
+			return invalid(invalid.field(), String.valueOf(invalid.getMessage()));
+		}
+		if (cause instanceof LocksUnavailableException unavailable) {
+			return LockProblem.ENSEMBLE_UNREACHABLE.because(String.valueOf(cause.getMessage()))
+				.retryAfter(Math.max(1, unavailable.retryAfter().toSeconds()));
+		}
+		if (cause instanceof TimeoutException || cause instanceof CancellationException) {
+			return LockProblem.ENSEMBLE_UNREACHABLE.because("There was no answer in time.").retryAfter(1);
+		}
+		return null;
+	}
+
+	/**
+	 * Creates the error response for a lease that belongs to another principal.
+	 */
+	private static LockApiResponse notYours() {
+		return LockProblem.NOT_YOUR_LEASE.because("The lease was created by another principal.");
+	}
+
+	/**
+	 * Creates the error response for a lease that no longer exists.
+	 */
+	private static LockApiResponse gone() {
+		return LockProblem.LEASE_GONE.because("The lease has expired, or was released or removed.");
+	}
+
+}

@@ -1,0 +1,137 @@
+package io.roster.locks.store;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorEvent;
+import io.roster.coordination.Node;
+import io.roster.coordination.NodeChange;
+import io.roster.coordination.Snapshot;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the events of a mirror into {@link StoreEvent StoreEvents}.
+ *
+ * @param mirror the mirror of the lock root
+ */
+record MirrorEventTranslator(Mirror mirror) {
+
+	StoreEvent translate(MirrorEvent event) {
+		Snapshot snapshot = event.snapshot();
+		if (event instanceof MirrorEvent.Changed changed) {
+			return translate(snapshot.revision(), changed.change());
+		}
+		if (event instanceof MirrorEvent.Synced synced) {
+			return new StoreEvent.Resynced(snapshot.revision(), collectZnodes(snapshot), synced.rebuilt(),
+					isUnused(snapshot));
+		}
+		return new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
+	}
+
+	/**
+	 * Translates the change of one znode. Returns {@link StoreEvent.Other} if the znode
+	 * is neither a lock nor a queue node.
+	 */
+	private StoreEvent translate(long revision, NodeChange change) {
+		StoreEvent.Znode znode = toZnode(change.node());
+		if (znode == null) {
+			return new StoreEvent.Other(revision);
+		}
+		if (change instanceof NodeChange.Updated) {
+			Stat stat = change.node().stat();
+			Integer version = (stat != null) ? stat.getVersion() : null;
+			return new StoreEvent.Written(revision, znode, version);
+		}
+		if (change instanceof NodeChange.Created) {
+			return new StoreEvent.Created(revision, znode);
+		}
+		return new StoreEvent.Deleted(revision, znode);
+	}
+
+	/**
+	 * Returns all lock znodes in a snapshot, followed by all queue nodes.
+	 */
+	private List<StoreEvent.Znode> collectZnodes(Snapshot snapshot) {
+		List<StoreEvent.Znode> znodes = new ArrayList<>();
+		for (Node lock : snapshot.children(this.mirror.root())) {
+			znodes.add(new StoreEvent.Znode(lock.name(), null, lock.czxid(), countCreatedChildren(lock.stat()),
+					lastChangeZxid(lock.stat(), snapshot.children(lock.path()))));
+		}
+		for (Node lock : snapshot.children(this.mirror.root())) {
+			for (Node node : snapshot.children(lock.path())) {
+				znodes.add(Objects.requireNonNull(toZnode(node)));
+			}
+		}
+		return znodes;
+	}
+
+	/**
+	 * Returns whether the lock root does not exist or has never had a child.
+	 */
+	private boolean isUnused(Snapshot snapshot) {
+		Node root = snapshot.node(this.mirror.root()).orElse(null);
+		if (root == null) {
+			return true;
+		}
+		Stat stat = root.stat();
+		return stat != null && stat.getCversion() == 0 && snapshot.children(root.path()).isEmpty();
+	}
+
+	/**
+	 * Returns the last transaction that changed a lock's data or children, or
+	 * {@code null} if the stat is missing or does not match the nodes. The stat was read
+	 * before the nodes, so a node may have been created or deleted in between.
+	 */
+	private static @Nullable Long lastChangeZxid(@Nullable Stat stat, Collection<Node> nodes) {
+		if (stat == null || stat.getNumChildren() != nodes.size()) {
+			return null;
+		}
+		boolean isCurrent = nodes.stream()
+			.allMatch((node) -> node.czxid() != Node.UNKNOWN && node.czxid() <= stat.getPzxid());
+		return isCurrent ? Math.max(stat.getPzxid(), stat.getMzxid()) : null;
+	}
+
+	/**
+	 * Returns how many children have ever been created below a lock, or {@code null} if
+	 * that is unknown. The number is derived from the {@code cversion}, which counts both
+	 * creates and deletes.
+	 * <p>
+	 * The result is {@code null} if the lock's data has ever been modified. That write
+	 * may have happened while the queues were being read. The lock's stat would then have
+	 * been read again after its children were listed, and a hidden node may have been
+	 * created in between.
+	 */
+	private static @Nullable Long countCreatedChildren(@Nullable Stat stat) {
+		if (stat == null || stat.getMzxid() != stat.getCzxid()) {
+			return null;
+		}
+		return (stat.getCversion() + (long) stat.getNumChildren()) / 2;
+	}
+
+	/**
+	 * Converts a mirror node that is a lock or a direct child of a lock. Returns
+	 * {@code null} for any other path.
+	 */
+	private StoreEvent.@Nullable Znode toZnode(Node node) {
+		String path = node.path();
+		String root = this.mirror.root();
+		if (!path.startsWith(root + "/")) {
+			return null;
+		}
+		String relativePath = path.substring(root.length() + 1);
+		int slash = relativePath.indexOf('/');
+		if (slash < 0) {
+			return new StoreEvent.Znode(relativePath, null, node.czxid(), countCreatedChildren(node.stat()), null);
+		}
+		String name = relativePath.substring(slash + 1);
+		if (name.indexOf('/') >= 0) {
+			return null;
+		}
+		return new StoreEvent.Znode(relativePath.substring(0, slash), name, node.czxid());
+	}
+
+}

@@ -1,0 +1,371 @@
+package io.roster.locks.client;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.roster.locks.LockNames;
+import io.roster.locks.Mode;
+import io.roster.locks.OnDeadlock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the requests that acquire, renew and release a single lease. All points in time
+ * are values of the client's ticker, in nanoseconds.
+ */
+final class LeaseRequestSender {
+
+	private static final Logger log = LoggerFactory.getLogger(LeaseRequestSender.class);
+
+	private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
+
+	/** The longest time that one call waits in the queue. */
+	private static final Duration MAX_WAIT_PER_CALL = Duration.ofSeconds(20);
+
+	/**
+	 * The lower bound for the timeout of a renewal. The timeout must be short enough to
+	 * leave time for other replicas, but long enough for a slow machine.
+	 */
+	private static final Duration MIN_RENEWAL_TIMEOUT = Duration.ofMillis(200);
+
+	private static final int RENEWAL_TIMEOUTS_PER_TTL = 6;
+
+	/**
+	 * The fraction of the TTL for which a lease counts as held, to allow for clock drift.
+	 */
+	private static final double USABLE_TTL_FRACTION = 0.99;
+
+	private static final String MULTI_LOCKS_PATH = "/api/v1/multi-locks";
+
+	private final LockClient client;
+
+	private final List<String> locks;
+
+	private final boolean multiLock;
+
+	private final UUID lease = UUID.randomUUID();
+
+	private final AcquireOptions options;
+
+	private volatile Duration ttl;
+
+	/**
+	 * The number of acquire requests for this lease, including retries.
+	 */
+	private final AtomicInteger acquireAttempts = new AtomicInteger();
+
+	/**
+	 * Creates an instance with a new random lease id. Does not send a request.
+	 * @param multiLock whether to use the {@code /multi-locks} endpoint, even for a
+	 * single lock
+	 * @throws IllegalArgumentException if that endpoint is combined with a mode that is
+	 * not exclusive
+	 */
+	LeaseRequestSender(LockClient client, List<String> locks, boolean multiLock, AcquireOptions options) {
+		if (multiLock && options.mode() != Mode.EXCLUSIVE) {
+			throw new IllegalArgumentException("several locks at once need the mode EXCLUSIVE, not " + options.mode());
+		}
+		this.client = client;
+		this.locks = List.copyOf(locks);
+		this.multiLock = multiLock;
+		this.options = options;
+		this.ttl = options.ttl();
+	}
+
+	/**
+	 * Returns the comma-separated names of the locks, for use in messages.
+	 */
+	String lock() {
+		return String.join(", ", this.locks);
+	}
+
+	List<String> locks() {
+		return this.locks;
+	}
+
+	UUID lease() {
+		return this.lease;
+	}
+
+	Duration ttl() {
+		return this.ttl;
+	}
+
+	/**
+	 * Records a longer TTL that the service has granted, for use in all later requests
+	 * and deadlines.
+	 */
+	void updateTtl(Duration newTtl) {
+		this.ttl = newTtl;
+	}
+
+	AcquireOptions options() {
+		return this.options;
+	}
+
+	long now() {
+		return this.client.now();
+	}
+
+	/**
+	 * Returns the ticker value at which the lease stops counting as held in this process.
+	 * This is 99% of the TTL after the answered request was sent, because the clocks of
+	 * two machines run at different rates.
+	 */
+	long deadline(ServiceResponse response) {
+		return response.sentAt() + (long) (this.ttl.toNanos() * USABLE_TTL_FRACTION);
+	}
+
+	/**
+	 * Sends an acquire request, which joins the queue or continues waiting in it. A
+	 * single request waits for at most half the TTL, so that a crashed client leaves the
+	 * queue soon, and so that much of the TTL remains when the lock is granted.
+	 * @param waitUntil the time at which the caller's maximum wait ends
+	 * @param giveUpAt the time after which a failed request is not retried
+	 */
+	CompletableFuture<ServiceResponse> acquire(long waitUntil, long giveUpAt) {
+		return this.client.replicas().send(() -> {
+			this.acquireAttempts.incrementAndGet();
+			Duration maxWaitPerCall = shorter(this.ttl.dividedBy(2), MAX_WAIT_PER_CALL);
+			Duration wait = shorter(timeUntil(waitUntil), maxWaitPerCall);
+			return buildAcquireRequest(this.ttl, wait, null);
+		}, giveUpAt);
+	}
+
+	/**
+	 * Returns whether more than one acquire request was sent. The lease may then have a
+	 * place in the queue despite a refusal, created by an earlier request whose response
+	 * was lost.
+	 */
+	boolean mayHavePlace() {
+		return this.acquireAttempts.get() > 1;
+	}
+
+	/**
+	 * Requests a longer TTL by repeating the acquire request with the holder's fencing
+	 * token. Without the token, a replica that still sees an earlier holder would refuse
+	 * the lease and delete it. The service never shortens a TTL, so an older request that
+	 * arrives late does no harm.
+	 */
+	CompletableFuture<ServiceResponse> extend(Duration newTtl, long fencingToken, long giveUpAt) {
+		return this.client.replicas()
+			.send(() -> buildAcquireRequest(newTtl, Duration.ZERO, Long.toString(fencingToken)), giveUpAt);
+	}
+
+	/**
+	 * Builds an acquire request for the single-lock or the multi-lock endpoint.
+	 * @param fencingToken the holder's token if the request extends the TTL, otherwise
+	 * {@code null}
+	 */
+	private Request buildAcquireRequest(Duration requestedTtl, Duration wait, @Nullable String fencingToken) {
+		Map<String, Object> body = new LinkedHashMap<>();
+		body.put("owner", Objects.requireNonNullElse(this.options.owner(), this.client.owner()));
+		if (this.multiLock) {
+			body.put("lease", this.lease);
+			body.put("locks", this.locks.stream().map(LockNames::stored).toList());
+		}
+		else {
+			body.put("mode", this.options.mode());
+		}
+		body.put("ttl", requestedTtl.toString());
+		body.put("wait", wait.toString());
+		body.put("metadata", this.options.metadata());
+		if (this.options.onDeadlock() != OnDeadlock.WAIT) {
+			// Omit the default, because a service that does not know this field rejects
+			// it.
+			body.put("onDeadlock", this.options.onDeadlock());
+		}
+		if (fencingToken != null) {
+			body.put("fencingToken", fencingToken);
+		}
+		Duration timeout = wait.plus(this.client.answerTimeout());
+		if (this.multiLock) {
+			return new Request("POST", MULTI_LOCKS_PATH, Json.write(body), timeout);
+		}
+		return new Request("PUT", path(""), Json.write(body), timeout);
+	}
+
+	/**
+	 * Returns the time remaining until the given ticker value, or zero if it has passed.
+	 */
+	Duration timeUntil(long time) {
+		return Duration.ofNanos(Math.max(0, time - now()));
+	}
+
+	private static Duration shorter(Duration first, Duration second) {
+		return (first.compareTo(second) < 0) ? first : second;
+	}
+
+	/**
+	 * Renews the lease, trying the replicas in turn until one responds or
+	 * {@code giveUpAt} is reached.
+	 */
+	CompletableFuture<ServiceResponse> renew(long fencingToken, long giveUpAt) {
+		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken)));
+		Duration timeout = this.ttl.dividedBy(RENEWAL_TIMEOUTS_PER_TTL);
+		if (timeout.compareTo(MIN_RENEWAL_TIMEOUT) < 0) {
+			timeout = MIN_RENEWAL_TIMEOUT;
+		}
+		timeout = shorter(timeout, this.client.answerTimeout());
+		Request renewal = new Request("POST", path("/renew"), body, timeout);
+		return this.client.replicas().send(() -> renewal, giveUpAt);
+	}
+
+	/**
+	 * Renews the lease like {@link #renew}, but stops retrying after a sixth of the TTL,
+	 * which leaves the caller time to try again.
+	 */
+	CompletableFuture<ServiceResponse> tryRenew(long fencingToken) {
+		return renew(fencingToken, now() + this.ttl.toNanos() / RENEWAL_TIMEOUTS_PER_TTL);
+	}
+
+	/**
+	 * Creates the exception that reports this lease as gone, with the explanation from
+	 * the response.
+	 */
+	LeaseLostException leaseLostException(ServiceResponse response) {
+		return new LeaseLostException(
+				"lease %s of lock %s is gone: %s".formatted(this.lease, lock(), response.explanation()));
+	}
+
+	/**
+	 * Releases the lease asynchronously, retrying until a replica responds or the lease
+	 * has expired. A failure is logged, and closing the client waits for the release. The
+	 * lease must not be used for anything else afterwards.
+	 */
+	CompletableFuture<ServiceResponse> release() {
+		long giveUpAt = now() + Math.max(this.ttl.toNanos(), this.client.answerTimeout().toNanos());
+		Request release = new Request("DELETE", path(""), "", this.client.answerTimeout());
+		CompletableFuture<ServiceResponse> sent = this.client.replicas()
+			.send(() -> release, giveUpAt)
+			.whenComplete(this::logFailedRelease);
+		this.client.trackRelease(sent);
+		return sent;
+	}
+
+	/**
+	 * Asks the service to end the lease at the given time, even if this process has
+	 * exited by then. The request is a final renewal, which an old service does not
+	 * support and which is refused for a revoked lease. If the request fails, this client
+	 * releases the lease at that time itself, provided that it is still running.
+	 * @param time the ticker value at which the lease should end
+	 */
+	CompletableFuture<?> endAt(long fencingToken, long time) {
+		CompletableFuture<ServiceResponse> sent = this.client.replicas()
+			.send(() -> buildFinalRenewal(fencingToken, time), time);
+		this.client.trackRelease(sent);
+		return sent.handle((response, failure) -> {
+			if (response == null || !confirmsEnd(response)) {
+				this.client.schedule(timeUntil(time), () -> {
+					var unused = release();
+				});
+			}
+			return true;
+		});
+	}
+
+	/**
+	 * Returns whether the response to a final renewal shows that no release is needed,
+	 * because the renewal was accepted or the lease no longer exists. A revoked lease
+	 * still exists.
+	 */
+	private static boolean confirmsEnd(ServiceResponse response) {
+		if (response.status() == ServiceResponse.GONE) {
+			return !response.hasProblemType(ServiceResponse.REVOKED);
+		}
+		return response.status() == ServiceResponse.OK;
+	}
+
+	/**
+	 * Builds the renewal request that makes the lease end at the given ticker value.
+	 */
+	private Request buildFinalRenewal(long fencingToken, long time) {
+		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken), "endAfter", timeUntil(time)));
+		return new Request("POST", path("/renew"), body, this.client.answerTimeout());
+	}
+
+	/**
+	 * Returns a future that completes on a worker thread when the given release has
+	 * finished, or after five seconds. The future completes normally even if the release
+	 * fails.
+	 */
+	CompletableFuture<Void> awaitReleaseAsync(CompletableFuture<?> release) {
+		return release.handle((response, failure) -> true)
+			.completeOnTimeout(false, RELEASE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+			.thenRunAsync(() -> {
+				// Dependent stages must not block the thread that reads all responses.
+			}, this.client.workers());
+	}
+
+	/**
+	 * Blocks until the given release has finished, for at most five seconds, after which
+	 * the release continues in the background. A timeout or failure is only logged. If
+	 * interrupted, returns early and restores the interrupt flag.
+	 * @param description a description of what is being released, for log messages
+	 */
+	static void awaitRelease(CompletableFuture<?> release, String description) {
+		try {
+			release.get(RELEASE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (TimeoutException ex) {
+			log.info("The release of {} continues in the background", description);
+		}
+		catch (ExecutionException ex) {
+			log.debug("The release of {} failed, as was reported", description, ex);
+		}
+	}
+
+	/**
+	 * Logs a warning if a release has failed or was refused.
+	 */
+	private void logFailedRelease(@Nullable ServiceResponse response, @Nullable Throwable failure) {
+		if (response == null || response.status() != ServiceResponse.OK) {
+			String reason = describeFailure(response, failure);
+			log.warn("Lease {} of lock {} could not be released, and ends after its TTL of {}: {}", this.lease, lock(),
+					this.ttl, reason);
+		}
+	}
+
+	/**
+	 * Describes an unsuccessful call for the log: the refusal if there is a response, and
+	 * otherwise the exception.
+	 */
+	static String describeFailure(@Nullable ServiceResponse response, @Nullable Throwable failure) {
+		if (response != null) {
+			return String.valueOf(response.toException().getMessage());
+		}
+		return String.valueOf(failure);
+	}
+
+	/**
+	 * Returns the URL path of this lease, followed by the given suffix.
+	 */
+	private String path(String action) {
+		String collectionPath = this.multiLock ? MULTI_LOCKS_PATH : leasesPath(this.locks.get(0));
+		return collectionPath + "/" + this.lease + action;
+	}
+
+	/**
+	 * Returns the percent-encoded URL path of the leases of the given lock.
+	 */
+	static String leasesPath(String lock) {
+		String name = URLEncoder.encode(LockNames.stored(lock), StandardCharsets.UTF_8).replace("+", "%20");
+		return "/api/v1/locks/" + name + "/leases";
+	}
+
+}

@@ -1,0 +1,193 @@
+package io.roster.locks.client;
+
+import java.io.IOException;
+import java.net.http.HttpResponse.ResponseInfo;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+
+import io.roster.locks.LeaseState;
+
+/**
+ * A response from a replica of the lock service.
+ *
+ * @param status the HTTP status
+ * @param body the body, or {@link Json#MISSING} if there was none
+ * @param sentAt the ticker value at which the request was sent, from which all deadlines
+ * are counted
+ * @param retryAfter the retry delay requested by the service, in seconds; 0 if
+ * unspecified
+ */
+record ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
+
+	static final int OK = 200;
+
+	static final int WAITING = 202;
+
+	static final int INVALID = 400;
+
+	static final int UNAUTHORIZED = 401;
+
+	static final int FORBIDDEN = 403;
+
+	static final int CONFLICT = 409;
+
+	static final int GONE = 410;
+
+	private static final int TOO_MANY_REQUESTS = 429;
+
+	static final int SERVER_ERROR = 500;
+
+	static final String LOCK_HELD = "lock-held";
+
+	static final String REVOKED = "lease-revoked";
+
+	private static final String DEADLOCK = "deadlock";
+
+	/**
+	 * The problem types of 429 responses that are not worth retrying, because every
+	 * replica would return them for a long time.
+	 */
+	private static final Set<String> CAPACITY_PROBLEMS = Set.of("too-many-locks", "too-many-own-locks",
+			"quota-exceeded");
+
+	/**
+	 * Parses an HTTP response. An authentication or authorization failure, a 429 response
+	 * or a server error need not have a JSON body, because it may come from a proxy.
+	 * @throws CompletionException if any other response has a body that is not JSON,
+	 * which means that it does not come from a lock service
+	 */
+	static ServiceResponse of(ResponseInfo response, byte[] content, long sentAt) {
+		int status = response.statusCode();
+		String retryAfter = response.headers().firstValue("Retry-After").orElse("");
+		Json body = Json.MISSING;
+		try {
+			body = Json.read(new String(content, StandardCharsets.UTF_8));
+		}
+		catch (IllegalArgumentException ex) {
+			if (!isAccessDenied(status) && !isRetryable(status)) {
+				throw new CompletionException(new IOException("it answered " + status + " without JSON", ex));
+			}
+		}
+		// The date form of the header is ignored, because it requires synchronized
+		// clocks.
+		int retryAfterSeconds = retryAfter.matches("\\d{1,4}") ? Integer.parseInt(retryAfter) : 0;
+		return new ServiceResponse(status, body, sentAt, retryAfterSeconds);
+	}
+
+	/**
+	 * Returns whether this is a 200 or 202 response without a body. A replica that is
+	 * shutting down can end a call this way without having granted or renewed anything.
+	 */
+	boolean isEmpty() {
+		return this.body.isMissing() && (this.status == OK || this.status == WAITING);
+	}
+
+	/**
+	 * Returns whether the status is a server error, which means that the service is
+	 * currently unavailable.
+	 */
+	boolean isServerError() {
+		return this.status >= SERVER_ERROR;
+	}
+
+	/**
+	 * Returns whether the request may succeed if it is retried soon or at another
+	 * replica. This applies to server errors and to 429 responses, except for those that
+	 * report a lock limit or an exceeded quota.
+	 */
+	boolean isRetryable() {
+		return isRetryable(this.status) && CAPACITY_PROBLEMS.stream().noneMatch(this::hasProblemType);
+	}
+
+	/**
+	 * Returns whether the status is a server error or 429.
+	 */
+	private static boolean isRetryable(int status) {
+		return status >= SERVER_ERROR || status == TOO_MANY_REQUESTS;
+	}
+
+	/**
+	 * Returns whether the status is 401 or 403.
+	 */
+	private static boolean isAccessDenied(int status) {
+		return status == UNAUTHORIZED || status == FORBIDDEN;
+	}
+
+	/**
+	 * Returns the fencing token from the 200 response to an acquire request.
+	 * @throws LockUnavailableException if the body does not describe a held lease with a
+	 * token, and therefore does not come from a lock service
+	 */
+	long fencingToken() {
+		boolean held = text("state").equals(LeaseState.HELD.name());
+		String token = held ? text("fencingToken") : "";
+		try {
+			return Long.parseLong(token);
+		}
+		catch (NumberFormatException ex) {
+			throw new LockUnavailableException("the answer does not come from a lock service: " + this.body, ex);
+		}
+	}
+
+	/**
+	 * Returns whether the replica guarantees that the granted lease is still valid, which
+	 * it indicates with a positive {@code expiresInMs}.
+	 */
+	boolean hasRemainingTtl() {
+		return this.body.field("expiresInMs").number() > 0;
+	}
+
+	/**
+	 * Returns a human-readable explanation: the operator's reason if there is one, and
+	 * otherwise the problem detail.
+	 */
+	String explanation() {
+		String reason = text("reason");
+		return reason.isEmpty() ? text("detail") : reason;
+	}
+
+	/**
+	 * Returns a field of the body as text, or an empty string if the field is missing.
+	 */
+	String text(String field) {
+		return this.body.field(field).text();
+	}
+
+	/**
+	 * Returns whether the body is a problem detail whose type has the given name.
+	 */
+	boolean hasProblemType(String name) {
+		return text("type").endsWith(":" + name);
+	}
+
+	/**
+	 * Creates the exception for a refused request: a {@link DeadlockException} for a
+	 * deadlock, a {@link LockAccessDeniedException} for 401 or 403, and a
+	 * {@link LockRefusedException} otherwise.
+	 */
+	LockException toException() {
+		String title = (this.status + " " + text("title")).strip();
+		String message = "the lock service refused with %s: %s".formatted(title, describeRefusal());
+		if (hasProblemType(DEADLOCK)) {
+			return new DeadlockException(message);
+		}
+		if (isAccessDenied(this.status)) {
+			return new LockAccessDeniedException(this.status, message);
+		}
+		return new LockRefusedException(this.status, message);
+	}
+
+	/**
+	 * Returns the problem detail, the whole body if it has no detail, or a hint if there
+	 * is no body.
+	 */
+	private String describeRefusal() {
+		if (this.body.isMissing()) {
+			return "it gave no reason, so it may be another server";
+		}
+		String detail = text("detail");
+		return detail.isEmpty() ? this.body.toString() : detail;
+	}
+
+}

@@ -1,0 +1,143 @@
+package io.roster.locks.spring;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.withlock.WithLockUsage;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+
+/**
+ * Adjusts the destruction order of beans so that the lock client stays open until all
+ * executors have been destroyed. An executor may wait for its tasks during destruction,
+ * and those tasks need their locks.
+ * <p>
+ * Spring destroys beans in reverse order of creation, except that the dependents of a
+ * bean are destroyed first. If only the executors were registered as dependents, they
+ * would be destroyed before beans whose destroy methods still submit tasks. Therefore the
+ * first executor and all beans created after it are registered as dependents, in the
+ * order in which Spring would destroy them.
+ */
+final class LockClientStopOrder implements ApplicationListener<ContextClosedEvent> {
+
+	/**
+	 * The beans that depend on the client even if the application never acquires a lock.
+	 */
+	private static final List<String> PASSIVE_BEANS = List.of("lockClientHealthIndicator", "rosterLeaderElections",
+			"rosterLockRegistry");
+
+	private final ConfigurableApplicationContext context;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final WithLockUsage usage;
+
+	LockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
+		this.context = context;
+		this.beans = context.getBeanFactory();
+		this.usage = usage;
+	}
+
+	/**
+	 * Registers the first executor and all later singletons as dependents of the
+	 * {@code rosterWithLockCalls} bean, which is closed before the client. Leaves out
+	 * that bean's own dependencies. Does nothing if another context is closing or the
+	 * application uses no locks.
+	 */
+	@Override
+	public void onApplicationEvent(ContextClosedEvent event) {
+		if (!event.getApplicationContext().equals(this.context) || !usesLocks()) {
+			return;
+		}
+		// Create the bean now: a queued task may make the first locked call at a time
+		// when Spring no longer creates beans.
+		String callsBeanName = resolveAlias("rosterWithLockCalls");
+		this.beans.getBean(callsBeanName);
+		Set<String> neededByClient = new HashSet<>();
+		addWithDependencies(callsBeanName, neededByClient);
+		for (String name : singletonsBackToFirstExecutor()) {
+			if (!neededByClient.contains(name)) {
+				this.beans.registerDependentBean(callsBeanName, name);
+			}
+		}
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	/**
+	 * Returns whether the application has a unique lock client and uses it: there is a
+	 * {@link WithLock} method, a lock is held, or the client or the lock registry has
+	 * been injected into a bean.
+	 */
+	private boolean usesLocks() {
+		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();
+		if (client == null) {
+			return false;
+		}
+		if (this.usage.isFound() || !client.heldLocks().isEmpty() || isInjected("rosterLockRegistry")) {
+			return true;
+		}
+		String[] clientNames = this.beans.getBeanNamesForType(LockClient.class, false, false);
+		return Stream.of(clientNames).anyMatch(this::isInjected);
+	}
+
+	/**
+	 * Returns whether any bean other than the {@link #PASSIVE_BEANS} depends on the named
+	 * bean.
+	 */
+	private boolean isInjected(String name) {
+		List<String> passive = PASSIVE_BEANS.stream().map(this::resolveAlias).toList();
+		List<String> dependents = List.of(this.beans.getDependentBeans(resolveAlias(name)));
+		return !passive.containsAll(dependents);
+	}
+
+	/**
+	 * Resolves an alias to the name of its bean definition, and returns any other name
+	 * unchanged. When asked for the aliases of an alias, Spring lists the original name
+	 * first.
+	 */
+	private String resolveAlias(String name) {
+		String[] aliases = this.beans.getAliases(name);
+		boolean isAlias = aliases.length > 0 && !this.beans.containsBeanDefinition(name);
+		return isAlias ? aliases[0] : name;
+	}
+
+	/**
+	 * Adds the named bean and its transitive dependencies to the given set.
+	 */
+	private void addWithDependencies(String name, Set<String> names) {
+		if (names.add(name)) {
+			for (String dependency : this.beans.getDependenciesForBean(name)) {
+				addWithDependencies(dependency, names);
+			}
+		}
+	}
+
+	/**
+	 * Returns the names of the first executor and of all singletons created after it, in
+	 * reverse order of creation.
+	 */
+	private Deque<String> singletonsBackToFirstExecutor() {
+		List<String> executors = List.of(this.beans.getBeanNamesForType(Executor.class, false, false));
+		Deque<String> names = new ArrayDeque<>();
+		for (String name : this.beans.getSingletonNames()) {
+			if (!names.isEmpty() || executors.contains(name)) {
+				names.addFirst(name);
+			}
+		}
+		return names;
+	}
+
+}
