@@ -206,7 +206,7 @@ function deadlockEntry({ owners, locks }) {
   const waitStarts = (liveData.locks?.locks ?? [])
     .filter(({ name }) => locks.includes(name))
     .map(({ waitingSince }) => waitingSince ?? 0);
-  const at = Math.max(...waitStarts) || Date.now();
+  const at = Math.max(0, ...waitStarts) || Date.now();
   return {
     id: 'deadlock ' + locks,
     kind: 'locks',
