@@ -3,8 +3,7 @@
  * <p>
  * {@code Machines} starts the processes, and {@code Users} writes values and takes locks
  * at each of them. The tests of upgrades use both. {@code MachineFaultsIT} adds random
- * faults: read it first. {@code Fault} lists the faults, and {@code ScheduledCheck}
- * causes them.
+ * faults: read it first. {@code Fault} lists the faults, and {@code Round} causes them.
  */
 @NullMarked
 package io.roster.acceptance.machines;
