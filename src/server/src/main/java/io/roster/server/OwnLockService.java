@@ -3,6 +3,8 @@ package io.roster.server;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -17,6 +19,8 @@ class OwnLockService implements EnvironmentPostProcessor {
 
 	private static final String URL = "roster.console.lock-service";
 
+	private static final String HTTP_URL = "http://${server.address}:${server.port}";
+
 	/**
 	 * The name of the SSL bundle that is derived from {@code roster.embedded.tls-secret}.
 	 */
@@ -27,7 +31,7 @@ class OwnLockService implements EnvironmentPostProcessor {
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (!environment.containsProperty(URL)) {
-			environment.getPropertySources().addLast(new MapPropertySource("ownLockService", defaults(environment)));
+			environment.getPropertySources().addLast(new DefaultsPropertySource(environment));
 		}
 	}
 
@@ -39,17 +43,45 @@ class OwnLockService implements EnvironmentPostProcessor {
 		boolean usesRosterBundle = BUNDLE.equals(environment.getProperty("server.ssl.bundle"))
 				&& environment.getProperty("server.ssl.enabled", Boolean.class, true);
 		if (!usesRosterBundle) {
-			return Map.of(URL, "http://${server.address}:${server.port}");
+			return Map.of(URL, HTTP_URL);
 		}
 		// The certificate is valid for the server's address and for loopback, but not for
 		// a wildcard address.
 		String address = environment.getProperty("server.address", "");
 		String host = WILDCARDS.contains(address) ? "127.0.0.1" : address;
-		boolean isIpv6WithoutBrackets = host.matches("[^\\[]*:.*");
-		if (isIpv6WithoutBrackets) {
+		if (isIpv6WithoutBrackets(host)) {
 			host = "[" + host + "]";
 		}
 		return Map.of(URL, "https://" + host + ":${server.port}", URL + "-ssl-bundle", BUNDLE);
+	}
+
+	private static boolean isIpv6WithoutBrackets(String host) {
+		return host.matches("[^\\[]*:.*");
+	}
+
+	/**
+	 * The default properties. An IPv6 address gets its brackets when the HTTP URL is
+	 * read, because {@code server.address} may be set after this post-processor has run.
+	 */
+	private static final class DefaultsPropertySource extends MapPropertySource {
+
+		private final Environment environment;
+
+		DefaultsPropertySource(Environment environment) {
+			super("ownLockService", defaults(environment));
+			this.environment = environment;
+		}
+
+		@Override
+		public @Nullable Object getProperty(String name) {
+			Object value = super.getProperty(name);
+			if (!HTTP_URL.equals(value)) {
+				return value;
+			}
+			String address = this.environment.resolvePlaceholders("${server.address}");
+			return isIpv6WithoutBrackets(address) ? "http://[${server.address}]:${server.port}" : HTTP_URL;
+		}
+
 	}
 
 }
