@@ -97,6 +97,15 @@ class RosterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
+	void everySpellingOfFalseDisablesCuratorsLayout() {
+		for (String property : List.of("follow=off", "curator-layout=no", "curator-layout=0")) {
+			this.few.withPropertyValues("roster.discovery." + property)
+				.run((context) -> assertThat(context).hasNotFailed()
+					.doesNotHaveBean(RosterDiscoveryAutoConfiguration.CURATOR_MIRROR));
+		}
+	}
+
+	@Test
 	void readsCuratorsLayoutUnlessAPropertySaysOtherwise() {
 		String mirror = RosterDiscoveryAutoConfiguration.CURATOR_MIRROR;
 		this.few.run((context) -> assertThat(context).hasBean(mirror));
