@@ -120,6 +120,12 @@ class MemberConfigTests {
 	}
 
 	@Test
+	void addressesWithoutAClosingBracketAreRejected() {
+		assertThatIllegalArgumentException().isThrownBy(() -> MemberAddress.parse("[abc"))
+			.withMessageContaining("'[abc' has no closing bracket");
+	}
+
+	@Test
 	void addressesAreReadAsConnectStringsHaveThem() {
 		assertThat(MemberAddress.parseAll("a:1, b,[::1]:3/app"))
 			.isEqualTo(List.of(new MemberAddress("a", 1), new MemberAddress("b", 2181), new MemberAddress("::1", 3)));

@@ -40,6 +40,10 @@ public record MemberAddress(String host, int port) {
 		int colon = text.lastIndexOf(':');
 		boolean hasPort;
 		if (text.startsWith("[")) {
+			if (colon < 0 && !text.contains("]")) {
+				throw new IllegalArgumentException(
+						"The address '" + address + "' has no closing bracket; expected [ipv6]:port");
+			}
 			hasPort = colon >= text.indexOf(']');
 		}
 		else {
