@@ -135,8 +135,12 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 
 	private MemberStatus fromSrvr(Map<String, String> fields) {
 		String latency = fields.getOrDefault("Latency min/avg/max", "0/0/0");
+		String[] latencies = latency.split("/", -1);
+		if (latencies.length < 2) {
+			throw new IllegalArgumentException("the latency must be min/avg/max, but is '" + latency + "'");
+		}
 		return createStatus(fields.get("Mode"), Long.decode(fields.getOrDefault("Zxid", "0x0")),
-				fields.get("Zookeeper version"), fields.getOrDefault("Connections", "0"), latency.split("/", -1)[1]);
+				fields.get("Zookeeper version"), fields.getOrDefault("Connections", "0"), latencies[1]);
 	}
 
 	/**

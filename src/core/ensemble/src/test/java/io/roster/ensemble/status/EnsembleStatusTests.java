@@ -116,6 +116,12 @@ class EnsembleStatusTests {
 	}
 
 	@Test
+	void aMalformedLatencyIsAnInvalidResponse() throws Exception {
+		MemberStatus member = statusOf("Zookeeper version: 3.9.5\nLatency min/avg/max: 7\nMode: leader\n");
+		assertThat(member.problem()).contains("invalid ZooKeeper response", "'7'");
+	}
+
+	@Test
 	void aConnectionThatIsClosedIsNoAnswer() throws Exception {
 		assertThat(statusOf("").problem()).isEqualTo(MemberStatus.CLOSING);
 	}
