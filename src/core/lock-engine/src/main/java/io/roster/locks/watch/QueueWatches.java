@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.roster.locks.Place;
 import io.roster.locks.QueueEvent;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
@@ -395,19 +396,26 @@ public final class QueueWatches {
 		boolean isLastChange = this.changed.keys().isEmpty();
 		long reachedRevision = isLastChange ? this.queues.get().revision() : this.reportedRevision;
 		String revision = Long.toString(reachedRevision);
-		QueueViews views = this.views.get();
 		boolean isSame = before != null && current != null && before.node().matchesCzxid(current.node().czxid());
 		if (before != null && !isSame) {
-			LockQueue queue = this.queues.get().find(lastKnown.lock());
-			int position = (queue != null) ? queue.position(lastKnown.name()) : 0;
-			publish(listeners, new QueueEvent.Removed(revision, views.place(lastKnown, before.isHolding(), position)));
+			publish(listeners, new QueueEvent.Removed(revision, toPlace(lastKnown, before.isHolding())));
 		}
 		if (current != null && !isSame) {
-			publish(listeners, new QueueEvent.Added(revision, views.places(List.of(current.node())).get(0)));
+			publish(listeners, new QueueEvent.Added(revision, toPlace(current.node(), current.isHolding())));
 		}
 		else if (current != null && before != null && current.differsFrom(before)) {
-			publish(listeners, new QueueEvent.Updated(revision, views.places(List.of(current.node())).get(0)));
+			publish(listeners, new QueueEvent.Updated(revision, toPlace(current.node(), current.isHolding())));
 		}
+	}
+
+	/**
+	 * Creates the view of a node with its position in the current queue. Finding the
+	 * position does not iterate over the queue.
+	 */
+	private Place toPlace(QueueNode node, boolean isHolding) {
+		LockQueue queue = this.queues.get().find(node.lock());
+		int position = (queue != null) ? queue.position(node.name()) : 0;
+		return this.views.get().place(node, isHolding, position);
 	}
 
 	/**

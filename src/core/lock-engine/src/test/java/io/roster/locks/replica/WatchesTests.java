@@ -57,6 +57,19 @@ class WatchesTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	void eventsHaveThePositionOfTheirWaiter() throws Exception {
+		this.a.held(this.lock, this.first);
+		this.a.waiting(this.lock, this.second);
+		List<QueueEvent> events = new CopyOnWriteArrayList<>();
+		try (Subscription watch = this.a.locks.watch(this.lock, null, events::add)) {
+			awaitStory(events, "snapshot");
+			this.a.waiting(this.lock, UUID.randomUUID());
+			awaitStory(events, "snapshot", "added WAITING alice");
+		}
+		assertThat(place(events.get(1)).position()).isEqualTo(2);
+	}
+
+	@Test
 	void theSnapshotHasWhatIsThere() throws Exception {
 		Lease held = this.a.held(this.lock, this.first);
 		this.a.waiting(this.lock, this.second);
