@@ -43,6 +43,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /** A locked task runs once for each time that it is due. */
@@ -106,6 +107,17 @@ class ScheduledTasksTests {
 		assertThat(this.runs).hasValue(2);
 		fire(start(START), "retried");
 		assertThat(this.runs).hasValue(2);
+	}
+
+	@Test
+	void anInterruptDuringTheClaimKeepsTheInterruptFlag() {
+		var instance = start(START);
+		fire(instance, "cron");
+		Thread.currentThread().interrupt();
+		Throwable failure = catchThrowable(() -> fire(instance, "cron"));
+		assertThat(Thread.interrupted()).isTrue();
+		assertThat(failure).hasRootCauseInstanceOf(InterruptedException.class);
+		assertThat(this.runs).hasValue(1);
 	}
 
 	@Test

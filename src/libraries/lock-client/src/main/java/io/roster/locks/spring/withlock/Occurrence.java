@@ -114,6 +114,8 @@ final class Occurrence {
 			CompletableFuture<?> unused = pending
 				.thenRun(() -> reportSkipped(Reason.STOPPED, "its thread was interrupted"));
 			this.isPostponed = true;
+			// Restore the flag, because the proxy wraps an undeclared exception.
+			Thread.currentThread().interrupt();
 			throw ex;
 		}
 		catch (CompletionException ex) {
