@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the floor of the fencing tokens, raises it, and deletes its obsolete znodes.
- * Confined to the serial executor.
+ * Confined to the serial executor, except that any thread may call {@link #tokens()}.
  * <p>
  * A client cannot prove that ZooKeeper has kept its data: a disk snapshot also restores
  * sessions and ephemeral znodes, and the next election hides the lower zxid. However,
@@ -44,7 +44,7 @@ final class FloorKeeper {
 
 	private final FloorClock clock;
 
-	private FencingTokenCalculator tokens;
+	private volatile FencingTokenCalculator tokens;
 
 	/**
 	 * The latest transaction of the ensemble that an event has reported.
