@@ -25,7 +25,9 @@ import org.springframework.core.env.Environment;
  */
 public record AllowedHosts(Set<String> names) {
 
-	private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
+	private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
+
+	private static final Pattern IPV4 = Pattern.compile(OCTET + "(?:\\." + OCTET + "){3}");
 
 	/**
 	 * Creates an instance that allows the given names and the configured values of
@@ -79,11 +81,11 @@ public record AllowedHosts(Set<String> names) {
 	 * resolving it.
 	 */
 	private static @Nullable InetAddress parseAddress(String text) {
-		boolean bracketed = text.startsWith("[") && text.endsWith("]");
-		boolean bareIpv6 = !bracketed && text.indexOf(':') >= 0;
-		if (!bracketed && !bareIpv6 && !IPV4.matcher(text).matches()) {
+		if (!isAddressLiteral(text)) {
 			return null;
 		}
+		boolean bracketed = text.startsWith("[") && text.endsWith("]");
+		boolean bareIpv6 = !bracketed && text.indexOf(':') >= 0;
 		String address = bareIpv6 ? "[" + text + "]" : text;
 		try {
 			return InetAddress.getByName(address);
@@ -91,6 +93,14 @@ public record AllowedHosts(Set<String> names) {
 		catch (UnknownHostException ex) {
 			return null;
 		}
+	}
+
+	/**
+	 * Returns whether the text is an IPv4 address, or has the colon of an IPv6 address.
+	 * {@link InetAddress} may look up any other text in DNS.
+	 */
+	static boolean isAddressLiteral(String text) {
+		return text.indexOf(':') >= 0 || IPV4.matcher(text).matches();
 	}
 
 }
