@@ -85,13 +85,19 @@ final class SnapshotReader {
 	 */
 	static InputStream open(Path file) throws IOException {
 		InputStream content = new BufferedInputStream(Files.newInputStream(file));
-		content.mark(2);
-		int magic = content.read() << Byte.SIZE | content.read();
-		content.reset();
-		if (magic == GZIP) {
-			return new BufferedInputStream(new GZIPInputStream(content));
+		try {
+			content.mark(2);
+			int magic = content.read() << Byte.SIZE | content.read();
+			content.reset();
+			if (magic == GZIP) {
+				return new BufferedInputStream(new GZIPInputStream(content));
+			}
+			return content;
 		}
-		return content;
+		catch (IOException ex) {
+			content.close();
+			throw ex;
+		}
 	}
 
 	/**
