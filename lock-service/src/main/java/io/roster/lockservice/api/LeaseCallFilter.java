@@ -39,7 +39,8 @@ import org.springframework.stereotype.Component;
  * <p>
  * All other requests continue along the filter chain. So does a request that is not
  * authorized, has query parameters, has a large or non-JSON body, or does not accept a
- * JSON response.
+ * JSON response. A body of unknown length, such as a chunked body, also continues along
+ * the chain, where {@code BodyLimitFilter} limits its size.
  */
 @Component
 // Spring Boot's filter for forwarded headers has the same order, and runs first.

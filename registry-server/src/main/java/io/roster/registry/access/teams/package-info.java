@@ -1,6 +1,7 @@
 /**
  * The teams that share an ensemble. {@code Teams} gives each team its own znode. This
- * server reads nothing below that znode until it removes the team.
+ * server visits the znodes below it only to remove the team, or to check and change their
+ * ACLs during a password replacement.
  */
 @NullMarked
 package io.roster.registry.access.teams;

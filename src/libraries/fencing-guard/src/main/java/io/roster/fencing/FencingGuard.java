@@ -129,7 +129,9 @@ public final class FencingGuard {
 	 * @param connection a connection with an open transaction. This method does not
 	 * commit or close, and undoes none of your statements
 	 * @param resource the name of the protected resource, 1 to 255 characters, for
-	 * example the name of its lock
+	 * example the name of its lock. Never pass an empty name: it is not rejected, and
+	 * raises the floor that {@link #removeBelow} stores. Other resources may then reject
+	 * valid tokens
 	 * @param token the fencing token of the writer. A token equal to the last one is
 	 * accepted, so a holder can write several times
 	 * @throws StaleTokenException if the resource has accepted a greater token. Roll back

@@ -318,7 +318,8 @@ public final class AclPlan {
 
 		/**
 		 * Returns the depth of the path below this rule's root, counted as the slashes
-		 * that follow the root.
+		 * that follow the root. Below the root {@code /}, the result is one too low:
+		 * {@code /a} has the depth 0.
 		 */
 		int depth(String path) {
 			return (int) path.substring(this.root.length()).chars().filter((letter) -> letter == '/').count();

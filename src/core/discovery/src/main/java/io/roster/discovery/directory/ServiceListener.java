@@ -2,9 +2,10 @@ package io.roster.discovery.directory;
 
 /**
  * Listener for changes to the services in a {@link Directory}. Called sequentially, on
- * ZooKeeper's event thread or on the subscribing thread, so implementations must not
- * block or perform I/O. If a listener throws an exception, the directory logs it and
- * still notifies the other listeners.
+ * ZooKeeper's event thread, on the subscribing thread, or on the directory's thread, for
+ * example when suspects expire. Implementations must not block or perform I/O. If a
+ * listener throws an exception, the directory logs it and still notifies the other
+ * listeners.
  */
 @FunctionalInterface
 public interface ServiceListener {

@@ -21,7 +21,8 @@ public final class LockRefusedException extends LockException {
 
 	/**
 	 * Returns the HTTP status of the answer.
-	 * @return the status, from 400 to 499
+	 * @return the status, usually from 400 to 499. A server error or another unexpected
+	 * status is also possible
 	 */
 	public int status() {
 		return this.status;
