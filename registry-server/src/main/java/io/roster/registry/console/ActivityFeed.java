@@ -40,6 +40,11 @@ class ActivityFeed implements ConsoleFeed {
 
 	private final List<ActivityLines> sources;
 
+	/**
+	 * Creates the activity lines for the instance history, the ensemble and the last
+	 * day's configuration changes, and registers listeners that mark the lines as
+	 * outdated when their source changes.
+	 */
 	ActivityFeed(InstanceHistory history, EnsembleMonitor monitor, ConfigTree tree, ChangeLog log) {
 		ActivityLines services = new ActivityLines(() -> {
 			// Not every viewer is allowed to see changes to znodes.
@@ -68,6 +73,10 @@ class ActivityFeed implements ConsoleFeed {
 		tree.onChange((application) -> config.markOutdated());
 	}
 
+	/**
+	 * Sends the current lines of all three sources, followed by their changes. The
+	 * authorization is not used.
+	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		List<Subscription> subscriptions = new ArrayList<>();
@@ -90,12 +99,20 @@ class ActivityFeed implements ConsoleFeed {
 				event.at(), principal, reason, null, null);
 	}
 
+	/**
+	 * Converts an election to an {@code ELECTED} event, with the previous leader and the
+	 * winner as its old and new value.
+	 */
 	private static ActivityEvent toActivityEvent(ElectionView election) {
 		return new ActivityEvent("ensemble", List.of("elections", Long.toString(election.epoch())), "ELECTED", null,
 				null, election.at(), null, null, Integer.toString(election.before().leader()),
 				Integer.toString(election.winner()));
 	}
 
+	/**
+	 * Converts a change of availability to an {@code AWAY} or {@code BACK} event, with
+	 * the prefix {@code QUORUM_} if it concerns the quorum rather than a member.
+	 */
 	private static ActivityEvent toActivityEvent(MemberChange change) {
 		String type = change.answers() ? "BACK" : "AWAY";
 		if (change.member() == MemberChange.MAJORITY) {
@@ -104,6 +121,10 @@ class ActivityFeed implements ConsoleFeed {
 		return ActivityEvent.of("ensemble", Integer.toString(change.member()), type, null, null, change.at());
 	}
 
+	/**
+	 * Converts a configuration change to a {@code WRITTEN} event, or to a {@code DELETED}
+	 * event if there is no new value. Long values are truncated.
+	 */
 	private static ActivityEvent toActivityEvent(ConfigChange change) {
 		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
 		return new ActivityEvent("config", List.of(change.application(), change.key()), type, null, null, change.at(),

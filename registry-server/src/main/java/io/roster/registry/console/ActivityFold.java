@@ -107,6 +107,11 @@ public final class ActivityFold {
 			}
 		}
 
+		/**
+		 * Summarizes the events, with the value before the oldest event, the value after
+		 * the newest, and the 50 places with the most events. The id consists of the
+		 * grouping key and the time of the oldest event.
+		 */
 		Activity toActivity() {
 			List<Map.Entry<String, Integer>> ranking = this.places.entrySet()
 				.stream()

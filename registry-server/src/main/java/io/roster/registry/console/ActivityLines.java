@@ -44,7 +44,7 @@ final class ActivityLines {
 
 	/**
 	 * Adds a subscriber, which immediately receives all current lines and later their
-	 * changes.
+	 * changes. Recomputes the lines first if there are no other subscribers.
 	 */
 	synchronized Subscription subscribe(Consumer<StreamEvent> events) {
 		if (this.subscribers.isEmpty()) {
@@ -62,7 +62,8 @@ final class ActivityLines {
 	}
 
 	/**
-	 * Recomputes the lines from the source, and sends any differences to the subscribers.
+	 * Clears the outdated flag, recomputes the lines from the source, and sends any
+	 * differences to the subscribers.
 	 */
 	private void refresh() {
 		this.outdated.set(false);

@@ -16,6 +16,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CallerController {
 
+	/**
+	 * Returns the caller's name, the role if there is one, and whether the caller is
+	 * authenticated rather than anonymous.
+	 */
 	@Operation(summary = "Get your own principal and role")
 	@GetMapping("/api/v1/caller")
 	CallerView caller(HttpServletRequest request) {

@@ -27,6 +27,10 @@ class ChangesFeed implements ConsoleFeed {
 
 	private final ChangeLog log;
 
+	/**
+	 * Sends the {@link #latest() latest changes} in one event, followed by an event for
+	 * each new change that does not concern a znode. The authorization is not used.
+	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		return this.log.subscribe(() -> events.accept(new StreamEvent("changes", null, this::latest)), (change) -> {
@@ -39,6 +43,7 @@ class ChangesFeed implements ConsoleFeed {
 	/**
 	 * Returns the {@value #LATEST} latest changes, followed by the older changes that set
 	 * the status of an instance. The console needs these to show who set a status.
+	 * Changes to znodes are omitted.
 	 */
 	private Changes latest() {
 		List<ChangeView> all = this.log.latest().filter((change) -> change.area() != Area.ZNODE).toList();

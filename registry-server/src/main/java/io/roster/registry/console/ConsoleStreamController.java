@@ -38,6 +38,11 @@ class ConsoleStreamController {
 
 	private final ServicesFeed services;
 
+	/**
+	 * Opens an event stream that subscribes to all feeds with the caller's credentials,
+	 * and unsubscribes when it ends. The directory's {@code state} event serves as the
+	 * heartbeat.
+	 */
 	@Operation(summary = "Stream all data of the console",
 			description = "For the console only. Server-sent events services, instance, state, activity, "
 					+ "ensemble, elections, config, refusals, shares, reserves, calls, changes, locks, lock, lock-counts and deadlocks. Each connection "

@@ -32,6 +32,10 @@ class RoutingFeed implements ConsoleFeed {
 
 	private final Calls calls;
 
+	/**
+	 * Subscribes to the shares, the reserves and the calls, and immediately sends the
+	 * current shares and reserves. Each event contains the complete state.
+	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		Runnable shares = () -> events.accept(new StreamEvent("shares", null, this::percentagesByLane));

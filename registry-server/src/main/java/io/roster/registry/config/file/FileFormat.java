@@ -50,7 +50,8 @@ public enum FileFormat {
 
 	/**
 	 * Detects the format from the first line that is neither blank nor a {@code #}
-	 * comment. Defaults to YAML.
+	 * comment. The format is properties if that line starts with {@code name=} or
+	 * {@code !}, and YAML otherwise.
 	 */
 	static FileFormat detect(String text) {
 		String firstLine = text.lines()
@@ -63,7 +64,8 @@ public enum FileFormat {
 	}
 
 	/**
-	 * Parses the text into one property source per document.
+	 * Parses the text into one property source per document. YAML is validated first, and
+	 * is rejected if a document is not a map, too large or too deep.
 	 * @param mapNameConsumer a callback that receives the property name of each YAML map
 	 */
 	List<PropertySource<?>> load(String text, Consumer<String> mapNameConsumer) throws IOException {

@@ -98,7 +98,9 @@ public final class RepositoryFiles {
 
 	/**
 	 * Returns warnings about values that behave differently in Roster than in Config
-	 * Server, assuming that a single profile is active.
+	 * Server, assuming that a single profile is active. Covers a different priority of
+	 * shared and own values, the warnings of the merged file, and properties that select
+	 * files or profiles.
 	 * @return a message for each of these values
 	 */
 	public List<String> warnings() {

@@ -60,7 +60,8 @@ public final class ContextUsage {
 	}
 
 	/**
-	 * Returns how many instances refuse a value, and their reasons.
+	 * Returns how many instances refuse a value, with up to ten distinct reasons. Ignores
+	 * the refusal of an importing instance whose report is older than the given version.
 	 * @param key the name of the property
 	 * @param version the zxid of the value
 	 * @return the summary, or {@code null} if no instance refuses the value
@@ -87,7 +88,13 @@ public final class ContextUsage {
 	}
 
 	/**
-	 * Returns the state of a value, or of its deletion, in the running instances.
+	 * Returns the state of a value, or of its deletion, in the running instances, with a
+	 * warning if the value hides elements of a list.
+	 * <p>
+	 * An instance whose report is older than the version is pending. An instance that
+	 * does not mention the value uses it if its report is complete, and is unknown if its
+	 * report is incomplete or missing. For a shared value that some instance reads, the
+	 * instances that do not read it are omitted.
 	 * @param key the name of the property
 	 * @param version the zxid of the value or the deletion
 	 * @return the instances, grouped by state

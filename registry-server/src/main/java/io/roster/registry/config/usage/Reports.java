@@ -64,6 +64,10 @@ public class Reports {
 	 */
 	private @Nullable ReportIndex index;
 
+	/**
+	 * Subscribes to the report znodes and starts the periodic notification of the
+	 * listeners.
+	 */
 	Reports(ReportNodes nodes, ZnodeRoots roots) {
 		this.changes = nodes.subscribe();
 		this.root = roots.config();
@@ -154,6 +158,9 @@ public class Reports {
 		return report.entries().stream().anyMatch((entry) -> entry.state() == UseState.REFUSED);
 	}
 
+	/**
+	 * Stops the thread that notifies the listeners.
+	 */
 	@PreDestroy
 	void close() {
 		this.thread.close();

@@ -28,6 +28,10 @@ public class Usage {
 
 	private final Directory directory;
 
+	/**
+	 * Creates the component and registers the gauge {@code roster.config.refused}, which
+	 * counts the refused values and deletions.
+	 */
 	Usage(Reports reports, Directory directory, MeterRegistry meters) {
 		this.reports = reports;
 		this.directory = directory;
@@ -37,7 +41,9 @@ public class Usage {
 	}
 
 	/**
-	 * Returns how the running instances use the values of a context.
+	 * Returns how the running instances use the values of a context. Also counts the
+	 * registered instances without a report: those of the application and of other
+	 * importing services, or those of all services for the shared context.
 	 * @param context the name of an application, or {@code application} for the shared
 	 * values, with or without a profile
 	 * @return a snapshot of the usage

@@ -27,6 +27,11 @@ record ConsoleProperties(@DefaultValue("http://127.0.0.1:8770") String lockServi
 		@Nullable String lockServiceSslBundle, @DefaultValue("10s") Duration lockServiceTimeout,
 		@DefaultValue("16MB") DataSize lockServiceMaxAnswer) {
 
+	/**
+	 * Removes surrounding whitespace and trailing slashes from the URL of the lock
+	 * service, and checks that it is empty or an HTTP(S) URL without credentials, query
+	 * or fragment.
+	 */
 	ConsoleProperties {
 		lockService = lockService.strip().replaceAll("/+$", "");
 		Assert.isTrue(lockService.isEmpty() || lockService.matches("https?://[^/?#@]+(/[^?#]*)?"),

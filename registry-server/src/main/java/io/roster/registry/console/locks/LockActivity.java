@@ -55,7 +55,9 @@ final class LockActivity {
 
 	/**
 	 * Reads new audit records and updates the lines. Does nothing if no change is
-	 * pending, the last read was too recent, or the credentials have been rejected.
+	 * pending, the last read was too recent, or the credentials have been rejected. A
+	 * failed request is not propagated. A later call retries it, unless the credentials
+	 * were the cause.
 	 * @param changed whether any lock has changed since the last call
 	 * @param fetch fetches a path from the lock service
 	 * @return the changes to the lines, or empty if there are none
@@ -95,7 +97,8 @@ final class LockActivity {
 
 	/**
 	 * Advances the read position to an audit record, and stores the record as an event if
-	 * its type is shown. Drops the oldest event when the limit is exceeded.
+	 * its type is shown. The event of a waiter gets the type {@code REMOVED}. Drops the
+	 * oldest event when the limit is exceeded.
 	 */
 	private void add(JsonNode entry) {
 		this.revision = entry.path("revision").asString();

@@ -123,8 +123,9 @@ class LockServiceClient {
 	}
 
 	/**
-	 * Waits for a response, and cancels the request on a timeout or interrupt. Reports
-	 * failures as {@link LockServiceException}.
+	 * Waits for a response, and cancels the request on a timeout or interrupt.
+	 * @throws LockServiceException of the kind {@code FAILED} if the response is too
+	 * large, and {@code UNREACHABLE} for any other failure
 	 */
 	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response) {
 		try {

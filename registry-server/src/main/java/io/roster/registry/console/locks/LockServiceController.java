@@ -50,12 +50,18 @@ class LockServiceController {
 		return forward("GET", "/deadlocks", null, request);
 	}
 
+	/**
+	 * Forwards a search for locks, limited to 500 results.
+	 */
 	@GetMapping("/locks")
 	ResponseEntity<byte[]> locks(@RequestParam(defaultValue = "") String search, HttpServletRequest request) {
 		return forward("GET", LocksWatch.LOCKS_PATH + "&search=" + UriUtils.encode(search, StandardCharsets.UTF_8),
 				null, request);
 	}
 
+	/**
+	 * Forwards a request for up to 1,000 audit records after the given revision.
+	 */
 	@GetMapping("/audit")
 	ResponseEntity<byte[]> audit(@RequestParam(defaultValue = "-1") String after, HttpServletRequest request) {
 		return forward("GET", "/audit?limit=1000&after=" + UriUtils.encode(after, StandardCharsets.UTF_8), null,
@@ -97,6 +103,10 @@ class LockServiceController {
 				+ forceQueryString(reason), null, request);
 	}
 
+	/**
+	 * Responds with the problem {@code NO_LOCK_SERVICE} if no lock service is configured,
+	 * and with {@code LOCK_SERVICE_UNREACHABLE} for any other failure.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onNoAnswer(LockServiceException ex) {
 		boolean notConfigured = ex.kind() == LocksView.FailureKind.NONE;

@@ -85,6 +85,9 @@ final class LockStreamReader {
 		return this.closed;
 	}
 
+	/**
+	 * Closes this reader permanently, wakes the waiting thread and cancels the stream.
+	 */
 	void close() {
 		synchronized (this) {
 			this.closed = true;

@@ -37,6 +37,10 @@ class LocksFeed implements ConsoleFeed {
 	 */
 	private final Map<String, LocksWatch> watches = new HashMap<>();
 
+	/**
+	 * Adds the subscriber to the open watch for its credentials, or else starts a new
+	 * watch on a background thread. The watch is closed with its last subscription.
+	 */
 	@Override
 	public synchronized Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		String key = (authorization != null) ? authorization : "";

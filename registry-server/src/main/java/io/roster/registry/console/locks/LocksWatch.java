@@ -100,7 +100,7 @@ final class LocksWatch {
 
 	/**
 	 * Polls the lock service and publishes the changes, blocking until this watch is
-	 * closed or the thread is interrupted.
+	 * closed or the thread is interrupted. The watch is closed when this method returns.
 	 */
 	void run() {
 		try {
@@ -117,6 +117,9 @@ final class LocksWatch {
 		}
 	}
 
+	/**
+	 * Closes the stream from the lock service, which also ends {@link #run()}.
+	 */
 	void close() {
 		this.changes.close();
 	}
@@ -178,12 +181,14 @@ final class LocksWatch {
 	}
 
 	/**
-	 * Stores a fetched list of locks and publishes it.
+	 * Stores a fetched list of locks and publishes it. Locks without holders and waiters
+	 * are omitted, and the event for a lock that has left the list contains an empty
+	 * queue.
 	 * @param list the response of the lock service
 	 * @param fullSnapshot whether to send one complete {@code locks} event, rather than
 	 * events for the changed locks and totals
 	 * @param changed the locks that the stream reported as changed, which are published
-	 * even if their summaries are the same
+	 * even if their summaries are the same, provided that they are or were in the list
 	 */
 	private synchronized void publishLocks(JsonNode list, boolean fullSnapshot, Set<String> changed) {
 		Map<String, LocksView.Queue> current = new HashMap<>();
@@ -248,6 +253,10 @@ final class LocksWatch {
 		}
 	}
 
+	/**
+	 * Converts an entry of the lock service's list to a summary, replacing the reported
+	 * ages with timestamps.
+	 */
 	private LocksView.Queue parseQueue(JsonNode lock) {
 		String holder = lock.has("holder") ? lock.path("holder").asString() : null;
 		return new LocksView.Queue(lock.path("name").asString(), lock.path("kind").asString(),

@@ -56,6 +56,11 @@ class BackupController {
 		this.lockRoot = roots.locks();
 	}
 
+	/**
+	 * Writes a snapshot of the non-ephemeral znodes to the response, with headers that
+	 * count the included and the skipped znodes. Unreadable znodes result in status 409,
+	 * unless {@code partial} is set.
+	 */
 	@Operation(summary = "Back up all znodes",
 			description = "Returns a snapshot in ZooKeeper's own format, without ephemeral znodes. It ends with a "
 					+ "checksum. The header Roster-Znodes counts its znodes, and Roster-Left-Out the unreadable ones.")
@@ -77,6 +82,15 @@ class BackupController {
 		}
 	}
 
+	/**
+	 * Restores the uploaded backup, or only the subtree at the given path, and records
+	 * this in the change log. A dry run only reports what would change.
+	 * <p>
+	 * The upload is kept in a temporary file until the request ends, and a member's tar
+	 * archive is first converted to a snapshot. A member's snapshot without a transaction
+	 * log requires {@code partial}. An invalid path or a damaged backup results in status
+	 * 400.
+	 */
 	@Operation(summary = "Restore a backup",
 			description = "Creates the znodes that are missing, and gives the others the data of the backup. Without a "
 					+ "path, it also raises the fencing tokens. The field refused lists what was not restored.")
@@ -123,6 +137,11 @@ class BackupController {
 		}
 	}
 
+	/**
+	 * Raises the fencing tokens of this installation and of all teams, and records the
+	 * caller and the reason in the change log. Fails if any of the tokens cannot be
+	 * raised.
+	 */
 	@Operation(summary = "Raise the fencing tokens",
 			description = "For an ensemble that has lost data, if there is no backup. Held leases keep their tokens.")
 	@PostMapping("/raise-tokens")

@@ -76,11 +76,15 @@ final class Backups {
 	}
 
 	/**
-	 * Restores the given backup and returns a report of the changes.
+	 * Restores the given backup and returns a report of the changes. Rejects a server's
+	 * snapshot unless the request allows a partial backup, and a path that cannot be
+	 * restored. Except in a dry run, writes the change log record first, and reports a
+	 * later ZooKeeper failure as an interrupted restore.
 	 * <p>
 	 * A full restore raises the fencing tokens first, so that they are safe even if the
 	 * restore is interrupted. The tokens of the teams are raised once the teams' znodes
-	 * have been restored.
+	 * have been restored. A restore of a subtree raises tokens only if the subtree is a
+	 * whole team.
 	 * @param changeRecord the operation that creates the change log record, or
 	 * {@code null} for a dry run
 	 */
@@ -138,6 +142,10 @@ final class Backups {
 		}
 	}
 
+	/**
+	 * Creates the exception for an interrupted restore, which states the cause and the
+	 * number of znodes already written.
+	 */
 	private static ProblemException restoreInterrupted(RestoreWrites writes, KeeperException failure) {
 		int writtenCount = writes.created.count() + writes.changed.count();
 		boolean timedOut = failure.code() == KeeperException.Code.OPERATIONTIMEOUT;

@@ -92,7 +92,8 @@ final class EnsembleReader {
 
 	/**
 	 * Waits for the given stats and copies their znodes into the snapshot, in batches of
-	 * limited size. Oversized znodes are reported as missing.
+	 * limited size. Deleted and unreadable znodes are skipped, and oversized znodes are
+	 * reported as missing.
 	 */
 	private void copyZnodes(List<PendingStat> stats) throws KeeperException, IOException, InterruptedException {
 		List<PendingRead> readings = new ArrayList<>();
@@ -150,8 +151,9 @@ final class EnsembleReader {
 
 	/**
 	 * Waits for the replies for one znode, writes the znode to the snapshot and queues
-	 * its children. Skips a znode that is ephemeral, deleted or unreadable, and fails the
-	 * backup if a reply is incomplete.
+	 * its children. Skips a znode that is ephemeral, deleted or unreadable, which
+	 * includes an ACL with a masked digest. Fails the backup if a reply is incomplete or
+	 * the connection is lost.
 	 */
 	private void completeRead(PendingRead reading) throws KeeperException, IOException, InterruptedException {
 		String path = reading.path();

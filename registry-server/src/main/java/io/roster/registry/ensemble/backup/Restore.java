@@ -97,7 +97,8 @@ final class Restore {
 	/**
 	 * Advances the sequence counter of the given znode to its value in the backup, by
 	 * repeatedly creating and deleting a child. Reports the counter as refused if it is
-	 * too far behind or a write fails.
+	 * too far behind or a write fails. Skips a znode that is missing or unreadable. A dry
+	 * run only checks the gap and validates at most one pair of writes.
 	 * <p>
 	 * ZooKeeper numbers a sequential znode by counting the children ever created below
 	 * its parent. After a data loss, it would therefore reuse the numbers in the backup.
@@ -139,9 +140,9 @@ final class Restore {
 	}
 
 	/**
-	 * Recreates the instances with health checks, because no client registers them again.
-	 * Skips an instance if its record still exists, or if its service now has an instance
-	 * at the same address and port.
+	 * Recreates the selected instances with health checks, because no client registers
+	 * them again, and records each as created or refused. Skips an instance if its record
+	 * still exists, or if its service now has an instance at the same address and port.
 	 */
 	private void restoreInstances() throws KeeperException, InterruptedException {
 		List<CheckedInstances.SavedRegistration> saved = this.survey.instances.registrations()

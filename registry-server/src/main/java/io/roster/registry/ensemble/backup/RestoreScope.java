@@ -144,8 +144,9 @@ final class RestoreScope {
 	}
 
 	/**
-	 * Returns whether the given znode is to be restored. If a path is selected, only its
-	 * subtree, its ancestors, and the record and quota of its team qualify.
+	 * Returns whether the given znode is to be restored, which an {@link #isExcluded
+	 * excluded} znode never is. If a path is selected, only its subtree, its ancestors,
+	 * and the record and quota of its team qualify.
 	 */
 	boolean includes(StoredZnode znode) {
 		String path = znode.path();
@@ -165,7 +166,8 @@ final class RestoreScope {
 	/**
 	 * Returns whether the given znode is of a kind that is never restored: the root, an
 	 * ephemeral znode, internal data of Roster or ZooKeeper, data of another
-	 * installation, an instance or the state of a lock.
+	 * installation, an instance or the state of a lock. Team records, lane shares, quotas
+	 * and lock declarations are not excluded.
 	 */
 	private boolean isExcluded(StoredZnode znode) {
 		String path = znode.path();
@@ -201,6 +203,11 @@ final class RestoreScope {
 	/**
 	 * Returns whether the sequence counter of the given znode has to be restored, because
 	 * a client may have created sequential children and may still rely on their numbers.
+	 * <p>
+	 * This applies to the restored znodes in the selected subtree, including the root of
+	 * the instances, but not to locks, the root of the services, configuration, teams and
+	 * quotas. It applies to {@code /} only if the backup has a sequential top-level
+	 * znode.
 	 */
 	boolean needsSequenceRestored(StoredZnode parent) {
 		String path = parent.path();

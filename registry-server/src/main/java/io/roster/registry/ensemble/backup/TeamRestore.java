@@ -40,7 +40,8 @@ final class TeamRestore {
 	 * <p>
 	 * On an empty ensemble, a team's process may have created its chroot with an ACL for
 	 * its own users only. In that case, the given session additionally logs in as the
-	 * team and corrects the ACLs of that znode and its parents. A dry run only logs in.
+	 * team and corrects the ACLs of that znode and its unreadable parents. Records a
+	 * refusal if an ACL may not be changed. A dry run only logs in.
 	 */
 	void regainAccess(SeparateSession session, String team) throws KeeperException, InterruptedException {
 		ZnodeAccess teamAccess = Objects.requireNonNull(this.teams.get(team));

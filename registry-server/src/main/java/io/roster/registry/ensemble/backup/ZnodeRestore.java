@@ -189,7 +189,8 @@ final class ZnodeRestore {
 	/**
 	 * Returns the final ACL of a restored znode. Znodes that Roster manages get an ACL
 	 * with the current users, because the saved ACL would lock Roster out if passwords
-	 * have changed since the backup. Other znodes keep their saved ACL.
+	 * have changed since the backup. The root of a team gets its saved ACL plus all
+	 * permissions for Roster's users. Other znodes keep their saved ACL.
 	 */
 	private List<ACL> getFinalAcl(StoredZnode znode) {
 		if (this.scope.isInTeamRecords(znode.path())) {

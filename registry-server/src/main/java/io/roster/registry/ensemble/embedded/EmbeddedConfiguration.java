@@ -30,6 +30,11 @@ class EmbeddedConfiguration {
 
 	static final String BUNDLE = "roster.zookeeper.ssl.bundle";
 
+	/**
+	 * Creates the embedded member from its properties. If this process's ZooKeeper client
+	 * uses TLS, the member uses the same keys and certificates, and startup fails if the
+	 * configured SSL bundle has no key.
+	 */
 	@Bean
 	EmbeddedMember embeddedMember(EmbeddedProperties properties, ZnodeAccess access, ObjectProvider<ClientTls> clients,
 			ObjectProvider<SslBundles> bundles, ObjectProvider<SecretBundle> secret,
@@ -59,12 +64,20 @@ class EmbeddedConfiguration {
 		}
 	}
 
+	/**
+	 * Creates the supervisor that starts and monitors the member. It uses
+	 * {@link InitialZnodes} to recognize the data of a server that has never been used.
+	 */
 	@Bean(initMethod = "start")
 	MemberSupervisor memberSupervisor(EmbeddedMember member, ZnodeRoots roots) {
 		InstallationMarks marks = new InstallationMarks(ZnodeRoots.ROSTER, new InitialZnodes(roots)::contains);
 		return new MemberSupervisor(member, marks, System::nanoTime);
 	}
 
+	/**
+	 * Points the ZooKeeper client at the embedded member only, after the supervisor has
+	 * started.
+	 */
 	@Bean
 	@DependsOn("memberSupervisor")
 	EnsembleProvider embeddedEnsemble(EmbeddedMember member) {

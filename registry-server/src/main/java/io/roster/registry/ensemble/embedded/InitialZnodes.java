@@ -13,7 +13,9 @@ import io.roster.registry.shared.ZnodeRoots;
 record InitialZnodes(ZnodeRoots roots) {
 
 	/**
-	 * Returns whether the given znode is one that an unused server also has.
+	 * Returns whether the given znode is one that an unused server also has. Below the
+	 * lock root, only the fencing token floor qualifies. Any other znode must have no
+	 * data, and be in {@code /roster}, a configured root or an ancestor of one.
 	 */
 	boolean contains(String path, boolean hasData) {
 		if (ZnodeRoots.isBelow(path, this.roots.locks())) {
@@ -25,6 +27,10 @@ record InitialZnodes(ZnodeRoots roots) {
 		return ZnodeRoots.isIn(path, ZnodeRoots.ROSTER) || isRootOrItsParent(path);
 	}
 
+	/**
+	 * Returns whether the path is the root of the instances, services, locks or
+	 * configuration, or any ancestor of these roots.
+	 */
 	private boolean isRootOrItsParent(String path) {
 		return ZnodeRoots.isIn(this.roots.instances(), path) || ZnodeRoots.isIn(this.roots.services(), path)
 				|| ZnodeRoots.isIn(this.roots.locks(), path) || ZnodeRoots.isIn(this.roots.config(), path);

@@ -25,11 +25,12 @@ final class MemberLogin extends Configuration {
 	private final List<DigestCredentials> users;
 
 	/**
-	 * Enables mandatory quorum authentication. Replaces the JVM-wide JAAS configuration,
-	 * from which ZooKeeper reads the credentials.
+	 * Enables mandatory quorum authentication, and turns off ZooKeeper's FIPS mode, which
+	 * would disable the DIGEST-MD5 login. Replaces the JVM-wide JAAS configuration, from
+	 * which ZooKeeper reads the credentials.
 	 * @param config the configuration of an ensemble member
 	 * @param users the users that the member accepts. The member logs in as the first one
-	 * @return the configuration with authentication enabled
+	 * @return the configuration with authentication enabled and FIPS mode disabled
 	 */
 	static MemberConfig enableAuthentication(MemberConfig config, List<DigestCredentials> users) {
 		Configuration.setConfiguration(new MemberLogin(users));
@@ -40,6 +41,10 @@ final class MemberLogin extends Configuration {
 			.with("fips-mode", "false");
 	}
 
+	/**
+	 * Returns the accepted logins for {@code QuorumServer}, this member's own login for
+	 * {@code QuorumLearner}, and {@code null} for any other name.
+	 */
 	@Override
 	public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
 		return switch (name) {

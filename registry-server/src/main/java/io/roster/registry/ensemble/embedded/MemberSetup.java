@@ -19,10 +19,12 @@ import io.roster.ensemble.status.ServerEntry;
 record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ownIssuer) {
 
 	/**
-	 * Returns the configuration of a standalone server if no members are listed, and of
-	 * an ensemble member otherwise. Members must authenticate to each other, either with
-	 * a password, for which this method installs {@link MemberLogin}, or with mandatory
-	 * TLS from the shared secret. Any other setup is rejected.
+	 * Returns the configuration of a standalone server if no members are listed, and
+	 * otherwise of an ensemble member whose quorum ports listen on all addresses.
+	 * <p>
+	 * Members need a ZooKeeper user and must authenticate to each other, either with a
+	 * password, for which this method installs {@link MemberLogin}, or with mandatory TLS
+	 * from the shared secret. Any other setup is rejected.
 	 */
 	MemberConfig toConfig() {
 		if (this.properties.members().isEmpty()) {

@@ -44,11 +44,13 @@ final class SecretBundle implements SslBundleRegistrar {
 	private final SslBundle bundle;
 
 	/**
-	 * Generates a key pair and issues its certificate.
+	 * Generates a key pair, issues its certificate and builds the bundle.
 	 * @param secrets the shared secrets. The issuer of the first secret signs the
 	 * certificate, and the issuers of all secrets are trusted
 	 * @param hosts the host names and IP addresses of this member
 	 * @param permitted the names for which the issuers may sign
+	 * @throws FailureAnalyzedException if there is no secret, or a secret or host name is
+	 * invalid
 	 */
 	SecretBundle(List<String> secrets, Collection<String> hosts, PermittedNames permitted)
 			throws IOException, GeneralSecurityException {
@@ -70,6 +72,9 @@ final class SecretBundle implements SslBundleRegistrar {
 				own.getIssuerX500Principal());
 	}
 
+	/**
+	 * Generates a random key pair on the elliptic curve P-256.
+	 */
 	private static KeyPair newKey() throws GeneralSecurityException {
 		KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
 		generator.initialize(new ECGenParameterSpec("secp256r1"));

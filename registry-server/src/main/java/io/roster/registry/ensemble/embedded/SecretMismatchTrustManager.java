@@ -59,6 +59,9 @@ final class SecretMismatchTrustManager extends X509ExtendedTrustManager {
 			.anyMatch((accepted) -> accepted.getSubjectX500Principal().equals(issuer));
 	}
 
+	/**
+	 * Warns if the server uses a different secret, and then delegates the check.
+	 */
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
 			throws CertificateException {
@@ -66,6 +69,9 @@ final class SecretMismatchTrustManager extends X509ExtendedTrustManager {
 		this.delegate.checkServerTrusted(chain, authType, socket);
 	}
 
+	/**
+	 * Warns if the server uses a different secret, and then delegates the check.
+	 */
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
 			throws CertificateException {
@@ -73,6 +79,10 @@ final class SecretMismatchTrustManager extends X509ExtendedTrustManager {
 		this.delegate.checkServerTrusted(chain, authType, engine);
 	}
 
+	/**
+	 * Delegates the check without any warning, because the server's host is not known
+	 * here.
+	 */
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
 		this.delegate.checkServerTrusted(chain, authType);

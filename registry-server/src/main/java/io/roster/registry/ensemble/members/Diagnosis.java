@@ -29,7 +29,8 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 
 	/**
 	 * Returns the state of the quorum and of each member, together with all findings,
-	 * most severe first.
+	 * most severe first. An unlisted address yields only a finding. An unreachable member
+	 * with a current report of its own is shown as serving, with a notice.
 	 */
 	EnsembleView view() {
 		Boolean quorum = quorum();
@@ -57,8 +58,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * Returns whether the ensemble has a quorum, or {@code null} if that depends on
-	 * members whose state is unknown.
+	 * Returns {@code true} if the members report a quorum, or if this server's session
+	 * works and no voter runs alone. Otherwise returns {@code false} if all voters are
+	 * listed and fewer than a majority can be serving, and {@code null} if the quorum is
+	 * unknown.
 	 */
 	private @Nullable Boolean quorum() {
 		// A member serves sessions only within a quorum, unless the member runs alone.
@@ -205,6 +208,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			.orElse(0);
 	}
 
+	/**
+	 * Counts the voters that are in one of the given states, ignoring unlisted addresses.
+	 */
 	private long countVoters(Set<MemberState> states) {
 		return this.status.members()
 			.stream()

@@ -40,6 +40,10 @@ final class ElectionRecords implements AutoCloseable {
 	 */
 	private final Map<Long, ElectionView> pending = new ConcurrentSkipListMap<>();
 
+	/**
+	 * Starts following the stored history. The listener receives the latest election, if
+	 * any, once the history has been loaded, and then each newly stored election.
+	 */
 	ElectionRecords(Coordination coordination, JsonMapper json, int maxElections, Consumer<ElectionView> listener) {
 		this.json = json;
 		this.maxElections = maxElections;
@@ -105,6 +109,9 @@ final class ElectionRecords implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stops following the history, without storing pending elections.
+	 */
 	@Override
 	public void close() {
 		this.journal.close();

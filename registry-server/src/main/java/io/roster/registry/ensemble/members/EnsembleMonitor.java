@@ -87,6 +87,10 @@ public class EnsembleMonitor {
 	 */
 	private @Nullable List<Object> lastNotifiedState;
 
+	/**
+	 * Starts mirroring the stored elections and member data, and schedules the periodic
+	 * survey.
+	 */
 	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties,
 			ObjectProvider<EmbeddedMember> embedded) {
 		this.coordination = coordination;
@@ -152,14 +156,16 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Returns the current status of the members. Blocks for a few seconds at most.
+	 * Returns the current status of the members, running a new survey unless the cached
+	 * one is fresh. Blocks for a few seconds at most.
 	 */
 	EnsembleStatus status() {
 		return currentSurvey().status();
 	}
 
 	/**
-	 * Returns the current diagnosis. Blocks for a few seconds at most.
+	 * Returns the current diagnosis, running a new survey unless the cached one is fresh.
+	 * Blocks for a few seconds at most.
 	 */
 	EnsembleView view() {
 		return currentSurvey().view();
@@ -224,7 +230,9 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Returns the state of this server's own connection to ZooKeeper.
+	 * Returns the state of this server's own connection to ZooKeeper. Omits a refusal
+	 * while this server is disconnected from its embedded member, which reports its own
+	 * reason.
 	 */
 	private Diagnosis.ServerState serverState() {
 		boolean isConnected = this.coordination.sessionId().isPresent();
@@ -247,7 +255,8 @@ public class EnsembleMonitor {
 
 	/**
 	 * Records any new election or change of availability, and notifies the listeners if
-	 * the view has changed significantly.
+	 * the view has changed significantly. Availability is not recorded if the survey
+	 * finds no quorum although this server is connected.
 	 */
 	private void publishChanges(EnsembleStatus status, EnsembleView view) {
 		Optional<ElectionView> election = this.elections.observe(status, Instant.now()).map(ElectionView::of);

@@ -23,8 +23,9 @@ record EnsembleProperties(@DefaultValue("2s") Duration surveyInterval, @DefaultV
 		@DefaultValue List<String> observers) {
 
 	/**
-	 * Validates the properties. The error for a malformed observer address includes that
-	 * address.
+	 * Checks that the survey interval is at least 100 ms, that at least one election is
+	 * kept, and that the observer addresses are valid. The error for a malformed address
+	 * includes that address.
 	 */
 	EnsembleProperties {
 		Assert.isTrue(surveyInterval.toMillis() >= 100,

@@ -49,6 +49,11 @@ class LimitsController {
 			.toList();
 	}
 
+	/**
+	 * Checks the mirrored lists of children against {@code jute.maxbuffer}, and queries
+	 * the members for their use of {@code maxClientCnxns}. Returns the limits that are at
+	 * least 80% used, and those that could not be checked.
+	 */
 	@Operation(summary = "List the limits of ZooKeeper that are near",
 			description = "Checks the lists of instances and reports, and the connections from one address.")
 	@GetMapping("/api/v1/ensemble/limits")

@@ -133,8 +133,9 @@ final class MemberChanges {
 	}
 
 	/**
-	 * Merges the pending changes into the shared znode asynchronously. Does nothing until
-	 * the mirror has been loaded.
+	 * Merges the pending changes into the shared znode asynchronously, creating it if
+	 * necessary. If they add nothing to the stored history, they are dropped without a
+	 * write. Does nothing if no change is pending or the mirror has not been loaded.
 	 */
 	synchronized void flush() {
 		Node node = storedZnode();

@@ -52,6 +52,10 @@ final class MemberSurvey {
 
 	private boolean isStandalone;
 
+	/**
+	 * Creates a survey. If there is an embedded member, its configuration provides the
+	 * voters and further observers, and determines whether the server is standalone.
+	 */
 	MemberSurvey(Coordination coordination, List<MemberAddress> observers, @Nullable EmbeddedMember embedded) {
 		this.coordination = coordination;
 		this.observers = new ArrayList<>(observers);
@@ -79,9 +83,10 @@ final class MemberSurvey {
 	}
 
 	/**
-	 * Queries the configured members, or those in the connect string. If this finds fewer
-	 * voters than the last survey with a quorum, queries the voters of that survey
-	 * instead. Blocks for a few seconds at most.
+	 * Queries the configured members, or those in the connect string. If there is a
+	 * quorum, remembers the voters and whether the server is standalone. Otherwise, if
+	 * this finds fewer voters than the last survey with a quorum, queries the voters of
+	 * that survey instead. Blocks for a few seconds at most.
 	 */
 	EnsembleStatus query() {
 		List<MemberAddress> addresses = this.configuredVoters.isEmpty() ? connectStringAddresses()

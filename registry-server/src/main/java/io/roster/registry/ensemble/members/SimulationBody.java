@@ -36,7 +36,8 @@ record SimulationBody(
 	}
 
 	/**
-	 * Validates and converts one candidate of the request. Errors refer to the given
+	 * Converts one candidate of the request. Rejects a missing id, epoch or zxid, a
+	 * negative id or epoch, and a malformed zxid, with an error that refers to the given
 	 * field.
 	 */
 	private static Candidate toCandidate(String field, @Nullable Stand input) {
