@@ -61,6 +61,10 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		requireSqlName("tokenColumn", tokenColumn);
 	}
 
+	/**
+	 * Throws an {@link IllegalArgumentException} unless the name is an unquoted SQL
+	 * identifier with at most one qualifier, such as {@code bank.account}.
+	 */
 	private static void requireSqlName(String parameterName, String name) {
 		if (!SQL_NAME.matcher(name).matches()) {
 			throw new IllegalArgumentException(parameterName + " must be a plain SQL name, not '" + name + "'");
@@ -101,6 +105,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * Writes the token again after JPA's last flush, provided that the connection is
 	 * still open and in a transaction. The row is locked, so no other transaction has
 	 * seen the old token that JPA may have written back.
+	 * @throws IllegalStateException if the database reports an error
 	 */
 	private void restoreToken(Connection connection, Object key, long token) {
 		try {

@@ -38,6 +38,11 @@ final class Acquisition {
 	 */
 	private volatile boolean isQueued;
 
+	/**
+	 * Creates an acquisition whose maximum wait starts now. Failed requests are retried
+	 * for the maximum wait or the client's patience, whichever is longer. Nothing is sent
+	 * until {@link #start()} is called.
+	 */
 	Acquisition(LockClient client, LeaseRequestSender requests) {
 		this.client = client;
 		this.requests = requests;
@@ -179,7 +184,8 @@ final class Acquisition {
 	/**
 	 * Handles a grant. Completes with the lock right away if the replica guarantees that
 	 * the lease is valid and at least half of the TTL remains. Otherwise renews the lease
-	 * first, and fails if that renewal is refused.
+	 * first. If that renewal is refused, the acquisition fails, and the lease is released
+	 * unless it is already gone.
 	 */
 	private void handleGrant(ServiceResponse response) {
 		long token = response.fencingToken();

@@ -105,6 +105,12 @@ final class ClientThreads implements Timer, Executor {
 		}
 	}
 
+	/**
+	 * Schedules a task on the timer thread, together with a tick unless one is pending,
+	 * and returns an action that cancels the task. If the timer thread cannot be started,
+	 * keeps trying to start it and returns an action that does nothing. The task is
+	 * discarded after {@link #close()}.
+	 */
 	@Override
 	public Runnable schedule(Duration delay, Runnable task) {
 		try {

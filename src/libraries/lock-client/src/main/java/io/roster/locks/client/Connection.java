@@ -159,6 +159,10 @@ final class Connection implements WebSocket.Listener {
 		return this.receivedText;
 	}
 
+	/**
+	 * Returns {@code true} until the connection is marked as lost, even if no socket is
+	 * attached yet.
+	 */
 	boolean isOpen() {
 		return !this.lost;
 	}
@@ -309,6 +313,10 @@ final class Connection implements WebSocket.Listener {
 		});
 	}
 
+	/**
+	 * Returns the attached socket, or throws a {@link NullPointerException} if there is
+	 * none yet.
+	 */
 	private WebSocket socket() {
 		return Objects.requireNonNull(this.socket, "the connection is not open");
 	}
@@ -339,14 +347,18 @@ final class Connection implements WebSocket.Listener {
 		}
 	}
 
+	/**
+	 * Requests an unlimited number of messages from the socket.
+	 */
 	@Override
 	public void onOpen(WebSocket webSocket) {
 		webSocket.request(Long.MAX_VALUE);
 	}
 
 	/**
-	 * Collects the fragments of a message, and dispatches the responses and notifications
-	 * that it contains once it is complete.
+	 * Collects the fragments of a message. Once the message is complete, records it as
+	 * activity, which answers a pending ping, and dispatches the responses and
+	 * notifications that it contains.
 	 */
 	@Override
 	public @Nullable CompletionStage<?> onText(WebSocket webSocket, CharSequence part, boolean last) {
@@ -383,7 +395,7 @@ final class Connection implements WebSocket.Listener {
 	/**
 	 * Dispatches one element of an incoming message. A notification that a lease has
 	 * ended is passed to the callback, and a response completes the pending call with the
-	 * same id.
+	 * same id. A response without a pending call is ignored.
 	 */
 	private void dispatch(Json element) {
 		if (element.has("lease")) {
@@ -400,6 +412,9 @@ final class Connection implements WebSocket.Listener {
 		sent.response.complete(new ServiceResponse(status, element.field("body"), sent.sentAt, retryAfter));
 	}
 
+	/**
+	 * Marks the connection as lost, which completes all pending calls with {@code null}.
+	 */
 	@Override
 	public @Nullable CompletionStage<?> onClose(WebSocket webSocket, int code, String reason) {
 		log.debug("The replica has closed the connection: {} {}", code, reason);
@@ -407,6 +422,10 @@ final class Connection implements WebSocket.Listener {
 		return null;
 	}
 
+	/**
+	 * Logs the failure and marks the connection as lost, which completes all pending
+	 * calls with {@code null}.
+	 */
 	@Override
 	public void onError(WebSocket webSocket, Throwable failure) {
 		log.debug("The connection was lost", failure);

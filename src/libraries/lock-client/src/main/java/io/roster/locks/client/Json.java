@@ -50,6 +50,10 @@ record Json(@Nullable Object value) {
 		return this.value == null;
 	}
 
+	/**
+	 * Returns whether this value is an object that contains the given field, even if the
+	 * field is {@code null}.
+	 */
 	boolean has(String field) {
 		return this.value instanceof Map<?, ?> fields && fields.containsKey(field);
 	}
@@ -98,6 +102,9 @@ record Json(@Nullable Object value) {
 		return 0;
 	}
 
+	/**
+	 * Returns this value serialized as JSON.
+	 */
 	@Override
 	public String toString() {
 		return write(this.value);

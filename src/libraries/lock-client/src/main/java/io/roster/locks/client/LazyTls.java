@@ -51,6 +51,9 @@ final class LazyTls extends SSLContextSpi {
 		}
 	}
 
+	/**
+	 * Does nothing and ignores the arguments.
+	 */
 	@Override
 	protected void engineInit(KeyManager @Nullable [] keys, TrustManager @Nullable [] trust,
 			@Nullable SecureRandom random) {

@@ -227,8 +227,9 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Blocks until the given future completes or the election is closed, which cancels
-	 * the future.
+	 * Blocks uninterruptibly until the given future completes or the election is closed,
+	 * which cancels the future. A failure of the future is
+	 * {@linkplain LockClient#translateFailure translated} and thrown.
 	 * @return the result of the future, or {@code null} if it was cancelled
 	 */
 	private <T> @Nullable T await(CompletableFuture<T> future) {
@@ -259,7 +260,7 @@ public final class LeaderElection implements AutoCloseable {
 
 	/**
 	 * Closes several elections at the same time. Blocks for 10 s at most, for all of them
-	 * together.
+	 * together. If the thread is interrupted, returns early and keeps the interrupt flag.
 	 * @param elections the elections to {@linkplain #close() close}
 	 */
 	public static void closeAll(Collection<LeaderElection> elections) {

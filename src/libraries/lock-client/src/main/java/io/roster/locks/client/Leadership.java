@@ -18,6 +18,9 @@ public final class Leadership {
 
 	private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
+	/**
+	 * Creates a leadership that ends as soon as the given lock is closed or lost.
+	 */
 	Leadership(HeldLock held) {
 		this.held = held;
 		held.onEnd(this::resign);

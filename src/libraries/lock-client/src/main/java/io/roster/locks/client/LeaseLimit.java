@@ -18,8 +18,9 @@ public final class LeaseLimit {
 	}
 
 	/**
-	 * Asks the lock service whether a duration is too long for a lease. Blocks for at
-	 * most a few seconds.
+	 * Asks the lock service whether a duration is too long for a lease. A rejection
+	 * counts only if a second request with a zero duration passes, because an old lock
+	 * service rejects any duration. Blocks for at most a few seconds.
 	 * @param client the lock client to use
 	 * @param duration the lease duration to check
 	 * @return the explanation of the lock service, or empty if it accepts the duration

@@ -210,7 +210,8 @@ final class LeaseRequestSender {
 
 	/**
 	 * Renews the lease, trying the replicas in turn until one responds or
-	 * {@code giveUpAt} is reached.
+	 * {@code giveUpAt} is reached. The timeout of each request is a sixth of the TTL or
+	 * 200 ms, whichever is longer, but never exceeds the client's answer timeout.
 	 */
 	CompletableFuture<ServiceResponse> renew(long fencingToken, long giveUpAt) {
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken)));

@@ -82,6 +82,12 @@ public final class LockClient implements AutoCloseable {
 
 	private volatile boolean standingBy;
 
+	/**
+	 * Creates a client with one endpoint for each of the builder's URLs, without
+	 * connecting. Uses the default owner and its own timer unless the builder specifies
+	 * them.
+	 * @throws IllegalArgumentException if the builder has no URL
+	 */
 	LockClient(LockClientBuilder builder) {
 		if (builder.urls.isEmpty()) {
 			throw new IllegalArgumentException("no url of a lock service was given");
@@ -112,7 +118,7 @@ public final class LockClient implements AutoCloseable {
 
 	/**
 	 * Returns the default owner, which consists of the process id and the host name, such
-	 * as {@code 4711@host}.
+	 * as {@code 4711@host}. Uses {@code localhost} if the host name cannot be resolved.
 	 */
 	private static String defaultOwner() {
 		long id = ProcessHandle.current().pid();

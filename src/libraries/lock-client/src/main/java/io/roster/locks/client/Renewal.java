@@ -96,7 +96,8 @@ final class Renewal {
 
 	/**
 	 * Expires the lock if its deadline has passed. If the lock is still held, schedules
-	 * another check for the current deadline.
+	 * another check for the current deadline. Releases the lease if the lock has been
+	 * garbage collected.
 	 */
 	private void watchDeadline() {
 		// Query the lock outside of this monitor, because a lock that expires here calls
@@ -130,7 +131,9 @@ final class Renewal {
 	}
 
 	/**
-	 * Sends a renewal asynchronously if the lock is still held.
+	 * Sends a renewal asynchronously if the lock is still held, and passes the result to
+	 * {@link #handleResult}. Releases the lease instead if the lock has been garbage
+	 * collected.
 	 */
 	private void renew() {
 		HeldLock held = getLockOrRelease();

@@ -212,9 +212,10 @@ final class ReplicaEndpoint {
 
 	/**
 	 * Returns the current connection, or starts opening a new one unless connecting is
-	 * suspended or this object is closed. Suspends connecting if consecutive connections
-	 * have ended without a message. An open connection is kept when the token changes,
-	 * because the principal stays the same.
+	 * suspended or this object is closed. The held locks are announced once a new
+	 * connection is open. Suspends connecting if consecutive connections have ended
+	 * without a message. An open connection is kept when the token changes, because the
+	 * principal stays the same.
 	 * @return a future that completes with the connection, or with {@code null} if there
 	 * is none or the handshake takes too long
 	 */
@@ -285,8 +286,9 @@ final class ReplicaEndpoint {
 
 	/**
 	 * Returns whether a failed connection attempt indicates that WebSockets are not
-	 * allowed. Only server errors and I/O errors other than a rejected handshake count as
-	 * temporary.
+	 * allowed. A rejected handshake is a refusal unless its status is a server error.
+	 * Other I/O errors are temporary, and anything else, including {@code null}, is a
+	 * refusal.
 	 */
 	private static boolean isRefusal(@Nullable Throwable failure) {
 		if (failure instanceof WebSocketHandshakeException handshakeFailure) {

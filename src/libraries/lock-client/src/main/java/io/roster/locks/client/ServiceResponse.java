@@ -53,7 +53,9 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 
 	/**
 	 * Parses an HTTP response. An authentication or authorization failure, a 429 response
-	 * or a server error need not have a JSON body, because it may come from a proxy.
+	 * or a server error need not have a JSON body, because it may come from a proxy. The
+	 * {@code Retry-After} header is ignored unless it is a number of seconds with at most
+	 * four digits.
 	 * @throws CompletionException if any other response has a body that is not JSON,
 	 * which means that it does not come from a lock service
 	 */

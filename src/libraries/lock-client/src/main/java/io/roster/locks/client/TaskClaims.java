@@ -70,6 +70,8 @@ public final class TaskClaims {
 	 * before each attempt
 	 * @return {@code true} if the caller should run the task, {@code false} if this
 	 * occurrence or a later one was already claimed
+	 * @throws LockUnavailableException if {@code isWanted} returns {@code false}, even
+	 * before the first attempt
 	 * @throws LockException if the result is unknown, in which case the task must not run
 	 * @throws InterruptedException if the thread is interrupted
 	 */
@@ -129,9 +131,11 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * Adds a claim, reads all claims and determines the winner. Then releases the
-	 * obsolete claims in the background: the other claims if the new claim has won, and
-	 * otherwise the new claim, even after a failure.
+	 * Adds a claim, reads all claims and determines the winner, retrying while the
+	 * service is unavailable and the retry condition holds. Then releases the obsolete
+	 * claims in the background: the other claims with a visible lease id if the new claim
+	 * has won, and otherwise the new claim, even after a failure. Logs a warning if the
+	 * new claim loses to one that is due more than a minute from now.
 	 * @return whether the new claim has won
 	 */
 	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier shouldRetry)
@@ -207,6 +211,8 @@ public final class TaskClaims {
 	 * sending an exclusive request, whose refusal lists the holders. Unlike a view of the
 	 * lock, that list is never older than the request. Repeats the request a limited
 	 * number of times while the list is empty or a claim lacks its owner.
+	 * @throws LockUnavailableException if the attempts are exhausted
+	 * @throws LockException if the response is anything but a {@code lock-held} refusal
 	 */
 	private static List<Json> readClaims(LockClient client, String leasesPath, String ownLeaseId)
 			throws InterruptedException {
@@ -225,6 +231,10 @@ public final class TaskClaims {
 		throw new LockUnavailableException("the claims in " + leasesPath + " could not be read", null);
 	}
 
+	/**
+	 * Sends a request asynchronously, with failover between the replicas. Both the
+	 * client's answer timeout and its patience are extended by {@link #WAIT}.
+	 */
 	private static CompletableFuture<ServiceResponse> send(LockClient client, String method, String path, String body) {
 		Request request = new Request(method, path, body, WAIT.plus(client.answerTimeout()));
 		return client.replicas().send(() -> request, client.now() + WAIT.plus(client.patience()).toNanos());

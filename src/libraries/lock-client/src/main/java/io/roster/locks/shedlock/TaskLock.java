@@ -18,20 +18,30 @@ final class TaskLock extends AbstractSimpleLock {
 
 	private final HeldLock held;
 
+	/**
+	 * Wraps the lock, and arranges for it to be kept for at least {@code lockAtLeastFor}
+	 * from now.
+	 */
 	TaskLock(HeldLock held, LockConfiguration configuration) {
 		super(configuration);
 		this.held = held;
 		held.keepAtLeast(configuration.getLockAtLeastFor());
 	}
 
+	/**
+	 * Closes the lock. If {@code lockAtLeastFor} has not elapsed yet, the lock service
+	 * keeps the lease until then.
+	 */
 	@Override
 	protected void doUnlock() {
 		this.held.close();
 	}
 
 	/**
-	 * Extends the lease to the new {@code lockAtMostFor}.
+	 * Renews the lease, and raises its TTL to the new {@code lockAtMostFor} if that is
+	 * longer.
 	 * @return a new lock for the same lease, or empty if the lease has been lost
+	 * @throws LockException if the thread is interrupted. The interrupt flag remains set
 	 */
 	@Override
 	protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {

@@ -51,6 +51,13 @@ final class ClientLock implements RosterLock {
 		lock(this.client.defaults().ttl());
 	}
 
+	/**
+	 * Acquires the local lock and then a lease with the given TTL, waiting
+	 * uninterruptibly and without a time limit. A thread that re-enters the lock keeps
+	 * its lease and that lease's TTL.
+	 * @throws CannotAcquireLockException if the request fails, or if the thread re-enters
+	 * a lock that it has lost
+	 */
 	@Override
 	public void lock(Duration ttl) {
 		// Validate the options first, so that a failure does not leave the local lock
@@ -67,6 +74,11 @@ final class ClientLock implements RosterLock {
 		acquire(options);
 	}
 
+	/**
+	 * Acquires the lock with the default TTL if neither another thread nor another
+	 * process holds it. Does not wait in the queue, but waits uninterruptibly for the
+	 * response of the lock service.
+	 */
 	@Override
 	public boolean tryLock() {
 		AcquireOptions options = createOptions(Duration.ZERO, this.client.defaults().ttl());
@@ -78,6 +90,11 @@ final class ClientLock implements RosterLock {
 		return tryLock(Duration.ofNanos(unit.toNanos(time)), this.client.defaults().ttl());
 	}
 
+	/**
+	 * Acquires the local lock and then the lease, and returns {@code false} if the wait
+	 * time elapses first. The wait time covers both steps together, and counts as zero if
+	 * it is negative.
+	 */
 	@Override
 	public boolean tryLock(Duration waitTime, Duration ttl) throws InterruptedException {
 		AcquireOptions options = createOptions(Duration.ZERO, ttl);
@@ -184,6 +201,14 @@ final class ClientLock implements RosterLock {
 		}
 	}
 
+	/**
+	 * Decrements the hold count. The last release also closes the lease and removes this
+	 * lock from the registry's held locks.
+	 * @throws IllegalMonitorStateException if the current thread has not acquired this
+	 * lock
+	 * @throws ConcurrentModificationException after the last release, if the lease had
+	 * been lost
+	 */
 	@Override
 	public void unlock() {
 		HeldLock current = requireHeld();
@@ -225,6 +250,10 @@ final class ClientLock implements RosterLock {
 	 * Renews the lease that the current thread holds.
 	 * @param ttl the expected TTL of the lease, or {@code null} to accept any TTL
 	 * @throws UnsupportedOperationException if the lease has a different TTL
+	 * @throws IllegalMonitorStateException if the current thread has not acquired this
+	 * lock
+	 * @throws IllegalStateException if the thread is interrupted. The interrupt flag
+	 * remains set
 	 */
 	void renew(@Nullable Duration ttl) {
 		HeldLock current = requireHeld();
@@ -241,12 +270,22 @@ final class ClientLock implements RosterLock {
 		}
 	}
 
+	/**
+	 * Returns whether the current thread has acquired this lock and has not lost the
+	 * lease since.
+	 */
 	@Override
 	public boolean isHeldByCurrentThread() {
 		HeldLock current = this.localLock.isHeldByCurrentThread() ? this.lease : null;
 		return current != null && current.isHeld();
 	}
 
+	/**
+	 * Returns the fencing token of the current thread's lease, even if the lease has been
+	 * lost.
+	 * @throws IllegalMonitorStateException if the current thread has not acquired this
+	 * lock
+	 */
 	@Override
 	public long fencingToken() {
 		return requireHeld().fencingToken();

@@ -69,8 +69,9 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	}
 
 	/**
-	 * Logs a connection state change, and publishes {@link HeldLocksInDoubt} if the
-	 * connection is suspended or lost. Does nothing if no lock is held.
+	 * Logs the held locks and publishes {@link HeldLocksInDoubt} if the connection is
+	 * suspended or lost. A reconnection is only logged. Does nothing for other states, or
+	 * if no lock is held.
 	 */
 	private void onConnectionStateChange(ConnectionState state) {
 		Set<String> names = heldLocks();
@@ -90,6 +91,10 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		}
 	}
 
+	/**
+	 * Stops listening for connection state changes and destroys the registry. The client
+	 * stays open.
+	 */
 	@Override
 	public void destroy() {
 		this.client.getConnectionStateListenable().removeListener(this.listener);
@@ -102,6 +107,9 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	 */
 	private record QueuePath(String root) implements KeyToPathStrategy {
 
+		/**
+		 * Rejects a root that does not begin with a slash, or that ends with one.
+		 */
 		private QueuePath {
 			if (!root.startsWith("/") || root.length() == 1 || root.endsWith("/")) {
 				throw new IllegalArgumentException(

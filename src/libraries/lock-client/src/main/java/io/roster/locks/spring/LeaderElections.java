@@ -76,6 +76,10 @@ public final class LeaderElections implements SmartLifecycle {
 		return this.locks;
 	}
 
+	/**
+	 * Starts a new election for each lock, and a thread that keeps the JVM alive. Does
+	 * nothing if the elections are already running or no lock is configured.
+	 */
 	@Override
 	public void start() {
 		if (!isRunning()) {
@@ -102,6 +106,10 @@ public final class LeaderElections implements SmartLifecycle {
 		thread.start();
 	}
 
+	/**
+	 * Ends the thread that keeps the JVM alive, and closes all elections, which gives up
+	 * any leadership. Blocks for at most ten seconds.
+	 */
 	@Override
 	public void stop() {
 		this.stopped.complete(true);
@@ -110,6 +118,10 @@ public final class LeaderElections implements SmartLifecycle {
 		LeaderElection.closeAll(elections);
 	}
 
+	/**
+	 * Returns whether the elections have been started and not stopped since. Always
+	 * returns {@code false} if no lock is configured.
+	 */
 	@Override
 	public boolean isRunning() {
 		return !this.runningElections.isEmpty();

@@ -43,6 +43,12 @@ import org.springframework.core.env.Environment;
 @Import(ReleasedBeanNames.class)
 public final class LockClientAutoConfiguration {
 
+	/**
+	 * Creates the lock client from the properties, with the SSL bundle if one is named,
+	 * and with {@code application@host:pid} as the owner if none is configured. Lost
+	 * locks are published as application events. The customizers run last, so they can
+	 * override the properties.
+	 */
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
 	LockClient rosterLockClient(LockClientProperties properties, Environment environment, ApplicationContext context,

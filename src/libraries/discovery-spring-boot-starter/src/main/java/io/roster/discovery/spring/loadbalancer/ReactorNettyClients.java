@@ -68,7 +68,8 @@ final class ReactorNettyClients {
 
 	/**
 	 * Reports a failure to the attempt. A WebSocket handshake that has failed with an
-	 * HTTP response is reported as a response with that status.
+	 * HTTP response is reported as a response with that status, and one that received no
+	 * response as an {@link IOException}.
 	 */
 	static void reportFailure(Throwable failure, Attempt attempt) {
 		if (!(failure instanceof WebSocketClientHandshakeException handshake)) {
@@ -103,8 +104,9 @@ final class ReactorNettyClients {
 	}
 
 	/**
-	 * Returns whether a URL addresses the attempt's instance. Parses the URL only if a
-	 * comparison of its prefix fails.
+	 * Returns whether a URL addresses the attempt's instance, or {@code false} if the URL
+	 * or the instance is missing. Parses the URL only if a comparison of its prefix
+	 * fails.
 	 */
 	private static boolean targets(Attempt attempt, @Nullable String url) {
 		ServiceInstance chosen = attempt.instance();
@@ -124,6 +126,10 @@ final class ReactorNettyClients {
 	 */
 	private static final class ConnectTimeoutHandler extends ChannelOutboundHandlerAdapter {
 
+		/**
+		 * Replaces the marker timeout, and then connects. A timeout that the application
+		 * or a gateway route has set is kept.
+		 */
 		@Override
 		public void connect(ChannelHandlerContext handler, SocketAddress remote, SocketAddress local,
 				ChannelPromise promise) throws Exception {
@@ -137,8 +143,9 @@ final class ReactorNettyClients {
 		}
 
 		/**
-		 * Returns whether an address belongs to the instance of the attempt in the
-		 * context.
+		 * Returns whether an address has the host and port of the instance of the attempt
+		 * in the context, or {@code false} if there is no such instance. An instance
+		 * without a port matches any port, and an IPv6 host matches any IPv6 address.
 		 */
 		private static boolean isAttemptTarget(SocketAddress remote, @Nullable ContextView context) {
 			if (context == null) {

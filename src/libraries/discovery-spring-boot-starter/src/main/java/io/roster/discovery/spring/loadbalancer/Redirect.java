@@ -119,7 +119,9 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	}
 
 	/**
-	 * Removes the headers that do not apply to the new request.
+	 * Removes the headers that do not apply to the new request: the body's headers if the
+	 * body is not sent again, {@link #SERVER_SPECIFIC_HEADERS} if the target is another
+	 * server, and all headers if {@code dropsHeaders} is set.
 	 */
 	void removeInapplicableHeaders(HttpHeaders headers) {
 		if (this.dropsHeaders) {

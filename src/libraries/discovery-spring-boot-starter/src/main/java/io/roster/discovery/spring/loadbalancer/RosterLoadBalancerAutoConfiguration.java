@@ -45,6 +45,11 @@ import org.springframework.http.HttpRequest;
 @LoadBalancerClients(defaultConfiguration = RosterLoadBalancerClientConfiguration.class)
 public final class RosterLoadBalancerAutoConfiguration {
 
+	/**
+	 * Creates the registry of the load balancers for the application's zone. Ejections
+	 * are logged and passed to the listeners. Failed requests count against an instance
+	 * unless {@code roster.discovery.outlier-detection.enabled} is {@code false}.
+	 */
 	@Bean
 	ServiceBalancers rosterServiceBalancers(ReserveLookup lookup, Environment environment, OwnZone own,
 			ObjectProvider<EjectionListener<ServiceInstance>> listeners, CalledServices called) {
@@ -52,6 +57,10 @@ public final class RosterLoadBalancerAutoConfiguration {
 				Binder.get(environment).bind("roster.discovery.outlier-detection.enabled", Boolean.class).orElse(true));
 	}
 
+	/**
+	 * Creates the tracker of requests in flight. Uses a no-op observation registry unless
+	 * the application has a unique one.
+	 */
 	@Bean
 	InFlightRequests rosterInFlightRequests(ServiceBalancers balancers,
 			ObjectProvider<ObservationRegistry> observations) {

@@ -42,6 +42,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 public class RosterLoadBalancerClientConfiguration {
 
+	/**
+	 * Creates the {@link LeastRequestsLoadBalancer} for the service of this child
+	 * context. Lanes are honored unless {@code roster.lanes.enabled} is {@code false}.
+	 */
 	@Bean
 	@Fallback
 	@ConditionalOnMissingBean

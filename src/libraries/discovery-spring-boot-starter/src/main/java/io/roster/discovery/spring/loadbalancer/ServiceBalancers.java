@@ -112,6 +112,11 @@ public final class ServiceBalancers {
 		this.called.recordResult(instance, failed, status);
 	}
 
+	/**
+	 * Creates a load balancer for the application's zone that reports ejections to the
+	 * listener. If outlier detection is disabled, the load balancer ignores failed
+	 * requests.
+	 */
 	private LeastRequests<ServiceInstance> createBalancer() {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>((instance) -> toCandidate(unwrap(instance)),
 				this.zone, this.listener);
@@ -123,7 +128,8 @@ public final class ServiceBalancers {
 
 	/**
 	 * Returns the load balancer's view of an instance. For an instance from another
-	 * {@code DiscoveryClient}, derives it from the id and the metadata.
+	 * {@code DiscoveryClient}, reads the zone and the weight from the metadata, and uses
+	 * {@code host:port} if there is no id.
 	 */
 	private static Candidate toCandidate(ServiceInstance instance) {
 		if (instance instanceof RosterServiceInstance own) {

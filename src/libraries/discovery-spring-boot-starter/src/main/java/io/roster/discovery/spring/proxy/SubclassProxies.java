@@ -17,7 +17,11 @@ public final class SubclassProxies {
 	private SubclassProxies() {
 	}
 
-	/** Returns whether a subclass of the type can be generated. */
+	/**
+	 * Returns whether a subclass of the type can be generated. The type must be neither
+	 * final nor sealed, and must have a non-private constructor. Always returns
+	 * {@code false} in a native image.
+	 */
 	public static boolean canExtend(Class<?> type) {
 		if (NativeDetector.inNativeImage() || Modifier.isFinal(type.getModifiers()) || type.isSealed()) {
 			return false;

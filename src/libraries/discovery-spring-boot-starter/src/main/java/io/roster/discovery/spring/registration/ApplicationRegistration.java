@@ -109,8 +109,10 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Adds or updates an instance, and writes it to the registry if the application is
-	 * ready. Logs a warning if the name of a new instance is not a valid host name.
+	 * Adds or updates an instance, and {@linkplain #reconcile reconciles} its
+	 * registration. Starts watching for address changes if the address was detected
+	 * automatically. Logs a warning if the name of a new instance is not a valid host
+	 * name.
 	 * @throws IllegalArgumentException if the name or the data is not valid
 	 */
 	synchronized void put(ServiceInstance<ZookeeperInstance> instance) {
@@ -140,16 +142,20 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 	}
 
+	/**
+	 * Returns the id that the registry has assigned to the first registered instance, or
+	 * empty if no instance is registered.
+	 */
 	@Override
 	public synchronized Optional<String> id() {
 		return registrations().flatMap((registration) -> registration.registeredAs().stream()).findFirst();
 	}
 
 	/**
-	 * Records that a server has started, and makes its context the serving context unless
-	 * another active context already has a server. As an exception, a web server takes
-	 * over if the application was registered at its port before any web server was
-	 * listening there.
+	 * Records that a server has started, and makes its context the serving context. A new
+	 * serving context counts as not ready yet. The call is ignored if another active
+	 * context already has a server. As an exception, a web server takes over if the
+	 * application was registered at its port before any web server was listening there.
 	 * @param port the port of a Spring Boot web server, or {@code null} for any other
 	 * server
 	 */
@@ -272,6 +278,10 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		reconcileAll();
 	}
 
+	/**
+	 * Ends a pause and updates the instances, whose status again follows the
+	 * application's readiness and health.
+	 */
 	@Override
 	public synchronized void resume() {
 		this.paused = false;
@@ -367,8 +377,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Returns the data to register for an instance, with its current address and
-	 * effective status.
+	 * Returns the data to register for an instance, with its current address. The status
+	 * {@code UP} becomes {@code OUT_OF_SERVICE} while the application is paused, refusing
+	 * traffic or unhealthy. Any other status is kept.
 	 */
 	private InstanceData currentData(AddedInstance added) {
 		InstanceData configured = this.ownData.of(added.instance, added.localPort, this.localPort);
@@ -401,6 +412,10 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return data.withStatus(InstanceStatus.OUT_OF_SERVICE).withMetadata(metadata);
 	}
 
+	/**
+	 * Returns the default registration options with the instance's id and, if it has one,
+	 * its URI specification.
+	 */
 	private static RegistrationOptions options(ServiceInstance<ZookeeperInstance> instance) {
 		RegistrationOptions options = RegistrationOptions.defaults().withInstanceId(instance.getId());
 		UriSpec uriSpec = instance.getUriSpec();

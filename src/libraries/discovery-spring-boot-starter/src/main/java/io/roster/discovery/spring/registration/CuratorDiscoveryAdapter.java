@@ -41,11 +41,18 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	public void start() {
 	}
 
+	/**
+	 * Adds the instance to the application's registration, or updates it if its id is
+	 * known. The instance is written to ZooKeeper once the application is ready.
+	 */
 	@Override
 	public void registerService(ServiceInstance<ZookeeperInstance> service) {
 		this.registration.put(withServiceName(service));
 	}
 
+	/**
+	 * Behaves like {@link #registerService}, so an unknown instance is added.
+	 */
 	@Override
 	public void updateService(ServiceInstance<ZookeeperInstance> service) {
 		this.registration.put(withServiceName(service));

@@ -71,9 +71,10 @@ final class ForeignServerRegistration {
 	}
 
 	/**
-	 * Starts Spring Cloud's auto-registration with the configured port or, failing that,
-	 * the gRPC port. Does nothing if the context is not the serving context, or if
-	 * auto-registration is disabled or already running.
+	 * Reports the server to the application's registration, and starts Spring Cloud's
+	 * auto-registration with the configured port or, failing that, the gRPC port.
+	 * Registers nothing if there is no port, if the context is not the serving context,
+	 * or if auto-registration is disabled or already running.
 	 * @param ready whether this is the last attempt, in which case a missing port is
 	 * logged
 	 */

@@ -210,6 +210,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 			});
 	}
 
+	/**
+	 * Marks this bean as stopped and starts deregistering. Returns without waiting for
+	 * the deregistration or the grace period.
+	 */
 	@Override
 	public void stop() {
 		stop(() -> {

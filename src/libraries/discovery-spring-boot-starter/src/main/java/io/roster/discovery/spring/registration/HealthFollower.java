@@ -55,6 +55,10 @@ public final class HealthFollower
 
 	private boolean acceptingTraffic;
 
+	/**
+	 * Creates the follower, and {@linkplain ApplicationRegistration#requireHealth()
+	 * defers the registration} until the first health result is available.
+	 */
 	HealthFollower(Supplier<Status> health, ApplicationRegistration registration, Duration interval) {
 		this.health = health;
 		this.registration = registration;
@@ -65,7 +69,8 @@ public final class HealthFollower
 	/**
 	 * Records a readiness change and checks the health as soon as possible, because the
 	 * health may include the readiness state. No checks run while the application refuses
-	 * traffic, since it is already out of service.
+	 * traffic, since it is already out of service. Ignores events from contexts other
+	 * than the serving context.
 	 */
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
@@ -106,7 +111,8 @@ public final class HealthFollower
 
 	/**
 	 * Queries the health without holding the lock, and passes the result to
-	 * {@link #onCheckCompleted}.
+	 * {@link #onCheckCompleted}. DOWN, OUT_OF_SERVICE and a thrown exception or error
+	 * count as unhealthy, and any other status as healthy.
 	 */
 	private void runCheck() {
 		try {
@@ -136,7 +142,7 @@ public final class HealthFollower
 
 	/**
 	 * Passes the health to the registration, and logs transitions between healthy and
-	 * unhealthy.
+	 * unhealthy. An exception from the registration is logged and not propagated.
 	 * @param unhealthyReason the reason why the application is unhealthy, or {@code null}
 	 * if it is healthy
 	 * @param failure the exception that the check threw, if any
@@ -158,6 +164,10 @@ public final class HealthFollower
 		}
 	}
 
+	/**
+	 * Creates the timer and check threads, and schedules {@link #tick()} to run once per
+	 * interval.
+	 */
 	@Override
 	public synchronized void start() {
 		this.checking = false;

@@ -76,6 +76,13 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		this.networks = networks;
 	}
 
+	/**
+	 * Switches the {@link ZookeeperDiscoveryProperties} bean to the IP address if
+	 * {@link #shouldRegisterIpAddress()} allows it, and chooses that address unless
+	 * {@code instance-ip-address} is set. In doing so, preserves the host name in the
+	 * metadata as the gRPC authority if the gRPC server has an SSL bundle and
+	 * {@code prefer-ip-address} is not set. Other beans are left unchanged.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof ZookeeperDiscoveryProperties properties && shouldRegisterIpAddress()) {
@@ -90,6 +97,11 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		return bean;
 	}
 
+	/**
+	 * Returns {@code false} if {@code instance-host} is set. Otherwise returns the value
+	 * of {@code prefer-ip-address}, which defaults to {@code true} unless the web server
+	 * uses TLS.
+	 */
 	private boolean shouldRegisterIpAddress() {
 		if (isSet("instance-host")) {
 			return false;
@@ -198,14 +210,25 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		return inLane && this.networks.preferences().getPreferredNetworks().isEmpty();
 	}
 
+	/**
+	 * Returns whether the address is among the given addresses, with a scope other than
+	 * {@link Reach#MACHINE}.
+	 */
 	private static boolean isReachableByOthers(String address, Map<String, Reach> addresses) {
 		return addresses.getOrDefault(address, Reach.MACHINE) != Reach.MACHINE;
 	}
 
+	/**
+	 * Returns whether the environment contains the given property below
+	 * {@code spring.cloud.zookeeper.discovery}.
+	 */
 	private boolean isSet(String property) {
 		return this.environment.containsProperty(PREFIX + property);
 	}
 
+	/**
+	 * Stops polling for address changes, if polling has started.
+	 */
 	@Override
 	public synchronized void destroy() {
 		if (this.thread != null) {
@@ -246,7 +269,8 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 
 		/**
 		 * Returns the addresses of all network interfaces with their scope, or the
-		 * previous result if the interfaces cannot be read.
+		 * previous result if the interfaces cannot be read. Loopback and link-local
+		 * addresses are local to the machine.
 		 */
 		Map<String, Reach> addresses() {
 			Map<String, Reach> addresses = new HashMap<>();
@@ -279,6 +303,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			return network.isPointToPoint() ? Reach.TUNNEL : Reach.NETWORK;
 		}
 
+		/**
+		 * Binds Spring Cloud's network preferences ({@code spring.cloud.inetutils}) from
+		 * the environment, falling back to their defaults.
+		 */
 		InetUtilsProperties preferences() {
 			return Binder.get(this.environment).bindOrCreate(InetUtilsProperties.PREFIX, InetUtilsProperties.class);
 		}

@@ -59,6 +59,11 @@ final class OwnInstanceData {
 
 	private volatile @Nullable Integer grpcPort;
 
+	/**
+	 * Reads the warm-up time, which defaults to zero, and remembers the metadata that is
+	 * configured on startup.
+	 * @throws InvalidConfigurationPropertyValueException if the warm-up time is negative
+	 */
 	OwnInstanceData(Environment environment) {
 		this.environment = environment;
 		this.configuredAtStart = readConfiguredMetadata();
@@ -70,7 +75,11 @@ final class OwnInstanceData {
 	}
 
 	/**
-	 * Builds the data of an instance from the current configuration.
+	 * Builds the data of an instance from the current configuration. A TLS port takes
+	 * precedence over the plain port. An instance at the web server's original port
+	 * follows the server to its current port, and is secure if the server uses TLS. The
+	 * status is read from the metadata, to which the gRPC port is added only if there is
+	 * also a web server.
 	 * @param instance the instance as Spring Cloud ZooKeeper describes it
 	 * @param originalPort the port of the web server at the time the instance was
 	 * described, or {@code null} if there was no web server
@@ -99,13 +108,17 @@ final class OwnInstanceData {
 		this.grpcPort = port;
 	}
 
+	/**
+	 * Returns whether SSL properties exist under the given prefix and are not disabled.
+	 */
 	static boolean usesTls(Environment environment, String prefix) {
 		return Ssl.isEnabled(Binder.get(environment).bind(prefix, Ssl.class).orElse(null));
 	}
 
 	/**
 	 * Returns a copy of the instance's metadata with the configuration changes since
-	 * startup applied, and with the Actuator and warm-up entries added.
+	 * startup applied, including removals, and records them in {@link #changedKeys}. Adds
+	 * the Actuator entries and, unless it is zero, the warm-up time.
 	 */
 	private Map<String, String> buildMetadata(ServiceInstance<ZookeeperInstance> instance) {
 		ZookeeperInstance payload = instance.getPayload();
@@ -142,8 +155,10 @@ final class OwnInstanceData {
 	}
 
 	/**
-	 * Adds the port, scheme and paths of the Actuator to the metadata where they differ
-	 * from the defaults. Existing entries are kept.
+	 * Adds the Actuator's location to the metadata: the port and scheme if it has a
+	 * separate port, the base path unless it is {@code /actuator}, and the health path if
+	 * one is configured. Existing entries are kept. Does nothing if
+	 * {@code local.management.port} is not set.
 	 */
 	private void addManagement(Map<String, String> metadata) {
 		String port = this.environment.getProperty("local.management.port");
@@ -186,7 +201,10 @@ final class OwnInstanceData {
 				propertyOrEmpty("spring.webflux.base-path"));
 	}
 
-	/** Joins paths, each of which may begin or end with a slash. */
+	/**
+	 * Joins paths, each of which may begin or end with a slash. The result begins with a
+	 * slash and has no empty segments.
+	 */
 	private static String join(String... paths) {
 		String[] segments = StringUtils.tokenizeToStringArray(String.join("/", paths), "/");
 		return "/" + String.join("/", segments);

@@ -26,6 +26,10 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnProperty(name = "roster.discovery.health.enabled", matchIfMissing = true)
 public final class RosterHealthFollowingAutoConfiguration {
 
+	/**
+	 * Creates the follower that checks the configured health group at the configured
+	 * interval. Fails if the group does not exist, unless it is the readiness group.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	HealthFollower rosterHealthFollower(HealthEndpoint endpoint, HealthEndpointGroups groups,
@@ -35,8 +39,8 @@ public final class RosterHealthFollowingAutoConfiguration {
 	}
 
 	/**
-	 * Returns a supplier of the status of a health group. A missing readiness group is
-	 * always UP.
+	 * Returns a supplier of the status of a health group, which is UNKNOWN if the
+	 * endpoint has no result. A missing readiness group is always UP.
 	 * @throws IllegalStateException if any other group does not exist
 	 */
 	private static Supplier<Status> createStatusSupplier(HealthEndpoint endpoint, HealthEndpointGroups groups,

@@ -51,6 +51,11 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 @Import({ GracefulDeregistration.class, ForeignServerRegistration.class, SpringCloudRegistrationBeans.class })
 public final class RosterRegistrationAutoConfiguration {
 
+	/**
+	 * Creates the registrar for the configured layouts: sequential znodes below Roster's
+	 * root, Curator's layout below Spring Cloud's root, or both. Opens a mirror of this
+	 * session's znodes for each layout.
+	 */
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
 	Registrar rosterRegistrar(Coordination coordination, RosterDiscoveryProperties roster,

@@ -22,6 +22,11 @@ import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegis
  */
 final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
 
+	/**
+	 * Marks Spring Cloud ZooKeeper's auto-registration, registry and registration beans
+	 * as fallbacks. Removes the auto-registration bean if the parent context's
+	 * registration already has a server.
+	 */
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		markAsFallback(beans, ZookeeperAutoServiceRegistration.class);
@@ -43,6 +48,10 @@ final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
 		}
 	}
 
+	/**
+	 * Returns whether the factory has an {@link ApplicationRegistration} with a started
+	 * server in an active context.
+	 */
 	private static boolean hasServer(BeanFactory beans) {
 		return beans.getBeanProvider(ApplicationRegistration.class)
 			.stream()

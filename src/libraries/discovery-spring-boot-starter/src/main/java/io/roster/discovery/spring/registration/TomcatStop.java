@@ -29,6 +29,10 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 
 	private final GracefulDeregistration deregistration;
 
+	/**
+	 * Looks up the Tomcat service through the servlet context. In another servlet
+	 * container, the bean has no effect.
+	 */
 	TomcatStop(ServletContext servletContext, GracefulDeregistration deregistration) {
 		if (servletContext.getAttribute(Globals.RESOURCES_ATTR) instanceof WebResourceRoot resources) {
 			this.service = Container.getService(resources.getContext());
@@ -39,6 +43,9 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 		this.deregistration = deregistration;
 	}
 
+	/**
+	 * Registers this listener with the Tomcat service, if there is one.
+	 */
 	@Override
 	public void afterPropertiesSet() {
 		if (this.service != null) {
@@ -46,6 +53,10 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 		}
 	}
 
+	/**
+	 * Deregisters the application just before the Tomcat service stops, and blocks until
+	 * the grace period has elapsed. Ignores all other events.
+	 */
 	@Override
 	public void lifecycleEvent(LifecycleEvent event) {
 		if (Lifecycle.BEFORE_STOP_EVENT.equals(event.getType())) {

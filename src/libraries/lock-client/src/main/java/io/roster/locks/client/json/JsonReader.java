@@ -65,6 +65,10 @@ public final class JsonReader {
 		return depth + 1;
 	}
 
+	/**
+	 * Reads an object into a map that keeps the order of the fields. If a name is
+	 * repeated, its last value wins.
+	 */
 	private Map<String, @Nullable Object> readObject(int depth) {
 		Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 		require('{');

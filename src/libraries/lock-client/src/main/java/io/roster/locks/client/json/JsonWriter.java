@@ -18,8 +18,8 @@ public final class JsonWriter {
 	}
 
 	/**
-	 * Writes maps, collections, finite numbers, booleans and {@code null} as their JSON
-	 * types, and any other value as a string.
+	 * Writes maps, collections, numbers, booleans and {@code null} as their JSON types,
+	 * and any other value as a string. Numbers must be finite, which is not checked.
 	 * @param value the value
 	 * @return the text
 	 */
@@ -29,6 +29,11 @@ public final class JsonWriter {
 		return writer.json.toString();
 	}
 
+	/**
+	 * Appends a map as an object, a collection as an array, and a number,
+	 * {@link Numeral}, boolean or {@code null} as it is. Any other value is appended as a
+	 * quoted string.
+	 */
 	private void writeValue(@Nullable Object value) {
 		if (value instanceof Map<?, ?> fields) {
 			writeObject(fields);
