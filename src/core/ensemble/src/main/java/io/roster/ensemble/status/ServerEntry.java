@@ -28,6 +28,9 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	private static final Pattern LINE = Pattern
 		.compile(HOST + ":(\\d+):(\\d+)(?::(participant|observer))?(?:;(?:" + HOST + ":)?(\\d+))?");
 
+	/**
+	 * Creates an entry, rejecting a negative id, a blank host and invalid port numbers.
+	 */
 	public ServerEntry {
 		if (id < 0) {
 			throw new IllegalArgumentException("A member's id must not be negative, but is " + id);
@@ -102,10 +105,16 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 		return new MemberAddress(this.host, port);
 	}
 
+	/**
+	 * Returns the member's host with its quorum port.
+	 */
 	public MemberAddress quorum() {
 		return new MemberAddress(this.host, this.quorumPort);
 	}
 
+	/**
+	 * Returns the member's host with its election port.
+	 */
 	public MemberAddress election() {
 		return new MemberAddress(this.host, this.electionPort);
 	}

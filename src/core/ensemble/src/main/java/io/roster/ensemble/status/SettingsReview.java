@@ -124,6 +124,10 @@ public final class SettingsReview {
 		}
 	}
 
+	/**
+	 * Returns whether the path is in a well-known temporary folder, such as {@code /tmp}.
+	 * Returns {@code false} for {@code null}.
+	 */
 	static boolean isTemporary(@Nullable String folder) {
 		return folder != null && TEMPORARY.matcher(folder).matches();
 	}
@@ -222,14 +226,23 @@ public final class SettingsReview {
 			.anyMatch((member) -> member.address().equals(address) && member.isServing());
 	}
 
+	/**
+	 * Returns the members that have reported their settings.
+	 */
 	private List<MemberSettings> reportingMembers() {
 		return this.settings.members().stream().filter(MemberSettings::reported).toList();
 	}
 
+	/**
+	 * Returns the addresses of the members, sorted and separated by commas.
+	 */
 	private static String formatAddresses(List<MemberSettings> members) {
 		return members.stream().map((member) -> member.address().toString()).sorted().collect(Collectors.joining(", "));
 	}
 
+	/**
+	 * Returns the ids of the members, omitting those that are unknown.
+	 */
 	private static List<Integer> ids(List<MemberSettings> members) {
 		return members.stream().map(MemberSettings::id).filter(Objects::nonNull).toList();
 	}

@@ -77,6 +77,10 @@ public final class AccessAutoConfiguration {
 
 	private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
+	/**
+	 * Creates the repository that keeps the authenticated caller in a request attribute,
+	 * and not in an HTTP session.
+	 */
 	@Bean
 	SecurityContextRepository callersOfRequests() {
 		return new RequestAttributeSecurityContextRepository();
@@ -169,6 +173,15 @@ public final class AccessAutoConfiguration {
 		return SecurityObservationSettings.noObservations();
 	}
 
+	/**
+	 * Creates the stateless filter chain that authenticates each request and checks it
+	 * against the access rules. The health and info endpoints are open to everyone, and
+	 * asynchronous, error and forward dispatches are not checked again.
+	 * <p>
+	 * The chain writes the security headers and reports rejections as problem responses.
+	 * CSRF protection is disabled, but an open service gets the
+	 * {@link ForeignSiteFilter}.
+	 */
 	@Bean
 	SecurityFilterChain accessFilterChain(HttpSecurity http, AccessMode mode, AccessRules rules,
 			AccessProblemHandler problems, SecurityContextRepository callers, AllowedHosts hosts, JsonMapper json) {
@@ -196,6 +209,11 @@ public final class AccessAutoConfiguration {
 		return http.build();
 	}
 
+	/**
+	 * Creates the filter that extracts and verifies credentials according to the access
+	 * mode, stores the caller in the repository, and reports failures through the problem
+	 * handler.
+	 */
 	private static Filter createAuthenticationFilter(AccessMode mode, AccessProblemHandler problems,
 			SecurityContextRepository callers) {
 		BearerTokenAuthenticationFilter filter = new BearerTokenAuthenticationFilter(mode.authenticationManager(),
@@ -206,6 +224,10 @@ public final class AccessAutoConfiguration {
 		return filter;
 	}
 
+	/**
+	 * Creates the customizer that opens an additional port without TLS, if one is
+	 * configured.
+	 */
 	@Bean
 	PlainPort plainPort(AccessProperties properties) {
 		return new PlainPort(properties.plainPort());
@@ -224,17 +246,28 @@ public final class AccessAutoConfiguration {
 		});
 	}
 
+	/**
+	 * Registers the audit filter just before the security filters, so that rejected
+	 * requests are logged too.
+	 */
 	@Bean
 	FilterRegistrationBean<AuditFilter> auditFilter(SecurityContextRepository callers, AccessRules rules) {
 		return createRegistration(new AuditFilter(callers, rules), SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
 	}
 
-	// Runs after authentication, so an unauthenticated caller sees no other error.
+	/**
+	 * Registers the body limit just after the security filters, so that an
+	 * unauthenticated caller sees only the authentication error.
+	 */
 	@Bean
 	FilterRegistrationBean<BodyLimitFilter> bodyLimitFilterRegistration(BodyLimitFilter filter) {
 		return createRegistration(filter, SecurityFilterProperties.DEFAULT_FILTER_ORDER + 1);
 	}
 
+	/**
+	 * Creates a registration with the given order that applies only to the initial
+	 * dispatch of a request.
+	 */
 	private static <T extends Filter> FilterRegistrationBean<T> createRegistration(T filter, int order) {
 		FilterRegistrationBean<T> registration = new FilterRegistrationBean<>(filter);
 		registration.setDispatcherTypes(DispatcherType.REQUEST);

@@ -68,7 +68,10 @@ public final class AccessCheck {
 	}
 
 	/**
-	 * Checks the path, the credentials, the role and the body length of a request.
+	 * Checks the path, the credentials, the role and the body length of a request. A
+	 * request is admitted only if the firewall accepts it, its declared body length is
+	 * small, and its caller is authenticated and authorized. A failed check throws no
+	 * exception.
 	 * @param request a request whose body has not been read yet
 	 * @return the caller, or {@code null} if the request must go through the filter chain
 	 */
@@ -96,6 +99,7 @@ public final class AccessCheck {
 	 * Returns the authenticated caller, or {@code null} if the request has no
 	 * credentials. In an open service, returns the anonymous caller, or {@code null} if
 	 * the {@link ForeignSiteFilter} would reject the request.
+	 * @throws AuthenticationException if the credentials are invalid or cannot be checked
 	 */
 	private @Nullable Caller authenticate(HttpServletRequest request) {
 		if (this.mode.isOpen()) {

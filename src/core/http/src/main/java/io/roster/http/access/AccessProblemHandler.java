@@ -55,7 +55,9 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 	}
 
 	/**
-	 * Returns a sentence that explains why authentication failed.
+	 * Returns a sentence that explains why authentication failed: the message of an
+	 * invalid token, or else that the {@code Authorization} header is unreadable (if
+	 * {@code invalidCredentials} is set) or that credentials are missing.
 	 */
 	private static String describeFailure(AuthenticationException cause, boolean invalidCredentials) {
 		if (cause instanceof InvalidBearerTokenException) {
@@ -65,6 +67,10 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 				: "The request came without credentials.";
 	}
 
+	/**
+	 * Responds with 403 and an {@code insufficient_scope} challenge to a caller that
+	 * lacks the required role.
+	 */
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, AccessDeniedException cause)
 			throws IOException {
@@ -73,7 +79,8 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 	}
 
 	/**
-	 * Returns a sentence that names the required role and the caller's actual role.
+	 * Returns a sentence that names the required role and the caller's actual role, as
+	 * far as they are known.
 	 */
 	private static String describeFailure(HttpServletRequest request, AccessDeniedException cause) {
 		String needed = "is not allowed";
@@ -85,6 +92,10 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		return "This call %s; %s.".formatted(needed, actual);
 	}
 
+	/**
+	 * Returns a clause that names the caller and its role, or states that its token has
+	 * no role.
+	 */
 	private static String describeRole(Caller caller) {
 		if (caller.role() == null) {
 			return "the token of '%s' names no role".formatted(caller.name());
@@ -93,7 +104,8 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 	}
 
 	/**
-	 * Responds with 400 to a request that the {@link PathFirewall} has rejected.
+	 * Responds with 400 to a request that the {@link PathFirewall} has rejected. If the
+	 * path contains a semicolon, the response explains that it must be percent-encoded.
 	 */
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, RequestRejectedException cause)
@@ -108,6 +120,10 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		write(response, problem);
 	}
 
+	/**
+	 * Writes the problem as JSON with its status, adding {@code Retry-After} for 503.
+	 * Does nothing if the response is already committed.
+	 */
 	void write(HttpServletResponse response, ProblemDetail problem) throws IOException {
 		AccessProblem.write(response, this.json, problem);
 	}

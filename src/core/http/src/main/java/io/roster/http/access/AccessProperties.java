@@ -67,6 +67,9 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	record Groups(@DefaultValue List<String> viewer, @DefaultValue List<String> client,
 			@DefaultValue List<String> operator) {
 
+		/**
+		 * Returns the groups that are configured for exactly the given role.
+		 */
 		List<String> of(Role role) {
 			return switch (role) {
 				case VIEWER -> this.viewer;

@@ -104,6 +104,9 @@ public final class AccessRules {
 		return permitAll(createMatcher(method, path));
 	}
 
+	/**
+	 * Returns a copy with an appended rule that opens the matching requests to everyone.
+	 */
 	AccessRules permitAll(RequestMatcher matcher) {
 		return with(new Rule(null, "", matcher));
 	}
@@ -143,6 +146,9 @@ public final class AccessRules {
 		return and(new AccessRules(List.of(), List.of(), List.of(createMatcher(method, path))));
 	}
 
+	/**
+	 * Returns a copy with the rule appended.
+	 */
 	private AccessRules with(Rule rule) {
 		return and(new AccessRules(List.of(rule), List.of(), List.of()));
 	}
@@ -172,6 +178,9 @@ public final class AccessRules {
 		return defaultRole(request.getMethod());
 	}
 
+	/**
+	 * Returns whether there is a caller and it has the required role or a higher one.
+	 */
 	private static boolean hasRole(@Nullable Caller caller, Role required) {
 		return caller != null && caller.role() != null && caller.role().includes(required);
 	}
@@ -192,10 +201,17 @@ public final class AccessRules {
 			.orElseGet(() -> defaultRole(method.name()));
 	}
 
+	/**
+	 * Returns the viewer role for a safe HTTP method, and the operator role for any
+	 * other.
+	 */
 	private static Role defaultRole(String method) {
 		return ForeignSiteFilter.isSafeMethod(method) ? Role.VIEWER : Role.OPERATOR;
 	}
 
+	/**
+	 * Returns whether the request's endpoint is exempt from the body size limit.
+	 */
 	boolean takesLargeBody(HttpServletRequest request) {
 		return this.largeBodies.stream().anyMatch((call) -> call.matches(request));
 	}

@@ -39,8 +39,8 @@ final class ApiKeys {
 	/**
 	 * Validates and stores the configured keys.
 	 * @param keys the configured keys
-	 * @throws FailureAnalyzedException if a key is incomplete or conflicts with another
-	 * key
+	 * @throws FailureAnalyzedException if a principal, role or hash is missing or
+	 * invalid, a principal has two different roles, or a hash occurs twice
 	 */
 	ApiKeys(List<AccessProperties.ApiKey> keys) {
 		Map<String, Role> roles = new HashMap<>();
@@ -67,6 +67,10 @@ final class ApiKeys {
 		}
 	}
 
+	/**
+	 * Returns the principal name. Fails the startup if the name is missing, blank, longer
+	 * than 256 characters or {@code anonymous}, or contains control characters.
+	 */
 	private static String requireValidName(String property, @Nullable String name) {
 		if (name == null || !Caller.isValidName(name)) {
 			String value = (name != null) ? name : "";
@@ -76,6 +80,10 @@ final class ApiKeys {
 		return name;
 	}
 
+	/**
+	 * Parses a role. Fails the startup unless the text is {@code viewer}, {@code client}
+	 * or {@code operator}.
+	 */
 	private static Role requireValidRole(String property, @Nullable String role) {
 		String value = (role != null) ? role : "";
 		return Role.find(value)
@@ -85,8 +93,9 @@ final class ApiKeys {
 	}
 
 	/**
-	 * Returns the hash after validating its format. The error message omits the value,
-	 * because the key itself may have been configured by mistake.
+	 * Returns the hash, or fails the startup unless it consists of 64 lower-case
+	 * hexadecimal digits. The error message omits the value, because the key itself may
+	 * have been configured by mistake.
 	 */
 	private static String requireValidHash(String property, @Nullable String hash) {
 		if (hash == null || !HASH.matcher(hash).matches()) {

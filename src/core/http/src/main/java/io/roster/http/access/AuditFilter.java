@@ -32,11 +32,19 @@ final class AuditFilter extends OncePerRequestFilter {
 		this.rules = rules;
 	}
 
+	/**
+	 * Skips requests with a safe HTTP method.
+	 */
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
 		return ForeignSiteFilter.isSafeMethod(request.getMethod());
 	}
 
+	/**
+	 * Runs the chain and then writes the audit entry, or defers it until an asynchronous
+	 * request completes. If the chain throws an exception, logs status 500 and rethrows
+	 * the exception.
+	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -94,17 +102,27 @@ final class AuditFilter extends OncePerRequestFilter {
 			}
 		}
 
+		/**
+		 * Registers this listener again, because a new asynchronous cycle drops all
+		 * listeners.
+		 */
 		@Override
 		public void onStartAsync(AsyncEvent event) {
 			event.getAsyncContext().addListener(this);
 		}
 
-		// Spring MVC responds to timeouts and errors, and onComplete() is called
-		// afterwards.
+		/**
+		 * Does nothing. Spring MVC responds to the timeout, and {@link #onComplete} is
+		 * called afterwards.
+		 */
 		@Override
 		public void onTimeout(AsyncEvent event) {
 		}
 
+		/**
+		 * Does nothing. Spring MVC responds to the error, and {@link #onComplete} is
+		 * called afterwards.
+		 */
 		@Override
 		public void onError(AsyncEvent event) {
 		}

@@ -37,7 +37,8 @@ public final class AuditLog {
 	}
 
 	/**
-	 * Logs a completed request.
+	 * Logs a completed request at INFO. A successful renewal goes to the separate logger
+	 * for renewals.
 	 * @param call the details of the request
 	 * @param caller the caller, or {@code null} if unknown
 	 * @param status the HTTP status of the response
@@ -69,6 +70,10 @@ public final class AuditLog {
 					outcome);
 	}
 
+	/**
+	 * Returns {@code failed} for a server error, {@code refused} for a client error, and
+	 * {@code done} otherwise.
+	 */
 	private static String outcome(int status) {
 		if (status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
 			return "failed";

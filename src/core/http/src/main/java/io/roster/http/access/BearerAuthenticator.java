@@ -42,6 +42,12 @@ final class BearerAuthenticator implements AuthenticationManager {
 		this.sessions = sessions;
 	}
 
+	/**
+	 * Authenticates the token as a session token (if sign-in is configured) or an API
+	 * key, according to its prefix, and otherwise as a JSON Web Token.
+	 * @throws InvalidBearerTokenException if the token is not accepted
+	 * @throws IssuerUnreachableException if the issuer's keys cannot be fetched
+	 */
 	@Override
 	public Authentication authenticate(Authentication authentication) {
 		String token = ((BearerTokenAuthenticationToken) authentication).getToken();
@@ -54,6 +60,10 @@ final class BearerAuthenticator implements AuthenticationManager {
 		return authenticateJwt(token).toAuthentication();
 	}
 
+	/**
+	 * Returns the caller that owns the key.
+	 * @throws InvalidBearerTokenException if the key is unknown
+	 */
 	private Caller authenticateApiKey(String key) {
 		return this.keys.find(key).orElseThrow(() -> new InvalidBearerTokenException("The API key is not known here"));
 	}

@@ -50,6 +50,10 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 
 	private final AccessProblemHandler problems;
 
+	/**
+	 * Creates a filter with the configured size limit. The memory budget is a sixteenth
+	 * of the maximum heap, but at least the size limit.
+	 */
 	BodyLimitFilter(AccessProperties properties, AccessRules rules, AccessProblemHandler problems) {
 		this.rules = rules;
 		this.limit = properties.maxBodySize().toBytes();
@@ -66,11 +70,19 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		return request.getContentLengthLong() <= Math.min(this.limit, LimitedBody.UNCOUNTED);
 	}
 
+	/**
+	 * Skips the endpoints that the access rules exempt from the size limit.
+	 */
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
 		return this.rules.takesLargeBody(request);
 	}
 
+	/**
+	 * Responds with 413 if the declared length exceeds the limit. Otherwise continues the
+	 * chain, wrapping the request in a {@link LimitedBody} unless its declared length is
+	 * 0. The memory is returned to the budget when the chain returns.
+	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -108,6 +120,9 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		return new ModelAndView();
 	}
 
+	/**
+	 * Returns the highest precedence, so that this exception resolver is tried first.
+	 */
 	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE;

@@ -55,6 +55,9 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 
 	private static final int MAX_NAME_CHARS = 256;
 
+	/**
+	 * Creates a caller that can never be signed out.
+	 */
 	Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type) {
 		this(name, role, expiresAt, type, () -> false);
 	}

@@ -49,6 +49,11 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 		this.logback.addTurboFilter(this);
 	}
 
+	/**
+	 * Denies an event whose message or stack trace contains credentials, and logs a
+	 * masked copy instead. Tomcat's TRACE output is denied without a replacement. Is
+	 * neutral for all other events, and does not examine audit lines or disabled levels.
+	 */
 	@Override
 	public FilterReply decide(@Nullable Marker marker, Logger logger, Level level, @Nullable String format,
 			Object @Nullable [] arguments, @Nullable Throwable thrown) {
@@ -77,6 +82,10 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 		return logger.getName().startsWith("io.roster.audit") || logger.getName().startsWith("io.roster.locks.audit");
 	}
 
+	/**
+	 * Returns a line break followed by the stack trace, or an empty string for
+	 * {@code null}.
+	 */
 	private static String stackTrace(@Nullable Throwable thrown) {
 		if (thrown == null) {
 			return "";
@@ -86,6 +95,9 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 		return text.toString();
 	}
 
+	/**
+	 * Removes this filter from Logback.
+	 */
 	@Override
 	public void close() {
 		this.logback.getTurboFilterList().remove(this);

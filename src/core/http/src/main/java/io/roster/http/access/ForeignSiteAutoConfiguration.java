@@ -31,6 +31,9 @@ public final class ForeignSiteAutoConfiguration {
 		return registration(new ForeignSiteFilter(AllowedHosts.of(properties.allowedHosts(), environment), json));
 	}
 
+	/**
+	 * Creates a registration that gives the filter the highest precedence.
+	 */
 	static FilterRegistrationBean<ForeignSiteFilter> registration(ForeignSiteFilter filter) {
 		FilterRegistrationBean<ForeignSiteFilter> registration = new FilterRegistrationBean<>(filter);
 		registration.setOrder(Ordered.HIGHEST_PRECEDENCE);

@@ -21,6 +21,10 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnMissingClass("org.springframework.security.config.annotation.web.builders.HttpSecurity")
 final class ForeignSiteManagementConfiguration {
 
+	/**
+	 * Registers the main context's filter instance on the management port, with the
+	 * highest precedence.
+	 */
 	@Bean
 	FilterRegistrationBean<ForeignSiteFilter> managementForeignSiteFilter(
 			ObjectProvider<FilterRegistrationBean<ForeignSiteFilter>> own) {

@@ -37,6 +37,13 @@ final class RequestCredentials implements AuthenticationConverter {
 
 	private final AuthenticationConverter bearer = new BearerTokenAuthenticationConverter();
 
+	/**
+	 * Returns the request's token as an unverified bearer token. A non-blank Consul token
+	 * comes first, but only for paths below {@code /v1/}. Otherwise the
+	 * {@code Authorization} header is used.
+	 * @return the token, or {@code null} if there is none, or if Basic credentials have
+	 * an empty password or come with a cross-site request
+	 */
 	@Override
 	public @Nullable Authentication convert(HttpServletRequest request) {
 		if (request.getRequestURI().startsWith(request.getContextPath() + CONSUL_PATH)) {
@@ -60,6 +67,11 @@ final class RequestCredentials implements AuthenticationConverter {
 		return new BearerTokenAuthenticationToken(password);
 	}
 
+	/**
+	 * Returns the decoded credentials after the first colon, or all of them if there is
+	 * no colon.
+	 * @throws InvalidBearerTokenException if the credentials are not valid Base64
+	 */
 	private static String decodeBasicPassword(String header) {
 		try {
 			String credentials = new String(Base64.getDecoder().decode(header.substring(BASIC.length()).strip()),

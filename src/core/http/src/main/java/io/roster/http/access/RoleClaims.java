@@ -42,6 +42,10 @@ final class RoleClaims {
 	 */
 	private final Map<String, Role> groups = new HashMap<>();
 
+	/**
+	 * Maps each configured group to its highest role, after reassembling and normalizing
+	 * LDAP names.
+	 */
 	RoleClaims(AccessProperties.Jwt properties) {
 		this.properties = properties;
 		for (Role role : Role.values()) {
@@ -95,7 +99,9 @@ final class RoleClaims {
 	}
 
 	/**
-	 * Explains why the claims grant no role.
+	 * Explains why the claims grant no role. If the roles claim is present, lists its
+	 * values. Otherwise states that the issuer omitted the claim because of too many
+	 * groups, or lists the claims that the issuer did send.
 	 * @param claims the claims of a token without a role
 	 * @return a clause to append to an error message
 	 */
@@ -118,7 +124,8 @@ final class RoleClaims {
 
 	/**
 	 * Formats names for an error message as a quoted, comma-separated list, which is
-	 * shortened if it is long.
+	 * shortened if it is long. Control characters become spaces, and an empty list
+	 * becomes the word "nothing".
 	 */
 	private static String formatNames(List<String> names) {
 		if (names.isEmpty()) {
@@ -170,8 +177,10 @@ final class RoleClaims {
 	}
 
 	/**
-	 * Returns the individual values of the roles claim. A string is split at spaces if it
-	 * holds scopes or role names, and is otherwise treated as a single group name.
+	 * Returns the individual values of the roles claim. A list yields its elements. A
+	 * string is split at spaces if it holds scopes or role names, and is otherwise
+	 * treated as a single group name. A missing claim, or one of any other type, yields
+	 * nothing.
 	 */
 	private Stream<String> claimValues(Map<String, Object> claims) {
 		Object claim = findRolesClaim(claims);

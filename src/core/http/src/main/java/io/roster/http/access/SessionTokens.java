@@ -62,6 +62,11 @@ final class SessionTokens {
 
 	private final SecretKey renewalKey;
 
+	/**
+	 * Derives the signing and encryption keys from the secret, failing if it is missing
+	 * or too short. The decoder accepts expired tokens, because a user can still sign out
+	 * with one.
+	 */
 	SessionTokens(@Nullable String secret) {
 		SecretKey key = createSigningKey(secret);
 		this.encoder = NimbusJwtEncoder.withSecretKey(key).build();
@@ -89,6 +94,9 @@ final class SessionTokens {
 		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
 	}
 
+	/**
+	 * Derives the AES key for renewal tokens from the signing key with an HMAC.
+	 */
 	private static SecretKey deriveRenewalKey(SecretKey key) {
 		try {
 			Mac mac = Mac.getInstance(key.getAlgorithm());
@@ -118,7 +126,8 @@ final class SessionTokens {
 	/**
 	 * Verifies the signature of a bearer token and returns its content, without checking
 	 * the expiry. Returns {@code null} if the token was not signed with this key or lacks
-	 * a required claim.
+	 * a name, an expiry or a valid role. For a token of an earlier release that has no
+	 * session id, the id is derived from the name and the expiry.
 	 */
 	@Nullable VerifiedToken verify(String token) {
 		String encoded = token.startsWith(PREFIX) ? token.substring(PREFIX.length()) : token;
@@ -141,6 +150,10 @@ final class SessionTokens {
 		return new VerifiedToken(new Session(id, name, role), expiresAt);
 	}
 
+	/**
+	 * Returns the renewal token: the given content as JSON, encrypted as a JWE with the
+	 * renewal key.
+	 */
 	String encryptRenewal(Sessions.Renewal renewal) {
 		JWEObject sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
 				new Payload(JsonMapper.shared().writeValueAsBytes(renewal)));

@@ -86,7 +86,8 @@ public final class Sessions {
 	}
 
 	/**
-	 * Creates a session of the configured length.
+	 * Creates a session of the configured length, without storing it. The name comes from
+	 * the configured claim, falling back to {@code email} and then {@code sub}.
 	 * @param claims the user's claims from the issuer
 	 * @return the new session
 	 * @throws IllegalArgumentException if the claims contain no valid name or grant no
@@ -113,6 +114,10 @@ public final class Sessions {
 		return new Session(session.id(), session.name(), requireRole(session.name(), claims));
 	}
 
+	/**
+	 * Returns the highest role that the claims grant.
+	 * @throws IllegalArgumentException with an explanation if the claims grant no role
+	 */
 	private Role requireRole(String name, Map<String, Object> claims) {
 		Role role = this.roles.find(claims);
 		if (role == null) {

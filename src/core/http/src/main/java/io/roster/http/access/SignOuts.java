@@ -58,6 +58,10 @@ public final class SignOuts implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Returns whether the session has been signed out, according to the pending ids or
+	 * the mirror. Does not query ZooKeeper.
+	 */
 	boolean contains(String id) {
 		return this.pendingIds.contains(id) || this.mirror.snapshot().node(this.mirror.child(id)).isPresent();
 	}
@@ -89,8 +93,8 @@ public final class SignOuts implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes the sign-outs whose retention time has passed, without waiting for
-	 * ZooKeeper.
+	 * Deletes the sign-outs whose retention time has passed, both pending and stored
+	 * ones, without waiting for ZooKeeper.
 	 */
 	private void deleteOld() {
 		Instant cutoff = this.clock.instant().minus(RETENTION);

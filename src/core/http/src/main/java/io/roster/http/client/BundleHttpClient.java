@@ -48,6 +48,10 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 		this.http = FollowedBundle.of(setting, name, bundles, this::createClient);
 	}
 
+	/**
+	 * Creates a client with the bundle's SSL context, and with its ciphers and protocols
+	 * if it specifies any.
+	 */
 	private HttpClient createClient(SslBundle bundle) {
 		SslOptions options = bundle.getOptions();
 		HttpClient.Builder client = newBuilder().sslContext(bundle.createSslContext());

@@ -46,6 +46,10 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 		this.json = json;
 	}
 
+	/**
+	 * Responds with 403 if {@link #findProblem} reports a problem, and otherwise
+	 * continues the chain.
+	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -59,8 +63,8 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Returns the problem with which the request must be rejected, or {@code null} if it
-	 * is allowed.
+	 * Returns the problem for a {@code Host} that is not allowed, or for a cross-site
+	 * request with an unsafe method. Returns {@code null} if the request is allowed.
 	 */
 	public @Nullable ProblemDetail findProblem(HttpServletRequest request) {
 		// Avoid getServerName(), which a forwarded header may have overridden.
@@ -77,6 +81,7 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 
 	/**
 	 * Returns whether a browser has sent the request on behalf of a page of another site.
+	 * A request with neither {@code Sec-Fetch-Site} nor {@code Origin} is not cross-site.
 	 * <p>
 	 * {@code Sec-Fetch-Site} decides if it is present. Without TLS, browsers send that
 	 * header only to localhost and to addresses of the same machine. To other hosts, they

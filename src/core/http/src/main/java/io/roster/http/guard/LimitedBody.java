@@ -55,11 +55,18 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		this.memory = memory;
 	}
 
+	/**
+	 * Returns a stream that counts the bytes read, and fails once the size limit or the
+	 * memory budget is exceeded.
+	 */
 	@Override
 	public ServletInputStream getInputStream() throws IOException {
 		return new CountingBodyStream(super.getInputStream());
 	}
 
+	/**
+	 * Returns a reader for the limited stream, in the request's encoding or else UTF-8.
+	 */
 	@Override
 	public BufferedReader getReader() throws IOException {
 		String encoding = getCharacterEncoding();
@@ -68,8 +75,10 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 	}
 
 	/**
-	 * Accounts for bytes that have just been read.
-	 * @throws IOException if the body exceeds the limit or the memory budget is exhausted
+	 * Counts bytes that have just been read, and charges them against the memory budget
+	 * once the total exceeds {@link #UNCOUNTED}. Ignores a count of zero or less.
+	 * @throws IOException if the body exceeds the limit or the memory budget is
+	 * exhausted. The problem is then stored in the request
 	 */
 	private void recordBytesRead(int bytes) throws IOException {
 		if (bytes <= 0) {
@@ -96,12 +105,19 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		return new IOException(problem.getTitle());
 	}
 
+	/**
+	 * Returns the charged memory to the budget. Does not close the input stream.
+	 */
 	@Override
 	public void close() {
 		this.memory.release(this.acquiredPermits);
 		this.acquiredPermits = 0;
 	}
 
+	/**
+	 * Delegating stream that checks each read against the size limit and the memory
+	 * budget.
+	 */
 	private final class CountingBodyStream extends ServletInputStream {
 
 		private final ServletInputStream body;

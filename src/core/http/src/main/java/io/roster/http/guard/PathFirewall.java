@@ -16,6 +16,10 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
  */
 public final class PathFirewall extends StrictHttpFirewall {
 
+	/**
+	 * Creates a firewall that allows backslashes, and encoded semicolons, slashes,
+	 * periods and percent signs.
+	 */
 	public PathFirewall() {
 		setAllowSemicolon(true);
 		setAllowUrlEncodedSlash(true);
@@ -27,6 +31,9 @@ public final class PathFirewall extends StrictHttpFirewall {
 		getDecodedUrlBlocklist().removeIf((part) -> part.startsWith("%"));
 	}
 
+	/**
+	 * Rejects a path with an unencoded semicolon, and then applies the standard checks.
+	 */
 	@Override
 	public FirewalledRequest getFirewalledRequest(HttpServletRequest request) {
 		if (hasSemicolon(request)) {

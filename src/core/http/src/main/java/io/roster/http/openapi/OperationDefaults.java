@@ -94,6 +94,12 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		return members;
 	}
 
+	/**
+	 * Sets the operation's id and response example, moves its path parameters to the
+	 * front, and completes all parameters. Adds a success response and a default error
+	 * response if they are missing, and describes every response other than 2xx as a
+	 * problem.
+	 */
 	@Override
 	public Operation customize(Operation operation, HandlerMethod method) {
 		operation.setOperationId(operationId(method));
@@ -181,9 +187,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	}
 
 	/**
-	 * Adds a success response if the operation has none. When the annotations list only
-	 * errors, springdoc attaches the success content to each error response, so the
-	 * content is taken from there.
+	 * Adds a success response if the operation has none, with the status of
+	 * {@link ResponseStatus} or else 200. When the annotations list only errors,
+	 * springdoc attaches the success content to each error response, so the content is
+	 * taken from there.
 	 */
 	private static void addSuccessResponse(ApiResponses responses, HandlerMethod method) {
 		if (responses.keySet().stream().anyMatch((status) -> status.startsWith("2"))) {

@@ -19,6 +19,9 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExcep
  */
 public abstract class PlainProblemAdvice extends ResponseEntityExceptionHandler {
 
+	/**
+	 * Responds with 400 and a problem that states the reason and the invalid field.
+	 */
 	@ExceptionHandler
 	protected ResponseEntity<Object> onInvalidRequest(InvalidRequestException ex) {
 		return new ProblemException(HttpStatus.BAD_REQUEST, "invalid-request", "The request is not valid", ex.reason())

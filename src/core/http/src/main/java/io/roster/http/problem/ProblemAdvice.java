@@ -32,11 +32,18 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		this.catalog = catalog;
 	}
 
+	/**
+	 * Responds with the exception's own problem and headers.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onProblem(ProblemException ex) {
 		return toResponse(ex.getBody(), ex.getHeaders());
 	}
 
+	/**
+	 * Responds with the catalog's problem for an invalid request, stating the field and
+	 * the reason.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onInvalidRequest(InvalidRequestException ex) {
 		return invalidRequestResponse(ex.field(), ex.reason());
@@ -51,12 +58,18 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		return toResponse(this.catalog.ofStatus(HttpStatus.INTERNAL_SERVER_ERROR.value()), HttpHeaders.EMPTY);
 	}
 
+	/**
+	 * Responds with the catalog's explanation of why the body cannot be read.
+	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleHttpMessageNotReadable(HttpMessageNotReadableException ex,
 			HttpHeaders headers, HttpStatusCode status, WebRequest request) {
 		return toResponse(this.catalog.unreadableBody(ex.getCause()), headers);
 	}
 
+	/**
+	 * Responds with an invalid-request problem that names the missing parameter.
+	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleMissingServletRequestParameter(
 			MissingServletRequestParameterException ex, HttpHeaders headers, HttpStatusCode status,
@@ -64,6 +77,10 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		return invalidRequestResponse(ex.getParameterName(), ex.getParameterName() + " is missing.");
 	}
 
+	/**
+	 * Responds with an invalid-request problem that names the parameter, its value and
+	 * the expected type: true or false for a boolean, and otherwise a number.
+	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleTypeMismatch(TypeMismatchException ex, HttpHeaders headers,
 			HttpStatusCode status, WebRequest request) {

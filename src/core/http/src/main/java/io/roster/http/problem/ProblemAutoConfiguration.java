@@ -19,6 +19,10 @@ import org.springframework.context.annotation.Import;
 @Import({ ProblemAdvice.class, ProblemErrorController.class, StrictJson.class })
 public final class ProblemAutoConfiguration {
 
+	/**
+	 * Adds the {@link ProblemValve} to Tomcat's host, so that requests that Tomcat
+	 * rejects get a problem response instead of an HTML page.
+	 */
 	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> problemValve(ProblemCatalog catalog, JsonMapper json) {
 		return (factory) -> factory.addContextCustomizers(

@@ -40,7 +40,9 @@ public interface ProblemCatalog {
 	}
 
 	/**
-	 * Creates the problem for a request body that cannot be read.
+	 * Creates the problem for a request body that cannot be read. By default, an unknown
+	 * field, a wrong type or a number out of range is reported as an invalid field, and
+	 * anything else as a malformed body.
 	 * @param cause the exception thrown by Jackson, if any
 	 * @return the response body, which omits Jackson's message because that exposes class
 	 * names
@@ -50,7 +52,8 @@ public interface ProblemCatalog {
 	}
 
 	/**
-	 * Creates the problem for a request body that is not a single JSON object.
+	 * Creates the problem for a request body that is not a single JSON object. The
+	 * default reports an invalid request for the field {@code body}.
 	 * @param cause the exception thrown by Jackson, if any
 	 * @param reason a sentence that describes the error and its position
 	 * @return the response body

@@ -55,6 +55,9 @@ public final class ProblemException extends ErrorResponseException {
 		return response(getStatusCode().value(), getHeaders(), getBody());
 	}
 
+	/**
+	 * Creates a response with the content type {@code application/problem+json}.
+	 */
 	static ResponseEntity<Object> response(int status, HttpHeaders headers, @Nullable Object body) {
 		return ResponseEntity.status(status)
 			.headers(headers)

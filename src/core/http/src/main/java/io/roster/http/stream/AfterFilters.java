@@ -28,6 +28,10 @@ final class AfterFilters extends OncePerRequestFilter {
 		request.setAttribute(ACTION, action);
 	}
 
+	/**
+	 * Runs the chain and then the registered action, if any, even if the chain throws an
+	 * exception.
+	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {

@@ -19,6 +19,10 @@ record EmitterOutput(SseEmitter emitter) implements StreamOutput {
 
 	private static final MediaType TEXT = new MediaType("text", "plain", StandardCharsets.UTF_8);
 
+	/**
+	 * Sends the event through the emitter, with its data as JSON.
+	 * @throws IOException if the write fails or the request has already ended
+	 */
 	@Override
 	public void write(StreamEvent event) throws IOException {
 		Set<DataWithMediaType> parts = new LinkedHashSet<>();

@@ -72,7 +72,8 @@ final class EventStream {
 	}
 
 	/**
-	 * Starts writing the queued events and all later ones.
+	 * Starts writing the queued events and all later ones. The number of events that are
+	 * already queued is added to the capacity.
 	 * @param destination the destination of the events
 	 */
 	void begin(StreamOutput destination) {
@@ -148,6 +149,10 @@ final class EventStream {
 		this.queue.clear();
 	}
 
+	/**
+	 * Creates the data of the {@code overflow} event, which states that the client reads
+	 * too slowly.
+	 */
 	private ProblemDetail createOverflowProblem() {
 		return StreamProblem.READER_TOO_SLOW.because("More than " + this.capacity + " events waited for it.");
 	}

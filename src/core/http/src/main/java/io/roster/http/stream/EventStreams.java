@@ -88,6 +88,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 
 	private final TaskThread heartbeats = new TaskThread("stream-heartbeat");
 
+	/**
+	 * Creates an instance, registers the gauge {@code roster.streams.open}, and starts
+	 * the periodic heartbeats.
+	 */
 	EventStreams(StreamProperties properties, OpenRequestLimit limit, HttpServletRequest request,
 			HttpServletResponse response, WriterThreads threads, JsonMapper json, MeterRegistry meters) {
 		this.properties = properties;
@@ -102,13 +106,14 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Opens a stream for the current request. The stream ends when the client disconnects
+	 * Opens a stream for the current request, with headers that announce the heartbeat
+	 * interval and disable proxy buffering. The stream ends when the client disconnects
 	 * or reads too slowly, when its credentials expire, or when the application stops. A
 	 * HEAD request receives only the headers.
 	 * @param source the source of the events, which is not called until the stream has
 	 * been admitted
 	 * @return the value for the controller to return: an emitter, or {@code null} if the
-	 * response has already been committed
+	 * stream has taken over the connection or the client has already disconnected
 	 * @throws ProblemException if the limit of open requests has been reached
 	 */
 	public @Nullable SseEmitter open(StreamSource source) {
@@ -147,7 +152,8 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 
 	/**
 	 * Starts an admitted stream. Takes over the connection and returns {@code null} if
-	 * the stream has the connection to itself, and otherwise returns an emitter.
+	 * the stream has the connection to itself. Otherwise returns an emitter, which starts
+	 * writing shortly after all filters have returned.
 	 */
 	private @Nullable SseEmitter open(StreamSubscriber subscriber, CompletableFuture<Void> ended) throws IOException {
 		if (hasOwnConnection()) {
@@ -165,8 +171,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Creates a stream, subscribes it to the source and tracks it until the given future
-	 * completes. The stream is ended immediately if the application is stopping.
+	 * Creates a stream, queues an initial heartbeat if the source asks for one, and
+	 * subscribes the stream to the source. When the given future completes, the stream is
+	 * unsubscribed and discarded. The stream is ended immediately if the application is
+	 * stopping.
 	 */
 	private EventStream subscribe(StreamSubscriber subscriber, Executor writer, CompletableFuture<Void> ended) {
 		StreamSource source = subscriber.source();
@@ -248,6 +256,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		this.heartbeats.close();
 	}
 
+	/**
+	 * Ends each open stream after its queued events, and returns the futures that signal
+	 * their ends.
+	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<EventStream> open = List.copyOf(this.streams.keySet());

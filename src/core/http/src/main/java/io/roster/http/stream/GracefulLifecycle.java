@@ -35,18 +35,29 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 		return this.stopping;
 	}
 
+	/**
+	 * Marks the bean as running and no longer stopping.
+	 */
 	@Override
 	public void start() {
 		this.stopping = false;
 		this.running = true;
 	}
 
+	/**
+	 * Marks the bean as stopping and begins to end all open requests, without waiting for
+	 * them.
+	 */
 	@Override
 	public void stop() {
 		stop(() -> {
 		});
 	}
 
+	/**
+	 * Marks the bean as stopping and begins to end all open requests, without blocking.
+	 * Runs the callback when they have all ended, or after five seconds at the latest.
+	 */
 	@Override
 	public void stop(Runnable callback) {
 		this.stopping = true;

@@ -130,7 +130,9 @@ public final class OpenRequestLimit {
 	}
 
 	/**
-	 * Counts a request as open.
+	 * Counts a request as open, in total and for its principal if there is one. A
+	 * rejected request is not counted. Reaching the total limit logs one warning until
+	 * usage has dropped again.
 	 * @throws ProblemException if the total limit or the principal's limit has been
 	 * reached
 	 */
@@ -156,6 +158,10 @@ public final class OpenRequestLimit {
 		}
 	}
 
+	/**
+	 * Creates the exception for a rejected request, with the limit in the body and a
+	 * {@code Retry-After} header.
+	 */
 	private static ProblemException limitExceeded(ProblemType kind, String reason, int limit) {
 		return new ProblemException(kind.because(reason, "limit", limit), RETRY_AFTER_SECONDS);
 	}

@@ -72,6 +72,9 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 
 	private @Nullable ScheduledFuture<?> evictionTask;
 
+	/**
+	 * Creates the protocol with the connection handler that enforces the request limit.
+	 */
 	public ProbedHttpProtocol() {
 		setHandler(new RequestLimit());
 		getEndpoint().setHandler(getHandler());
@@ -102,6 +105,9 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		this.maxIdle = maxIdle;
 	}
 
+	/**
+	 * Starts the protocol, and schedules {@link #makeRoom()} to run periodically.
+	 */
 	@Override
 	public void start() throws Exception {
 		super.start();
@@ -109,6 +115,9 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 				TimeUnit.MILLISECONDS);
 	}
 
+	/**
+	 * Cancels the periodic eviction, and stops the protocol.
+	 */
 	@Override
 	public void stop() throws Exception {
 		if (this.evictionTask != null) {
@@ -134,6 +143,10 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 	}
 
+	/**
+	 * Dispatches deferred connections for reading, oldest first, as far as the request
+	 * limit has room.
+	 */
 	private void resumeDeferredRequests() {
 		int free = this.maxRequests - this.busy.size();
 		for (int i = 0; i < free; i++) {
@@ -146,8 +159,9 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Limits partly received requests to half of the free capacity. They are also limited
-	 * to half of the threads, because an incomplete body blocks a thread.
+	 * Closes the least recently active connections with a partly received request, so
+	 * that such requests use at most half of the free capacity. They are also limited to
+	 * half of the threads, because an incomplete body blocks a thread.
 	 */
 	private void closeExcessIncompleteRequests(int maxConnections) {
 		List<NioSocketWrapper> incomplete = awaitingClient(this.busy.stream());
@@ -325,6 +339,12 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 			super(ProbedHttpProtocol.this);
 		}
 
+		/**
+		 * Processes a socket event, unless it begins a new request beyond the limit. In
+		 * that case the connection is left open and unread, and is queued for later.
+		 * Afterwards the connection counts as busy only if it is open and still has a
+		 * processor.
+		 */
 		@Override
 		public SocketState process(SocketWrapperBase<NioChannel> connection, SocketEvent event) {
 			Set<SocketWrapperBase<NioChannel>> busy = ProbedHttpProtocol.this.busy;
@@ -343,6 +363,9 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 			}
 		}
 
+		/**
+		 * Stops counting the connection as busy, and releases its processor.
+		 */
 		@Override
 		public void release(SocketWrapperBase<NioChannel> connection) {
 			ProbedHttpProtocol.this.busy.remove(connection);

@@ -28,6 +28,10 @@ public final class StreamAutoConfiguration {
 
 	private static final int JSON_BUFFERS = 32;
 
+	/**
+	 * Creates the limit of open streams and waiting calls, which is derived from the heap
+	 * size unless it is configured.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	OpenRequestLimit openRequestLimit(StreamProperties properties, ServerProperties server) {
@@ -44,6 +48,10 @@ public final class StreamAutoConfiguration {
 		return (json) -> json.recyclerPool(JsonRecyclerPools.newBoundedPool(JSON_BUFFERS));
 	}
 
+	/**
+	 * Registers {@link AfterFilters} as the outermost filter, so that a stream starts
+	 * writing only after all other filters have returned.
+	 */
 	@Bean
 	FilterRegistrationBean<AfterFilters> afterFilters() {
 		FilterRegistrationBean<AfterFilters> registration = new FilterRegistrationBean<>(new AfterFilters());

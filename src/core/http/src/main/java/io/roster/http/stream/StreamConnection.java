@@ -66,6 +66,11 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		setup().begin().accept(this);
 	}
 
+	/**
+	 * Writes and flushes an event with its data as one line of JSON, blocking while the
+	 * client is not reading. An I/O error closes the socket and is thrown as an
+	 * {@link IOException}.
+	 */
 	@Override
 	public void write(StreamEvent event) throws IOException {
 		SocketOutput out = new SocketOutput();
@@ -81,12 +86,18 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		}
 	}
 
+	/**
+	 * Closes the socket, and runs the callback for the end of the stream.
+	 */
 	@Override
 	public void end() {
 		socket().close();
 		setup().ended().run();
 	}
 
+	/**
+	 * Ends the stream like {@link #end()}. The cause is neither logged nor sent.
+	 */
 	@Override
 	public void fail(Throwable cause) {
 		end();
@@ -125,19 +136,25 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		setup().ended().run();
 	}
 
+	/**
+	 * Does nothing, because heartbeats detect a disconnected client.
+	 */
 	@Override
 	public void timeoutAsync(long now) {
-		// No timeout is needed, because heartbeats detect a disconnected client.
 	}
 
+	/**
+	 * Does nothing, because the certificates are no longer needed at this point.
+	 */
 	@Override
 	public void setSslSupport(SSLSupport sslSupport) {
-		// The certificates are no longer needed at this point.
 	}
 
+	/**
+	 * Does nothing, because {@link EventStreams} has already ended all streams by now.
+	 */
 	@Override
 	public void pause() {
-		// EventStreams has already ended all streams by now.
 	}
 
 	/**
@@ -168,6 +185,10 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 			write(new byte[] { (byte) value }, 0, 1);
 		}
 
+		/**
+		 * Copies the bytes into the connection's buffer, sending it each time it is full.
+		 * @throws IOException if the connection is closed or the write fails
+		 */
 		@Override
 		public void write(byte[] bytes, int offset, int length) throws IOException {
 			if (this.capacity == 0) {

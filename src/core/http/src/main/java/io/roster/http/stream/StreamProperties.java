@@ -28,6 +28,10 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 	 */
 	private static final int BYTES_PER_WAITING_CALL = 128 * 1024;
 
+	/**
+	 * Rejects a buffer below 1, a negative limit, and a heartbeat interval below one
+	 * millisecond.
+	 */
 	public StreamProperties {
 		if (buffer < 1) {
 			throw new IllegalArgumentException("roster.stream.buffer must be at least 1, but is " + buffer);

@@ -45,10 +45,17 @@ public final class WaitingConnections
 
 	private final AtomicLong rounds = new AtomicLong();
 
+	/**
+	 * Creates an instance and starts the periodic probes.
+	 */
 	WaitingConnections() {
 		this.timer.repeat(this::probeConnections, INTERVAL);
 	}
 
+	/**
+	 * Registers the factory's connectors for probing as they are created. Does not change
+	 * their protocol.
+	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		factory.addConnectorCustomizers(this::registerConnector);
@@ -105,6 +112,10 @@ public final class WaitingConnections
 		}
 	}
 
+	/**
+	 * Probes the protocol's connections that have a waiting call, and runs the callback
+	 * of each that the client has closed. The callbacks stay registered.
+	 */
 	private void notifyDisconnectedCalls(ProbedHttpProtocol protocol) {
 		for (SocketWrapperBase<?> connection : protocol.connections()) {
 			String closedId = ProbedHttpProtocol.findClosed(connection, this.disconnectCallbacks::containsKey);

@@ -59,12 +59,16 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		this.maxConnectionsConfigured = environment.containsProperty("server.tomcat.max-connections");
 	}
 
+	/**
+	 * Selects {@link ProbedHttpProtocol} and applies the limits to each connector. Unless
+	 * a connection limit is configured, also sets that property to the request limit,
+	 * because the management port is configured only through the properties.
+	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		factory.setProtocol(ProbedHttpProtocol.class.getName());
 		factory.addConnectorCustomizers(this::applyLimits);
 		if (!this.maxConnectionsConfigured) {
-			// The management port is configured only through the properties.
 			this.tomcat.setMaxConnections(maxRequests());
 		}
 	}

@@ -20,7 +20,11 @@ public record AcquireFields(@Nullable String owner, @Nullable String mode, @Null
 		@JsonProperty("wait") @Nullable String maxWait, @Nullable String onDeadlock, @Nullable String fencingToken,
 		@Nullable Map<String, String> metadata) {
 
-	/** Checks the fields, and creates the request. */
+	/**
+	 * Validates the fields and creates the request. By default, a request is exclusive,
+	 * has the given TTL, does not wait, and is not refused in a deadlock.
+	 * @throws InvalidLockRequestException if a field is invalid
+	 */
 	public AcquireRequest toRequest(List<String> locks, UUID lease, @Nullable String principal,
 			@Nullable String principalType, Duration defaultTtl) {
 		return new AcquireRequest(locks, lease, this.owner,

@@ -32,7 +32,10 @@ public final class LeaseResultMapper {
 	}
 
 	/**
-	 * Returns the response to an acquire request.
+	 * Returns the response to an acquire request: status 200 for a held lease, 202 for a
+	 * waiting lease, and the matching {@link LockProblem} for any other result. If the
+	 * lock was not free, the error has the number of holders and a possibly truncated
+	 * list of them.
 	 * @param conceal a function that removes the fields of a holder that the caller must
 	 * not see
 	 */
@@ -183,8 +186,9 @@ public final class LeaseResultMapper {
 	}
 
 	/**
-	 * Returns the error response for an invalid request, an unavailable ensemble, a
-	 * timeout or a cancellation. Returns {@code null} for any other exception.
+	 * Returns status 400 for an invalid request, and 503 with a retry delay for an
+	 * unavailable ensemble, a timeout or a cancellation. Returns {@code null} for any
+	 * other exception.
 	 */
 	public static @Nullable LockApiResponse forException(Throwable cause) {
 		if (cause instanceof InvalidLockRequestException invalid) {

@@ -20,8 +20,9 @@ public record MultiAcquireFields(@Nullable String lease, @Nullable String owner,
 		@Nullable String fencingToken, @Nullable Map<String, String> metadata) {
 
 	/**
-	 * Validates the fields and creates the request. Generates a random lease id if the
-	 * body has none.
+	 * Validates the fields and creates the request, whose mode is always exclusive.
+	 * Generates a random lease id if the body has none.
+	 * @throws InvalidLockRequestException if a field is invalid
 	 */
 	public AcquireRequest toRequest(@Nullable String principal, @Nullable String principalType, Duration defaultTtl) {
 		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();

@@ -11,7 +11,7 @@ public record RenewFields(@Nullable String fencingToken, @Nullable String endAft
 
 	/**
 	 * Parses {@code endAfter} as a duration, or returns {@code null} if the field is
-	 * absent.
+	 * absent. Rejects the request as invalid if the text is not a duration with a unit.
 	 */
 	public @Nullable Duration parseEndAfter() {
 		if (this.endAfter == null) {

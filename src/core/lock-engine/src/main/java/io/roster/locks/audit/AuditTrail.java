@@ -74,8 +74,10 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	}
 
 	/**
-	 * Queues the record of an audited event for logging, and retains it in memory if it
-	 * is a grant or an expiry.
+	 * Queues the record of an audited event for logging and schedules a flush, unless the
+	 * audit log is disabled. If the queue is full, the line is dropped and counted. A
+	 * grant or an expiry is also retained in memory, where it may evict the oldest of its
+	 * type. Events that are not audited are ignored.
 	 */
 	@Override
 	public void accept(LockEvent event) {
@@ -215,7 +217,8 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	/**
 	 * Merges the stored operator actions with the records in memory, and returns one page
 	 * of the result. The records of a revision are never split across pages, so a page
-	 * may exceed the limit.
+	 * may exceed the limit. Records in memory that are newer than both
+	 * {@code revisionBeforeRead} and all stored records are omitted.
 	 * @param stored the operator actions that were read from the ensemble
 	 * @param revisionBeforeRead the value of {@link #revision()} before that read. The
 	 * stored records are complete up to this revision

@@ -79,8 +79,9 @@ public final class DeadlockSearch {
 
 	/**
 	 * Scans the queues for deadlocks, stores the result, and logs the deadlocks that have
-	 * appeared or disappeared. Must be called by a single thread, outside of the serial
-	 * executor.
+	 * appeared or disappeared. Also starts reading missing owners and lock configurations
+	 * for a later scan, unless such a read is in progress. Must be called by a single
+	 * thread, outside of the serial executor.
 	 */
 	public void scan() {
 		Queues queues = this.queues.get();
@@ -129,7 +130,8 @@ public final class DeadlockSearch {
 	}
 
 	/**
-	 * Returns the deadlocks of the first list that do not occur in the second list.
+	 * Returns the deadlocks of the first list that do not occur in the second list,
+	 * comparing only their owners and locks.
 	 */
 	private static List<Deadlock> without(List<Deadlock> deadlocks, List<Deadlock> others) {
 		Set<Key> keys = others.stream().map(Key::of).collect(Collectors.toSet());
@@ -138,8 +140,9 @@ public final class DeadlockSearch {
 
 	/**
 	 * Checks whether the waiting nodes of a lease close a cycle, so that their owner
-	 * waits for itself. Must be called in the serial executor, which is blocked while
-	 * every node of every contended queue is examined.
+	 * waits for itself. Missing owners and lock configurations are read first. Must be
+	 * called in the serial executor, which is blocked while every node of every contended
+	 * queue is examined.
 	 * @param nodes the waiting nodes, whose data must be known
 	 * @param nodeFilter selects the nodes of the queues that are taken into account
 	 * @param callback receives the cycle, or {@code null} if there is none. Is not called

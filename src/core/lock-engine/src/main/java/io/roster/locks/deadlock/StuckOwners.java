@@ -285,6 +285,11 @@ final class StuckOwners {
 			}
 		}
 
+		/**
+		 * Creates a wait for this lock with a copy of the nearest blockers. The list of
+		 * holders is shared, and its current size marks those that are ahead of the
+		 * actor.
+		 */
 		private Wait createWait(int actor, List<Integer> nearest, List<Integer> holders) {
 			return new Wait(actor, this.lock, nearest.stream().mapToInt(Integer::intValue).toArray(), holders,
 					holders.size());

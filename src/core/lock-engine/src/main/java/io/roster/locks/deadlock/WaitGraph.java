@@ -199,6 +199,9 @@ final class WaitGraph {
 
 		private boolean isInWorklist = true;
 
+		/**
+		 * Creates the initial state, in which every entry counts as waiting.
+		 */
 		Line(WaitLine queue) {
 			this.queue = queue;
 			this.actors = new int[queue.entries().size()];

@@ -61,7 +61,8 @@ final class AcquireRules {
 	/**
 	 * Answers a refused request once it has no more nodes to delete. If nodes remain
 	 * because another call of the client has written to them, the client is still queued,
-	 * and the answer may report the lease as waiting instead.
+	 * and the answer may report the lease as waiting instead. While nodes remain, a
+	 * pending release postpones the answer.
 	 */
 	static @Nullable Step answerRefused(RuleInput input) {
 		TrackedLease lease = input.lease();
@@ -178,7 +179,8 @@ final class AcquireRules {
 	 * Creates a node in each lock for the first open acquire and all equivalent ones, if
 	 * the lease has no nodes. A request is refused before anything is written if it
 	 * exceeds a limit, asks for a mode that a lock does not support, or requires a free
-	 * lock and finds it taken.
+	 * lock and finds it taken. Before refusing a mode, the rule syncs with the ensemble
+	 * once.
 	 */
 	static @Nullable Step create(RuleInput input) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();

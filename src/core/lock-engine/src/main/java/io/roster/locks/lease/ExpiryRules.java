@@ -44,7 +44,7 @@ final class ExpiryRules {
 	 * passed for any of them, because {@code expire} needs the versions. A version is
 	 * unknown if this replica has never read the node, or if the node may have been
 	 * written since. Also reads the znodes of their locks if those are unknown or
-	 * outdated.
+	 * outdated. Does not apply while expiry is paused, or to nodes without a lease id.
 	 */
 	static @Nullable Step readOutdated(RuleInput input) {
 		if (isPaused(input) || input.lease().id() == null) {
@@ -75,10 +75,11 @@ final class ExpiryRules {
 	}
 
 	/**
-	 * Deletes nodes whose TTL has elapsed. Nodes that were created in one transaction are
-	 * deleted together, on the condition that the version of the first node is unchanged.
-	 * If one of them is missing, the others are deleted one TTL after this was detected,
-	 * and only after a sync, because the event of the missing node may be late.
+	 * Deletes nodes whose TTL has elapsed, unless expiry is paused or an acquire is
+	 * waiting on them. Nodes that were created in one transaction are deleted together,
+	 * on the condition that the version of the first node is unchanged. If one of them is
+	 * missing, the others are deleted one TTL after this was detected, and only after a
+	 * sync, because the event of the missing node may be late.
 	 */
 	static @Nullable Step expire(RuleInput input) {
 		if (isPaused(input)) {
@@ -120,8 +121,9 @@ final class ExpiryRules {
 	}
 
 	/**
-	 * Returns the earliest time at which one of these rules may apply, for the timer of
-	 * the lease, or {@code null} if there is no such time.
+	 * Returns the time for the timer of the lease: the end of the pause if expiry is
+	 * paused, and otherwise the earliest time at which a read or an expiry is due.
+	 * Returns {@code null} if there is no such time.
 	 */
 	static @Nullable Long nextWakeTime(RuleInput input) {
 		if (isPaused(input)) {

@@ -27,9 +27,10 @@ final class KindRules {
 	}
 
 	/**
-	 * Deletes the nodes of an acquire if the kind of a lock has changed since they were
-	 * named. The request then starts over: it either joins the end of the queue, or is
-	 * refused because the declared kind does not support its mode.
+	 * Deletes the nodes that an open acquire has written if the kind of a lock has
+	 * changed since they were named, and {@link #mustMatchKind} applies. The request then
+	 * starts over: it either joins the end of the queue, or is refused because the
+	 * declared kind does not support its mode.
 	 */
 	static @Nullable Step recreateAsOtherKind(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {
@@ -60,7 +61,8 @@ final class KindRules {
 
 	/**
 	 * Refuses the first open acquire if a lock does not support its mode, or if another
-	 * ZooKeeper client uses the lock as a different kind.
+	 * ZooKeeper client uses the lock as a different kind. Returns a read instead if one
+	 * is needed to decide.
 	 */
 	static @Nullable Step refuseWrongKind(RuleInput input, LeaseNodes leaseNodes) {
 		if (input.openAcquires().isEmpty()) {
@@ -70,8 +72,9 @@ final class KindRules {
 	}
 
 	/**
-	 * Checks that each lock supports the request's mode, and that no other ZooKeeper
-	 * client has a node of a different kind further ahead in the queue.
+	 * Checks that each lock supports the request's mode (where {@link #mustMatchKind}
+	 * applies), and that no other ZooKeeper client has a node of a different kind further
+	 * ahead in the queue.
 	 * @return a refusal, a read that is needed to decide, or {@code null} if there is no
 	 * conflict
 	 */
