@@ -19,7 +19,8 @@ public final class ConfigZnodes {
 	}
 
 	/**
-	 * Returns the name of the znode for a property.
+	 * Returns the name of the znode for a property, replacing each slash with
+	 * {@value #ESCAPED_SLASH}.
 	 * @param key the name of the property
 	 * @return a name without slashes
 	 */
@@ -29,7 +30,7 @@ public final class ConfigZnodes {
 
 	/**
 	 * Returns the property that a znode stores. Nested znodes are joined with dots, as in
-	 * Spring Cloud ZooKeeper.
+	 * Spring Cloud ZooKeeper, and escaped slashes are restored.
 	 * @param path the path of the znode, relative to the znode of its application
 	 * @return the name of the property
 	 */

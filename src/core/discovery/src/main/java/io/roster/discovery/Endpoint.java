@@ -85,6 +85,9 @@ public record Endpoint(String address, int port) {
 		return text.length() <= MAX_HOST_LENGTH && (HOST_NAME.matcher(text).matches() || IPV6.matcher(text).matches());
 	}
 
+	/**
+	 * Returns whether the number is from 1 to 65535.
+	 */
 	static boolean isValidPort(int number) {
 		return number >= 1 && number <= 65_535;
 	}

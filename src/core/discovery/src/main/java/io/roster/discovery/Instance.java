@@ -107,8 +107,9 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	}
 
 	/**
-	 * Returns the zone of the instance.
-	 * @return the metadata {@value #ZONE_KEY}, or {@code null} if there is none
+	 * Returns the zone of the instance, without surrounding whitespace.
+	 * @return the metadata entry {@value #ZONE_KEY}, or {@code null} if it is missing or
+	 * blank
 	 */
 	public @Nullable String zone() {
 		String zone = this.metadata.get(ZONE_KEY);

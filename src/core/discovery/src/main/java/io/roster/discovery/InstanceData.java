@@ -46,7 +46,9 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	static final InstanceData NONE = new InstanceData(null, null, false, InstanceStatus.UP, Map.of());
 
 	/**
-	 * Checks and copies the values.
+	 * Validates the endpoint and removes the brackets around an IPv6 address. Stores an
+	 * unmodifiable copy of the metadata, without {@code null} values and reserved status
+	 * keys, and with unpaired surrogates replaced.
 	 * @throws IllegalArgumentException if the address is not a host, if the port is out
 	 * of range, or if only one of the two is given
 	 */

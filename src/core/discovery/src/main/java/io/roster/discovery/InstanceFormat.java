@@ -100,6 +100,8 @@ public final class InstanceFormat {
 
 	/**
 	 * Applies an operator's change to the data of a znode, preserving all other fields.
+	 * Sets the given metadata entries and removes those with a {@code null} value. A
+	 * given status is stored together with the marker that an operator has set it.
 	 * @param bytes the current data of the znode
 	 * @param edit the change to apply
 	 * @return the new data of the znode
@@ -275,8 +277,9 @@ public final class InstanceFormat {
 
 	/**
 	 * Converts Curator's JSON to instance data. A disabled instance is
-	 * {@code OUT_OF_SERVICE}, an {@code sslPort} takes precedence over the port, and an
-	 * invalid endpoint is omitted.
+	 * {@code OUT_OF_SERVICE}, and any other has the status in its metadata, by default
+	 * {@code UP}. An {@code sslPort} marks the instance as secure and takes precedence
+	 * over the port. An invalid endpoint is omitted.
 	 */
 	private static InstanceData fromJson(JsonNode root) {
 		Map<String, String> metadata = readMetadata(root.path("payload").path("metadata"));

@@ -38,10 +38,12 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	}
 
 	/**
-	 * Converts a znode to an instance, together with the revision of the znode.
+	 * Converts a znode to an instance, together with the revision of the znode. A znode
+	 * is treated as a folder if it has no address, belongs to no session, and is at a
+	 * place where a folder can be.
 	 * @param node a znode from a mirror that includes data
-	 * @return the instance and its revision, or {@code null} if the znode is not an
-	 * instance
+	 * @return the instance and its revision, or {@code null} if the znode is a folder or
+	 * its path cannot hold an instance
 	 */
 	public @Nullable InstanceVersion parseVersion(Node node) {
 		Place place = place(node.path());
@@ -106,6 +108,10 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		return null;
 	}
 
+	/**
+	 * Returns whether the path is the root of either layout, or an ancestor of such a
+	 * root.
+	 */
 	private boolean isRootOrAncestorOfRoot(String path) {
 		return isSameOrAncestor(path, this.root)
 				|| (this.curatorRoot != null && isSameOrAncestor(path, this.curatorRoot));
@@ -152,8 +158,11 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 
 	/**
 	 * Returns whether the znode at the given place may be a folder rather than an
-	 * instance. In Curator's layout, a service whose name contains a slash has a folder
-	 * at the depth where other services have instances. If both layouts share a root, the
+	 * instance. This is true for any place in Curator's layout, and for a name without a
+	 * sequence number if both layouts share a root.
+	 * <p>
+	 * In Curator's layout, a service whose name contains a slash has a folder at the
+	 * depth where other services have instances. If both layouts share a root, the
 	 * folders of all services are siblings of the sequential instances.
 	 */
 	private boolean mayBeFolder(Place place) {

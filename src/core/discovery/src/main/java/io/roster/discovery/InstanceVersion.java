@@ -32,7 +32,9 @@ public record InstanceVersion(Instance instance, long revision) {
 	private static final long SUSPECT_SALT = 0x5bd1e995L;
 
 	/**
-	 * Computes a hash that identifies the state of a znode, without reading its data.
+	 * Computes a hash that identifies the state of a znode from its path, czxid, mzxid
+	 * and mtime, without reading its data. The last two count as 0 if the znode has no
+	 * stat.
 	 * @param node the znode
 	 * @return the revision of the znode
 	 */

@@ -19,7 +19,8 @@ public enum Layout {
 
 	/**
 	 * Returns the mirror options for a directory that reads each service only when it is
-	 * first requested.
+	 * first requested. Curator's layout is loaded by subtree, whereas the sequential
+	 * layout groups znodes by the service in their names.
 	 * @return the options for this layout. If both layouts share a root, use the options
 	 * of the sequential layout
 	 */

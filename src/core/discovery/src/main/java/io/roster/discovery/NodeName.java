@@ -25,7 +25,9 @@ public record NodeName(String service, @Nullable Integer sequence) {
 	 * Parses the name of a znode. Avoids a regular expression because mirrors call this
 	 * method for every znode of every service.
 	 * @param node the name of the znode, without its parent path
-	 * @return the parsed name
+	 * @return the service and the sequence number, or the whole name without a number if
+	 * there is no ten-digit suffix, nothing precedes it, or it does not fit into an
+	 * {@code int}
 	 */
 	public static NodeName parse(String node) {
 		int digitsStart = node.length() - DIGITS;
@@ -43,6 +45,9 @@ public record NodeName(String service, @Nullable Integer sequence) {
 		return new NodeName(node.substring(0, suffixStart), (int) number);
 	}
 
+	/**
+	 * Returns whether all characters from the given index onwards are ASCII digits.
+	 */
 	private static boolean endsWithDigits(String node, int from) {
 		for (int i = from; i < node.length(); i++) {
 			if (node.charAt(i) < '0' || node.charAt(i) > '9') {

@@ -74,8 +74,9 @@ public final class ReportNode {
 	private boolean writing;
 
 	/**
-	 * Creates a report node. Nothing is written until {@link #publish} is called.
-	 * @param client the client whose session owns the znode
+	 * Creates a report node, and registers a listener that writes the report again after
+	 * each reconnect. Nothing is written until {@link #publish} is called.
+	 * @param client the client whose session owns the znode; its namespace is ignored
 	 * @param fallback the parent to use while the buckets are missing or not writable, or
 	 * {@code null} for none
 	 */
@@ -128,7 +129,9 @@ public final class ReportNode {
 
 	/**
 	 * Creates or updates the znode in the background if a write is pending. Does nothing
-	 * while another write is in progress, or if the state was read in another session.
+	 * while another write is in progress, before a state has been published, or if the
+	 * state was read in another session. An exception is logged at debug level and leaves
+	 * the write pending.
 	 */
 	private void write() {
 		if (this.writing || !this.writePending) {
@@ -163,9 +166,12 @@ public final class ReportNode {
 	}
 
 	/**
-	 * Handles the result of a write, and then starts the next write if one is pending.
-	 * Switches to the fallback parent if the bucket is unusable, watches a missing
-	 * parent, schedules a retry after an ACL or quota error, and deletes an outdated
+	 * Handles the result of a write, and then starts the next write if one is pending. On
+	 * success, deletes a previous report at another path. Switches to the fallback parent
+	 * if the bucket is missing or not writable, and watches a missing parent.
+	 * <p>
+	 * Schedules a retry after an ACL or quota error. After an ACL error, also tries to
+	 * delete the znode and write it again. After a quota error, deletes the outdated
 	 * report.
 	 */
 	private synchronized void onWriteResult(String parentPath, String path, Code result) {

@@ -54,6 +54,10 @@ final class AclScan {
 
 	private final AtomicInteger refused = new AtomicInteger();
 
+	/**
+	 * Creates a scan that has not started yet. Reads the maximum response size from the
+	 * handle's configuration.
+	 */
 	AclScan(ZooKeeper handle, AclPlan plan, AclLog log, boolean recursive) {
 		this.handle = handle;
 		this.plan = plan;
@@ -102,8 +106,8 @@ final class AclScan {
 	}
 
 	/**
-	 * Reads a znode's ACL and corrects it if necessary. Creates a missing znode if the
-	 * plan requires it.
+	 * Reads a znode's ACL asynchronously and corrects it if necessary. Creates a missing
+	 * znode if the plan requires it. Passes any other result to {@link #finish}.
 	 */
 	private void check(String path) {
 		this.handle.getACL(path, new Stat(), (rc, at, context, acl, stat) -> {
@@ -122,8 +126,9 @@ final class AclScan {
 	}
 
 	/**
-	 * Writes the corrected ACL, or checks the znode again if its ACL has changed since it
-	 * was read.
+	 * Writes the corrected ACL, logs and counts a successful change, and passes the
+	 * result to {@link #finish}. Checks the znode again instead if its ACL has changed
+	 * since it was read.
 	 */
 	private void correct(String path, List<ACL> before, List<ACL> after, Stat stat) {
 		this.handle.setACL(path, after, stat.getAversion(), (rc, at, context, newStat) -> {
@@ -142,8 +147,10 @@ final class AclScan {
 	}
 
 	/**
-	 * Creates the given path, which is a planned root or one of its ancestors, and then
-	 * checks the root again. If the path's parent is missing, creates the parent first.
+	 * Creates the given path, which is a planned root or one of its ancestors, logs and
+	 * counts the creation, and then checks the root again. An existing znode is not an
+	 * error. If the path's parent is missing, creates the parent first. Passes any other
+	 * error to {@link #finish}.
 	 */
 	private void create(String root, String path) {
 		List<ACL> acl = this.plan.aclOf(path);
@@ -167,9 +174,10 @@ final class AclScan {
 	}
 
 	/**
-	 * Handles the final result for a znode. On success, lists its children if the scan
-	 * covers them. Ignores a missing znode, logs and counts denied access, and fails the
-	 * scan on any other error.
+	 * Handles the final result for a znode. On success, lists its children if the stat
+	 * shows any and the scan covers them. Ignores a missing znode, logs and counts denied
+	 * access, and fails the scan on any other error. Releases the znode's slot unless its
+	 * children are being listed.
 	 */
 	private void finish(String path, Code code, @Nullable Stat stat) {
 		switch (code) {

@@ -54,6 +54,10 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 */
 	private final List<ACL> lockOutAcl;
 
+	/**
+	 * Creates an instance on the given session, with a lock-out ACL that grants all
+	 * permissions to this process's own users only.
+	 */
 	private SubtreeRemoval(SeparateSession session, ZnodeAccess access) {
 		this.session = session;
 		this.handle = session.handle();
@@ -193,6 +197,11 @@ public final class SubtreeRemoval implements AutoCloseable {
 		return listed;
 	}
 
+	/**
+	 * Deletes a znode of any version asynchronously, in one transaction with the
+	 * condition. The future yields the path, even if a znode was missing, and fails on
+	 * any other error.
+	 */
 	private CompletableFuture<String> deleteOne(String path, Op condition) {
 		CompletableFuture<String> deleted = new CompletableFuture<>();
 		this.handle.multi(List.of(condition, Op.delete(path, -1)),

@@ -38,6 +38,10 @@ public final class ConnectionCheck {
 
 	private volatile @Nullable String problem;
 
+	/**
+	 * Creates a check that starts as disconnected, with the first diagnosis due after the
+	 * initial delay.
+	 */
 	public ConnectionCheck(LongSupplier ticker, Supplier<@Nullable String> diagnosis) {
 		this.ticker = ticker;
 		this.diagnosis = diagnosis;
@@ -66,7 +70,8 @@ public final class ConnectionCheck {
 
 	/**
 	 * Starts a diagnosis on a new thread if the client is disconnected, a diagnosis is
-	 * due, and none is running.
+	 * due, and none is running. If no thread can be started, the diagnosis ends without a
+	 * cause.
 	 */
 	public synchronized void tick() {
 		if (this.connected || this.running || this.ticker.getAsLong() - this.nextCheckAt < 0) {
@@ -83,6 +88,10 @@ public final class ConnectionCheck {
 		}
 	}
 
+	/**
+	 * Runs the diagnosis and passes its result to {@link #finishDiagnosis}. An exception
+	 * is logged at debug level and treated as if no cause had been found.
+	 */
 	private void diagnose() {
 		String problem = null;
 		try {

@@ -45,10 +45,16 @@ public final class Elections {
 	 */
 	private long rebuiltSession;
 
+	/**
+	 * Returns the newest leader epoch seen, or -1 if none has been seen.
+	 */
 	public long epoch() {
 		return this.epoch;
 	}
 
+	/**
+	 * Returns the number of elections detected so far.
+	 */
 	public long count() {
 		return this.count;
 	}

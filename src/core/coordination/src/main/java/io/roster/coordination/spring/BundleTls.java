@@ -108,11 +108,18 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 		}
 	}
 
+	/**
+	 * Creates client TLS settings with this bundle's latest SSL context, its enabled
+	 * protocols and ciphers, and a description for error messages.
+	 */
 	ClientTls toClientTls() {
 		return new ClientTls(this.contexts, toList(this.contexts.options().getEnabledProtocols()),
 				toList(this.contexts.options().getCiphers()), "the SSL bundle '" + this.name + "' (" + PROPERTY + ")");
 	}
 
+	/**
+	 * Returns the values as a list, or an empty list for {@code null}.
+	 */
 	private static List<String> toList(String @Nullable [] values) {
 		return (values != null) ? Arrays.asList(values) : List.of();
 	}

@@ -26,6 +26,10 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 
 	private static final String CUSTOMIZER = "org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer";
 
+	/**
+	 * Registers the Curator customizer if Spring Cloud ZooKeeper is on the classpath, and
+	 * does nothing otherwise.
+	 */
 	@Override
 	public void initialize(BootstrapRegistry registry) {
 		if (ClassUtils.isPresent(CUSTOMIZER, getClass().getClassLoader())) {
@@ -39,6 +43,9 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 	 */
 	private static final class Customizer {
 
+		/**
+		 * Registers a lazily created customizer, unless the registry already has one.
+		 */
 		static void register(BootstrapRegistry registry) {
 			registry.registerIfAbsent(CuratorFrameworkCustomizer.class, (context) -> create(context, registry));
 		}

@@ -96,6 +96,10 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
+	/**
+	 * Parses an ACL entry in the format of zkCli. Reports an invalid entry as an error in
+	 * the property {@code roster.zookeeper.acl}.
+	 */
 	private ACL parseAclEntry(String text) {
 		try {
 			return ZnodeAccess.parse(text);

@@ -82,9 +82,11 @@ public final class TaskThread implements Executor, AutoCloseable {
 	}
 
 	/**
-	 * Stops accepting tasks and waits for the submitted tasks to finish.
+	 * Stops accepting tasks and waits for the submitted tasks to finish. Repeating tasks
+	 * do not run again.
 	 * @param timeout the maximum time to wait
-	 * @return whether the tasks finished in time
+	 * @return whether the tasks finished in time; {@code false} if the calling thread is
+	 * interrupted, in which case its interrupt flag is restored
 	 */
 	public boolean finish(Duration timeout) {
 		this.thread.shutdown();

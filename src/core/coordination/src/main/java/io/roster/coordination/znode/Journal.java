@@ -72,6 +72,9 @@ public final class Journal implements AutoCloseable {
 		return records().stream().sorted(LATEST_FIRST).toList();
 	}
 
+	/**
+	 * Returns the mirrored children of the journal's root, without sorting them.
+	 */
 	private Collection<Node> records() {
 		return this.mirror.snapshot().children(this.mirror.root());
 	}

@@ -97,6 +97,12 @@ public final class SeparateSession implements AutoCloseable {
 		throw new KeeperException.ConnectionLossException();
 	}
 
+	/**
+	 * Builds an unstarted client for the coordination's ensemble below the given chroot,
+	 * with the given users and response limit and the coordination's TLS settings, if
+	 * any. The client has a session timeout of 30 seconds, and neither retries requests
+	 * nor tracks ensemble changes.
+	 */
 	private static CuratorFramework buildClient(Coordination coordination, String chroot, ZnodeAccess users,
 			int maxResponseBytes) {
 		String address = coordination.client().getZookeeperClient().getCurrentConnectionString();

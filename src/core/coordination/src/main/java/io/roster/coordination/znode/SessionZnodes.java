@@ -49,6 +49,9 @@ final class SessionZnodes implements Znodes {
 		return this.access;
 	}
 
+	/**
+	 * Returns the session id, or 0 if there is no handle.
+	 */
 	@Override
 	public long session() {
 		return (this.handle != null) ? this.handle.getSessionId() : 0;
@@ -65,6 +68,10 @@ final class SessionZnodes implements Znodes {
 		});
 	}
 
+	/**
+	 * Reads a znode's ACL and, if it could be read, passes it to the callback before the
+	 * reply completes. The reply contains no znodes.
+	 */
 	@Override
 	public CompletableFuture<Reply> readAcl(String path, Consumer<List<ACL>> acl) {
 		return execute((zk, reply) -> zk.getACL(path, new Stat(),
@@ -76,6 +83,9 @@ final class SessionZnodes implements Znodes {
 				}, null));
 	}
 
+	/**
+	 * Lists a znode's direct children as nodes that have only their full paths.
+	 */
 	@Override
 	public CompletableFuture<Reply> list(String path) {
 		String parent = path.equals("/") ? path : path + "/";
@@ -96,6 +106,10 @@ final class SessionZnodes implements Znodes {
 				(zk, reply) -> zk.sync("/", (rc, at, context) -> reply.accept(toReply(rc, "/", List::of)), null));
 	}
 
+	/**
+	 * Sets a one-time watch on the znode. The future completes on the first watch event,
+	 * or as soon as the request fails, for example because the znode does not exist.
+	 */
 	@Override
 	public CompletableFuture<Void> awaitChange(String path) {
 		CompletableFuture<Void> change = new CompletableFuture<>();
@@ -109,6 +123,10 @@ final class SessionZnodes implements Znodes {
 		return change;
 	}
 
+	/**
+	 * Reads the znodes in one request and returns one reply per path, in the same order.
+	 * If the request fails as a whole, all replies contain the failure.
+	 */
 	@Override
 	public CompletableFuture<List<Reply>> readAll(List<String> paths) {
 		Request<List<Reply>> request = (zk, replies) -> {
@@ -147,6 +165,10 @@ final class SessionZnodes implements Znodes {
 		return Reply.failed(KeeperException.create(Code.get(error.getErr()), path));
 	}
 
+	/**
+	 * Applies the operations atomically, using {@link #sendSingle} for exactly one
+	 * operation and a transaction otherwise.
+	 */
 	@Override
 	public CompletableFuture<Reply> commit(List<Op> changes) {
 		if (changes.size() == 1) {
@@ -185,6 +207,10 @@ final class SessionZnodes implements Znodes {
 		return transact(List.of(change));
 	}
 
+	/**
+	 * Sends the operations as one transaction. The reply contains one node per operation,
+	 * or the failure that aborted the transaction.
+	 */
 	private CompletableFuture<Reply> transact(List<Op> changes) {
 		return execute((zk, reply) -> zk.multi(changes, (rc, at, context, results) -> {
 			if (rc == Code.OK.intValue()) {
@@ -218,6 +244,10 @@ final class SessionZnodes implements Znodes {
 		return nodes;
 	}
 
+	/**
+	 * Creates a node with the czxid from the stat, or with an unknown czxid if there is
+	 * no stat.
+	 */
 	private static Node node(String path, @Nullable Stat stat, byte @Nullable [] data) {
 		long czxid = (stat != null) ? stat.getCzxid() : Node.UNKNOWN;
 		return new Node(path, czxid, stat, data);
@@ -233,6 +263,10 @@ final class SessionZnodes implements Znodes {
 		return Reply.failed(KeeperException.create(Code.get(rc), path));
 	}
 
+	/**
+	 * Sends a request. Returns a failed reply if there is no handle or sending throws an
+	 * exception.
+	 */
 	private CompletableFuture<Reply> execute(Request<Reply> request) {
 		return execute(request, Reply::failed);
 	}

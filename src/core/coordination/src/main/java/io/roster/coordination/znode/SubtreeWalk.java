@@ -62,7 +62,8 @@ public final class SubtreeWalk {
 
 	/**
 	 * Lists the queued paths batch by batch and visits their children. Completes with
-	 * {@code true} when the queue is empty, or with {@code false} if stopped early.
+	 * {@code true} when the queue is empty, or with {@code false} if stopped early. Fails
+	 * if the connection is lost, whereas other errors only skip a znode's children.
 	 */
 	private CompletableFuture<Boolean> walkRemaining() {
 		if (this.pathsToList.isEmpty() || this.shouldStop.getAsBoolean()) {

@@ -71,7 +71,8 @@ public enum AttemptOutcome {
 	/**
 	 * Classifies a response by its status.
 	 * @param status the HTTP status code
-	 * @return the corresponding outcome
+	 * @return {@link #FAILED} for 500 and above, {@link #OVERLOADED} for 429,
+	 * {@link #REJECTED} for any other 4xx status, and {@link #ANSWERED} otherwise
 	 */
 	public static AttemptOutcome of(int status) {
 		if (status >= 500) {
@@ -87,9 +88,10 @@ public enum AttemptOutcome {
 	}
 
 	/**
-	 * Returns whether the connection failed before a response arrived.
-	 * @return {@code true} for a connection failure, which does not include a read
-	 * timeout
+	 * Returns whether the connection failed before a response arrived. A read timeout is
+	 * not a connection failure.
+	 * @return {@code true} for the outcomes that may be retried: {@link #REFUSED},
+	 * {@link #NOT_PROCESSED}, {@link #DROPPED} and {@link #UPLOAD_DROPPED}
 	 */
 	public boolean isConnectionFailure() {
 		return this.retryRule != RetryRule.NEVER;

@@ -56,12 +56,14 @@ public final class Attempts {
 	}
 
 	/**
-	 * Returns the places in which the next attempt looks for a usable instance. A place
-	 * may have more unresponsive instances than the request has attempts, so the last
-	 * attempt moves places with several failures to the end.
-	 * @param inLane whether the lane of the request has a registered instance
+	 * Returns the places in which the next attempt looks for a usable instance, normally
+	 * the lane, the local data centre and then the reserve. A place may have more
+	 * unresponsive instances than the request has attempts, so the last attempt moves
+	 * places with two or more failures to the end.
+	 * @param inLane whether the lane of the request has a registered instance; if not,
+	 * the lane is omitted
 	 * @param registeredAtHome whether the local data centre has an instance that is not a
-	 * suspect; if not, the reserve is preferred
+	 * suspect; if not, the reserve precedes it
 	 * @return the places, in order of preference
 	 */
 	public List<Place> places(boolean inLane, boolean registeredAtHome) {
@@ -86,7 +88,9 @@ public final class Attempts {
 	}
 
 	/**
-	 * Records a failed attempt and decides whether to retry.
+	 * Records a failed attempt and decides whether to retry. There is no retry once the
+	 * attempts are used up. Until then, the outcome's retry rule decides: always, only
+	 * for an idempotent request, only once for an idempotent request, or never.
 	 * @param outcome the outcome of the attempt
 	 * @param nanos the duration of the attempt, in nanoseconds
 	 * @return whether the request should be retried on another instance
@@ -118,7 +122,8 @@ public final class Attempts {
 
 	/**
 	 * Records an attempt whose response status the application has declared retryable,
-	 * and decides whether to retry. Only idempotent requests are retried.
+	 * and decides whether to retry. Only idempotent requests are retried, within both the
+	 * attempt limit and the given limit.
 	 * @param maxRetries the maximum number of retries because of a response status
 	 * @return whether the request should be retried on another instance
 	 */
@@ -166,6 +171,10 @@ public final class Attempts {
 		return this.failed.isEmpty() || countFailures((each) -> each.probe() && each.place() == place) == 0;
 	}
 
+	/**
+	 * Returns whether an earlier attempt has failed on the instance, including a refused
+	 * connection that was not counted.
+	 */
 	boolean hasTried(Candidate instance) {
 		return contains(this.failed, instance) || contains(this.refused, instance);
 	}
@@ -185,6 +194,10 @@ public final class Attempts {
 				&& countFailures((each) -> each.instance().isInZone(instance.zone())) >= COMMON_CAUSE_THRESHOLD;
 	}
 
+	/**
+	 * Returns the number of failed targets that match the filter, excluding uncounted
+	 * refusals.
+	 */
 	private long countFailures(Predicate<Target> filter) {
 		return this.failed.stream().filter(filter).count();
 	}

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 public record Candidate(Object identity, @Nullable String zone, int weight, boolean suspect, Duration warmUp,
 		Duration age) {
 
+	/**
+	 * Validates the weight.
+	 * @throws IllegalArgumentException if the weight is negative
+	 */
 	public Candidate {
 		if (weight < 0) {
 			throw new IllegalArgumentException("The weight of an instance is 0 or more, not " + weight);

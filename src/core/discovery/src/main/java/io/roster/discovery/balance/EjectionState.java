@@ -38,6 +38,9 @@ final class EjectionState {
 
 	private long probationEndsAt;
 
+	/**
+	 * Creates the state of an instance that is neither ejected nor on probation.
+	 */
 	EjectionState(long now) {
 		this.probationEndsAt = now;
 	}
@@ -46,7 +49,11 @@ final class EjectionState {
 		return this.cause;
 	}
 
-	/** Ejects the instance, or begins its next pause. */
+	/**
+	 * Ejects the instance or begins its next pause, and counts the pause. A different
+	 * cause restarts the count and replaces the reason, whereas the same cause keeps the
+	 * original reason.
+	 */
 	void beginPause(Cause newCause, String newReason, long newLength, long now) {
 		if (this.cause != newCause) {
 			this.cause = newCause;

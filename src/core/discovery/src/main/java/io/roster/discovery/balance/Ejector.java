@@ -65,8 +65,14 @@ final class Ejector<T> {
 
 	/**
 	 * Records the outcome of an attempt, and ejects or readmits its instance if
-	 * necessary. Ignores attempts that began before the current pause of the instance,
-	 * and outcomes that reveal nothing about its health.
+	 * necessary. Ignores attempts that began before the current pause of the instance.
+	 * Other attempts lift the delay on probes, but are not evaluated if the outcome is
+	 * unknown, an early cancellation, or a dropped connection of a repeated request to an
+	 * instance in use.
+	 * <p>
+	 * A failure extends the failure streak. Unless the instance is paused, the failure
+	 * then either ejects it as unreachable or may count as a failed request. If failures
+	 * are ignored, {@link AttemptOutcome#FAILED} counts as a success.
 	 */
 	void recordOutcome(Exchange<T> exchange, AttemptOutcome outcome, int status, long now) {
 		InstanceLoad load = exchange.load();
@@ -103,8 +109,10 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Records a successful attempt, and readmits the instance if it is ejected. If the
-	 * instance was unreachable, the other unreachable instances become due for a probe.
+	 * Records a successful attempt, which ends the failure streak, and readmits the
+	 * instance if it is ejected. If the instance was unreachable, the other unreachable
+	 * instances become due for a probe. Sticky requests are left out of the failure
+	 * rates.
 	 */
 	private void recordSuccess(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
@@ -138,9 +146,11 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Returns whether a failed attempt shows that its instance is unreachable, which is
-	 * never the case if a later attempt got a response. Counts a dropped connection as a
-	 * side effect.
+	 * Returns whether a failed attempt shows that its instance is unreachable. This is
+	 * never the case for {@link AttemptOutcome#FAILED}, or if a later attempt got a
+	 * response. Otherwise, it is the case if the connection or stream was refused, the
+	 * instance is already ejected as unreachable, or it has dropped three connections in
+	 * a row. The last check counts the drop as a side effect.
 	 */
 	private boolean isUnreachable(Exchange<T> exchange, AttemptOutcome outcome) {
 		InstanceLoad load = exchange.load();
@@ -154,9 +164,10 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ejects an instance for a connection failure. The pause only grows if a request to
-	 * any instance has succeeded in the meantime, because the caller's own network may
-	 * otherwise be the cause.
+	 * Ejects an instance for a connection failure. The pause is one second if no request
+	 * to any instance has succeeded in the meantime, because the caller's own network may
+	 * then be the cause. Otherwise the pause grows with each repetition, and is at least
+	 * eight seconds if the attempt took a second or more.
 	 */
 	private void ejectAsUnreachable(Exchange<T> exchange, long now) {
 		EjectionState pause = exchange.load().ejectionState();
@@ -172,10 +183,13 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Records a failed request to a reachable instance, and ejects the instance if it has
-	 * failed a probe or fails significantly more often than the others. Ends an ejection
-	 * for connection failures. After many consecutive failures across the service,
-	 * readmits the instances that were ejected for failures.
+	 * Records a failed request to a reachable instance. Tries to eject the instance if it
+	 * is already ejected for failures, fails significantly more often than the others, or
+	 * fails most requests while there are healthy alternatives. Sticky requests are left
+	 * out of the last two checks.
+	 * <p>
+	 * Also ends an ejection for connection failures. After ten consecutive failures
+	 * across the service, readmits the instances that were ejected for failures.
 	 */
 	private void recordFailure(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
@@ -206,10 +220,12 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Returns whether at least a fifth of the instances have had no recent failure. The
-	 * comparison with all other instances misses this case if most of them also fail or
-	 * receive no requests. Instances with a much lower weight are not counted, because
-	 * their few requests prove little.
+	 * Returns whether at least a fifth of the instances are in use and have had no recent
+	 * failure. The comparison with all other instances misses this case if most of them
+	 * also fail or receive no requests. Instances with less than half the weight of the
+	 * failing one do not count as healthy, because their few requests prove little. Nor
+	 * do instances that have requests in flight and have not responded since the failures
+	 * began.
 	 */
 	private boolean hasHealthyAlternatives(InstanceLoad failing, long now) {
 		long since = failing.failures().failingSince();
@@ -228,9 +244,9 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ejects an instance for failed requests, provided that at least half of the
-	 * reachable instances remain in use. Otherwise readmits the instance if it is
-	 * currently ejected.
+	 * Ejects an instance for failed requests for at least eight seconds and resets the
+	 * failure counts, provided that at least half of the reachable instances remain in
+	 * use. Otherwise readmits the instance if it is currently ejected.
 	 */
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {
 		InstanceLoad load = exchange.load();

@@ -48,8 +48,10 @@ final class FailureStreak {
 	private @Nullable Long unstableSince;
 
 	/**
-	 * Records a failure. Starts a new streak if there is none, or if the previous streak
-	 * has expired and the instance is not ejected.
+	 * Records a failure and its status, and lets the streak expire a minute from now.
+	 * Starts a new streak if there is none, or if the previous streak has expired and the
+	 * instance is not ejected. Also sets {@link #unstableSince} on the first failure, and
+	 * when an instance in use fails after a quiet minute.
 	 * @param responseStatus the HTTP status code, or 0 if there was no response
 	 * @param ejected whether the instance is currently ejected
 	 * @param now the current time
@@ -78,8 +80,8 @@ final class FailureStreak {
 	}
 
 	/**
-	 * Postpones the expiry of an active streak when a request starts, because a probe may
-	 * have to wait for a long read timeout.
+	 * Postpones the expiry of an active streak to two minutes after a request starts,
+	 * because a probe may have to wait for a long read timeout.
 	 */
 	void onRequestStart(long now) {
 		if (isActive(now)) {
@@ -96,7 +98,9 @@ final class FailureStreak {
 
 	/**
 	 * Returns the streak as a symptom, or {@code null} if the streak has ended, has
-	 * expired or is too short to report.
+	 * expired or has not lasted long enough. An ejected instance is reported with the
+	 * cause of its ejection. An instance in use is only reported after
+	 * {@link #MIN_FAILURES} failures, with the cause {@link Cause#FAILURES}.
 	 * @param ejectedFor the cause of the current ejection, or {@code null} if the
 	 * instance is in use
 	 * @param now the current time
@@ -115,7 +119,9 @@ final class FailureStreak {
 	}
 
 	/**
-	 * Returns whether the failures span at least {@link #MIN_SPAN}.
+	 * Returns whether the failures span at least {@link #MIN_SPAN}, up to the last
+	 * failure. The span begins at {@link #unstableSince} if the instance is ejected for
+	 * failed requests, and at the start of the streak otherwise.
 	 */
 	private boolean hasLastedLongEnough(@Nullable Cause ejectedFor) {
 		// An instance that is ejected for failing some of its requests has successful

@@ -27,6 +27,11 @@ final class InstanceGroups<T> {
 
 	private final boolean hasRegistered;
 
+	/**
+	 * Builds one rotation per preference group, omitting groups that add no instance. If
+	 * all instances are suspects, they are ranked by zone and weight like registered
+	 * ones.
+	 */
 	InstanceGroups(List<T> instances, List<Entry<T>> entries) {
 		this.instances = instances;
 		this.entries = entries;

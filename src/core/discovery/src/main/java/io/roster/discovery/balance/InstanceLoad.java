@@ -58,6 +58,10 @@ final class InstanceLoad {
 
 	private AttemptOutcome lastOutcome = AttemptOutcome.ANSWERED;
 
+	/**
+	 * Creates the state of an idle instance that is not ejected. Derives its registration
+	 * time from the given age, which is limited to one day.
+	 */
 	InstanceLoad(Duration age, RoundRobinSchedule.Turn turn, RecentFailures failures, long now) {
 		this.turn = turn;
 		this.failures = failures;
@@ -121,7 +125,9 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Records the start of a request.
+	 * Counts a request as in flight, and starts the stall timer unless a response is
+	 * already awaited. Also delays further probes and postpones the expiry of an active
+	 * failure streak.
 	 */
 	void recordRequestStart(long now) {
 		if (!this.awaitsAnswer) {
@@ -205,6 +211,9 @@ final class InstanceLoad {
 		return this.requests.total() == 0 && this.chosenAt - time < 0;
 	}
 
+	/**
+	 * Returns the listed weight, or -1 before the first call of {@link #updateSettings}.
+	 */
 	int weight() {
 		return this.weight;
 	}

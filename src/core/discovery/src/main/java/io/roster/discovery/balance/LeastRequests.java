@@ -95,16 +95,20 @@ public final class LeastRequests<T> {
 
 	/**
 	 * Chooses the instance for the next attempt of a request, and records the choice in
-	 * the given attempts. An immutable list created by {@link List#of} or
-	 * {@link List#copyOf} is only grouped on first use, so the cost of further calls
-	 * hardly depends on its size.
+	 * the given attempts. Skips instances that the request has tried, and ejected
+	 * instances unless it may probe them. Also updates the known instances from the list,
+	 * and discards the state of those that have long been absent.
+	 * <p>
+	 * An immutable list created by {@link List#of} or {@link List#copyOf} is only grouped
+	 * on first use, so the cost of further calls hardly depends on its size.
 	 * @param instances the current instances, in any order. If the list contains
 	 * duplicates, the number of occurrences is used as the weight
 	 * @param preferred a subset of the instances that takes precedence if any of them is
 	 * usable
 	 * @param attempts the previous attempts of the request
 	 * @param place the place of the instances, or {@code null} if they are the last
-	 * resort, in which case ejected instances may also be chosen
+	 * resort, in which case an ejected or already tried instance is chosen if there is no
+	 * other
 	 * @return the chosen instance, or empty if the request should try its next place
 	 */
 	public synchronized Optional<T> choose(List<T> instances, List<T> preferred, Attempts attempts,
@@ -184,7 +188,8 @@ public final class LeastRequests<T> {
 
 	/**
 	 * Groups a new instance list. Creates the state of unknown instances, merges
-	 * duplicates, and updates the weights.
+	 * duplicates, and updates the weights. If the list has duplicates, each positive
+	 * weight is replaced by the instance's number of occurrences.
 	 */
 	private InstanceGroups<T> group(List<T> instances, long now) {
 		Map<Object, Integer> occurrences = new HashMap<>();
@@ -314,6 +319,10 @@ public final class LeastRequests<T> {
 		return Optional.ofNullable(load.streak().toSymptom(load.ejectionState().cause(), this.ticker.getAsLong()));
 	}
 
+	/**
+	 * Returns the state stored under the instance's identity, or {@code null} if the
+	 * instance is unknown.
+	 */
 	private @Nullable InstanceLoad loadOf(T instance) {
 		return this.loads.get(this.candidateMapper.apply(instance).identity());
 	}

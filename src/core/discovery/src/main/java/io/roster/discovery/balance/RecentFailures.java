@@ -71,8 +71,10 @@ final class RecentFailures {
 
 	/**
 	 * Records the result of a request to this instance, and adds it to the totals of the
-	 * service. Restarts the comparison if the instance is no worse than the others, or
-	 * has had 64 consecutive successes.
+	 * service. During a comparison, also counts the other instances' results since the
+	 * last call. Restarts the comparison if the instance is no worse than the others, or
+	 * has had 64 consecutive successes. Otherwise halves the counts above
+	 * {@link #MAX_REQUESTS} requests.
 	 */
 	void recordResult(boolean failed, long now) {
 		if (this.failures > 0) {
@@ -112,8 +114,9 @@ final class RecentFailures {
 	}
 
 	/**
-	 * Returns whether the instance fails more often than the others, with statistical
-	 * significance.
+	 * Returns whether the failure rate of the instance exceeds that of the others by more
+	 * than the tolerated amount, with statistical significance. Requires at least three
+	 * failures, and some requests to other instances.
 	 * @param onProbation whether the instance was recently readmitted, which halves the
 	 * required evidence
 	 */
@@ -147,7 +150,8 @@ final class RecentFailures {
 	}
 
 	/**
-	 * Returns the human-readable ejection reason for {@link #isOutlier}.
+	 * Returns the ejection reason for {@link #isOutlier}, which states the failure and
+	 * request counts of this instance and of the others.
 	 */
 	String describeComparison() {
 		return "it failed " + Math.round(this.failures) + " of " + Math.round(this.requests)
@@ -156,7 +160,8 @@ final class RecentFailures {
 	}
 
 	/**
-	 * Returns the human-readable ejection reason for {@link #failsMostRequests}.
+	 * Returns the ejection reason for {@link #failsMostRequests}, which states how many
+	 * of the last requests have failed, and that another instance has failed none.
 	 */
 	String describeLastRequests() {
 		return "it failed " + countLastFailures()
@@ -170,6 +175,10 @@ final class RecentFailures {
 		return Long.bitCount(this.history & ((1L << LAST_REQUESTS) - 1));
 	}
 
+	/**
+	 * Multiplies the compared request and failure counts, of both this instance and the
+	 * others, by the factor.
+	 */
 	private void scaleCounts(double factor) {
 		this.requests *= factor;
 		this.failures *= factor;
@@ -194,6 +203,10 @@ final class RecentFailures {
 				- logLikelihood(this.failures + this.otherFailures, this.requests + this.otherRequests);
 	}
 
+	/**
+	 * Returns the binomial log-likelihood of the counts at their observed failure rate,
+	 * or 0 if no request or every request has failed.
+	 */
 	private static double logLikelihood(double failed, double all) {
 		if (failed <= 0 || failed >= all) {
 			return 0;

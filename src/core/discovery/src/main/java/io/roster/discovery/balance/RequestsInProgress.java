@@ -23,12 +23,20 @@ final class RequestsInProgress {
 		this.periodBegunAt = now;
 	}
 
+	/**
+	 * Advances to the current period, and adds a request to that period's count and to
+	 * the total.
+	 */
 	void recordStart(long now) {
 		advancePeriod(now);
 		this.total++;
 		this.startedInCurrentPeriod++;
 	}
 
+	/**
+	 * Removes a request from the total, and from the count of the period in which it
+	 * began if that is the current or the previous one.
+	 */
 	void recordEnd(long begunAt) {
 		this.total--;
 		if (begunAt - this.periodBegunAt >= 0) {
@@ -47,8 +55,8 @@ final class RequestsInProgress {
 	}
 
 	/**
-	 * Returns the number of requests in progress that began in the current or the
-	 * previous period.
+	 * Advances to the current period, and returns the number of requests in progress that
+	 * began in that period or the previous one.
 	 */
 	int countRecent(long now) {
 		advancePeriod(now);

@@ -32,8 +32,9 @@ final class Rotation<T> {
 
 	/**
 	 * Chooses the eligible instance whose turn is next, and advances the rotation. Busy
-	 * instances and instances that are warming up may be skipped. Returns {@code null} if
-	 * no instance is eligible.
+	 * instances and instances that are warming up may be skipped. A group of one only
+	 * checks eligibility and consumes no turn. Returns {@code null} if no instance is
+	 * eligible.
 	 */
 	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
 		if (this.entries.size() == 1) {
@@ -64,8 +65,9 @@ final class Rotation<T> {
 
 	/**
 	 * Consumes the turn of the instance at the given index, and returns whether the
-	 * instance receives the request. The turn is skipped if the instance is stalled or
-	 * not yet warm enough, or if it is busy and the skip budget allows it.
+	 * instance receives the request. The turn is skipped if the instance is both busy and
+	 * stalled, if it is not yet warm enough, or if it is busy and the skip budget allows
+	 * it.
 	 */
 	private boolean tryTakeTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();

@@ -52,7 +52,10 @@ final class RoundRobinSchedule {
 			schedule((long) Math.ceil(RoundRobinSchedule.this.round * newWeight));
 		}
 
-		/** Drops the missed turns, so that an instance is not flooded when it returns. */
+		/**
+		 * Reschedules the turn at the current virtual time if it is overdue by more than
+		 * one slice, so that an instance is not flooded when it returns.
+		 */
 		void dropMissedTurns() {
 			if (this.due < RoundRobinSchedule.this.round - 1.0 / this.weight) {
 				reschedule(this.weight);
@@ -71,7 +74,8 @@ final class RoundRobinSchedule {
 		}
 
 		/**
-		 * Skips this turn if the skip budget allows it.
+		 * Skips this turn if the skip budget allows it, charging the budget and
+		 * scheduling the next turn.
 		 * @return whether the turn was skipped
 		 */
 		boolean trySkip() {

@@ -93,6 +93,11 @@ public final class Directory implements AutoCloseable {
 	/** Whether the lists come from the ensemble, and not from the snapshot file. */
 	private volatile boolean fromEnsemble;
 
+	/**
+	 * Creates a directory that is not yet subscribed to its mirrors. If a snapshot file
+	 * is configured and usable, publishes its lists and asks the mirrors to read and
+	 * watch its services.
+	 */
 	private Directory(List<MirroredRoot> roots, InstanceParser instanceParser, DirectoryOptions options) {
 		this.roots = roots;
 		this.indexBuilder = new IndexBuilder(instanceParser, roots, options, this.pendingReads::containsKey);
@@ -126,8 +131,9 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a directory with options. If there is a snapshot file, this method reads
-	 * the file before it returns.
+	 * Creates a directory with options, subscribes it to the mirrors and starts its
+	 * periodic maintenance. If both layouts have the same root, the given mirror serves
+	 * both. If there is a snapshot file, this method reads the file before it returns.
 	 * @param mirror a mirror with data. Closing the directory does not close the mirror
 	 * @param options the second layout, the grace period of suspects, and the snapshot
 	 * file
@@ -270,6 +276,10 @@ public final class Directory implements AutoCloseable {
 				this.staleness.age(), entries);
 	}
 
+	/**
+	 * Creates an entry with the service's instance count, or with
+	 * {@link ServiceCatalog#NOT_LOADED} if only its name is known.
+	 */
 	private static ServiceCatalog.Entry toCatalogEntry(String name, ServiceIndex.Service service) {
 		int instanceCount = service.loaded() ? service.size() : ServiceCatalog.NOT_LOADED;
 		return new ServiceCatalog.Entry(name, instanceCount);
@@ -425,8 +435,9 @@ public final class Directory implements AutoCloseable {
 
 	/**
 	 * Applies a change under the lock, and makes the new index visible if it is loaded
-	 * and has changed. Then notifies the subscribers and completes pending reads outside
-	 * of the lock.
+	 * and has changed. Then notifies the subscribers outside of the lock. Once the lists
+	 * come from ZooKeeper, also completes {@link #readFromEnsemble()} and the pending
+	 * reads of loaded services.
 	 */
 	private void publish(Supplier<IndexBuilder.Update> change) {
 		synchronized (this.lock) {
@@ -449,9 +460,10 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Stops receiving changes from ZooKeeper. The last known lists remain readable. If a
-	 * snapshot file is configured, blocks for up to two seconds until the lists have been
-	 * written. Repeated calls have no effect.
+	 * Stops receiving changes from ZooKeeper, stops the directory's thread and removes
+	 * all listeners. The last known lists remain readable. If a snapshot file is
+	 * configured, blocks for up to two seconds until the lists have been written.
+	 * Repeated calls have no effect.
 	 */
 	@Override
 	public void close() {

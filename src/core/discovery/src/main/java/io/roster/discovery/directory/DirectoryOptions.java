@@ -30,7 +30,7 @@ public record DirectoryOptions(@Nullable Mirror curator, Duration suspectGrace, 
 	public static final Duration SUSPECT_GRACE = Duration.ofSeconds(30);
 
 	/**
-	 * Checks the grace period.
+	 * Checks the grace period, and that the ticker is not {@code null}.
 	 * @throws IllegalArgumentException if the grace period is negative
 	 */
 	public DirectoryOptions {

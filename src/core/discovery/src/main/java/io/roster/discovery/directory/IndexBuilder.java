@@ -80,7 +80,8 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Initializes the index with the instances from the snapshot file.
+	 * Initializes the index with the instances from the snapshot file, and marks it as
+	 * restored and loaded.
 	 */
 	Update restore(Collection<InstanceVersion> instances) {
 		this.restored = true;
@@ -91,7 +92,8 @@ final class IndexBuilder {
 
 	/**
 	 * Applies a mirror event, and returns the new index with the resulting service
-	 * events.
+	 * events. Handles a complete read, services that were read on demand, and the change
+	 * of a single znode. Other events change no instances.
 	 */
 	Update applyEvent(MirroredRoot root, MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced synced) {
@@ -109,7 +111,8 @@ final class IndexBuilder {
 
 	/**
 	 * Applies the creation, update or deletion of a single znode, and records the effect
-	 * in the given changes.
+	 * in the given changes. Also updates the znode count of a service that is only known
+	 * by name.
 	 */
 	private void applyNodeChange(MirroredRoot root, NodeChange change, Changes changes) {
 		this.onDemandServices.countNodes(change);
@@ -155,9 +158,9 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Removes the instance of a deleted znode. The removal counts as a deliberate
-	 * deregistration if the znode had a deregistration marker or did not belong to a
-	 * session.
+	 * Removes the instance of a deleted znode, if it is known with the same czxid. The
+	 * removal counts as a deliberate deregistration if the znode had a deregistration
+	 * marker or did not belong to a session.
 	 */
 	private void removeNode(MirroredRoot root, NodeChange.Deleted deleted, Changes changes) {
 		InstanceVersion known = findKnownInstance(root, deleted.node());
@@ -187,7 +190,9 @@ final class IndexBuilder {
 	/**
 	 * Reconciles the index with a mirror that has been read completely, and marks its
 	 * root as loaded. Instances that are missing from the mirror's snapshot are treated
-	 * as deleted.
+	 * as deleted. A repeated read, or one that follows a restored snapshot file, starts
+	 * the recovery period of {@link SelfPreservation}. Once all roots are loaded, the
+	 * lists count as read from the ensemble.
 	 */
 	private Update onSynced(MirroredRoot root, MirrorEvent.Synced event) {
 		boolean firstReading = !root.isLoaded();
@@ -233,9 +238,9 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Adds the instances of the given services to the index, based on the current
-	 * snapshots of the mirrors. All other services are only changed by events, because a
-	 * snapshot may contain a change whose event has not arrived yet.
+	 * Marks the given services as listed and loaded, and reconciles their instances with
+	 * the current snapshots of the loaded mirrors. All other services are only changed by
+	 * events, because a snapshot may contain a change whose event has not arrived yet.
 	 */
 	private Update listServices(Set<String> services) {
 		Update update = new Update(this.index);
@@ -263,7 +268,8 @@ final class IndexBuilder {
 
 	/**
 	 * Returns the znodes of the snapshot that may be instances in the layouts of the
-	 * given root.
+	 * given root: the children of the sequential root, and the grandchildren of Curator's
+	 * root.
 	 */
 	private List<Node> findInstanceNodes(MirroredRoot root, Snapshot snapshot) {
 		List<Node> nodes = new ArrayList<>();
@@ -309,8 +315,9 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Completes the update with the service names and the loaded flags, and makes its
-	 * index the current index.
+	 * Completes the update with the service names, and makes its index the current index.
+	 * Marks the index as loaded once it has been restored or read from the ensemble. If
+	 * services are read on demand, the names only count as loaded in the latter case.
 	 */
 	private Update store(Update update) {
 		this.onDemandServices.updateNames(update);
@@ -321,7 +328,12 @@ final class IndexBuilder {
 		return update;
 	}
 
-	/** Removes expired suspects, and stops waiting for mirrors that are late. */
+	/**
+	 * Performs periodic maintenance and returns the resulting update. Restarts the load
+	 * timeouts while all mirrors are stale. If partly read services are overdue, lists
+	 * them and does nothing else. Otherwise removes expired suspects and, if Curator's
+	 * root has timed out, logs a warning and completes the initial load without it.
+	 */
 	Update tick() {
 		long now = this.ticker.getAsLong();
 		if (this.roots.stream().allMatch((each) -> each.mirror().stale())) {
@@ -378,7 +390,8 @@ final class IndexBuilder {
 		}
 
 		/**
-		 * Adds a service by name only, unless the index already contains it.
+		 * Adds a service by name only and requests a snapshot event for it, unless the
+		 * index already contains the service.
 		 */
 		void putName(String service) {
 			if (!this.index.services().containsKey(service)) {
@@ -388,8 +401,8 @@ final class IndexBuilder {
 		}
 
 		/**
-		 * Removes a service of which only the name is loaded. Has no effect on other
-		 * services.
+		 * Removes a service of which only the name is loaded, and requests a snapshot
+		 * event for it. Has no effect on other services.
 		 */
 		void removeName(String service) {
 			ServiceIndex.Service known = this.index.services().get(service);
@@ -454,6 +467,10 @@ final class IndexBuilder {
 			return this.index.service(instance.service()).byKey().get(instance.key());
 		}
 
+		/**
+		 * Marks the index as loaded, and records whether it contains the names of all
+		 * services.
+		 */
 		void markListsLoaded(boolean namesLoaded) {
 			this.index = this.index.asLoaded(namesLoaded);
 		}

@@ -73,6 +73,9 @@ class ListenerQueue<E> {
 		}
 	}
 
+	/**
+	 * Stops notifying the listener, including of events that are already queued.
+	 */
 	void close() {
 		this.closed = true;
 	}

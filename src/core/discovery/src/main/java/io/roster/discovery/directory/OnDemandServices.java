@@ -59,10 +59,17 @@ final class OnDemandServices {
 		return this.enabled;
 	}
 
+	/**
+	 * Returns whether the service has been marked as listed. Always {@code true} if no
+	 * mirror reads on demand.
+	 */
 	boolean isListed(String service) {
 		return !this.enabled || this.listed.contains(service);
 	}
 
+	/**
+	 * Marks the services as listed, and stops tracking them as partly read.
+	 */
 	void markListed(Set<String> services) {
 		this.partlyRead.keySet().removeAll(services);
 		this.listed.addAll(services);
@@ -128,8 +135,9 @@ final class OnDemandServices {
 	}
 
 	/**
-	 * Adjusts the znode count of an unlisted service when one of its znodes is created or
-	 * deleted.
+	 * Adjusts the znode count of an unlisted service when one of its znodes directly
+	 * below a root is created or deleted, and marks the service for {@link #updateNames}.
+	 * Ignores updates, and does nothing if no mirror reads on demand.
 	 */
 	void countNodes(NodeChange change) {
 		if (!this.enabled || change instanceof NodeChange.Updated) {

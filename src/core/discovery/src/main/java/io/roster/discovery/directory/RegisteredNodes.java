@@ -136,7 +136,8 @@ final class RegisteredNodes {
 
 	/**
 	 * Returns the instance and the znodes at its endpoint that it may hide: those of the
-	 * same registration, and those of Eureka or Consul clients.
+	 * same registration, and those of Eureka or Consul clients unless the instance is
+	 * such a client itself.
 	 */
 	private List<InstanceVersion> findRelated(InstanceVersion instance) {
 		List<InstanceVersion> related = findWithSameRegistration(instance)
@@ -181,6 +182,10 @@ final class RegisteredNodes {
 		}
 	}
 
+	/**
+	 * Indexes the instance by path and, if it has an endpoint, by service and endpoint.
+	 * The znodes at an endpoint are sorted with the newest sequential one first.
+	 */
 	private void addToIndexes(InstanceVersion instance) {
 		this.byPath.put(instance.path(), instance);
 		if (instance.endpoint() != null) {
@@ -192,6 +197,10 @@ final class RegisteredNodes {
 		}
 	}
 
+	/**
+	 * Removes the instance from the path and endpoint indexes, dropping an endpoint that
+	 * has no znodes left.
+	 */
 	private void removeFromIndexes(InstanceVersion instance) {
 		this.byPath.remove(instance.path());
 		this.byEndpoint.computeIfPresent(ServiceEndpoint.of(instance), (present, all) -> {
@@ -214,6 +223,10 @@ final class RegisteredNodes {
 		return findAtSameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()));
 	}
 
+	/**
+	 * Returns all znodes of the instance's service at its endpoint, including its own and
+	 * hidden ones. The list is empty if the instance has no endpoint.
+	 */
 	private List<InstanceVersion> findAtSameEndpoint(InstanceVersion instance) {
 		return this.byEndpoint.getOrDefault(ServiceEndpoint.of(instance), List.of());
 	}

@@ -79,8 +79,9 @@ final class SelfPreservation {
 	}
 
 	/**
-	 * Returns the maximum age, in nanoseconds, of the losses that are counted. The window
-	 * is extended after an outage, but its start never moves backwards.
+	 * Returns the maximum age, in nanoseconds, of the losses that are counted. This is
+	 * {@link #WINDOW}, or during the {@link #RECOVERY_PERIOD} the time since the recovery
+	 * if that is longer. The start of the window never moves backwards.
 	 */
 	private long windowNanos(long now) {
 		long sinceRecovery = now - this.recoveredAt;
@@ -93,7 +94,7 @@ final class SelfPreservation {
 
 	/**
 	 * Records the losses in the given changes, and determines which instances become or
-	 * cease to be suspects.
+	 * cease to be suspects. No losses are recorded if the grace period is zero.
 	 * @param changes the changes to the instance lists
 	 * @param registeredNodes the znodes that exist after the changes
 	 * @param now the current time, in nanoseconds
@@ -122,8 +123,9 @@ final class SelfPreservation {
 	}
 
 	/**
-	 * Returns whether an instance that is no longer listed is a loss, as defined in the
-	 * class documentation.
+	 * Returns whether an instance that is no longer listed is a loss: it was routable and
+	 * not deregistered, its znode is gone, and no routable instance of its service uses
+	 * its endpoint.
 	 */
 	private static boolean isLoss(InstanceVersion instance, RegisteredNodes.Changes changes,
 			RegisteredNodes registeredNodes) {
@@ -155,7 +157,8 @@ final class SelfPreservation {
 	/**
 	 * Turns the recent losses of a service into suspects if they outnumber its remaining
 	 * routable instances. On the first read, does so only if no routable instance
-	 * remains, and otherwise discards the losses.
+	 * remains, and otherwise discards the losses. Skips losses older than the grace
+	 * period, and logs a warning if all counted losses become suspects at once.
 	 * @return the new suspects
 	 */
 	private List<InstanceVersion> selectSuspects(String service, ServiceLosses losses, int remaining, long now,
@@ -250,6 +253,9 @@ final class SelfPreservation {
 		 */
 		private final Map<Object, List<Loss>> byLookupKey = new HashMap<>();
 
+		/**
+		 * Records a loss that is not yet a suspect, and indexes it by its lookup keys.
+		 */
 		void add(Loss loss) {
 			this.unsuspected.add(loss);
 			for (Object lookupKey : lookupKeysOf(loss.instance)) {
@@ -329,6 +335,10 @@ final class SelfPreservation {
 					- findOlderThan(this.suspects, maxAgeNanos, now).size();
 		}
 
+		/**
+		 * Returns the leading losses that exceed the given age. The set must be ordered
+		 * oldest first.
+		 */
 		private static List<Loss> findOlderThan(Set<Loss> losses, long maxAgeNanos, long now) {
 			return losses.stream().takeWhile((each) -> each.age(now) > maxAgeNanos).toList();
 		}

@@ -79,10 +79,19 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		return isLoaded(name) ? Revision.text(service(name).revision) : Revision.UNLOADED;
 	}
 
+	/**
+	 * Returns a copy in which the instance is added to its service or replaces the one
+	 * with the same key, with adjusted revisions.
+	 */
 	ServiceIndex with(InstanceVersion instance) {
 		return withService(instance.service(), service(instance.service()).with(instance));
 	}
 
+	/**
+	 * Returns a copy without the instance, with adjusted revisions. A service that
+	 * becomes empty is removed. The argument must be the version that this index stores,
+	 * because its revision is subtracted without a check.
+	 */
 	ServiceIndex without(InstanceVersion instance) {
 		return withService(instance.service(), service(instance.service()).without(instance));
 	}
@@ -135,7 +144,8 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		}
 
 		/**
-		 * Creates a service of which only the name is loaded.
+		 * Creates an empty service of which only the name is loaded. Its revision is a
+		 * hash of the name.
 		 */
 		private static Service nameOnly(String name) {
 			long revision = InstanceVersion.revision(new Node(name, Node.UNKNOWN, null, null));
@@ -171,6 +181,10 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 			return result;
 		}
 
+		/**
+		 * Returns a loaded copy in which the instance is added or replaces the one with
+		 * the same key. The revision remains the sum of the instances' revisions.
+		 */
 		private Service with(InstanceVersion instance) {
 			InstanceVersion before = this.byKey.get(instance.key());
 			long previousRevision = (before != null) ? before.revision() : 0;
@@ -178,6 +192,11 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 			return new Service(this.byKey.plus(instance.key(), instance), revisionOfOthers + instance.revision(), true);
 		}
 
+		/**
+		 * Returns a loaded copy without the instance's key, and with the instance's
+		 * revision subtracted. The argument must be the stored version: nothing is
+		 * checked, so an absent or different version would corrupt the revision.
+		 */
 		private Service without(InstanceVersion instance) {
 			return new Service(this.byKey.minus(instance.key()), this.revision - instance.revision(), true);
 		}

@@ -40,6 +40,9 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 	private static final ObjectMapper MAPPER = new ObjectMapper()
 		.configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
 
+	/**
+	 * Converts the path to an absolute path.
+	 */
 	SnapshotFile {
 		path = path.toAbsolutePath();
 	}
@@ -179,6 +182,9 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			return new InstanceVersion(instance, this.revision);
 		}
 
+		/**
+		 * Returns the value, or throws a {@link NullPointerException} if it is missing.
+		 */
 		private static <T> T required(@Nullable T value) {
 			return Objects.requireNonNull(value, "a required field is missing");
 		}

@@ -77,8 +77,9 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Records the latest index, and starts a background write if the index has changed
-	 * and the write interval has elapsed.
+	 * Records the latest index and the time of the last contact. Starts a background
+	 * write if the index has changed, the write interval has elapsed and no write is in
+	 * progress.
 	 * @param index the current instance lists
 	 * @param age the time since the last contact with the ensemble
 	 */
@@ -101,8 +102,9 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Writes the latest index if it has changed. Logs the first failure and the
-	 * subsequent recovery instead of throwing.
+	 * Writes the latest index if it has changed, and restarts the write interval even if
+	 * the write fails. Logs the first failure and the subsequent recovery instead of
+	 * throwing. Always clears the flag for a write in progress.
 	 */
 	private void write() {
 		ServiceIndex index = this.latestIndex;
@@ -128,7 +130,8 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Writes any unsaved changes and stops the thread, waiting for up to two seconds.
+	 * Writes any unsaved changes and stops the thread. Waits for up to two seconds, and
+	 * logs a warning if that is not enough.
 	 */
 	@Override
 	public void close() {

@@ -87,17 +87,19 @@ final class StalenessTracker {
 	}
 
 	/**
-	 * Returns whether a root is relevant for the staleness and the age. The root of
-	 * Curator's layout is ignored if access to it has always been denied, so that it does
-	 * not make the sequential layout appear stale.
+	 * Returns whether a root is relevant for the staleness and the age. The first root
+	 * always is. The root of Curator's layout is ignored while it has never been loaded
+	 * and access to it is denied, so that it does not make the sequential layout appear
+	 * stale.
 	 */
 	private boolean isRelevant(MirroredRoot root) {
 		return root.isLoaded() || root == this.roots.get(0) || root.mirror().refusal() == null;
 	}
 
 	/**
-	 * Adds a listener and notifies it of the current state. Closing the returned
-	 * subscription removes the listener.
+	 * Adds a listener and passes it the last reported state, and then notifies all
+	 * listeners if the state has changed since. Closing the returned subscription removes
+	 * the listener.
 	 */
 	Subscription addListener(StalenessListener listener) {
 		ListenerQueue<Boolean> listenerQueue = new ListenerQueue<>(listener::onStaleness);
@@ -125,6 +127,9 @@ final class StalenessTracker {
 		this.listeners.forEach(ListenerQueue::deliver);
 	}
 
+	/**
+	 * Removes all listeners, and suppresses their pending notifications.
+	 */
 	void close() {
 		this.listeners.forEach(ListenerQueue::close);
 		this.listeners.clear();

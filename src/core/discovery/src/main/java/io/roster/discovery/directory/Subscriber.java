@@ -62,8 +62,9 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	}
 
 	/**
-	 * Returns whether the event concerns a subscribed service and is not already covered
-	 * by a snapshot event.
+	 * Returns whether to pass on an event. A subscriber to one service receives that
+	 * service's events. A subscriber to all services receives all events except those of
+	 * services for which the update requests a snapshot.
 	 */
 	private boolean shouldReceive(ServiceEvent event, IndexBuilder.Update update) {
 		if (this.service != null) {
