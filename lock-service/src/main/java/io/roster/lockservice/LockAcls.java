@@ -31,6 +31,10 @@ class LockAcls {
 
 	private final Subscription subscription;
 
+	/**
+	 * Subscribes to the znodes of the locks in order to restrict their ACLs, and starts
+	 * an asynchronous correction of the root and the existing locks.
+	 */
 	LockAcls(Coordination coordination, ZooKeeperLocks locks, LockServiceProperties properties) {
 		AclPlan plan = AclPlan.of(coordination.access()).withTree(properties.root(), ZnodeGrant.SHARED, 1);
 		AclKeeper keeper = new AclKeeper(coordination, plan);

@@ -46,6 +46,9 @@ class LockMetrics {
 
 	private final Map<LockEvent.Outcome, Counter> acquires = new EnumMap<>(LockEvent.Outcome.class);
 
+	/**
+	 * Registers the meters, and subscribes to the lock events that update them.
+	 */
 	LockMetrics(ZooKeeperLocks locks, MeterRegistry registry) {
 		registerGauge(registry, "roster.locks.known", "Locks that have a znode", () -> locks.counts().locks());
 		registerGauge(registry, "roster.locks.held", "Leases and ZooKeeper clients that hold a lock",
@@ -97,7 +100,9 @@ class LockMetrics {
 	}
 
 	/**
-	 * Updates the counters and timers that the event affects.
+	 * Updates the meters for a grant, an answered acquire call, the end of a lease, a
+	 * revocation or a refused renewal. A grant records the wait time, and counts as a
+	 * handover if the lease was queued.
 	 */
 	private void recordEvent(LockEvent event) {
 		if (event instanceof LockEvent.Granted granted) {

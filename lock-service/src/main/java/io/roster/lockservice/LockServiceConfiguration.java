@@ -29,6 +29,9 @@ class LockServiceConfiguration {
 	 */
 	private static final int WAITING_CALL_BYTES = 64 * 1024;
 
+	/**
+	 * Makes Curator create ZooKeeper clients that use {@link QuickReconnects}.
+	 */
 	@Bean
 	CuratorFrameworkCustomizer quickReconnects() {
 		return (builder) -> builder.zookeeperFactory(QuickReconnects.createClientFactory(System::nanoTime));
@@ -46,8 +49,9 @@ class LockServiceConfiguration {
 	}
 
 	/**
-	 * Creates the limit that waiting calls and event streams share. Unless a total is
-	 * configured, the limit admits as many requests as fit into half of the heap.
+	 * Creates the limit that waiting calls and event streams share, per principal and in
+	 * total. A limit of 0 per principal means no limit. Unless a total is configured, the
+	 * limit admits as many requests as fit into half of the heap.
 	 */
 	@Bean
 	OpenRequestLimit openRequestLimit(LockServiceProperties properties, StreamProperties streams,

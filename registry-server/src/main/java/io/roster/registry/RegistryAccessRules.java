@@ -50,6 +50,15 @@ class RegistryAccessRules {
 			"/exported-services", "/health/connect/**", "/health/ingress/**", "/health/node/**", "/imported-services",
 			"/internal/**", "/operator/**", "/peering/**", "/peerings", "/snapshot", "/status/peers");
 
+	/**
+	 * Lets clients manage and renew registrations through the Roster, Eureka and Consul
+	 * APIs, and lets viewers simulate elections. Only operators may read backups, teams,
+	 * access findings and the audit trail of the locks. The static files of the console,
+	 * the Swagger UI, signing in and out, and two Consul endpoints need no credentials.
+	 * <p>
+	 * Also marks heartbeats and session renewals as renewals, and allows a large body for
+	 * a restore.
+	 */
 	@Bean
 	AccessRules accessRules() {
 		AccessRules rules = AccessRules.defaults()

@@ -49,6 +49,7 @@ class BikeStore {
 
 	/**
 	 * Checks the fencing token of the lock and inserts the rental, in one transaction.
+	 * Fails without a write if the token is stale or the bike is already rented.
 	 */
 	@Transactional
 	Rental addFenced(HeldLock lock, Rental rental) {

@@ -56,12 +56,20 @@ class BikesController {
 		}
 	}
 
+	/**
+	 * Returns all bikes, the current price of a ride, and the id of this instance.
+	 */
 	@GetMapping
 	@Operation(summary = "Shows the bikes, and which instance has answered")
 	BikesView bikes() {
 		return new BikesView(servedBy(), this.desk.price(), this.store.findAll());
 	}
 
+	/**
+	 * Rents a bike under its lock, and responds with 201 and the location of the rental.
+	 * Waits, holds and pauses for the durations in the request, if there are any. An
+	 * invalid rider or duration results in 400, and an unknown bike in 404.
+	 */
 	@PostMapping("/{id}/rentals")
 	@Operation(summary = "Rents a bike under the lock bike-{id}")
 	@ApiResponse(responseCode = "201", description = "Rented; Location is where it is given back")
@@ -87,6 +95,10 @@ class BikesController {
 			.body(new RentalView(servedBy(), RentalDesk.lockName(id), rental));
 	}
 
+	/**
+	 * Ends a rental without acquiring the lock. Responds with 404 if the rental does not
+	 * exist or has already ended.
+	 */
 	@DeleteMapping("/{id}/rentals/{rental}")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@Operation(summary = "Gives a bike back")
@@ -105,6 +117,9 @@ class BikesController {
 		return this.self.id().orElse("unregistered");
 	}
 
+	/**
+	 * Creates an exception with status 404 for a missing bike or rental.
+	 */
 	private static ProblemException unknownBike(String detail) {
 		return new ProblemException(HttpStatus.NOT_FOUND, "unknown-bike", "There is no such bike", detail);
 	}

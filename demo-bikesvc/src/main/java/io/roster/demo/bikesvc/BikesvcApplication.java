@@ -18,7 +18,9 @@ import org.springframework.context.annotation.Bean;
 public class BikesvcApplication {
 
 	/**
-	 * Starts the application.
+	 * Starts the application. First sets system properties that bind H2 to loopback,
+	 * unless another address is set, and make the pool validate each connection before
+	 * use.
 	 * @param args command line properties
 	 */
 	public static void main(String[] args) {

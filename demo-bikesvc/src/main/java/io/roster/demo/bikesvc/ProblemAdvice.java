@@ -25,6 +25,10 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 @RestControllerAdvice
 class ProblemAdvice extends PlainProblemAdvice {
 
+	/**
+	 * Logs a warning, and responds with 409, the rejected token and the last accepted
+	 * token.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onStaleToken(StaleTokenException ex) {
 		log.warn("A write under a lock that was lost has been refused: {}", ex.getMessage());
@@ -36,6 +40,10 @@ class ProblemAdvice extends PlainProblemAdvice {
 			.toResponse();
 	}
 
+	/**
+	 * Logs a warning, and responds with a retryable 503 that reports the outcome of the
+	 * write as unknown.
+	 */
 	@ExceptionHandler({ DataAccessException.class, TransactionException.class })
 	ResponseEntity<Object> onDatabase(RuntimeException ex) {
 		log.warn("The database failed", ex);
@@ -43,17 +51,26 @@ class ProblemAdvice extends PlainProblemAdvice {
 				"Whether anything was written is unknown: GET /bikes shows it. Try again.");
 	}
 
+	/**
+	 * Responds with a retryable 503 that reports the lock as busy.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onLockTimeout(LockTimeoutException ex) {
 		return retryLater("lock-busy", "Others are renting this bike",
 				ex.getMessage() + ". Try again, or wait longer: \"wait\" takes up to 30 s.");
 	}
 
+	/**
+	 * Responds with a retryable 503 that reports the lock as expired.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onLockExpired(LeaseLostException ex) {
 		return retryLater("lock-expired", "The lock did not last", ex.getMessage());
 	}
 
+	/**
+	 * Logs any other lock failure as a warning, and responds with a retryable 503.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onLockUnavailable(LockException ex) {
 		log.warn("A bike could not be rented: {}", ex.getMessage());

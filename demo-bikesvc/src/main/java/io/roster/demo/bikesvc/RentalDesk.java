@@ -62,7 +62,8 @@ class RentalDesk {
 	/**
 	 * Rents a bike, using the {@link LockClient} instead of {@link WithLock}. Sleeps for
 	 * the given times before the write, to demonstrate a queue of waiters and a paused
-	 * process.
+	 * process. The lock is not renewed if a pause is requested.
+	 * @throws LeaseLostException if the lock is no longer held after the hold time
 	 * @throws io.roster.fencing.StaleTokenException if the lock was lost just before the
 	 * write, and another request has rented the bike since then
 	 */

@@ -15,6 +15,10 @@ final class Sickness {
 
 	private volatile long endNanos;
 
+	/**
+	 * Creates a switch that is initially off.
+	 * @param ticker a monotonic clock, in nanoseconds
+	 */
 	Sickness(LongSupplier ticker) {
 		this.ticker = ticker;
 		this.endNanos = ticker.getAsLong();

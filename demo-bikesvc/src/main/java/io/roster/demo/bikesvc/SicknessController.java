@@ -25,6 +25,10 @@ class SicknessController {
 		return new SicknessView(this.sickness.isSick());
 	}
 
+	/**
+	 * Starts or ends the simulated fault, and returns the new state. Responds with 400 if
+	 * {@code sick} is missing.
+	 */
 	@PutMapping
 	@Operation(summary = "Makes this instance well, or sick for two minutes: it stays UP, and /bikes answers 500")
 	SicknessView change(@RequestBody SicknessView wanted) {

@@ -33,8 +33,9 @@ class BikesvcClient {
 	}
 
 	/**
-	 * Calls {@code GET /bikes}, counts the result, and returns the response body.
-	 * @throws ProblemException if the call fails
+	 * Calls {@code GET /bikes}, and counts a success or failure for the instance that
+	 * responded. Returns the response body, or a {@link MissingNode} if there is none.
+	 * @throws ProblemException with status 503 if the call fails
 	 */
 	JsonNode bikes() {
 		try {

@@ -51,6 +51,10 @@ class LiveController {
 
 	private final CountDownLatch stopped = new CountDownLatch(1);
 
+	/**
+	 * Opens an event stream without a timeout, and sends the state to it in the
+	 * background. Responds with 503 if {@link #MAX_PAGES} streams are already open.
+	 */
 	@GetMapping(path = "/live", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	@Operation(summary = "Streams what the page shows, as server-sent events 'state'")
 	SseEmitter live() {
@@ -88,6 +92,10 @@ class LiveController {
 		}
 	}
 
+	/**
+	 * Returns a snapshot of the bikesvc instances, the request counts, the generated
+	 * load, and the ensemble's elections and epoch.
+	 */
 	private LiveState currentState() {
 		Coordination.Status connection = this.coordination.status();
 		Map<String, Long> failed = this.tally.failed();

@@ -26,6 +26,10 @@ class LoadController {
 		return new LoadView(this.generator.perSecond());
 	}
 
+	/**
+	 * Sets and returns the request rate. Responds with 400 if the rate is missing or out
+	 * of range.
+	 */
 	@PutMapping
 	@Operation(summary = "Changes the load that this application makes: 0 to 100 requests per second")
 	LoadView change(@RequestBody LoadView wanted) {

@@ -68,7 +68,8 @@ class LoadGenerator {
 	}
 
 	/**
-	 * Submits one request to the executor, unless too many requests are in flight.
+	 * Submits one request to the executor. Skips the request if too many are in flight,
+	 * or if the executor rejects it.
 	 */
 	private void submitRequest() {
 		if (this.inFlight.tryAcquire()) {
@@ -97,6 +98,9 @@ class LoadGenerator {
 		}
 	}
 
+	/**
+	 * Switches the load off permanently, and shuts down the scheduler.
+	 */
 	@EventListener(ContextClosedEvent.class)
 	synchronized void stop() {
 		setPerSecond(0);

@@ -52,6 +52,10 @@ class SicknessController {
 		return call(id, (uri) -> this.client.get().uri(uri));
 	}
 
+	/**
+	 * Forwards the requested state to the instance, and returns its response. Responds
+	 * with 400 if {@code sick} is missing.
+	 */
 	@PutMapping
 	@Operation(summary = "Makes an instance of bikesvc well, or sick for two minutes: it stays UP, and answers 500")
 	SicknessView change(@PathVariable String id, @RequestBody SicknessView wanted) {

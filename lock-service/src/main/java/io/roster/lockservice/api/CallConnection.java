@@ -132,7 +132,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 
 	/**
 	 * Collects the parts of a message, and handles the message once it is complete.
-	 * Closes the connection if the message is too long.
+	 * Closes the connection if the message is too long. Ignores the part if the
+	 * connection is closing.
 	 */
 	@Override
 	public void onMessage(String part, boolean last) {
@@ -190,9 +191,13 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * Starts a call, and sends the reply once it is available. Closes the connection
-	 * instead if this replica has too many unanswered calls and the connection has used
-	 * up its share. Ignores the call if the connection is closing.
+	 * Starts a call. Once the reply is available, sends it and records the call in the
+	 * metrics and the audit log. An acquire or renew call that is answered with 200
+	 * subscribes the client to the end of the lease, and a release cancels that
+	 * subscription.
+	 * <p>
+	 * Closes the connection instead if this replica has too many unanswered calls and the
+	 * connection has used up its share. Ignores the call if the connection is closing.
 	 */
 	private void startCall(ConnectionCall call) {
 		int unanswered = this.pendingCalls.size() + this.sender.getQueueSize();
@@ -288,8 +293,8 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	}
 
 	/**
-	 * Unregisters the connection, interrupts its pending acquire calls, and cancels its
-	 * subscriptions to the ends of leases.
+	 * Unregisters the connection, completes {@link #whenClosed()}, interrupts the pending
+	 * acquire calls, and cancels the subscriptions to the ends of leases.
 	 */
 	@Override
 	public void onClose(Session closed, CloseReason reason) {
@@ -300,6 +305,9 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		this.locks.removeLeaseEndListener(this);
 	}
 
+	/**
+	 * Logs the error at debug level, and takes no other action.
+	 */
 	@Override
 	public void onError(Session failed, Throwable cause) {
 		log.debug("A connection failed", cause);

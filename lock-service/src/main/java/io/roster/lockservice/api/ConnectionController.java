@@ -60,6 +60,10 @@ class ConnectionController extends GracefulLifecycle {
 
 	private final Set<CallConnection> openConnections = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Creates the controller and registers a gauge of the open connections. Connections
+	 * have their own limit, which is a third of the limit on open requests.
+	 */
 	ConnectionController(LeaseCallHandler calls, CallReports reports, ZooKeeperLocks locks, WriterThreads writers,
 			JsonMapper json, OpenRequestLimit openRequests, MeterRegistry meters) {
 		this.calls = calls;
@@ -104,7 +108,8 @@ class ConnectionController extends GracefulLifecycle {
 		return connections.stream().map(CallConnection::whenClosed);
 	}
 
-	// The connections must be closed before the web server stops, at the latest.
+	// Returns the phase that stops right after the web server's graceful shutdown,
+	// because the connections must be closed before the web server itself stops.
 	@Override
 	public int getPhase() {
 		return WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 1;

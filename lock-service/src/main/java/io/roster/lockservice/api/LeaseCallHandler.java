@@ -131,13 +131,17 @@ class LeaseCallHandler extends GracefulLifecycle {
 		return new PendingCall(claim.lease(), response, null);
 	}
 
+	/**
+	 * Starts to release a lease. The call cannot be interrupted.
+	 */
 	PendingCall release(Claim claim) {
 		return new PendingCall(null,
 				toResponseWithTimeout(this.locks.release(claim), LeaseResponses::released, Duration.ZERO), null);
 	}
 
 	/**
-	 * Starts to acquire several locks with one lease. Rejects a missing body.
+	 * Starts to acquire several locks with one lease. Rejects a missing body, and reports
+	 * an invalid field under its name in the multi-lock request.
 	 */
 	PendingCall acquireSeveral(@Nullable MultiAcquireBody body, Requester requester) {
 		if (body == null) {
@@ -161,7 +165,9 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	/**
 	 * Starts an acquire call, and tracks it until it is answered, so that it can be
-	 * interrupted when this replica stops.
+	 * interrupted when this replica stops. The call is also interrupted if it times out,
+	 * or if this replica is already stopping. Details of other holders that the requester
+	 * may not see are concealed in the response.
 	 * @param multiLock whether to respond in the format of {@code /multi-locks}
 	 */
 	private PendingCall acquire(AcquireRequest request, boolean multiLock, Requester requester) {
@@ -217,8 +223,8 @@ class LeaseCallHandler extends GracefulLifecycle {
 	}
 
 	/**
-	 * Acquires the locks only if they are free. Otherwise the returned future fails with
-	 * the given exception.
+	 * Acquires the locks only if they are free. If they are taken, the returned future
+	 * fails with the given exception. Canceling the future cancels the attempt.
 	 */
 	private CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request, ProblemException limitExceeded) {
 		CompletableFuture<AcquireResult> attempt = this.locks.acquireIfFree(request);

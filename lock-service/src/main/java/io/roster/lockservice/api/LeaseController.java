@@ -42,6 +42,9 @@ class LeaseController implements LeaseApi {
 	 */
 	private final HttpServletRequest http;
 
+	/**
+	 * Acquires the lock with the client's lease id, or continues to wait for it.
+	 */
 	@Override
 	@PutMapping("/{lease}")
 	public Object acquire(String lock, String lease, @Nullable AcquireBody body) {
@@ -104,6 +107,10 @@ class LeaseController implements LeaseApi {
 		return this.answers.respond(this.calls.release(claim));
 	}
 
+	/**
+	 * Revokes a lease, so that it can no longer be renewed. Responds with 400 if the
+	 * reason is missing or blank.
+	 */
 	@Override
 	@PostMapping("/{lease}/revoke")
 	public Object revoke(String lock, String lease, RevokeBody body) {

@@ -75,14 +75,16 @@ final class LeaseResponses {
 	}
 
 	/**
-	 * Returns the response to the lookup of a lease.
+	 * Returns the response to a lookup: 200 with the lease, 410 if it is gone, or 403 if
+	 * it belongs to another principal.
 	 */
 	static ResponseEntity<Object> found(FindResult result) {
 		return of(LeaseResultMapper.forFind(result));
 	}
 
 	/**
-	 * Returns the response to a release.
+	 * Returns the response to a release: 200 with the state {@code RELEASED} or
+	 * {@code GONE}, or 403 if the lease belongs to another principal.
 	 */
 	static ResponseEntity<Object> released(ReleaseResult result) {
 		return of(LeaseResultMapper.forRelease(result));

@@ -23,6 +23,11 @@ class LockAccessConfiguration {
 
 	private static final String MULTI_LOCKS = LeaseRoute.MULTI_LOCKS;
 
+	/**
+	 * Lets clients acquire, renew and release leases and open WebSocket connections, and
+	 * restricts forced releases and the audit trail to operators. Also marks the renewal
+	 * endpoints as such, and opens the Swagger UI to everyone.
+	 */
 	@Bean
 	AccessRules lockAccessRules() {
 		return AccessRules.defaults()

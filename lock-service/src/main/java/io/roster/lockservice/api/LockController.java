@@ -77,6 +77,11 @@ class LockController {
 	 */
 	private final HttpServletRequest http;
 
+	/**
+	 * Lists the locks, filtered by {@code search} or, in its absence, by {@code owner}.
+	 * Marks the response as stale while ZooKeeper is unreachable, and responds with 400
+	 * to an invalid limit.
+	 */
 	@Operation(summary = "List all locks with the number of holders and waiters",
 			description = "Ordered by name. holder is the owner of the first holder. If a lock stores the claims "
 					+ "of a scheduled task, task has the name and the last due time of the task. " + STALE)
@@ -115,6 +120,11 @@ class LockController {
 		return ResponseEntity.ok().header("Roster-Stale", "true");
 	}
 
+	/**
+	 * Returns the queue of a lock, without the details that the caller may not see. Marks
+	 * the response as stale while ZooKeeper is unreachable, and responds with 400 to an
+	 * invalid limit.
+	 */
 	@Operation(summary = "Get the queue of a lock",
 			description = "Returns the holders and the waiters in their order. A lock that nobody uses has an "
 					+ "empty queue. Do not use this call to find out whether you hold a lock: use the answers "
@@ -137,6 +147,11 @@ class LockController {
 				(view) -> ok.<Object>body(requester.conceal(view)));
 	}
 
+	/**
+	 * Declares the kind and permits of a lock, and returns its queue. Responds with 400
+	 * to an invalid body, and with 409 if the change is not possible while the lock is in
+	 * use.
+	 */
 	@Operation(summary = "Declare the kind of a lock",
 			description = "The kinds are MUTEX, READ_WRITE and SEMAPHORE. A declared lock keeps its kind, and "
 					+ "its znode stays when nobody uses the lock.\n\nAn undeclared lock gets its kind from its "

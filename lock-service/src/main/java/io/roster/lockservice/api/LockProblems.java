@@ -34,9 +34,13 @@ class LockProblems {
 	private final ProblemCatalog catalog;
 
 	/**
-	 * Returns the problem response for a failure. An unexpected failure is logged and
-	 * results in status 500. Spring MVC also calls this method for exceptions that a
-	 * controller throws.
+	 * Returns the problem response for a failure, unwrapping a
+	 * {@link CompletionException}. An invalid request results in status 400, and an
+	 * unavailable ensemble or a timeout in 503. A full ZooKeeper quota, unreadable JSON
+	 * and a {@link ProblemException} have their own problem types. Any other failure is
+	 * logged and results in 500.
+	 * <p>
+	 * Spring MVC also calls this method for exceptions that a controller throws.
 	 */
 	@ExceptionHandler({ InvalidRequestException.class, InvalidLockRequestException.class,
 			LocksUnavailableException.class })

@@ -33,6 +33,10 @@ import org.springframework.http.ProblemDetail;
 				because JavaScript cannot represent 64-bit numbers. Errors are RFC 9457 `application/problem+json`."""))
 class OpenApiDescription {
 
+	/**
+	 * Provides an example of an invalid-request problem, and example values for the
+	 * {@code Last-Event-ID}, {@code lock} and {@code reason} parameters.
+	 */
 	@Bean
 	OperationDefaults operationDefaults() {
 		ProblemDetail problem = new LockProblemType(LockProblem.INVALID_REQUEST)

@@ -20,6 +20,10 @@ record RenewBody(
 
 	static final RenewBody EMPTY = new RenewBody(null, null);
 
+	/**
+	 * Parses {@code endAfter} as a duration, rejecting a malformed value. Returns
+	 * {@code null} if the field is absent.
+	 */
 	@Nullable Duration parseEndAfter() {
 		return new RenewFields(this.fencingToken, this.endAfter).parseEndAfter();
 	}

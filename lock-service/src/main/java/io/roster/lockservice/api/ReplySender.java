@@ -145,8 +145,8 @@ final class ReplySender {
 	}
 
 	/**
-	 * Sends the next batch of queued answers, and runs their callbacks even if sending
-	 * fails.
+	 * Sends the next batch of queued answers, and closes the connection if that fails.
+	 * Runs the callbacks of the answers in either case.
 	 */
 	private void writeNextBatch() {
 		List<QueuedAnswer> batch = new ArrayList<>();
@@ -251,6 +251,10 @@ final class ReplySender {
 
 		private int sent;
 
+		/**
+		 * Buffers the text. If the buffer is already full, first sends its content as a
+		 * part of the message.
+		 */
 		@Override
 		public void write(char[] text, int from, int count) throws IOException {
 			if (this.part.length() >= PART_CHARS) {
@@ -275,11 +279,17 @@ final class ReplySender {
 			this.endpoint.sendText(this.part.toString(), true);
 		}
 
+		/**
+		 * Does nothing.
+		 */
 		@Override
 		public void flush() {
 			// A part is only sent when it is full.
 		}
 
+		/**
+		 * Does nothing. Only {@link #end()} completes the message.
+		 */
 		@Override
 		public void close() {
 			// Must not end the message, because Jackson also closes the writer after a

@@ -166,6 +166,10 @@ class StreamController {
 			return new StreamEvent(name, event.revision(), () -> data);
 		}
 
+		/**
+		 * Returns an event without an id that reports whether the data of this replica is
+		 * stale, and how old it is.
+		 */
 		@Override
 		public StreamEvent heartbeat() {
 			return new StreamEvent("heartbeat", null,

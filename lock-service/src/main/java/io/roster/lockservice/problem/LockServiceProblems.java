@@ -21,7 +21,7 @@ class LockServiceProblems implements ProblemCatalog {
 
 	/**
 	 * Returns the first problem type that has the given HTTP status, or a generic server
-	 * or client error if there is none.
+	 * or client error if there is none. Never returns {@link LockProblem#NOT_YOUR_LEASE}.
 	 */
 	@Override
 	public ProblemType kindOf(int status) {

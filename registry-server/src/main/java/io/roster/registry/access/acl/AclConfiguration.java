@@ -35,6 +35,14 @@ class AclConfiguration {
 	 */
 	private static final int CHILDREN = 1;
 
+	/**
+	 * Creates the keeper with a plan in which Roster's internal data is private,
+	 * applications may read the configuration and write to the roots of instances,
+	 * services and locks, and each configured team owns its znode. If Roster has the
+	 * ensemble to itself, the plan also protects {@code /} and {@code /zookeeper}.
+	 * @throws InvalidConfigurationPropertyValueException if a team is invalid, or its
+	 * path overlaps a path of Roster or of another team
+	 */
 	@Bean
 	AclKeeper aclKeeper(Coordination coordination, AclProperties properties, ZnodeRoots roots) {
 		AclPlan plan = AclPlan.of(coordination.access())

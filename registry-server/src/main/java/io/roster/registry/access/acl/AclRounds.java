@@ -28,6 +28,10 @@ class AclRounds {
 
 	private final List<Subscription> subscriptions;
 
+	/**
+	 * Subscribes the keeper to the discovery mirror and to any Curator mirror, so that it
+	 * checks the ACLs of new znodes.
+	 */
 	AclRounds(AclKeeper keeper, @Qualifier("rosterDiscoveryMirror") Mirror servers,
 			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
 		this.keeper = keeper;

@@ -42,6 +42,10 @@ class AccessReview {
 
 	private final Set<Finding> logged = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Creates the three reviews. If there is an {@link AclKeeper}, new warnings about the
+	 * znodes are logged after each of its checks.
+	 */
 	AccessReview(AccessMode mode, ServerProperties server, Coordination coordination, AclProperties acl,
 			ZnodeRoots roots, SslBundles bundles, Environment environment, ObjectProvider<AclKeeper> keeper) {
 		Binder settings = Binder.get(environment);
@@ -56,7 +60,8 @@ class AccessReview {
 
 	/**
 	 * Returns all current findings, with the warnings first. Blocks for up to five
-	 * seconds while the ACLs are read from ZooKeeper.
+	 * seconds while the ACLs are read from ZooKeeper, and reports them as unknown if that
+	 * time passes.
 	 */
 	List<Finding> findings() {
 		List<Finding> znodeFindings = this.znodes.findings()

@@ -86,6 +86,9 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 		return address == null || !address.isLoopbackAddress();
 	}
 
+	/**
+	 * Returns whether the property has a value that is not blank.
+	 */
 	private boolean isSet(String property) {
 		return !getProperty(property).isBlank();
 	}

@@ -67,8 +67,9 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	}
 
 	/**
-	 * Classifies the ACL of {@code /}. Read access for everyone still counts as closed,
-	 * because the names of the top-level znodes are not secret.
+	 * Classifies the ACL of {@code /}: {@code TOP_OPEN} if everyone may do more than
+	 * read, and otherwise closed. Read access is harmless, because the names of the
+	 * top-level znodes are not secret.
 	 */
 	private static State stateOfTop(List<ACL> acl) {
 		boolean worldWritable = acl.stream().anyMatch((entry) -> isWorld(entry) && entry.getPerms() != Perms.READ);

@@ -40,7 +40,9 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 
 	/**
 	 * Returns the findings about missing credentials, users or certificates that teams
-	 * share, and unencrypted connections over the network.
+	 * share, and unencrypted connections over the network. Missing credentials are a
+	 * warning if ZooKeeper is on the network, and a note otherwise. Sharing is checked
+	 * only if this server has credentials.
 	 */
 	List<Finding> findings() {
 		List<Finding> found = new ArrayList<>();
@@ -166,10 +168,17 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 			.allMatch((server) -> LOOPBACK.matcher(server.strip()).matches());
 	}
 
+	/**
+	 * Returns whether this server runs an embedded ZooKeeper, which is the case if no
+	 * connect string is configured.
+	 */
 	private boolean isEmbedded() {
 		return connectString().isBlank();
 	}
 
+	/**
+	 * Returns the configured connect string, or an empty string if there is none.
+	 */
 	private String connectString() {
 		return getProperty("spring.cloud.zookeeper.connect-string");
 	}

@@ -30,9 +30,10 @@ final class ClientRegistrationLoader {
 	}
 
 	/**
-	 * Returns the configured client registration, with the scopes {@code openid},
+	 * Returns the first configured client registration, with the scopes {@code openid},
 	 * {@code profile} and {@code email} added. Blocks while the issuer's metadata is
-	 * fetched.
+	 * fetched, with the issuer's SSL bundle if there is one, and otherwise by Spring
+	 * Boot.
 	 * @throws IllegalStateException or {@link IllegalArgumentException} if the issuer
 	 * provides no valid metadata
 	 */

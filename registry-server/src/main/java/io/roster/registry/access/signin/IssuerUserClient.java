@@ -63,6 +63,9 @@ final class IssuerUserClient {
 	 * Creates a client whose calls have timeouts, because Spring Security would wait
 	 * indefinitely by default. This requires a {@code RestTemplate}, which Spring has
 	 * deprecated for removal.
+	 * <p>
+	 * The user info endpoint is called only if the issuer has one, and the ID token lacks
+	 * a claim that a session needs.
 	 */
 	@SuppressWarnings("removal")
 	IssuerUserClient(IssuerConnection issuer, Sessions sessions) {

@@ -94,7 +94,9 @@ final class SignIn {
 
 	/**
 	 * Completes a sign-in by exchanging the authorization code, and returns the tokens of
-	 * a new session. Stores the user in the request for the audit log.
+	 * a new session and the issuer's sign-out URL. Stores the user in the request for the
+	 * audit log, and warns once if the issuer provides no refresh token. The sign-in is
+	 * refused if the issuer rejects the code, or the user has no valid name or role.
 	 * @param code the authorization code from the issuer
 	 */
 	SignedIn complete(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
@@ -114,9 +116,11 @@ final class SignIn {
 	}
 
 	/**
-	 * Exchanges a renewal token for new session tokens, provided that the issuer still
-	 * accepts the user. The role is updated if the issuer returns current claims. Stores
-	 * the user in the request for the audit log.
+	 * Exchanges a renewal token for new session tokens. The role is updated if the issuer
+	 * returns current claims. Stores the user in the request for the audit log.
+	 * <p>
+	 * The renewal is refused if the token is invalid, or if the issuer no longer accepts
+	 * the user or returns a different one.
 	 */
 	SignedIn renew(String renewalToken, HttpServletRequest http) {
 		Sessions.Renewal renewal;
@@ -155,8 +159,10 @@ final class SignIn {
 	}
 
 	/**
-	 * Ends a session at all replicas.
+	 * Ends a session at all replicas, and stores the user in the request for the audit
+	 * log.
 	 * @param token a bearer token of the session, expired or not
+	 * @throws InvalidRequestException if the token belongs to no session of this service
 	 */
 	CompletableFuture<Void> signOut(String token, HttpServletRequest http) {
 		Session session = this.sessions.find(token);

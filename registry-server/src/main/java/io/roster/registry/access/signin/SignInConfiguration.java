@@ -38,6 +38,9 @@ class SignInConfiguration {
 				() -> new InMemoryClientRegistrationRepository(ClientRegistrationLoader.read(properties, issuer)));
 	}
 
+	/**
+	 * Creates the sign-in service. Fails the startup if no session key is configured.
+	 */
 	@Bean
 	SignIn signIn(SupplierClientRegistrationRepository registrations, IssuerConnection issuer,
 			ObjectProvider<Sessions> configured, ObjectProvider<SignOuts> signOuts) {

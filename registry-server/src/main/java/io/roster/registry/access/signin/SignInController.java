@@ -41,7 +41,8 @@ class SignInController {
 	}
 
 	/**
-	 * Completes a sign-in by exchanging the authorization code for a session.
+	 * Completes a sign-in by exchanging the authorization code for a session. Rejects the
+	 * request if a field is missing or no issuer is configured.
 	 */
 	@PostMapping("/sign-in")
 	SignedIn end(@RequestBody SignInBody body, HttpServletRequest request) {
@@ -52,12 +53,20 @@ class SignInController {
 		return requireSignIn().complete(code, page, nonce, codeVerifier, request);
 	}
 
+	/**
+	 * Exchanges a renewal token for new session tokens. Rejects the request if the token
+	 * is missing or no issuer is configured.
+	 */
 	@PostMapping("/sign-in/renew")
 	SignedIn renew(@RequestBody TokenBody body, HttpServletRequest request) {
 		String token = SignInBody.require("token", body.token());
 		return requireSignIn().renew(token, request);
 	}
 
+	/**
+	 * Ends the token's session, and then responds with 204. Rejects the request if the
+	 * token is missing or unknown, or no issuer is configured.
+	 */
 	@PostMapping("/sign-out")
 	CompletableFuture<ResponseEntity<Void>> signOut(@RequestBody TokenBody body, HttpServletRequest request) {
 		String token = SignInBody.require("token", body.token());

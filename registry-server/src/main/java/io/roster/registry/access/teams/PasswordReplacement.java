@@ -44,9 +44,10 @@ final class PasswordReplacement {
 	private final Supplier<Op> change;
 
 	/**
-	 * Generates and stores new passwords, and adds the new owner to the ACL of the team's
-	 * znode. Repeated calls return the same credentials until {@link #finish} is called,
-	 * so a lost response is harmless.
+	 * Generates and stores new passwords with a change log entry, and adds the new owner
+	 * to the ACL of the team's znode, while holding the {@link TeamLock}. Repeated calls
+	 * return the same credentials until {@link #finish} is called, so a lost response is
+	 * harmless.
 	 */
 	TeamUsers begin() throws KeeperException, InterruptedException {
 		try (SeparateSession session = openSession()) {
@@ -65,7 +66,9 @@ final class PasswordReplacement {
 
 	/**
 	 * Replaces the old credentials with the new ones in all ACLs of the team, and then in
-	 * the team's record.
+	 * the team's record, while holding the {@link TeamLock}. Writes a change log entry.
+	 * Rejects the request if the team has no new passwords, or an affected ACL may not be
+	 * changed.
 	 * @param force whether to proceed even if processes still use an old password
 	 */
 	void finish(boolean force) throws KeeperException, InterruptedException {

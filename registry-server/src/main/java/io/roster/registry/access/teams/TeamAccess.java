@@ -19,9 +19,10 @@ public final class TeamAccess {
 	}
 
 	/**
-	 * Returns the credentials of all teams, except for teams that are being removed.
-	 * Blocks while the team records are read.
-	 * @param configured the teams in the configuration properties
+	 * Returns the credentials of the teams, skipping invalid records and teams that are
+	 * being removed. Blocks while the team records are read.
+	 * @param configured the teams in the configuration properties. They override the
+	 * records, but are included only if this server has ZooKeeper credentials
 	 * @param saved the team records from a backup, by name. The records in the ensemble
 	 * take precedence
 	 * @return the credentials by team path. A team has no users if its passwords cannot

@@ -21,6 +21,7 @@ record TeamBody(
 	/**
 	 * Returns the requested hard limits as a ZooKeeper quota, using defaults for missing
 	 * values.
+	 * @throws InvalidRequestException if a limit is below its minimum
 	 */
 	StatsTrack quota() {
 		StatsTrack quota = new StatsTrack();

@@ -42,6 +42,10 @@ class TeamController {
 		return new TeamView.All(this.teams.list());
 	}
 
+	/**
+	 * Adds a team, and returns its credentials in a 201 response that must not be cached.
+	 * Responds with 400 to an invalid name or quota.
+	 */
 	@Operation(summary = "Add a team",
 			description = "Creates the znode of the team, its quota, and two ZooKeeper users. Only this answer has "
 					+ "their passwords.")
@@ -56,6 +60,10 @@ class TeamController {
 		return ResponseEntity.status(HttpStatus.CREATED).cacheControl(CacheControl.noStore()).body(added);
 	}
 
+	/**
+	 * Begins a password replacement, and returns the new passwords in a response that
+	 * must not be cached.
+	 */
 	@Operation(summary = "Give a team new passwords",
 			description = "The old passwords stay valid. Until they are removed, this call returns the same new ones.")
 	@ApiResponse(responseCode = "200", description = "Old and new passwords are valid.")

@@ -29,6 +29,10 @@ record TeamName(String text) {
 		return new TeamName(text);
 	}
 
+	/**
+	 * Returns whether the text consists of 1 to 40 lowercase letters, digits and hyphens,
+	 * begins with a letter, and does not end with a hyphen.
+	 */
 	static boolean isValid(String text) {
 		return FORM.matcher(text).matches();
 	}

@@ -36,6 +36,10 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 		passwords = List.copyOf(passwords);
 	}
 
+	/**
+	 * Creates a record whose owner is the user of the team's servers, with the passwords
+	 * encrypted once for each key.
+	 */
 	static TeamRecord of(TeamUsers users, List<DigestCredentials> keys) {
 		return new TeamRecord(users.servers().id().getId(), users.encrypt(keys), null, null);
 	}

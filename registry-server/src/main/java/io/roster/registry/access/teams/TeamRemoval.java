@@ -32,7 +32,9 @@ final class TeamRemoval {
 	private final StoredTeam team;
 
 	/**
-	 * Deletes the team's znodes, quota and record, blocking until done.
+	 * Acquires the team's lock, checks that the team may be removed, and marks its record
+	 * unless an earlier attempt has done so. Then deletes the team's znodes, quota and
+	 * record, and the parent of the records if it is empty. Blocks until done.
 	 * @param force whether to remove the team even if its processes are still running
 	 * @param change supplies the operation that records the removal in the change log
 	 */
@@ -112,6 +114,8 @@ final class TeamRemoval {
 
 	/**
 	 * Deletes the team's subtree and quota, provided that the record has not changed.
+	 * Fails with {@link Problem#TEAM_PARTLY_REMOVED} if a znode may not be deleted or
+	 * still has children.
 	 * @param hasZnode whether the team's znode existed when the removal was checked. If
 	 * not, only the quota is deleted
 	 */
@@ -130,6 +134,10 @@ final class TeamRemoval {
 		}
 	}
 
+	/**
+	 * Returns a message that names the znode that could not be deleted, and advises
+	 * deleting it as its owner and repeating the removal.
+	 */
 	private static String notDeletableMessage(KeeperException failure) {
 		return ("The ZooKeeper users that this server knows may not delete '%s'. Delete this znode as its owner, "
 				+ "and repeat the removal.")

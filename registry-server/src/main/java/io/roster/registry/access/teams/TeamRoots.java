@@ -57,6 +57,10 @@ public final class TeamRoots {
 		}
 	}
 
+	/**
+	 * Returns the header line followed by the roots of the instances, services, locks and
+	 * configuration, one per line.
+	 */
 	private static String format(ZnodeRoots roots) {
 		return String.join("\n", HEADER_LINE, roots.instances(), roots.services(), roots.locks(), roots.config());
 	}

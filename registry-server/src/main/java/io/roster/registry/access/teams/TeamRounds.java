@@ -68,8 +68,10 @@ class TeamRounds {
 	}
 
 	/**
-	 * Maintains all teams once and schedules the next run, after a short delay if a team
-	 * could not be checked.
+	 * Synchronizes the added teams that are not being removed, copies the fencing token
+	 * floor to the configured teams, and publishes the roots of this server if it uses a
+	 * chroot. A failure ends the run, and is only logged. Schedules the next run after
+	 * the ACL interval, or after a short delay if a team could not be checked.
 	 */
 	private void maintainTeams() {
 		Duration pause = RETRY_DELAY;
@@ -105,8 +107,9 @@ class TeamRounds {
 	/**
 	 * Copies to a configured team the fencing token floor that the ensemble had when the
 	 * team's znode was created, because the team has missed the earlier raises. Runs an
-	 * ACL check first if the znode does not exist yet. Logs a warning if an ACL or a
-	 * quota prevents the copy.
+	 * ACL check first if the znode does not exist yet, and skips the team if the znode is
+	 * still missing or lists invalid roots. Logs a warning if an ACL or a quota prevents
+	 * the copy.
 	 */
 	private void copyFencingFloor(TeamStore store, AclProperties.Team team) throws Exception {
 		String path = team.strippedPath();
@@ -158,7 +161,8 @@ class TeamRounds {
 
 	/**
 	 * Returns the required ACL, by path, for each of the team's top-level and quota
-	 * znodes whose current ACL is different.
+	 * znodes whose current ACL is different. Skips the top-level znode if its ACL does
+	 * not name the team's owner.
 	 */
 	private Map<String, List<ACL>> findAclCorrections(StoredTeam team) throws Exception {
 		ZnodeAccess access = this.coordination.access();

@@ -57,6 +57,10 @@ record TeamStore(Znodes znodes) {
 		return teams;
 	}
 
+	/**
+	 * Executes the operations in one transaction.
+	 * @throws KeeperException if the transaction does not succeed
+	 */
 	void commit(Op... operations) throws KeeperException, InterruptedException {
 		awaitSuccess(this.znodes.commit(List.of(operations)));
 	}
@@ -103,8 +107,8 @@ record TeamStore(Znodes znodes) {
 	}
 
 	/**
-	 * Waits for a reply and returns it, even if it reports an outcome such as a missing
-	 * znode.
+	 * Waits up to ten seconds for a reply and returns it, even if it reports an outcome
+	 * such as a missing znode.
 	 * @throws KeeperException if the reply is lost or ZooKeeper refuses the request
 	 */
 	static Reply awaitReply(CompletableFuture<Reply> request) throws KeeperException, InterruptedException {

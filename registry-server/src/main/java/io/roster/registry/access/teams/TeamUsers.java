@@ -43,8 +43,8 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 	}
 
 	/**
-	 * Creates both users of a team. Each password is one half of the given bytes in
-	 * hexadecimal.
+	 * Creates both users of a team, named {@code <team>} and {@code <team>-apps}. Each
+	 * password is one half of the given bytes in hexadecimal.
 	 */
 	private static TeamUsers of(TeamName team, byte[] passwords) {
 		HexFormat hex = HexFormat.of();

@@ -125,9 +125,10 @@ class Teams {
 	}
 
 	/**
-	 * Adds a team with random passwords. Creates its znode, quota, record, fencing token
-	 * floor and change log entry in one transaction. The request is rejected if the name
-	 * is reserved or one of these znodes already exists.
+	 * Adds a team with random passwords, and returns its connection settings and
+	 * credentials. Creates its znode, quota, record, fencing token floor and change log
+	 * entry in one transaction. The request is rejected if this server cannot manage
+	 * teams, the name is reserved, or one of these znodes already exists.
 	 */
 	AddedTeam add(TeamName name, StatsTrack quota, Author author) throws KeeperException, InterruptedException {
 		List<DigestCredentials> keys = TeamUsers.encryptionKeys(this.coordination.access().own());
@@ -227,6 +228,9 @@ class Teams {
 		}
 	}
 
+	/**
+	 * Returns the client's current connect string, without a trailing slash.
+	 */
 	private String connectString() {
 		return this.coordination.client().getZookeeperClient().getCurrentConnectionString().replaceFirst("/$", "");
 	}
@@ -249,7 +253,10 @@ class Teams {
 				znodes.createOp(name.recordPath(), record.bytes(), ZnodeGrant.PRIVATE, mode)));
 	}
 
-	/** Gives a team new passwords. The old ones stay valid. */
+	/**
+	 * Gives a team new passwords, or returns those of a replacement that has already
+	 * begun. The old passwords stay valid.
+	 */
 	NewPasswords addPasswords(TeamName name, Author author) throws KeeperException, InterruptedException {
 		TeamUsers users = prepareReplacement(name, author).begin();
 		log.info("The new passwords of the team {} were given to {}", name.text(), author.by());
