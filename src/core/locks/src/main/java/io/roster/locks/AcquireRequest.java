@@ -51,6 +51,11 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 */
 	public static final int MAX_LOCKS = 16;
 
+	/**
+	 * Converts the lock names to their stored form, copies the metadata, and replaces an
+	 * empty principal with {@code null}. Limits, such as the number of locks, are not
+	 * checked here.
+	 */
 	public AcquireRequest {
 		locks = locks.stream().map(LockNames::stored).toList();
 		metadata = Map.copyOf(metadata);

@@ -19,7 +19,8 @@ public sealed interface AcquireResult {
 	 * @param result the result of the renewal
 	 * @param asked the requested mode
 	 * @return the corresponding acquire result. A successful renewal yields {@link Held},
-	 * or {@link OtherMode} if the lease does not have the requested mode
+	 * or {@link OtherMode} if the lease does not have the requested mode. A failed
+	 * renewal yields {@link Revoked}, {@link NotYours} or {@link Gone}
 	 */
 	static AcquireResult of(RenewResult result, Mode asked) {
 		if (result instanceof RenewResult.Renewed renewed) {
@@ -117,6 +118,9 @@ public sealed interface AcquireResult {
 	 */
 	record WrongKind(LockKind kind) implements AcquireResult {
 
+		/**
+		 * Returns {@code WRONG_MODE}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.WRONG_MODE;
@@ -131,6 +135,9 @@ public sealed interface AcquireResult {
 	 */
 	record OtherMode(Mode mode) implements AcquireResult {
 
+		/**
+		 * Returns {@code WRONG_MODE}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.WRONG_MODE;
@@ -144,6 +151,9 @@ public sealed interface AcquireResult {
 	 */
 	record QueueFull(int limit) implements AcquireResult {
 
+		/**
+		 * Returns {@code LIMITED}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.LIMITED;
@@ -158,6 +168,9 @@ public sealed interface AcquireResult {
 	 */
 	record TooManyLocks(int limit) implements AcquireResult {
 
+		/**
+		 * Returns {@code LIMITED}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.LIMITED;
@@ -173,6 +186,9 @@ public sealed interface AcquireResult {
 	 */
 	record TooManyOwnLocks(int limit) implements AcquireResult {
 
+		/**
+		 * Returns {@code LIMITED}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.LIMITED;
@@ -187,6 +203,9 @@ public sealed interface AcquireResult {
 	 */
 	record Revoked(String reason) implements AcquireResult {
 
+		/**
+		 * Returns {@code GONE}, because a revocation has no outcome of its own.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.GONE;

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Claim(@Nullable String lock, UUID lease, @Nullable String principal, @Nullable String principalType) {
 
+	/**
+	 * Converts the lock name, if any, to its {@linkplain LockNames#stored stored form},
+	 * and replaces an empty principal with {@code null}.
+	 */
 	public Claim {
 		if (lock != null) {
 			lock = LockNames.stored(lock);

@@ -40,7 +40,9 @@ public record ClaimedTask(String name, Instant due) {
 	}
 
 	/**
-	 * Interprets a lease as the claim of a scheduled task.
+	 * Interprets a lease as the claim of a scheduled task. The lease must be shared, its
+	 * lock must be named like the lock of a task, and its owner must be an ISO-8601
+	 * instant with a four-digit year.
 	 * @param lock the name of the lock
 	 * @param mode the mode of the lease
 	 * @param owner the owner of the lease, if known

@@ -31,8 +31,8 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	}
 
 	/**
-	 * Describes this deadlock in a single line without control characters. Long lists and
-	 * names are truncated.
+	 * Describes the waits of this deadlock, such as "a waits for lock x behind b", in a
+	 * single line without control characters. Long lists and names are truncated.
 	 * @return the description
 	 */
 	public String describe() {

@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 public record Lease(String lock, String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
 		@Nullable String fencingToken, String ttl, long expiresInMs, @JsonIgnore List<String> locks) {
 
+	/**
+	 * Copies {@code locks}. If that list is absent, as in JSON, it defaults to the single
+	 * {@code lock}, or to an empty list if that is absent too.
+	 */
 	@SuppressWarnings("NullAway") // Jackson passes null for absent JSON properties
 	public Lease {
 		if (locks != null) {

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockList(String revision, List<LockSummary> locks, @Nullable LockCounts all) {
 
+	/**
+	 * Wraps the locks in an unmodifiable view without copying them, so that a
+	 * {@link LazyList} stays lazy.
+	 */
 	public LockList {
 		locks = Collections.unmodifiableList(locks);
 	}

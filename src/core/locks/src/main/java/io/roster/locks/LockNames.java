@@ -42,7 +42,8 @@ public final class LockNames {
 
 	/**
 	 * Checks that the {@linkplain #stored stored} name of a lock is a valid znode name of
-	 * 1 to {@value #MAX_LENGTH} characters.
+	 * 1 to {@value #MAX_LENGTH} characters. The name must not contain a slash, or be the
+	 * reserved name {@code zookeeper}.
 	 * @param lock the stored name
 	 * @return the given name
 	 * @throws InvalidLockRequestException if the name is invalid
@@ -61,9 +62,10 @@ public final class LockNames {
 	}
 
 	/**
-	 * Rejects a name that violates ZooKeeper's rules for paths. The rules are
-	 * reimplemented here because the lock client does not depend on ZooKeeper.
-	 * {@code LockNamesTests} compares the results with ZooKeeper's.
+	 * Rejects a name that violates ZooKeeper's rules for paths: {@code .}, {@code ..}, or
+	 * a name with a forbidden character. The rules are reimplemented here because the
+	 * lock client does not depend on ZooKeeper. {@code LockNamesTests} compares the
+	 * results with ZooKeeper's.
 	 */
 	private static void checkZnodeName(String lock) {
 		if (lock.equals(".") || lock.equals("..")) {
@@ -80,6 +82,10 @@ public final class LockNames {
 		}
 	}
 
+	/**
+	 * Returns {@code false} for control characters, surrogates, private-use characters,
+	 * and characters from {@link #FIRST_SPECIAL} upwards.
+	 */
 	private static boolean isAllowedInZnodeName(char character) {
 		return switch (Character.getType(character)) {
 			case Character.CONTROL, Character.SURROGATE, Character.PRIVATE_USE -> false;

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record LockView(String name, LockKind kind, int permits, String revision, List<Place> holders,
 		List<Place> waiters, @Nullable ClaimedTask task) {
 
+	/**
+	 * Wraps the holders and waiters in unmodifiable views without copying them, so that a
+	 * {@link LazyList} stays lazy.
+	 */
 	public LockView {
 		holders = Collections.unmodifiableList(holders);
 		waiters = Collections.unmodifiableList(waiters);

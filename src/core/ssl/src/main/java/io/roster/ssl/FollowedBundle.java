@@ -95,6 +95,9 @@ public final class FollowedBundle<T> implements Supplier<T> {
 		return this.options;
 	}
 
+	/**
+	 * Returns the most recently created object.
+	 */
 	@Override
 	public T get() {
 		return this.newest;

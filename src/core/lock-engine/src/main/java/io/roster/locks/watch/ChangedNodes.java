@@ -100,7 +100,8 @@ final class ChangedNodes {
 
 	/**
 	 * Starts reading a batch of the nodes that are not ready, unless a read is in
-	 * progress. Skips nodes whose data may arrive with a pending reply.
+	 * progress. Skips nodes whose data may arrive with a pending reply. Once the read is
+	 * answered, the nodes of the batch count as ready.
 	 */
 	private void readOutdated() {
 		if (this.isReading) {

@@ -29,7 +29,8 @@ final class WatchThread implements AutoCloseable {
 	}
 
 	/**
-	 * Queues an event for delivery after all earlier events.
+	 * Queues an event for delivery after all earlier events. Watchers that are closed by
+	 * then are skipped, and the event is not created if all are closed.
 	 * @param listeners the watchers to notify
 	 * @param event the supplier of the event, which is called on the watch thread
 	 * @param maxQueued the maximum number of queued events

@@ -47,9 +47,13 @@ final class BeanComparison {
 	}
 
 	/**
-	 * Compares two objects recursively. A pair that has already been visited counts as
-	 * equal, so that cycles end. Objects nested deeper than {@link #MAX_DEPTH} are equal
-	 * only if they are identical.
+	 * Compares two objects recursively. Maps, collections and arrays are compared by
+	 * content, and other objects must have the same class and equal fields. Objects from
+	 * a named module, such as those of the JDK, match if they are equal, have the same
+	 * {@code toString()}, or are locks or counters.
+	 * <p>
+	 * A pair that has already been visited counts as equal, so that cycles end. Objects
+	 * nested deeper than {@link #MAX_DEPTH} are equal only if they are identical.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private boolean areDeeplyEqual(@Nullable Object live, @Nullable Object fresh, int depth) {
@@ -92,6 +96,10 @@ final class BeanComparison {
 		return true;
 	}
 
+	/**
+	 * Returns whether two maps have the same keys, in any order, with deeply equal
+	 * values.
+	 */
 	private boolean haveSameEntries(Map<?, ?> live, Map<?, ?> fresh, int depth) {
 		if (live.size() != fresh.size()) {
 			return false;
@@ -105,6 +113,9 @@ final class BeanComparison {
 		return true;
 	}
 
+	/**
+	 * Returns whether two arrays have deeply equal elements in the same order.
+	 */
 	private boolean haveSameElements(Object[] live, Object[] fresh, int depth) {
 		if (live.length != fresh.length) {
 			return false;
@@ -117,6 +128,11 @@ final class BeanComparison {
 		return true;
 	}
 
+	/**
+	 * Returns whether a value is a lock, a plain {@code Object} (a monitor), an
+	 * {@link AtomicInteger} or an {@link AtomicLong}. The state of such a value is not
+	 * compared.
+	 */
 	private static boolean isLockOrCounter(Object value) {
 		return value.getClass() == Object.class || value instanceof Lock || value instanceof ReadWriteLock
 				|| value instanceof AtomicInteger || value instanceof AtomicLong;

@@ -28,16 +28,21 @@ final class BeanCopies {
 	}
 
 	/**
-	 * Creates a copy of the named bean in a temporary child bean factory.
+	 * Creates a copy of the named bean in a temporary child bean factory. For a
+	 * {@code FactoryBean}, copies the factory and not its product.
 	 * @param others the names of further beans that are also copied if the copy depends
 	 * on them
 	 * @return the copy, whose destruction callbacks have already run
-	 * @throws RuntimeException if the copy cannot be created
+	 * @throws RuntimeException if the copy cannot be created, or the bean definition
+	 * returns the instance in use
 	 */
 	static Object create(DefaultListableBeanFactory beans, String name, Collection<String> others) {
 		DefaultListableBeanFactory copies = new DefaultListableBeanFactory(beans);
 		copies.addBeanPostProcessor(new BeanPostProcessor() {
 
+			/**
+			 * Throws an exception if the supposed copy is the singleton in use.
+			 */
 			@Override
 			@SuppressWarnings("ReferenceEquality")
 			public Object postProcessBeforeInitialization(Object copy, String beanName) {
@@ -73,7 +78,11 @@ final class BeanCopies {
 		}
 	}
 
-	/** Registers a singleton-scoped clone of a bean's definition in {@code copies}. */
+	/**
+	 * Registers a singleton-scoped clone of a bean's definition in {@code copies}. The
+	 * clone of a scoped target also replaces its proxy: it gets the proxy's name as an
+	 * alias, and its primary and autowire-candidate flags.
+	 */
 	private static void copyDefinition(String name, DefaultListableBeanFactory beans,
 			DefaultListableBeanFactory copies) {
 		RootBeanDefinition definition = ((RootBeanDefinition) beans.getMergedBeanDefinition(name))

@@ -92,6 +92,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.onNewReaders = onNewReaders;
 	}
 
+	/**
+	 * Inspects the bean's declared type, and returns {@code null} so that Spring creates
+	 * the bean as usual.
+	 */
 	@Override
 	public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
 		inspect(name, type);
@@ -119,8 +123,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Inspects all beans whose definition matches the filter, including beans that have
-	 * not been created yet.
+	 * Inspects the beans whose definition matches the filter, including beans that have
+	 * not been created yet. Skips abstract definitions and beans of unknown type. For a
+	 * {@code FactoryBean}, inspects the factory and not its product.
 	 */
 	void inspectAll(Predicate<BeanDefinition> filter) {
 		for (String name : this.beans.getBeanDefinitionNames()) {
@@ -149,9 +154,12 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Finds and records the readers of a bean, and passes them to {@link #onNewReaders}.
+	 * Finds and records the readers of a bean, and passes them, if any, to
+	 * {@link #onNewReaders}. Also records the values in use, and marks the properties in
+	 * the bean's placeholders as requested.
+	 * <p>
 	 * A bean is inspected again only if the given class is more specific than the
-	 * recorded class.
+	 * recorded class. A bean without a definition is skipped.
 	 */
 	private void inspect(String name, Class<?> beanClass) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
@@ -183,8 +191,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Creates the readers of a bean: one for each annotation value with placeholders, and
-	 * one for the whole bean if it is refresh-scoped or has
-	 * {@code @ConfigurationProperties}. Also records whether the bean can be rebound.
+	 * one that creates a trial copy of the whole bean if it is refresh-scoped or has
+	 * {@code @ConfigurationProperties}. For a properties bean outside the refresh scope,
+	 * also records whether it can be rebound, and marks its properties as requested if it
+	 * cannot.
 	 */
 	private List<PropertyReader> createReaders(String name, Class<?> type, RootBeanDefinition definition,
 			Injections injections) {
@@ -225,7 +235,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return readers;
 	}
 
-	/** Returns a predicate that matches the properties that are bound to a bean. */
+	/**
+	 * Returns a predicate that matches the properties under a bean's prefix, or none if
+	 * the prefix is {@code null}. For the route bean of the WebMVC gateway, it matches
+	 * the gateway's route properties instead.
+	 */
 	private Predicate<ConfigurationPropertyName> boundPropertyFilter(String name,
 			@Nullable ConfigurationPropertyName prefix) {
 		if (name.equals(GatewayRoutes.WEBMVC_BEAN)) {
@@ -368,10 +382,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Returns the least favorable verdict on a value among the beans and conditions that
-	 * read it.
+	 * read it. A condition that read a different value at startup contributes an unknown
+	 * verdict, except for gateway routes.
 	 * @param names the properties through which the value can be read
 	 * @return the verdict, or empty if no bean reads these properties and no condition
-	 * has read a different value
+	 * contributes a verdict
 	 */
 	Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
 		List<Verdict> verdicts = new ArrayList<>();
@@ -391,8 +406,17 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Determines whether a value is in effect for one reader of a bean, needs a restart,
-	 * or has an unknown effect.
+	 * Determines whether a value is in effect for one reader of a bean. The first
+	 * matching rule applies:
+	 * <ol>
+	 * <li>A restart is needed if rebinding the value has failed, or if it has changed and
+	 * is read only at startup.</li>
+	 * <li>The effect is unknown if the trial was inconclusive, or if a live bean may
+	 * differ from a newly created one.</li>
+	 * <li>The value is used if it is unchanged, or is a rebound gateway route.</li>
+	 * <li>The effect is unknown if the bean belongs to a library, or if its dependents
+	 * cannot see the change. Otherwise the value is used.</li>
+	 * </ol>
 	 */
 	private Verdict verdict(ValueAddress key, String name, InspectedBean bean, PropertyReader reader) {
 		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
@@ -423,8 +447,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Returns whether a bean has no dependents, or at least one dependent that can see
-	 * its new values. A singleton that has no field for the injected bean has only copied
-	 * its values. A singleton into which a prototype was injected keeps the old instance.
+	 * its new values. A dependent that is not an existing singleton can see them. A
+	 * singleton that has no field for the injected bean has only copied its values. A
+	 * singleton into which a prototype was injected keeps the old instance.
 	 */
 	private boolean isChangeVisibleToDependents(String name, Class<?> type) {
 		String[] dependents = this.beans.getDependentBeans(name);

@@ -55,7 +55,8 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Tries the changes with each reader that may read them.
+	 * Tries the changes with each reader that may read them. If there are several
+	 * readers, repeats this until a pass refuses nothing more.
 	 * @param outcomes callback that receives each tried reader, with the failure that no
 	 * change explains, or with {@code null} if there is no such failure
 	 * @return the values to use, and the refused changes
@@ -107,8 +108,9 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Returns the changes that are not refused yet and that the reader may read. A
-	 * refresh-scoped bean that is not known to read any of them may read all of them.
+	 * Returns the changes that are not refused yet and that the reader is known to read.
+	 * If there are none and the reader is a non-lazy refresh-scoped bean, returns all
+	 * changes that are not refused, because the bean may read any of them.
 	 */
 	private List<PropertyChange> findSuspects(PropertyReader reader) {
 		List<PropertyChange> accepted = remainingChangesExcept(Set.of());
@@ -151,7 +153,8 @@ final class ChangeCheck {
 	/**
 	 * Searches for transactions without which the reader succeeds, and refuses them.
 	 * Leaves out the previously refused changes first, then single transactions, and then
-	 * all suspects.
+	 * all suspects. For a non-lazy refresh-scoped bean, finally leaves out changes that
+	 * are not suspects too.
 	 * @return whether such transactions were found
 	 */
 	private boolean refuseByElimination(PropertyReader reader, List<PropertyChange> suspects,
@@ -178,7 +181,8 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Refuses the given changes, and all other changes of their transactions.
+	 * Refuses the given changes with the given reason. The other changes of their
+	 * transactions are refused too, with a reason that names the first culprit.
 	 */
 	private void refuse(List<PropertyChange> culprits, Reason reason) {
 		Set<Long> zxids = zxidsOf(culprits);

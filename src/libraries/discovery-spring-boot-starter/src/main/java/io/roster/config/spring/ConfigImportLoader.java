@@ -17,6 +17,11 @@ import org.springframework.core.env.MapPropertySource;
  */
 final class ConfigImportLoader implements ConfigDataLoader<ZnodeConfigResource> {
 
+	/**
+	 * Returns a {@link PendingImport} without contacting ZooKeeper. The data cannot
+	 * import further locations or activate profiles, and is profile-specific if the
+	 * resource has a profile.
+	 */
 	@Override
 	public ConfigData load(ConfigDataLoaderContext context, ZnodeConfigResource resource) {
 		List<Option> options = new ArrayList<>(List.of(Option.IGNORE_IMPORTS, Option.IGNORE_PROFILES));

@@ -75,6 +75,14 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		this.log = logs.getLog(ConfigImportReader.class);
 	}
 
+	/**
+	 * Connects to ZooKeeper, and replaces each {@link PendingImport} with the source of
+	 * its values. Does nothing if there are no imports. When called again for a Spring
+	 * Cloud refresh, updates the values and reuses the existing connection and sources.
+	 * <p>
+	 * Removes the imports without connecting if they are disabled, if a test slice skips
+	 * them, or during ahead-of-time processing.
+	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		MutablePropertySources sources = environment.getPropertySources();
@@ -130,8 +138,12 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Connects to ZooKeeper, reads the imported values into the environment, and checks
-	 * the values that are needed before any bean exists. Arranges for
-	 * {@link ConfigUpdates} to be created once the application context is prepared.
+	 * the values that are needed before any bean exists. Once the application context is
+	 * prepared, the client becomes a bean and {@link ConfigUpdates} is created.
+	 * <p>
+	 * Reuses the client of the bootstrap context if there is one, and otherwise registers
+	 * a new client there. The first address in an import overrides the configured connect
+	 * string.
 	 */
 	private void connectAndImport(ConfigurableEnvironment environment, List<PendingImport> imports) {
 		ZookeeperProperties properties = Binder.get(environment)
@@ -186,8 +198,13 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Waits for the connection and reads the stored values. If that fails and all imports
-	 * are optional, logs the failure and returns no values. If an import is required,
-	 * closes the client and throws.
+	 * are optional, logs the failure and returns no values. If it fails and an import is
+	 * required, closes the client and throws.
+	 * <p>
+	 * Denied access is a failure for a required import, and is only logged for an
+	 * optional one.
+	 * @param inTest whether to skip the wait, with a warning, if all imports are optional
+	 * and the connection is refused
 	 */
 	private StoredValues read(ConfigMirrors mirrors, List<PendingImport> imports, ZookeeperProperties properties,
 			boolean inTest) {
@@ -235,6 +252,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		return StoredValues.NONE;
 	}
 
+	/**
+	 * Validates the connect string, and creates and starts a client with ensemble
+	 * tracking turned off. Applies the customizer and the ensemble provider of the
+	 * bootstrap context, if present.
+	 */
 	private CuratorFramework newClient(ZookeeperProperties properties) {
 		ConnectString.requireValid(properties.getConnectString());
 		CuratorFrameworkCustomizer customizer = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class, null);
@@ -266,7 +288,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Registers a client that was created during bootstrap as the
-	 * {@link CuratorFramework} bean. The client is closed after all other beans.
+	 * {@link CuratorFramework} bean, unless that bean is already registered. In either
+	 * case, the client is closed after all other beans.
 	 * @param context the application context, which has not been refreshed yet
 	 * @param client the client to register
 	 */

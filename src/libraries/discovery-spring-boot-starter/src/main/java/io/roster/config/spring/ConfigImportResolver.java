@@ -38,6 +38,10 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 		this.logs = logs;
 	}
 
+	/**
+	 * Returns whether the location starts with {@code zookeeper:} and
+	 * spring-cloud-zookeeper-config is on the class path.
+	 */
 	@Override
 	public boolean isResolvable(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		return AVAILABLE && location.hasPrefix("zookeeper:");
@@ -51,6 +55,11 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 		return List.of();
 	}
 
+	/**
+	 * Returns the znodes to import for the location and the profiles. An invalid location
+	 * causes an {@link IllegalArgumentException} if the import is enabled, and yields an
+	 * empty list if it is disabled.
+	 */
 	@Override
 	public List<ZnodeConfigResource> resolveProfileSpecific(ConfigDataLocationResolverContext context,
 			ConfigDataLocation location, Profiles profiles) {

@@ -63,6 +63,9 @@ public final class ConfigMirrors {
 	 */
 	private final Map<ValueAddress, Long> deletions = new ConcurrentHashMap<>();
 
+	/**
+	 * Opens a mirror, including data, of each context within the client's namespace.
+	 */
 	ConfigMirrors(Coordination coordination, Collection<String> contexts) {
 		this.coordination = coordination;
 		for (String context : contexts) {
@@ -80,8 +83,9 @@ public final class ConfigMirrors {
 	}
 
 	/**
-	 * Subscribes a listener to all mirrors, and starts recording deletions. The listener
-	 * runs on ZooKeeper's event thread.
+	 * Subscribes a listener to all mirrors, and starts recording deletions. A deletion is
+	 * forgotten when the znode is created again. The listener runs on ZooKeeper's event
+	 * thread.
 	 */
 	void onChange(Runnable listener) {
 		this.mirrors.forEach((context, mirror) -> mirror.subscribe((event) -> {
@@ -108,7 +112,8 @@ public final class ConfigMirrors {
 
 	/**
 	 * Reads the values from the mirrors. Blocks, and retries while changes are arriving,
-	 * so that the result contains no partial transaction.
+	 * to avoid a partial transaction in the result. After {@link #MAX_READ_ATTEMPTS}
+	 * attempts, accepts values that are still changing.
 	 * @param before the result of the previous read
 	 * @param onDenied callback that receives each context that cannot be read, and the
 	 * reason. The values of that context are retained
@@ -174,8 +179,8 @@ public final class ConfigMirrors {
 
 	/**
 	 * Returns markers that identify ZooKeeper's data tree: the current session, and the
-	 * creation zxid and time of each context and its top-level znode. No marker survives
-	 * a loss of all data.
+	 * creation zxid and time of each context and its top-level znode. Missing and
+	 * inaccessible znodes are skipped. No marker survives a loss of all data.
 	 */
 	private Set<String> readTreeMarkers() throws Exception {
 		CuratorFramework client = this.coordination.client();
@@ -202,8 +207,10 @@ public final class ConfigMirrors {
 	}
 
 	/**
-	 * Extracts the values from the snapshots, and reports unreadable contexts and znodes
-	 * to {@code onDenied}.
+	 * Extracts the values from the snapshots, skipping znodes that have children and no
+	 * data. If two znodes define the same property, the direct child of the context wins.
+	 * Reports unreadable contexts, and unreadable or oversized znodes, to
+	 * {@code onDenied}.
 	 */
 	private Map<ValueAddress, StoredValue> extractValues(Map<String, Snapshot> snapshots,
 			BiConsumer<String, String> onDenied) {

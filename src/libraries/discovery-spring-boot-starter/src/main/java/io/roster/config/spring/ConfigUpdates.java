@@ -81,7 +81,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Creates an instance, and registers its post-processors, listeners and singletons
-	 * with a context that has not been refreshed yet.
+	 * with a context that has not been refreshed yet. Also adds the property source that
+	 * records lookups, enables the logging of refusals, and subscribes to the mirrors so
+	 * that each change schedules an update.
 	 */
 	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, ConfigMirrors mirrors,
 			StartCheck check) {
@@ -172,8 +174,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Starts the updates when the application is ready. After a refresh, re-creates the
-	 * refresh-scoped beans that have scheduled methods.
+	 * When the application is ready, determines {@link #autoRefresh}, inspects the beans
+	 * that are not singletons, and schedules the first update. After a refresh,
+	 * re-creates the refresh-scoped beans that have scheduled methods.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
@@ -205,7 +208,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Runs a task and logs its exception, unless the application context is closed.
+	 * Runs a task, and logs its runtime exception instead of throwing it. Once the
+	 * application context is closed, the task is skipped and nothing is logged.
 	 */
 	private void runSafely(Runnable task) {
 		try {
@@ -222,8 +226,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Updates the values. If any have changed, publishes an
-	 * {@link EnvironmentChangeEvent} and refreshes the refresh scope. Then publishes the
-	 * watcher's pending event and the usage report.
+	 * {@link EnvironmentChangeEvent}, refreshes the refresh scope and logs the changed
+	 * keys, with the advice to restart if a bean failed to rebind. With or without
+	 * changes, then publishes the watcher's pending event, if any, and the usage report.
 	 */
 	private void refresh() {
 		Object event = this.pendingWatcherEvent.getAndSet(null);
@@ -260,8 +265,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Reads the stored values, checks the changes with all readers, and applies the
-	 * accepted changes. Does nothing without a session.
-	 * @return the applied changes
+	 * accepted changes. Logs a warning if ZooKeeper has lost its data.
+	 * @return the applied changes; empty if there is no session or the stored values are
+	 * unchanged
 	 */
 	private synchronized List<PropertyChange> update() {
 		if (this.mirrors.coordination().sessionId().isEmpty()) {
@@ -297,7 +303,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Publishes the current {@link UsageReport} to ZooKeeper.
+	 * Publishes the current {@link UsageReport} to ZooKeeper. With {@link #autoRefresh},
+	 * the report is for the session in which the values were last read, and otherwise for
+	 * the current session.
 	 */
 	private synchronized void publishReport() {
 		String json = new UsageReport(this.config, this.uses).toJson();

@@ -31,8 +31,8 @@ public final class ConnectString {
 	/**
 	 * Checks an address by the rules of ZooKeeper's client. Does not connect.
 	 * @param text the value of {@code spring.cloud.zookeeper.connect-string}
-	 * @throws InvalidConfigurationPropertyValueException if the address is not valid or
-	 * names no server
+	 * @throws InvalidConfigurationPropertyValueException if the address is malformed, has
+	 * a URL scheme or names no server
 	 */
 	public static void requireValid(String text) {
 		if (text.contains("://")) {

@@ -37,14 +37,22 @@ final class CopiedProperties {
 	}
 
 	/**
-	 * Transfers a property from the copy to the bean if binding would handle it badly:
-	 * binding leaves a deleted value unchanged, and refills a collection while other
-	 * threads read it. Descends into nested beans.
+	 * Transfers a property from the copy to the bean, or leaves it for the caller to
+	 * bind. Binding alone would leave a deleted value unchanged, and refill a collection
+	 * while other threads read it.
+	 * <p>
+	 * Descends into mutable nested beans. Transfers a deleted value, a collection, and a
+	 * property that the name points into but that is not such a bean, such as a map, an
+	 * array, or an immutable or {@code null} object. Of a map, only the named entry
+	 * changes. The value is written through the setter, or else by replacing the content
+	 * in place, or else to the field. If the bean itself is a map or a collection, its
+	 * whole content is replaced.
 	 * @param index the index of the element of {@code name} that is a property of this
 	 * bean
 	 * @param deleted whether the property no longer has a value
-	 * @return the name that the caller must still bind, or {@code null} if the property
-	 * was transferred
+	 * @return {@code null} if the property was transferred, and otherwise the name that
+	 * the caller must still bind: the full name for an ordinary value, or the name cut
+	 * off after the first element that matches no readable property or field
 	 */
 	static @Nullable ConfigurationPropertyName transfer(Object bean, Object copy, ConfigurationPropertyName name,
 			int index, boolean deleted) {
@@ -128,8 +136,10 @@ final class CopiedProperties {
 	}
 
 	/**
-	 * Returns the field values of a bean's properties that have a setter and a simple
-	 * type, such as a string or a number, by property name.
+	 * Returns the values of a bean's properties that have a setter, a field of the same
+	 * name and a simple type, such as a string or a number, by property name. Reads the
+	 * fields directly, without calling getters. Skips properties whose setter is declared
+	 * in a named module, such as those inherited from a JDK class.
 	 */
 	static Map<String, @Nullable Object> simpleValues(Object bean) {
 		Map<String, @Nullable Object> values = new HashMap<>();
@@ -164,6 +174,7 @@ final class CopiedProperties {
 
 	/**
 	 * Returns whether a value is a nested bean that does not use constructor binding.
+	 * Maps, collections, arrays and simple values do not count as beans.
 	 */
 	private static boolean isMutableBean(Object value) {
 		Class<?> type = value.getClass();
@@ -202,7 +213,7 @@ final class CopiedProperties {
 
 	/**
 	 * Replaces the content of the first map or collection in place with the content of
-	 * the second.
+	 * the second. A {@link LinkedHashMap} also takes on the new order.
 	 * @return {@code false}, without any change, unless both are maps or both are
 	 * collections
 	 */

@@ -34,6 +34,11 @@ final class FailedStart implements SpringApplicationRunListener {
 		};
 	}
 
+	/**
+	 * Logs a warning with the revert commands for up to {@link #MAX_LOGGED_VALUES} stored
+	 * values, newest first, regardless of the cause of the failure. Logs nothing if no
+	 * values were read.
+	 */
 	@Override
 	public void failed(@Nullable ConfigurableApplicationContext context, Throwable failure) {
 		String newest = this.stored.get()

@@ -58,8 +58,10 @@ final class GatewayRoutes {
 	private static final class WebFlux {
 
 		/**
-		 * Builds all routes and discards them. Publishes no events for their arguments,
-		 * because these would change the weights and rate limits in use.
+		 * Builds all routes and discards them. Sets {@code failOnRouteDefinitionError} on
+		 * the copy, so that an invalid route causes an exception. Publishes no events for
+		 * the routes' arguments, because these would change the weights and rate limits
+		 * in use.
 		 */
 		@SuppressWarnings("rawtypes")
 		static void build(Object copy, ListableBeanFactory beans) {

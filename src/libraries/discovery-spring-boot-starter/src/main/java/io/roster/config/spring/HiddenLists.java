@@ -38,7 +38,11 @@ final class HiddenLists {
 		this.values = values;
 	}
 
-	/** Returns the stored lists that lack elements of the application's own list. */
+	/**
+	 * Returns the stored lists in use that lack elements of the application's own list,
+	 * each with the number of these elements. Only a property with an element at index 0
+	 * counts as a stored list.
+	 */
 	List<HiddenList> find() {
 		Set<ValueAddress> storedLists = new LinkedHashSet<>();
 		for (ValueAddress key : this.values.used().keySet()) {
@@ -109,8 +113,10 @@ final class HiddenLists {
 	}
 
 	/**
-	 * Counts the elements of the application's own list that the stored list lacks.
-	 * Returns 0 if Spring does not bind the stored list.
+	 * Counts the distinct elements of the application's own list that the stored list
+	 * lacks. The own list comes from the first source outside ZooKeeper that defines it.
+	 * Returns 0 if there is no such source, or if another source takes precedence over
+	 * the stored list.
 	 */
 	private int countHiddenElements(ValueAddress list, List<SourceLists> sources) {
 		ConfigurationPropertyName name = list.name();
@@ -133,8 +139,9 @@ final class HiddenLists {
 			Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> namesByList) {
 
 		/**
-		 * Returns the elements of a list. Each element is a map of its values, keyed by
-		 * the part of the name after the index.
+		 * Returns the distinct elements of a list. Each element is a map of its values,
+		 * keyed by the part of the name after the index. A comma-separated value is split
+		 * into elements with an empty key.
 		 */
 		Set<Map<ConfigurationPropertyName, String>> elements(ConfigurationPropertyName list) {
 			Set<Map<ConfigurationPropertyName, String>> elements = new HashSet<>();

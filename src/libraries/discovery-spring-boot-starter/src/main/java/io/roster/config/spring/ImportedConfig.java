@@ -86,7 +86,8 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Returns the decrypted text of each version, omitting deletions.
+	 * Returns the decrypted text of each version, omitting deletions. A text that cannot
+	 * be decrypted is returned unchanged.
 	 */
 	Map<ValueAddress, String> decryptAll(Map<ValueAddress, Version> versions) {
 		Map<ValueAddress, String> texts = new HashMap<>();
@@ -153,7 +154,9 @@ public final class ImportedConfig {
 
 	/**
 	 * Records newly read values, checks their differences from the values in use with the
-	 * given readers, and applies the changes that are not refused.
+	 * given readers, and applies the changes that are not refused. A value in use that is
+	 * missing from the read counts as deleted. Also updates {@link #pushedNames}, records
+	 * inconclusive trials, and logs new refusals as warnings.
 	 * @param deletionZxid returns the id of the transaction that deleted a value
 	 * @param isStopping returns whether the application is stopping, in which case
 	 * nothing is applied
@@ -206,8 +209,8 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Puts the values of a check result into use, and logs the new refusals at the given
-	 * level.
+	 * Puts the values of a check result into use, and makes its refusals the current
+	 * ones. If logging is enabled, logs the new refusals at the given level.
 	 * @return the resulting changes to the values in use
 	 */
 	List<PropertyChange> apply(CheckResult result, Level level) {
@@ -308,6 +311,10 @@ public final class ImportedConfig {
 	 */
 	record Refusal(PropertyChange change, Reason reason) {
 
+		/**
+		 * Logs the refused value or deletion, the reason, and whether the application
+		 * uses the last good value or its other configuration instead.
+		 */
 		void log(Level level) {
 			String deletionPrefix = (this.change.after() != null) ? "" : "the deletion of ";
 			String fallback = (this.change.before() != null) ? "the last good value" : "its other configuration";

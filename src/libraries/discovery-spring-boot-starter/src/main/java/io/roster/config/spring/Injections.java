@@ -47,6 +47,12 @@ final class Injections {
 
 	private boolean schedules;
 
+	/**
+	 * Collects the annotations on the parameters of the factory method, or of all
+	 * constructors if there is no factory method, and on the fields, methods and method
+	 * parameters of the type. Skips the parameters of the type's own {@code @Bean}
+	 * methods.
+	 */
 	Injections(DefaultListableBeanFactory beans, Class<?> type, @Nullable Method factory) {
 		this.beans = beans;
 		if (factory != null) {
@@ -99,7 +105,8 @@ final class Injections {
 
 	/**
 	 * Marks the bean as scheduled, and collects the cron expression, time zone, delays
-	 * and rate, each with a check that parses it.
+	 * and rate, each with a check that parses it. The fixed delay and rate must be
+	 * positive, and the disabled cron expression {@code -} is accepted.
 	 */
 	private void add(Scheduled schedule) {
 		this.schedules = true;
@@ -126,6 +133,9 @@ final class Injections {
 		}));
 	}
 
+	/**
+	 * Parses a duration in any of Spring's formats. A plain number means milliseconds.
+	 */
 	private static Duration parseDuration(String text) {
 		return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
 	}

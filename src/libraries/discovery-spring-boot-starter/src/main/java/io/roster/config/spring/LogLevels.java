@@ -65,8 +65,10 @@ final class LogLevels {
 	}
 
 	/**
-	 * Sets the levels of the loggers that the changes affect, and resets deleted levels.
-	 * All other loggers keep their levels, which an operator may have set.
+	 * Sets the levels of the loggers that the changes affect, directly or through a
+	 * group, and resets deleted levels. Also updates the {@link LoggerGroups} from
+	 * {@code logging.group.*}. All other loggers keep their levels, which an operator may
+	 * have set. Does nothing if no change affects a {@code logging.*} property.
 	 */
 	static void apply(List<PropertyChange> changes, ApplicationContext context) {
 		Set<String> changed = changes.stream()
@@ -104,7 +106,8 @@ final class LogLevels {
 
 	/**
 	 * Passes a level to the target, for the named logger or for each member of the named
-	 * group. For the root logger, {@code null} is replaced with {@code INFO}.
+	 * group. A group also records the level as its configured level. For the root logger,
+	 * {@code null} is replaced with {@code INFO}.
 	 */
 	private static void assignLevel(String name, @Nullable LogLevel level, LoggerGroups groups,
 			BiConsumer<String, @Nullable LogLevel> target) {

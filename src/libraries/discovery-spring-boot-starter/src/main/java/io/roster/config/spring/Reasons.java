@@ -65,7 +65,8 @@ final class Reasons {
 	}
 
 	/**
-	 * Describes a failure for the report and for the log.
+	 * Describes a failure for the report and for the log. A long description is truncated
+	 * for the report.
 	 * @param prefix the text with which both descriptions start
 	 * @param suspects the changes that may have caused the failure
 	 */
@@ -77,8 +78,9 @@ final class Reasons {
 
 	/**
 	 * Describes the first placeholder, binding, validation or conversion error in the
-	 * chain of causes. Falls back to the root cause: to its message if that is safe to
-	 * show, and otherwise to its class name.
+	 * chain of causes. Without such an error, returns the class name of the root cause.
+	 * The log gets the root cause's message instead, unless a suspected value is not
+	 * literal or has a placeholder, and so may expose a secret.
 	 */
 	private String describe(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -133,7 +135,8 @@ final class Reasons {
 	}
 
 	/**
-	 * Describes a validation error. The report includes the error's message only if a
+	 * Describes a validation error, including the field, if any, and its value if that is
+	 * stored. The log always includes the error's message, and the report only if a
 	 * stored value violates a standard constraint.
 	 */
 	private String describe(ObjectError error) {

@@ -56,7 +56,11 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		this.config = config;
 	}
 
-	/** Returns whether changes may be bound into a bean while it is in use. */
+	/**
+	 * Returns whether changes may be bound into a bean while it is in use. The bean must
+	 * be a singleton without constructor binding that Spring Boot would bind again, that
+	 * is not listed as never refreshable, and that holds no resources.
+	 */
 	boolean canRebind(String name, Class<?> type, RootBeanDefinition definition, ConfigurationPropertyName prefix) {
 		Method factory = definition.getResolvedFactoryMethod();
 		boolean mutable = factory != null || BindConstructorProvider.DEFAULT.getBindConstructor(type, false) == null;
@@ -115,16 +119,24 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			.anyMatch((resource) -> resource.isAssignableFrom(type));
 	}
 
+	/**
+	 * Returns whether a method is named {@code close} or {@code shutdown}, is the
+	 * definition's destroy method, or is annotated with {@code @PreDestroy}.
+	 */
 	private static boolean isDestroyMethod(Method method, RootBeanDefinition definition) {
 		return method.getName().matches("close|shutdown") || method.getName().equals(definition.getDestroyMethodName())
 				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy");
 	}
 
 	/**
-	 * Binds the changes to the named singleton, if it exists, and runs its
-	 * {@code @PostConstruct} and {@code afterPropertiesSet} methods again. On failure,
-	 * logs the exception and restores the bean's simple values.
-	 * @return how the bean now compares with a newly created copy
+	 * Applies the changes to the named singleton, by binding them or by transferring them
+	 * from a newly created copy. Runs the bean's {@code @PostConstruct} and
+	 * {@code afterPropertiesSet} methods again, and then aligns its changed simple values
+	 * with the copy. On failure, logs the exception and restores the bean's simple
+	 * values.
+	 * @return how the bean now compares with the copy: {@code SAME_AS_NEW_BEAN} also if
+	 * the singleton does not exist yet, {@code UNCERTAIN} also if no copy can be created,
+	 * and {@code FAILED} after an exception
 	 */
 	RebindResult rebind(String name, ConfigurationPropertyName prefix, List<PropertyChange> changes) {
 		Object bean = BeanCopies.unwrappedSingleton(this.beans, name);
@@ -161,9 +173,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Transfers the changed properties that binding handles badly from the copy, if there
-	 * is one, to the bean.
-	 * @return the changed properties that must still be bound
+	 * Transfers the changed properties under the prefix that binding handles badly from
+	 * the copy to the bean.
+	 * @return the properties that must still be bound. Without a copy, these are all
+	 * changed properties under the prefix, with each list element replaced by its list
 	 */
 	private Set<ConfigurationPropertyName> transferFromCopy(Object bean, @Nullable Object copy,
 			ConfigurationPropertyName prefix, List<PropertyChange> changes) {
@@ -189,6 +202,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		return toBind;
 	}
 
+	/**
+	 * Creates a copy of the named bean, or silently returns {@code null} if that fails.
+	 */
 	private @Nullable Object copyIfPossible(String name) {
 		try {
 			return BeanCopies.create(this.beans, name, List.of());
@@ -201,7 +217,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	/**
 	 * Returns a handler that records each requested property name. During a rebinding,
-	 * the handler also skips all properties that are unrelated to the changes.
+	 * the handler also skips the final validation and all properties that are unrelated
+	 * to the changes. Clears {@link #NAMES_TO_BIND}, so that only one binding is
+	 * restricted.
 	 */
 	@Override
 	public BindHandler apply(BindHandler handler) {

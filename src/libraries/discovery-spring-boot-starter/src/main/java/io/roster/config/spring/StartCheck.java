@@ -43,6 +43,9 @@ final class StartCheck {
 
 	private final List<PropertyReader> passedReaders = new CopyOnWriteArrayList<>();
 
+	/**
+	 * Creates a check, and immediately asks ZooKeeper which values have a history.
+	 */
 	StartCheck(ImportedConfig config, ValueHistory history) {
 		this.config = config;
 		this.history = history;
@@ -75,9 +78,13 @@ final class StartCheck {
 
 	/**
 	 * Checks the values in use before a reader first reads them. If the reader fails,
-	 * reverts to the last valid values, or records an inconclusive trial if there are
-	 * none.
-	 * @return the resulting changes to the values in use
+	 * reverts to the last values that it and the earlier readers accept, and logs the
+	 * refusals as errors. If there are no such values, only records an inconclusive
+	 * trial.
+	 * <p>
+	 * A reader that passes is remembered for later checks. A reader that reads no current
+	 * or former value is skipped.
+	 * @return the resulting changes to the values in use; empty if nothing was reverted
 	 */
 	List<PropertyChange> check(PropertyReader reader) {
 		if (!readsCurrentOrFormerValue(reader)) {
@@ -116,9 +123,11 @@ final class StartCheck {
 	}
 
 	/**
-	 * Reads the versions of all values, by transaction id. A value in use that is missing
-	 * from the history is inserted just before the latest version.
-	 * @param zxids receives the transaction ids of all values that have a history
+	 * Lists the history again, and reads the versions of all stored, used and former
+	 * values, by transaction id. A value in use that is missing from the history is
+	 * inserted just before the latest version.
+	 * @param zxids receives the transaction ids of all values that have a history or
+	 * several versions
 	 */
 	private Map<ValueAddress, NavigableMap<Long, Version>> readVersions(Set<Long> zxids) {
 		listHistory();
@@ -156,9 +165,11 @@ final class StartCheck {
 
 	/**
 	 * Searches the history backwards for values that all readers accept, and then checks
-	 * each later transaction in order.
+	 * each later transaction in order. If the last {@link #MAX_REPLAYED_TRANSACTIONS}
+	 * transactions have no such values, starts from no values at all.
 	 * @param readers the new reader, followed by the readers that have already passed
-	 * @return the values to use, or {@code null} if no values satisfy all readers
+	 * @return the values to use and the refusals, or {@code null} if no values satisfy
+	 * all readers
 	 */
 	private @Nullable CheckResult replay(List<PropertyReader> readers) {
 		NavigableSet<Long> zxids = new TreeSet<>(Set.of(Long.MAX_VALUE));

@@ -29,8 +29,10 @@ record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> los
 	static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0);
 
 	/**
-	 * Creates the next snapshot from newly read values, retaining the values that
-	 * ZooKeeper has lost.
+	 * Creates the next snapshot from newly read values. A missing value is retained and
+	 * marked as lost if it was already lost, or if the old and new data trees share no
+	 * marker. A new, empty parent of a lost value is ignored, because it belongs to a
+	 * restore in progress.
 	 * @param found the values that were read. The map is modified, and becomes part of
 	 * the result
 	 * @param newMarkers the markers of the data tree that was read

@@ -32,6 +32,9 @@ final class TestEnvironment {
 		this.environment = environment;
 	}
 
+	/**
+	 * Returns whether the environment has the {@link #TEST_PROPERTIES} source.
+	 */
 	boolean isTest() {
 		return this.environment.getPropertySources().contains(TEST_PROPERTIES);
 	}
@@ -46,8 +49,9 @@ final class TestEnvironment {
 	}
 
 	/**
-	 * Returns whether a property is set for this run, and not only in a file that every
-	 * start of the application reads.
+	 * Returns whether a property is set specifically for this run: the first source that
+	 * defines it is not a configuration file for all profiles. Returns {@code false} if
+	 * the property is not set.
 	 */
 	boolean overrides(String property) {
 		ConfigurationPropertyName name = ConfigurationPropertyName.of(property);

@@ -49,6 +49,13 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	private static final Pattern UNOBSERVABLE_PROPERTIES = Pattern
 		.compile("(logging|info|spring\\.(main|profiles|config|output|cloud\\.zookeeper))\\..*");
 
+	/**
+	 * Returns the report as JSON, with the application, instance, revision, contexts,
+	 * refusals and hidden lists, and a note for each value that is not known to be used.
+	 * If there are more than {@link #MAX_ENTRIES} refusals or notes, the report is
+	 * truncated and marked as incomplete, and its notes start with the newest values,
+	 * even if these are used.
+	 */
 	String toJson() {
 		Collection<Refusal> refused = this.config.refusals().values();
 		Map<ValueAddress, Verdict> verdicts = verdicts();
@@ -73,6 +80,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.toJson();
 	}
 
+	/**
+	 * Returns up to {@link #MAX_HINTS} stored lists that hide elements of the
+	 * application's own lists.
+	 */
 	private List<HiddenList> hiddenLists() {
 		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MAX_HINTS).toList();
 	}
@@ -88,7 +99,9 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 
 	/**
 	 * Returns a verdict for each value in use, newest first, followed by the deleted
-	 * values that beans may still hold.
+	 * values that beans may still hold. A verdict from precedence wins over one from the
+	 * readers. A value in use that has neither is {@code UNREAD}, possibly with a
+	 * suggested name. A value that ZooKeeper has lost always gets {@code RESTART}.
 	 */
 	private Map<ValueAddress, Verdict> verdicts() {
 		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();
@@ -122,8 +135,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	}
 
 	/**
-	 * Returns the verdict on a value that is, or may be, overridden by another value.
-	 * Returns empty if the value takes precedence for every reader.
+	 * Returns {@code OVERRIDDEN} for a value that another value overrides. Returns
+	 * {@code UNKNOWN} if binding and a literal lookup disagree on that, or if another
+	 * value may replace its whole list. Returns empty if the value takes precedence for
+	 * every reader.
 	 */
 	private Optional<Verdict> verdictFromPrecedence(ValueAddress key, List<String> literalSpellings) {
 		Optional<String> overriding = findOverride(key);
@@ -157,8 +172,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	}
 
 	/**
-	 * Returns the verdict that follows from how beans, the logging system or other code
-	 * read a value. Returns empty if nothing reads the value under any of its names.
+	 * Returns the verdict of the beans that read a value. Without such a verdict, a log
+	 * level is {@code USED}, and a property that was only looked up, or whose use cannot
+	 * be observed, is {@code UNKNOWN}. Returns empty if nothing reads the value under any
+	 * of its names.
 	 */
 	private Optional<Verdict> verdictFromReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
 			Set<ConfigurationPropertyName> lookedUp) {

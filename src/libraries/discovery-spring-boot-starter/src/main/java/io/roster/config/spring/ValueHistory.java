@@ -70,6 +70,10 @@ final class ValueHistory {
 	/**
 	 * Reads the versions of a value up to and including its state in the given snapshot,
 	 * keyed by transaction id. Blocks while reading.
+	 * <p>
+	 * A value that the snapshot lacks ends with a deletion, whose id is
+	 * {@code Long.MAX_VALUE} if it was not recorded. Keys are lowered where necessary to
+	 * preserve the order of the records after a restore.
 	 */
 	NavigableMap<Long, Version> read(ValueAddress key, StoredValues stored) {
 		NavigableMap<Long, Version> versions = new TreeMap<>();
@@ -123,7 +127,9 @@ final class ValueHistory {
 	}
 
 	/**
-	 * Reads and parses a history record. Returns {@code null} if it cannot be read.
+	 * Reads the value and the transaction id from a JSON history record. The id defaults
+	 * to the one that created the record. Returns {@code null} if the record cannot be
+	 * read or parsed.
 	 */
 	private @Nullable Version readRecord(String path) {
 		return callOrNull(() -> {

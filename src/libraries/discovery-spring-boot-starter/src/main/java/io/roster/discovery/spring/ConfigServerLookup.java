@@ -37,6 +37,10 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 
 	private static final String PROVIDER_CLASS_NAME = "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
 
+	/**
+	 * Registers the lookup if Spring Cloud's config client is on the class path, and
+	 * otherwise does nothing.
+	 */
 	@Override
 	public void initialize(BootstrapRegistry registry) {
 		if (ClassUtils.isPresent(PROVIDER_CLASS_NAME, getClass().getClassLoader())) {
@@ -60,7 +64,8 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 
 		/**
 		 * Registers the lookup function and its close listener, and suppresses the
-		 * bootstrap discovery client of Spring Cloud ZooKeeper.
+		 * bootstrap discovery client of Spring Cloud ZooKeeper. Existing registrations
+		 * are kept.
 		 */
 		static void register(BootstrapRegistry registry) {
 			registry.registerIfAbsent(ZookeeperDiscoveryClient.class, (context) -> null);
@@ -87,8 +92,9 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 
 		/**
 		 * Returns the routable instances of the given service. During bootstrap, they are
-		 * read from ZooKeeper. Afterwards, this method is called whenever an instance
-		 * list changes, and uses the {@link ServiceLookup} bean.
+		 * read from ZooKeeper, and the list is empty if there is no client or binder.
+		 * Afterwards, this method is called whenever an instance list changes, and uses
+		 * the {@link ServiceLookup} bean.
 		 */
 		@Override
 		public List<ServiceInstance> apply(String service) {

@@ -63,7 +63,9 @@ public final class CoordinationAutoConfiguration {
 
 	/**
 	 * Creates the {@link Coordination} for the given client, or reuses that of a
-	 * configuration import if it has the same client, access and TLS settings.
+	 * configuration import if it has the same client, access and TLS settings. Access is
+	 * open by default. Logs a warning if the client does not use the configured connect
+	 * string, unless it comes from an import or there is an {@link EnsembleProvider}.
 	 */
 	@Bean(name = BEAN_NAME, destroyMethod = "close")
 	@ConditionalOnMissingBean
@@ -88,6 +90,9 @@ public final class CoordinationAutoConfiguration {
 		return Coordination.over(client, options);
 	}
 
+	/**
+	 * Returns whether the znode access and the TLS settings are equal.
+	 */
 	private static boolean hasSameSecurity(Coordination coordination, CoordinationOptions options) {
 		return coordination.access().equals(options.access()) && Objects.equals(coordination.tls(), options.tls());
 	}
@@ -112,6 +117,11 @@ public final class CoordinationAutoConfiguration {
 	 */
 	static final class ReleasedBeanName implements ImportBeanDefinitionRegistrar {
 
+		/**
+		 * Renames the bean definition to {@link #RELEASED_NAME}, and makes
+		 * {@link #BEAN_NAME} an alias. Does nothing if the bean is not defined or the
+		 * released name is in use.
+		 */
 		@Override
 		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
 			if (registry.containsBeanDefinition(BEAN_NAME) && !registry.isBeanNameInUse(RELEASED_NAME)) {

@@ -38,6 +38,12 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 			// instead.
 			"management.health.zookeeper.enabled", "false");
 
+	/**
+	 * Adds {@link #DEFAULTS} and {@link #DISCOVERY_DEFAULTS} to the default properties,
+	 * except those for which the application has its own default. Both are added
+	 * unconditionally; {@link PlainEnvironmentPostProcessor} removes the latter if
+	 * discovery is disabled.
+	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		Map<String, Object> defaults = new HashMap<>(DEFAULTS);

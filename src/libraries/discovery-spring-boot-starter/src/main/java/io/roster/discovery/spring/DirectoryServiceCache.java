@@ -51,11 +51,19 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 		}
 	}
 
+	/**
+	 * Returns the current instances that have a host, of any status, even if the cache is
+	 * not started. May block while the service is first read.
+	 */
 	@Override
 	public List<ServiceInstance<ZookeeperInstance>> getInstances() {
 		return RosterServiceInstance.toCurator(this.lookup.all(this.service));
 	}
 
+	/**
+	 * Subscribes to the service, so that later changes notify the listeners. Does not
+	 * wait for the instances.
+	 */
 	@Override
 	public void start() {
 		this.subscription = this.lookup.subscribe(this.service,
@@ -87,6 +95,10 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 		this.listeners.removeListener(listener);
 	}
 
+	/**
+	 * Unsubscribes and removes all listeners. Shuts down the executor only if this cache
+	 * created it.
+	 */
 	@Override
 	public void close() {
 		if (this.subscription != null) {

@@ -108,10 +108,12 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Returns Roster's own object for an instance, like {@link ServiceLookup#unwrap}, but
-	 * also searches the reserves.
+	 * Returns Roster's own object for an instance, like {@link ServiceLookup#unwrap}. If
+	 * the instance's service id names a cached reserve, searches that reserve instead of
+	 * the local instances.
 	 * @param instance a local or remote instance
-	 * @return the listed instance, or the given instance if there is none
+	 * @return the listed instance with the same host and port, or the given instance if
+	 * there is none or it is already Roster's own
 	 */
 	public ServiceInstance unwrap(ServiceInstance instance) {
 		if (!(instance instanceof RosterServiceInstance)) {
@@ -142,6 +144,9 @@ public final class ReserveLookup implements AutoCloseable {
 		return () -> subscriptions.forEach(Subscription::close);
 	}
 
+	/**
+	 * Stops watching the reserves. The directory stays open.
+	 */
 	@Override
 	public void close() {
 		this.reserves.close();

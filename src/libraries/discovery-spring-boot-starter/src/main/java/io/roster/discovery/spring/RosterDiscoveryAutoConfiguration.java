@@ -76,6 +76,10 @@ public final class RosterDiscoveryAutoConfiguration {
 	 */
 	public static final String CURATOR_MIRROR = "rosterCuratorMirror";
 
+	/**
+	 * Validates {@code roster.discovery.root}, and opens its mirror in the sequential
+	 * layout. Logs a notice if the application does not follow other services.
+	 */
 	@Bean(name = MIRROR, destroyMethod = "close", defaultCandidate = false)
 	@ConditionalOnMissingBean(name = MIRROR)
 	@Qualifier(MIRROR)
@@ -87,8 +91,10 @@ public final class RosterDiscoveryAutoConfiguration {
 	}
 
 	/**
-	 * Opens a mirror of the given root. Depending on the properties, the mirror reads
-	 * only this application's own znodes, all services, or each service on demand.
+	 * Opens a mirror of the given root. If {@code follow} is off, the mirror contains
+	 * only this application's own znodes, which the registrar is asked to announce.
+	 * Otherwise it reads all services if {@code services} contains {@code *}, or else
+	 * each service on demand.
 	 */
 	private static Mirror openMirror(Coordination coordination, String root, RosterDiscoveryProperties properties,
 			Layout layout) {
@@ -104,6 +110,11 @@ public final class RosterDiscoveryAutoConfiguration {
 		return coordination.mirror(root, layout.onDemand());
 	}
 
+	/**
+	 * Opens a mirror of {@code spring.cloud.zookeeper.discovery.root} in Curator's
+	 * layout, or in the sequential layout if that root is also
+	 * {@code roster.discovery.root}.
+	 */
 	@Bean(name = CURATOR_MIRROR, destroyMethod = "close", defaultCandidate = false)
 	@ConditionalOnMissingBean(name = CURATOR_MIRROR)
 	@Qualifier(CURATOR_MIRROR)
@@ -115,6 +126,10 @@ public final class RosterDiscoveryAutoConfiguration {
 		return openMirror(coordination, root, roster, layout);
 	}
 
+	/**
+	 * Creates the directory over the main mirror and, if present, the mirror of Curator's
+	 * layout, with the configured suspect grace and snapshot file.
+	 */
 	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
 	@RegisterReflectionForBinding(classNames = "io.roster.discovery.directory.SnapshotFile$Stored")

@@ -41,6 +41,9 @@ public final class RosterDiscoveryClient extends ZookeeperDiscoveryClient {
 		return this.lookup.routable(serviceId);
 	}
 
+	/**
+	 * Returns the names of the services that have instances of any status, without lanes.
+	 */
 	@Override
 	public List<String> getServices() {
 		return this.lookup.services();

@@ -29,12 +29,20 @@ final class RosterReactiveDiscoveryClient extends ZookeeperReactiveDiscoveryClie
 		return "Roster Reactive Discovery Client";
 	}
 
+	/**
+	 * Emits the instances that are UP and have a host and a port, once the service is
+	 * loaded or the wait has timed out.
+	 */
 	@Override
 	public Flux<ServiceInstance> getInstances(String serviceId) {
 		return this.lookup.ready(serviceId)
 			.thenMany(Flux.defer(() -> Flux.fromIterable(this.lookup.routable(serviceId))));
 	}
 
+	/**
+	 * Emits the names of the services, without lanes, once they are loaded or the startup
+	 * wait has elapsed.
+	 */
 	@Override
 	public Flux<String> getServices() {
 		return this.lookup.ready().thenMany(Flux.defer(() -> Flux.fromIterable(this.lookup.services())));

@@ -37,7 +37,9 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	private final @Nullable Instant startedAt;
 
 	/**
-	 * Creates a Spring Cloud view of the given instance.
+	 * Creates a Spring Cloud view of the given instance. The warm-up duration comes from
+	 * the metadata, and starts at the original registration time or, if that is unknown,
+	 * at the creation of the znode.
 	 * @param instance the instance, which must have a host
 	 */
 	public RosterServiceInstance(Instance instance) {
@@ -82,7 +84,9 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	}
 
 	/**
-	 * Converts an instance to Curator's representation.
+	 * Converts an instance to Curator's representation. Adds the status to the metadata,
+	 * and encloses an IPv6 address in brackets. The port of a secure instance is also its
+	 * SSL port.
 	 * @param instance the instance, which must have a host
 	 * @return the equivalent Curator instance
 	 */
@@ -106,8 +110,10 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	}
 
 	/**
-	 * Returns what the load balancer needs to know about this instance.
-	 * @return the identity, the zone, the weight and the warm-up, and whether the
+	 * Returns what the load balancer needs to know about this instance. If the instance
+	 * has a warm-up and a known start time, each call creates a new candidate that
+	 * includes the warm-up and the current age.
+	 * @return the identity, the zone, the weight and any warm-up, and whether the
 	 * instance is a suspect
 	 */
 	public Candidate candidate() {

@@ -81,6 +81,10 @@ public final class ServiceLookup {
 
 	private final Map<String, RoutableList> routable = new ConcurrentHashMap<>();
 
+	/**
+	 * Creates a lookup, and starts the timer of the startup wait without blocking. A
+	 * timeout only logs a warning, and a wait of zero disables waiting.
+	 */
 	ServiceLookup(Directory directory, ServiceNames names, CuratorFramework client, Duration startupWait) {
 		this.directory = directory;
 		this.names = names;
@@ -132,7 +136,8 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Waits for the instances of a service without blocking a thread.
+	 * Starts reading the instances of a service if necessary, and waits for them without
+	 * blocking a thread.
 	 * @param requestedName the service name as used by the caller; the service need not
 	 * exist
 	 * @return a {@code Mono} that completes when the instances have been read or the
@@ -158,11 +163,11 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Starts reading a service of which only the name is loaded. A service without
-	 * instances counts as loaded, so its first instance is not read until the next
-	 * request.
-	 * @return the future to wait for, which is already complete if there is nothing to
-	 * read or a timed-out read is still pending
+	 * Starts reading a service of which only the name is loaded, unless that read has
+	 * already been started. A service without instances counts as loaded, so its first
+	 * instance is not read until the next request.
+	 * @return the future to wait for, which is already complete if the service names have
+	 * not been read yet, the service is loaded, or a timed-out read is still pending
 	 */
 	private CompletableFuture<Void> readIfNecessary(String requestedName) {
 		String service = this.names.find(requestedName);
@@ -197,6 +202,10 @@ public final class ServiceLookup {
 		}
 	}
 
+	/**
+	 * Returns {@code false} on a non-blocking Reactor thread and on ZooKeeper's event
+	 * thread.
+	 */
 	private static boolean mayBlockCurrentThread() {
 		return !Schedulers.isInNonBlockingThread() && !Thread.currentThread().getName().endsWith(EVENT_THREAD_SUFFIX);
 	}
@@ -262,7 +271,8 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Returns all instances of a service, of any status.
+	 * Returns all instances of a service, of any status. If the service is not loaded,
+	 * starts reading it and may block for a limited time.
 	 * @param requestedName the name that the caller uses; the service need not exist
 	 * @return the list, empty if the service does not exist
 	 */
@@ -277,11 +287,12 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Subscribes to future changes of a service, and triggers a read of its instances
-	 * whenever only its name is loaded.
+	 * Subscribes to future changes of a service. An event that carries only the service's
+	 * name triggers a read of its instances instead of the callback.
 	 * @param requestedName the service name as used by the caller; the service need not
 	 * exist
-	 * @param callback the callback to run on each change; must not block
+	 * @param callback the callback to run on each change, but not for the initial state;
+	 * must not block
 	 */
 	Subscription subscribe(String requestedName, Runnable callback) {
 		AtomicBoolean subscribed = new AtomicBoolean();
