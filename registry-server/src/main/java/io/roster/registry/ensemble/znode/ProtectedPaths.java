@@ -32,6 +32,10 @@ class ProtectedPaths {
 	 */
 	private final List<String> hiddenRoots;
 
+	/**
+	 * Protects {@code /roster} and the roots of the instances, services, locks and
+	 * configuration. Hides {@code /roster} and the root of the locks.
+	 */
 	ProtectedPaths(ZnodeRoots roots) {
 		this.hiddenRoots = List.of(ZnodeRoots.ROSTER, roots.locks());
 		this.roots = List.of(ZnodeRoots.ROSTER, roots.instances(), roots.services(), roots.locks(), roots.config());

@@ -60,6 +60,12 @@ class ZnodeController {
 
 	private final EventStreams streams;
 
+	/**
+	 * Returns a znode with its version as the ETag, waiting if too many reads are
+	 * running. The data is in Base64 if that is requested or the data is not valid UTF-8.
+	 * Responds with 400 for an invalid path or encoding, 403 for a hidden znode, and 404
+	 * for a missing one.
+	 */
 	@Operation(summary = "Get a znode with its data, stat and children",
 			description = "Data that is not valid UTF-8 is returned as Base64.")
 	@ApiResponse(responseCode = "403",
@@ -75,6 +81,11 @@ class ZnodeController {
 		return this.reads.respond(() -> this.requests.read(path, encoding.equals(ZnodeData.BASE64)));
 	}
 
+	/**
+	 * Searches below the given path, skipping the znodes that are hidden from the caller.
+	 * Responds with 400 for an invalid path or a limit outside 1 to 1000, and with 403 if
+	 * the path itself is hidden.
+	 */
 	@Operation(summary = "Search znodes by their path",
 			description = "Returns the znodes whose path contains the text in its last part, those near the root "
 					+ "first. A search ends after 2 s. Only an operator finds the znodes of the locks and of "
@@ -94,6 +105,11 @@ class ZnodeController {
 		return this.search.find(path, text, maxResults, this.protectedPaths.requireVisible(path, request));
 	}
 
+	/**
+	 * Creates a znode, records this in the change log, and responds with 201 and the
+	 * actual path and location. An invalid mode, path or data results in status 400. A
+	 * protected path requires {@code force}, and {@code /zookeeper} is always refused.
+	 */
 	@Operation(summary = "Create a znode", description = "The parent must exist. Returns the path of the new znode.")
 	@ApiResponse(responseCode = "201", description = "The znode was created.")
 	@ApiResponse(responseCode = "409", description = "The znode exists already.")
@@ -110,6 +126,12 @@ class ZnodeController {
 				.body(Map.of("path", createdPath)));
 	}
 
+	/**
+	 * Overwrites the data of a znode if it has the version in the optional
+	 * {@code If-Match} header, and records this in the change log. Responds with the
+	 * path, the new stat and the ETag, or with 400 for invalid input. A protected path
+	 * requires {@code force}, and {@code /zookeeper} is always refused.
+	 */
 	@Operation(summary = "Write the data of a znode",
 			description = "With If-Match, the call succeeds only if the data has that version.")
 	@ApiResponse(responseCode = "412", description = "The data has another version. Nothing was changed.")
@@ -125,6 +147,12 @@ class ZnodeController {
 			.thenApply((stat) -> ResponseEntity.ok().eTag(stat.etag()).body(Map.of("path", validPath, "stat", stat)));
 	}
 
+	/**
+	 * Deletes a znode, or with {@code recursive} its whole subtree, if it has the version
+	 * in the optional {@code If-Match} header, and records this in the change log.
+	 * Responds with 204, or with 400 for invalid input. A path at, below or above a
+	 * protected root requires {@code force}, and {@code /zookeeper} is always refused.
+	 */
 	@Operation(summary = "Delete a znode",
 			description = "With recursive=true, the znode and everything below it are deleted in one transaction.")
 	@ApiResponse(responseCode = "409", description = "The znode has children. Nothing was changed.")
@@ -150,6 +178,11 @@ class ZnodeController {
 		return deletion.thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
+	/**
+	 * Streams the changes of a znode and its direct children, or with {@code recursive}
+	 * of its whole subtree, omitting the znodes that are hidden from the caller. Responds
+	 * with 400 for an invalid path, and with 403 if the path itself is hidden.
+	 */
 	@Operation(summary = "Stream the changes of a znode",
 			description = "Server-sent events created, changed, deleted and heartbeat. The id of an event is its "
 					+ "transaction. Contains the znode and its children, with recursive=true everything below "

@@ -24,7 +24,7 @@ record ZnodeData(@Nullable String data, String encoding) {
 
 	/**
 	 * Converts the given bytes to text, as UTF-8 if they are valid and as Base64
-	 * otherwise.
+	 * otherwise. For {@code null}, the result has no text and the encoding UTF-8.
 	 */
 	static ZnodeData of(byte @Nullable [] bytes) {
 		if (bytes == null) {
@@ -71,6 +71,10 @@ record ZnodeData(@Nullable String data, String encoding) {
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
 
+	/**
+	 * Decodes Base64 text.
+	 * @throws InvalidRequestException if the text is malformed
+	 */
 	private static byte[] decodeBase64(String text) {
 		try {
 			return Base64.getDecoder().decode(text);

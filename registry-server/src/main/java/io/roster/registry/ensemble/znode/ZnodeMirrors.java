@@ -71,6 +71,9 @@ class ZnodeMirrors {
 		return this.session;
 	}
 
+	/**
+	 * Closes the separate session, if it was ever opened.
+	 */
 	@PreDestroy
 	synchronized void stop() {
 		if (this.session != null) {

@@ -86,7 +86,8 @@ class ZnodeRequests {
 
 	/**
 	 * Creates a znode that applications may write. The future completes with the actual
-	 * path, including any sequence number.
+	 * path, including any sequence number. Throws immediately if the data is too large
+	 * for one request.
 	 */
 	CompletableFuture<String> create(String path, byte[] data, CreateMode mode, Author author) {
 		checkRequestSize(path, data, author);
@@ -95,12 +96,19 @@ class ZnodeRequests {
 			.thenApply(Node::path);
 	}
 
+	/**
+	 * Overwrites the data of a znode that has the expected version, and completes with
+	 * its new stat. Throws immediately if the data is too large for one request.
+	 */
 	CompletableFuture<StatView> write(String path, byte[] data, int version, Author author) {
 		checkRequestSize(path, data, author);
 		return commit(Op.setData(path, data, version), ChangeLogEntry.ofZnode(Action.CHANGED, path, author))
 			.thenApply((node) -> StatView.of(Objects.requireNonNull(node.stat())));
 	}
 
+	/**
+	 * Deletes a znode that has the expected version and no children.
+	 */
 	CompletableFuture<Node> delete(String path, int version, Author author) {
 		return commit(Op.delete(path, version), ChangeLogEntry.ofZnode(Action.DELETED, path, author));
 	}
@@ -115,7 +123,9 @@ class ZnodeRequests {
 	}
 
 	/**
-	 * Deletes a znode and all its descendants atomically, in one transaction.
+	 * Deletes a znode and all its descendants atomically, in one transaction. The
+	 * expected version applies only to the znode itself. Makes up to five attempts if the
+	 * subtree changes concurrently, and fails if it is too large for one transaction.
 	 */
 	CompletableFuture<Node> deleteAll(String path, int version, Author author) {
 		return Tasks.withTimeout(deleteAll(Znodes.of(this.coordination), path, version, author, MAX_DELETE_ATTEMPTS));

@@ -101,8 +101,9 @@ class ZnodeSearch {
 		private int chars;
 
 		/**
-		 * Traverses the subtree below the given znode and completes with the matching
-		 * paths.
+		 * Traverses the subtree below the given znode until a limit is reached, and
+		 * completes with the matching paths. The result is marked as incomplete if the
+		 * traversal stopped early or matches were dropped.
 		 */
 		CompletableFuture<FoundZnodes> run(Znodes znodes, String root, Executor executor) {
 			return SubtreeWalk.walkBelow(znodes, root, executor, this::visit, this::isLimitReached)

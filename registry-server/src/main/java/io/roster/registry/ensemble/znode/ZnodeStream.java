@@ -37,6 +37,10 @@ final class ZnodeStream implements StreamSource {
 
 	private boolean awaitingInitialLoad = true;
 
+	/**
+	 * Acquires the shared mirror of the path and forwards its changes to the consumer.
+	 * @return a callback that unsubscribes and releases the mirror
+	 */
 	@Override
 	public Runnable subscribe(Consumer<StreamEvent> events) {
 		Mirror opened = this.mirrors.acquire(this.path);
@@ -80,6 +84,7 @@ final class ZnodeStream implements StreamSource {
 
 	/**
 	 * Returns a heartbeat event with the age of the mirror and whether it is stale.
+	 * Before the subscription, reports a stale mirror of age 0.
 	 */
 	@Override
 	public StreamEvent heartbeat() {

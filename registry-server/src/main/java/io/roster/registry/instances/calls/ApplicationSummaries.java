@@ -80,7 +80,8 @@ final class ApplicationSummaries {
 	}
 
 	/**
-	 * Recomputes the summaries of the changed applications.
+	 * Recomputes the summaries of the changed applications, clears their change marks and
+	 * updates the indexes. Removes an application that has neither instances nor reports.
 	 * @return a live map of all summaries by application name, which any thread may read
 	 */
 	Map<String, ApplicationSummary> refreshAndGetAll() {

@@ -52,6 +52,10 @@ final class ApplicationSummary {
 	 */
 	final int instancesWithoutReport;
 
+	/**
+	 * Summarizes the reports and the listed instances. Only the newest report of each
+	 * instance counts, and suspect instances are left out of the list.
+	 */
 	ApplicationSummary(String name, Stream<CallReport> reports, List<Instance> listed) {
 		// The znode of a lost session stays for a while. Only the newest report counts.
 		Map<String, CallReport> newest = new HashMap<>();

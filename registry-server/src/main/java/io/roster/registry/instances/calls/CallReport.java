@@ -25,7 +25,8 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 
 	/**
 	 * Creates a report from the data of a znode. Returns {@code null} if the znode
-	 * contains no call report, or if the report names no application.
+	 * contains no call report, or if the report names no application. If a service is
+	 * listed twice, keeps its last entry and marks the report as truncated.
 	 */
 	static @Nullable CallReport of(ReportData data) {
 		if (!(data.report() instanceof ReportOnCalls report) || report.application().isEmpty()) {
@@ -116,7 +117,9 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 			FailedRequests failed) {
 
 		/**
-		 * Returns the most severe state that applies to these calls.
+		 * Returns the first state that applies: {@code NO_INSTANCE} if the caller knows
+		 * no instance, {@code FAILING} if a failing instance still receives requests,
+		 * {@code EJECTED} if there is an ejection, or else {@code WELL}.
 		 */
 		State state() {
 			if (this.instances == 0) {

@@ -55,6 +55,10 @@ public class Calls {
 	 */
 	private boolean stale;
 
+	/**
+	 * Subscribes to the reports and the directory, sets up the meters, and schedules a
+	 * refresh every second.
+	 */
 	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
 		this.reports = nodes.subscribe();
 		this.mirror = nodes.mirror();
@@ -68,8 +72,8 @@ public class Calls {
 
 	/**
 	 * Returns the calls from and to the given service, or all calls if the service is
-	 * {@code null}. Long lists are truncated. Throws an exception if the data has not yet
-	 * been loaded from ZooKeeper.
+	 * {@code null}. Long lists are truncated. If there is no view yet, refreshes first,
+	 * and fails with status 503 if the data has not been loaded from ZooKeeper.
 	 */
 	public CallsView getView(@Nullable String service) {
 		if (this.view == null) {

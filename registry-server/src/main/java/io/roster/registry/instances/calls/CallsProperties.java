@@ -14,7 +14,8 @@ import org.springframework.util.Assert;
 public record CallsProperties(@DefaultValue("20") int failureThreshold) {
 
 	/**
-	 * Validates the threshold. Reports are too coarse for a threshold near 0 or 100.
+	 * Checks that the threshold is from 5 to 95. Reports are too coarse for a threshold
+	 * near 0 or 100.
 	 */
 	public CallsProperties {
 		Assert.isTrue(failureThreshold >= 5 && failureThreshold <= 95,

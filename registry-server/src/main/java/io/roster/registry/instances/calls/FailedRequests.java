@@ -24,7 +24,8 @@ record FailedRequests(int instances, int sumOfPercents, ReportedFailure worst) {
 	private static final FailedRequests NONE = new FailedRequests(1, 0, UNKNOWN.worst);
 
 	/**
-	 * Creates the value for one instance, limiting the percentage to the range 0 to 100.
+	 * Creates the value for one instance, limiting the percentage to 100. A percentage of
+	 * 0 or less yields {@link #NONE}, without the reason and the time.
 	 */
 	static FailedRequests of(int percent, String reason, Instant since) {
 		int bounded = Math.min(percent, 100);

@@ -58,6 +58,10 @@ final class Verdicts {
 	 */
 	private final int threshold;
 
+	/**
+	 * Counts the active callers and the ejections of the given applications. Then
+	 * identifies the cut-off callers, and removes them and their votes from these counts.
+	 */
 	Verdicts(Collection<ApplicationSummary> all, int threshold) {
 		this.threshold = threshold;
 		this.applications = all;
@@ -106,8 +110,11 @@ final class Verdicts {
 	}
 
 	/**
-	 * Returns whether a caller can reach none of the services that it calls, and other
-	 * callers do not confirm these failures. At least two services must be affected: a
+	 * Returns whether a caller can reach none of the services that it actively calls, and
+	 * other callers do not confirm these failures: either nobody shares any of its
+	 * ejections, or one of the instances is ejected by at most half of its callers.
+	 * <p>
+	 * The report must not be truncated, and at least two services must be affected: a
 	 * single service is no evidence, because its other callers may just have become idle.
 	 */
 	private boolean isCutOff(CallReport report) {
@@ -172,7 +179,8 @@ final class Verdicts {
 
 	/**
 	 * Combines the failed requests of several applications into one entry for the
-	 * service.
+	 * service, with the average percentage, up to 20 sorted application names, and the
+	 * reason and time of the worst report.
 	 */
 	private static FailureView toFailureView(String service, Map<String, FailedRequests> byApplication) {
 		FailedRequests all = byApplication.values().stream().reduce(FailedRequests.UNKNOWN, FailedRequests::plus);

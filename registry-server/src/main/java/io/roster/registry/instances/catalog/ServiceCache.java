@@ -23,6 +23,10 @@ public final class ServiceCache<T> {
 
 	private final Map<String, Cached<T>> values = new ConcurrentHashMap<>();
 
+	/**
+	 * Creates a cache that subscribes to the directory, and evicts the value of a service
+	 * at each of its events.
+	 */
 	public ServiceCache(Directory directory, Function<List<Instance>, T> valueFactory) {
 		this.directory = directory;
 		this.valueFactory = valueFactory;

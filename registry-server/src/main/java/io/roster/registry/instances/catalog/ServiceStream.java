@@ -108,6 +108,11 @@ class ServiceStream implements StreamSource {
 		return new StreamEvent("heartbeat", null, () -> view);
 	}
 
+	/**
+	 * Converts a directory event to a {@code snapshot} event with the whole list, or to
+	 * an {@code added}, {@code updated} or {@code removed} event with one instance. The
+	 * revision is the event id.
+	 */
 	private StreamEvent toStreamEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Snapshot snapshot) {
 			return new StreamEvent("snapshot", event.revision(), () -> this.views.toView(snapshot.list()));

@@ -50,6 +50,10 @@ class ServicesController {
 
 	private final EventStreams streams;
 
+	/**
+	 * Returns all services with their instance counts, and an ETag for the revision.
+	 * Fails with status 503 if the directory has not been loaded yet.
+	 */
 	@Operation(summary = "List all services")
 	@GetMapping("/services")
 	ResponseEntity<CatalogView> services() {
@@ -70,8 +74,16 @@ class ServicesController {
 		return ResponseEntity.ok().cacheControl(CacheControl.noCache()).eTag(etag);
 	}
 
-	// Returns a ResponseEntity, or a DeferredResult if the request waits. One method
-	// handles both cases, because Spring dispatches more slowly if two share a path.
+	/**
+	 * Returns the instances of a service. With a positive {@code wait}, responds only
+	 * when the list differs from the given revision or the time has passed. Responds with
+	 * 400 for an invalid name or wait, or a wait without a decimal revision, and
+	 * immediately with 503 if the list has not been loaded.
+	 * <p>
+	 * The result is a {@link ResponseEntity}, or a {@code DeferredResult} if the request
+	 * waits. One method handles both cases, because Spring dispatches more slowly if two
+	 * share a path.
+	 */
 	@Operation(summary = "List the instances of a service",
 			description = "An unknown service has an empty list. With revision and wait, the call returns when "
 					+ "the list differs from that revision, or when the wait has passed.")
@@ -119,6 +131,11 @@ class ServicesController {
 			.body(view);
 	}
 
+	/**
+	 * Opens the event stream of one service. Skips the initial snapshot if
+	 * {@code Last-Event-ID} is the current revision. An invalid name results in status
+	 * 400.
+	 */
 	@Operation(summary = "Stream the changes of a service",
 			description = "Server-sent events snapshot, added, updated, removed and heartbeat. The id of an "
 					+ "event is its revision. A reader that is too slow gets the event overflow, and the "
@@ -130,6 +147,9 @@ class ServicesController {
 		return this.streams.open(new ServiceStream(this.directory, this.views, name, lastEventId));
 	}
 
+	/**
+	 * Opens the event stream of all services, which begins with a snapshot of each.
+	 */
 	@Operation(operationId = "servicesStreamAll", summary = "Stream the changes of all services",
 			description = "Begins with a snapshot of each service. The id of an event is the revision of its "
 					+ "service. A heartbeat with `complete: true` follows the snapshots. Before that, a missing "

@@ -70,7 +70,8 @@ final class CallThreads implements AutoCloseable {
 
 	/**
 	 * Starts the queued calls of all principals, as far as their shares allow. Retries
-	 * after a second if a thread cannot be created.
+	 * after a second if a thread cannot be created. After {@link #close()}, the rejection
+	 * is only logged.
 	 */
 	private synchronized void startCalls() {
 		try {
@@ -127,6 +128,10 @@ final class CallThreads implements AutoCloseable {
 		startCalls();
 	}
 
+	/**
+	 * Shuts down the pool and interrupts the running calls. Queued calls are never
+	 * started, and the timer is left running.
+	 */
 	@Override
 	public void close() {
 		this.threads.shutdownNow();

@@ -23,6 +23,11 @@ class CheckConfiguration {
 	private static final List<String> OWN_PORTS = List.of("local.server.port", "local.management.port",
 			"roster.access.plain-port", "roster.consul.port", "roster.dns.port");
 
+	/**
+	 * Creates the scheduler of the health checks. Checks may call loopback addresses and
+	 * this server's own ports only if the server requires no credentials or
+	 * {@code roster.checks.allow-loopback} is set.
+	 */
 	@Bean(destroyMethod = "close")
 	CheckRounds checkRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas,
 			AccessMode access, CheckProperties properties, Environment environment) {

@@ -114,8 +114,9 @@ final class CheckRounds implements SmartLifecycle {
 	}
 
 	/**
-	 * Aligns the scheduled checks with the current state of a registration. Keeps the
-	 * checks whose probe is unchanged, schedules new checks, and cancels all others.
+	 * Aligns the scheduled checks with the current state of a registration. Updates the
+	 * checks whose probe is unchanged, schedules new checks that have a probe, and
+	 * cancels all others. A {@code null} state cancels all checks of the registration.
 	 */
 	private void updateChecks(String id, Supplier<@Nullable ClientState> stateSupplier) {
 		ClientState state = stateSupplier.get();
@@ -257,6 +258,10 @@ final class CheckRounds implements SmartLifecycle {
 
 		private ScheduledFuture<?> nextRun;
 
+		/**
+		 * Creates the check and schedules its first run: immediately if it has no result
+		 * yet, and otherwise at a random time within its interval.
+		 */
 		ScheduledCheck(String registrationId, String principal, HealthCheck check, Probe probe) {
 			this.registrationId = registrationId;
 			this.principal = principal;
@@ -341,7 +346,9 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Calls the instance on a pool thread, and passes the result to the timer thread.
+		 * Calls the instance on a pool thread, and passes the result or an internal error
+		 * to the timer thread. Skips the call if the check has been cancelled in the
+		 * meantime.
 		 * @param slow whether to use the pool for slow instances
 		 * @param timeout the timeout of this call
 		 * @param runStartNanos the {@link System#nanoTime()} at which this run began
@@ -366,10 +373,11 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Processes the result of a call. A call that exceeded a shortened timeout is
-		 * repeated in the slow pool. Otherwise, schedules the next run, and stores the
-		 * result if it is new, has occurred often enough in a row, and is not part of a
-		 * mass failure.
+		 * Processes the result of a call, unless the check is cancelled. A call that
+		 * exceeded a shortened timeout is repeated in the slow pool. Otherwise, counts
+		 * the result, notes whether the call was slow, and schedules the next run. Stores
+		 * the result if it is new, has occurred often enough in a row, and is not part of
+		 * a mass failure.
 		 */
 		private void handleResult(ProbeResult result, Duration callDuration, Duration timeout, long runStartNanos) {
 			if (this.cancelled) {
@@ -399,9 +407,10 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Schedules the run that follows a completed call. A failing instance is called
-		 * more often just after its registration. Later, it is called less often if it is
-		 * also slow.
+		 * Schedules the run that follows a completed call, one interval after this run
+		 * began, but with a pause at least as long as the call. A failing instance is
+		 * called every second during the first minute of this check. Later, it is called
+		 * less often if it is also slow.
 		 */
 		private void scheduleNextRun(boolean critical, Duration callDuration, long runStartNanos) {
 			boolean stillFailing = critical && this.check.fails();

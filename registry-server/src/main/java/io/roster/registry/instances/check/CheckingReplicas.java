@@ -67,6 +67,10 @@ public final class CheckingReplicas implements AutoCloseable {
 
 	private final AtomicBoolean waitingForQuota = new AtomicBoolean();
 
+	/**
+	 * Starts mirroring the replicas. This replica joins them as soon as the mirror is
+	 * connected.
+	 */
 	CheckingReplicas(Coordination coordination) {
 		this.replicas = coordination.mirror(ROOT, MirrorOptions.namesOnly());
 		this.replicas.subscribe(this::onMirrorEvent);
@@ -114,7 +118,8 @@ public final class CheckingReplicas implements AutoCloseable {
 
 	/**
 	 * Handles the result of creating the znode. A failure is retried at the next mirror
-	 * event, and also after a delay if the ZooKeeper quota is full.
+	 * event, and also after five seconds if the ZooKeeper quota is full. Logs a full
+	 * quota once, and logs the recovery from it.
 	 */
 	private void afterJoin(String znodeName, Reply reply) {
 		if (reply.isDone()) {
@@ -166,6 +171,9 @@ public final class CheckingReplicas implements AutoCloseable {
 		return mixed ^ (mixed >>> HALF_INT_BITS);
 	}
 
+	/**
+	 * Closes the mirror. The znode of this replica remains until its session ends.
+	 */
 	@Override
 	public void close() {
 		this.replicas.close();

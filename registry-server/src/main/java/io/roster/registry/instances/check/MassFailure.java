@@ -61,8 +61,9 @@ final class MassFailure<C> {
 	}
 
 	/**
-	 * Returns whether the check began to fail within the grace period, together with more
-	 * checks than are tolerated. Discards older failures first.
+	 * Returns whether the check began to fail within the grace period, and such recent
+	 * failures number more than two and more than a quarter of all tracked checks.
+	 * Discards older failures first.
 	 */
 	boolean includes(C check) {
 		Iterator<Long> failureTimes = this.failing.values().iterator();

@@ -40,6 +40,10 @@ final class EventFormat {
 			.toList();
 	}
 
+	/**
+	 * Returns a copy with the given zxid if the event's own zxid is unknown, and
+	 * otherwise the event itself.
+	 */
 	private static EventRecord withDefaultZxid(EventRecord event, long defaultZxid) {
 		if (event.zxid() == Node.UNKNOWN) {
 			return event.withZxid(defaultZxid);
@@ -54,6 +58,9 @@ final class EventFormat {
 		return List.of(read(node, KnownInstance[].class, new KnownInstance[0]));
 	}
 
+	/**
+	 * Serializes the values as gzip-compressed JSON.
+	 */
 	static byte[] write(Collection<?> values) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {

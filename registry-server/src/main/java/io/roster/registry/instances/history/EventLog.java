@@ -94,6 +94,10 @@ final class EventLog {
 		}
 	}
 
+	/**
+	 * Removes all events and resets the record of discarded events, so that queries
+	 * report no gap.
+	 */
 	synchronized void clear() {
 		this.ordered.clear();
 		this.byKey.clear();
@@ -103,7 +107,9 @@ final class EventLog {
 
 	/**
 	 * Returns a page of the events that follow a transaction. The events of one
-	 * transaction are never split, so the page may exceed the limit.
+	 * transaction are never split, so the page may exceed the limit. The page indicates
+	 * whether more events follow, and reports a gap if {@code after} is positive and a
+	 * later event has been discarded.
 	 * @param after the zxid after which the page starts
 	 * @param limit the number of events to return
 	 * @param service the service to filter by, or {@code null} for all services

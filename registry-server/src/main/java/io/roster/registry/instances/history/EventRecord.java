@@ -33,6 +33,9 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 		.thenComparing(EventRecord::change)
 		.thenComparingLong(EventRecord::czxid);
 
+	/**
+	 * Returns the identity of this event, which includes the zxid only for an update.
+	 */
 	Key key() {
 		long updateZxid = (this.change == Change.UPDATED) ? this.zxid : 0;
 		return new Key(this.path, this.czxid, this.change, updateZxid);
@@ -48,6 +51,10 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 				this.status, this.address, this.port);
 	}
 
+	/**
+	 * Returns the API form of this event, with the zxid as its revision and the name of
+	 * the znode as the instance id.
+	 */
 	HistoryEvent toHistoryEvent() {
 		return new HistoryEvent(Long.toString(this.zxid), this.at, this.service,
 				this.path.substring(this.path.lastIndexOf('/') + 1), this.path, this.change, this.cause, this.status,

@@ -131,7 +131,9 @@ final class EventStore {
 	}
 
 	/**
-	 * Updates the known batches from an event of the {@link #mirror()}.
+	 * Updates the known batches from an event of the {@link #mirror()}. Loads new
+	 * batches, which removes their events from the pending writes, and forgets deleted
+	 * batches.
 	 * @param reader receives the events of each new batch
 	 */
 	void onMirrorEvent(MirrorEvent event, Consumer<EventRecord> reader) {
@@ -207,7 +209,8 @@ final class EventStore {
 
 	/**
 	 * Queues an event to be written after a short random delay, unless another replica
-	 * writes it first.
+	 * writes it first. An event without a zxid waits at least three seconds. Does nothing
+	 * if the event is already queued.
 	 */
 	void add(EventRecord eventRecord) {
 		boolean unseen = eventRecord.zxid() == Node.UNKNOWN;
@@ -333,8 +336,9 @@ final class EventStore {
 	}
 
 	/**
-	 * Deletes the given batches. The same transaction stores the most recent deleted
-	 * event and, if they fit into a znode, the registered instances.
+	 * Deletes the given batches asynchronously. The same transaction stores the most
+	 * recent deleted event and, if they fit into a znode, the registered instances. If
+	 * they turn out too large, lowers the estimate of how many fit.
 	 */
 	private void deleteBatches(Znodes znodes, List<String> expiredPaths, Collection<KnownInstance> instances) {
 		List<Op> ops = new ArrayList<>();
@@ -407,6 +411,9 @@ final class EventStore {
 		this.pending.clear();
 	}
 
+	/**
+	 * Closes the journal, without writing the pending events.
+	 */
 	void close() {
 		this.journal.close();
 	}

@@ -26,6 +26,11 @@ class EventsController {
 
 	private final InstanceHistory history;
 
+	/**
+	 * Returns a page of the events after the given revision, oldest first and optionally
+	 * for one service. Responds with 400 for an invalid revision or limit, and with 503
+	 * if the history has not been loaded yet.
+	 */
 	@Operation(summary = "List the history of instances",
 			description = "Returns which instances joined, changed and left, when, and why. The oldest event "
 					+ "comes first. For the next page, set after to the revision of the last event. Events "

@@ -20,6 +20,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class HistoryConfiguration {
 
+	/**
+	 * Creates the history from the mirror of Roster's own instance layout and, if that
+	 * bean exists, the mirror of Curator's layout.
+	 */
 	@Bean
 	InstanceHistory history(HistoryProperties properties, Coordination coordination, ZnodeRoots roots,
 			ClientStates states, @Qualifier("rosterDiscoveryMirror") Mirror servers,

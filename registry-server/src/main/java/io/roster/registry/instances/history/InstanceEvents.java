@@ -74,9 +74,9 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Applies a stored event to the known instances. A departure removes the instance.
-	 * Any other event adds or replaces the instance, unless the known version is at least
-	 * as recent.
+	 * Applies a stored event to the known instances. A departure removes the instance if
+	 * it has the same czxid. Any other event adds or replaces the instance, unless the
+	 * known version is at least as recent.
 	 */
 	void replay(EventRecord eventRecord) {
 		KnownInstance known = this.knownInstances.get(eventRecord.path());
@@ -94,7 +94,8 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Applies a mirror event to the known instances.
+	 * Applies a mirror event to the known instances. After a full synchronization, the
+	 * instances that are missing from the snapshot leave with the cause {@code UNSEEN}.
 	 * @param root the root path of the mirror
 	 * @param event the mirror event
 	 * @param now the current wall-clock time
@@ -131,8 +132,9 @@ final class InstanceEvents {
 
 	/**
 	 * Records a created or modified instance znode, and adds the join or update to the
-	 * list. If the znode replaces an earlier znode at the same path, first adds an
-	 * {@code UNSEEN} departure.
+	 * list, unless this version is already known. If the znode replaces an earlier znode
+	 * at the same path, first adds an {@code UNSEEN} departure. Ignores other znodes and
+	 * copies from a reserve.
 	 */
 	private void onCreatedOrUpdated(Node node, Instant now, List<Observation> observations) {
 		KnownInstance after = parseInstance(node);
@@ -155,8 +157,10 @@ final class InstanceEvents {
 
 	/**
 	 * Removes the instance of a deleted znode, if it is known, and adds its departure to
-	 * the list. The cause {@code EXPIRED} is provisional until {@link #determineCause} is
-	 * called.
+	 * the list. The cause is {@code UNSEEN} if the deletion has no zxid, and
+	 * {@code CLOSED} if the instance was draining or wrote a deregistration marker.
+	 * Otherwise it is {@code EXPIRED}, which is provisional until {@link #determineCause}
+	 * is called.
 	 */
 	private void onDeleted(NodeChange.Deleted deleted, Instant now, List<Observation> observations) {
 		KnownInstance known = this.knownInstances.get(deleted.node().path());
@@ -177,9 +181,11 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Determines whether an instance that left without a deregistration marker was
-	 * {@code REMOVED} or has {@code EXPIRED}, by the rules of {@link Cause}. Called a
-	 * second after the departure.
+	 * Determines why an instance left without a deregistration marker. Returns
+	 * {@code EXPIRED} if its session owns no other instance, or if it was registered over
+	 * HTTP and its record is gone. Returns {@code REMOVED} otherwise. Called a second
+	 * after the departure.
+	 * @see Cause
 	 */
 	Cause determineCause(KnownInstance gone) {
 		if (gone.session() != 0) {

@@ -204,9 +204,9 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * Handles a mirror event of the stored history by loading its new batches. At the
-	 * first snapshot, also restores the known instances and subscribes to the instance
-	 * mirrors.
+	 * Handles a mirror event of the stored history by loading its new batches. At each
+	 * snapshot, records up to which zxid events have been deleted. At the first snapshot,
+	 * also restores the known instances and subscribes to the instance mirrors.
 	 */
 	private void onStoreEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {

@@ -30,7 +30,10 @@ final class ImportBatch {
 	private final Set<RegistrationKey> removals = new HashSet<>();
 
 	/**
-	 * Adds the changes of a service. Blocks while a full batch is written.
+	 * Queues the new, changed, previously refused and removed instances of a service.
+	 * Writes the current batch first if they do not fit into it. If the changes alone
+	 * exceed the capacity, writes one batch of them and leaves the rest to the next
+	 * round. Blocks during these writes.
 	 * @param desired the instances that the service should have
 	 * @param registered the instances that are registered, by any replica
 	 * @return whether changes are left and a registration has succeeded, so that the next

@@ -50,8 +50,9 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 			@DefaultValue("") String sslBundle, @DefaultValue("") String reserve) {
 
 		/**
-		 * Validates the settings, trims the name of the reserve, and removes trailing
-		 * slashes from the URL.
+		 * Checks that the URL is an HTTP(S) address, that an SSL bundle is used only with
+		 * HTTPS, and that a reserve has a valid name and at least one service. Trims the
+		 * name of the reserve, and removes trailing slashes from the URL.
 		 */
 		Registry {
 			if (!url.toString().matches("https?://[^/?#@]+(/[^?#]*)?")) {
@@ -106,6 +107,10 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 			return request;
 		}
 
+		/**
+		 * Creates an HTTP client with the configured SSL bundle, if any, and a connect
+		 * timeout of five seconds.
+		 */
 		BundleHttpClient createClient(SslBundles bundles) {
 			return new BundleHttpClient("roster.imports.ssl-bundle of " + this.url, this.sslBundle, bundles,
 					Duration.ofSeconds(5));

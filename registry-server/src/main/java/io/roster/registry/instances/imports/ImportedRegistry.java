@@ -85,6 +85,11 @@ final class ImportedRegistry implements AutoCloseable {
 
 	private long lastRenewalNanos;
 
+	/**
+	 * Prepares the import without starting it. A reserve or a wildcard import reads the
+	 * remote event stream, and any other import polls. Imported instances have a TTL of
+	 * ten minutes for a reserve, and of two minutes otherwise.
+	 */
 	ImportedRegistry(ImportProperties.Registry registry, BundleHttpClient http, LocalRegistry local, int batchSize) {
 		this.registry = registry;
 		if (registry.isReserve() || registry.importsAll()) {
@@ -103,7 +108,9 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the periodic import rounds on a background thread.
+	 * Starts the import rounds on a background thread, every 200 ms for a streamed
+	 * registry and every second for a polled one. Rounds follow each other without a
+	 * pause while work remains.
 	 * @param loaded returns whether the local state is loaded; rounds are skipped until
 	 * then
 	 */
@@ -119,8 +126,11 @@ final class ImportedRegistry implements AutoCloseable {
 
 	/**
 	 * Runs one import round. Reads the remote instances, and renews, registers or removes
-	 * the imported instances of the services assigned to this replica. For a reserve,
-	 * also updates the {@link ReserveStore}.
+	 * the imported instances of the services assigned to this replica. A service that
+	 * cannot be read keeps its last instances, and one that the wildcard excludes as
+	 * local loses its imported instances. For a reserve, writes the lists to the
+	 * {@link ReserveStore}, and registers copies only for services without a usable local
+	 * instance.
 	 * @return whether work remains, so that the next round should follow without a pause
 	 */
 	boolean runRound() {
@@ -217,8 +227,10 @@ final class ImportedRegistry implements AutoCloseable {
 
 	/**
 	 * Registers and removes instances in batches, so that the services assigned to this
-	 * replica match the desired lists. After about one batch of first-time imports,
-	 * defers further new services to the next round.
+	 * replica match the desired lists, and ends the round. After about one batch of
+	 * first-time imports, defers further new services to the next round. If a list of
+	 * znodes in ZooKeeper is nearly full, writes each service immediately instead of
+	 * batching it.
 	 * @param services the services to consider
 	 * @param lists returns the desired instances of a service, keyed by id
 	 * @param registered the keys of the instances already imported, by service
@@ -402,6 +414,10 @@ final class ImportedRegistry implements AutoCloseable {
 		return Optional.of(new ReservesView.Centre(centre, staleSince, services));
 	}
 
+	/**
+	 * Stops the rounds and closes the connection to the remote registry, without removing
+	 * the imported instances.
+	 */
 	@Override
 	public void close() {
 		this.thread.close();

@@ -77,6 +77,11 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
 	private volatile boolean loaded;
 
+	/**
+	 * Sets up the gauge {@code roster.reserve.used}, the reserve store and an import for
+	 * each configured registry, without starting the imports. Subscribes to the
+	 * registrations only if there is an import, and otherwise treats them as loaded.
+	 */
 	ImportedServices(ImportProperties properties, Registrations registrations, CheckingReplicas replicas,
 			ClientStates states, SslBundles bundles, Directory directory, Coordination coordination,
 			MeterRegistry meters) {
@@ -175,7 +180,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
 	/**
 	 * Updates the gauge if the data is loaded, and notifies the listeners if the reserves
-	 * have changed since the last notification.
+	 * or the failing imports have changed since the last notification.
 	 */
 	private void publishChanges() {
 		boolean isKnown = isLoaded();

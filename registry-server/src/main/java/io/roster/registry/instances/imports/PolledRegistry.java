@@ -40,14 +40,19 @@ final class PolledRegistry implements RemoteRegistry {
 		return this.failing;
 	}
 
+	/**
+	 * Returns the configured service names, without sending a request.
+	 */
 	@Override
 	public Set<String> services() {
 		return Set.copyOf(this.registry.services());
 	}
 
 	/**
-	 * Fetches the instances of a service. On failure, records the reason and returns
-	 * {@code null}. Logs only the first failure and the recovery.
+	 * Fetches the instances of a service. On failure, returns {@code null} and records
+	 * the reason until the next success. Logs only the first failure and the recovery. If
+	 * interrupted, restores the interrupt flag and returns {@code null} without recording
+	 * a failure.
 	 */
 	@Override
 	public @Nullable Map<String, InstanceData> instances(String service) {

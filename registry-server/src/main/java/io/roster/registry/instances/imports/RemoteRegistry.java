@@ -40,6 +40,9 @@ interface RemoteRegistry extends AutoCloseable {
 	 */
 	Map<String, String> failures();
 
+	/**
+	 * Releases the connection to the registry. Does nothing by default.
+	 */
 	@Override
 	default void close() {
 	}

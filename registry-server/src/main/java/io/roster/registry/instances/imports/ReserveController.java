@@ -18,6 +18,10 @@ class ReserveController {
 
 	private final ImportedServices imports;
 
+	/**
+	 * Returns the reserves and the failing imports. Fails with status 503 if the data has
+	 * not been loaded yet.
+	 */
 	@Operation(summary = "List the reserves in other data centres")
 	@GetMapping("/api/v1/reserves")
 	ReservesView reserves() {

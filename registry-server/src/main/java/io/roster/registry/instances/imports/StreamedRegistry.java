@@ -77,7 +77,8 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	/**
 	 * Returns the received instances of a service. Returns {@code null} if the stream is
-	 * disconnected or stale, or if the snapshot of the service may still arrive.
+	 * disconnected or stale, or if the snapshot of the service may still arrive. Once all
+	 * snapshots have arrived, an unknown service has an empty map.
 	 */
 	@Override
 	public synchronized @Nullable Map<String, InstanceData> instances(String service) {
@@ -91,6 +92,10 @@ final class StreamedRegistry implements RemoteRegistry {
 		return instances;
 	}
 
+	/**
+	 * Returns the current problem of the stream under the key {@code *}, or an empty map
+	 * if there is none.
+	 */
 	@Override
 	public synchronized Map<String, String> failures() {
 		return (this.problem != null) ? Map.of("*", this.problem) : Map.of();
@@ -136,6 +141,10 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 	}
 
+	/**
+	 * Cancels the current connection, if any. A later call to {@link #services()} opens a
+	 * new one.
+	 */
 	@Override
 	public synchronized void close() {
 		RegistrySubscriber closed = this.connection;
@@ -224,6 +233,10 @@ final class StreamedRegistry implements RemoteRegistry {
 			}
 		}
 
+		/**
+		 * Keeps the subscription for cancellation, and requests all lines without a
+		 * limit.
+		 */
 		@Override
 		public void onSubscribe(Flow.Subscription subscription) {
 			this.subscription = subscription;

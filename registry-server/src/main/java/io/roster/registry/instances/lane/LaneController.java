@@ -45,6 +45,10 @@ class LaneController {
 
 	private final LaneShares shares;
 
+	/**
+	 * Returns each lane that has an instance or a share, sorted by name. Fails with
+	 * status 503 if the shares or the directory have not been loaded yet.
+	 */
 	@Operation(summary = "List the lanes", description = "Returns each lane that has an instance or a share.")
 	@GetMapping
 	LanesView lanes() {
@@ -57,6 +61,12 @@ class LaneController {
 		return new LanesView(this.directory.stale(), views);
 	}
 
+	/**
+	 * Sets the share of a lane, records this in the change log, and returns the lane with
+	 * its instances. Responds with 400 for an invalid name, a missing or invalid
+	 * percentage, a total above 100, or a share of 0 for an unknown lane while another
+	 * lane has a share. Responds with 503 if the directory has not been loaded yet.
+	 */
 	@Operation(summary = "Set the share of a lane",
 			description = "Gateways send this part of their requests into the lane. 0 ends the share. "
 					+ "All shares together are 100 at most. 0 for an unknown lane fails while another lane has a share.")

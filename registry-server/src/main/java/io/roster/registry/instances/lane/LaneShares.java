@@ -73,7 +73,10 @@ public class LaneShares {
 	/**
 	 * Sets the share of a lane and records the change in the change log, creating the
 	 * znode if necessary. The future completes with all shares once the local mirror
-	 * shows the change.
+	 * shows the change. It fails for an invalid percentage, and for a share of 0 for an
+	 * unknown lane while another lane has a share.
+	 * @param hasInstances whether the lane has instances. A lane with neither instances
+	 * nor a share is unknown
 	 */
 	CompletableFuture<Shares> set(String lane, BigDecimal percent, boolean hasInstances, Author author) {
 		Znodes znodes = Znodes.of(this.coordination);

@@ -51,6 +51,10 @@ public final class ClientStates implements AutoCloseable {
 
 	private final Subscription subscription;
 
+	/**
+	 * Subscribes to the mirror of the records to track their versions. This view counts
+	 * as loaded after the first snapshot.
+	 */
 	ClientStates(@Qualifier(RegistrationConfiguration.RECORDS) Mirror records) {
 		this.records = records;
 		this.subscription = records.subscribe((event) -> {
@@ -234,6 +238,9 @@ public final class ClientStates implements AutoCloseable {
 				record.principal(), renewedAt);
 	}
 
+	/**
+	 * Stops tracking changes, and leaves the mirror open.
+	 */
 	@Override
 	public void close() {
 		this.subscription.close();

@@ -29,7 +29,8 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	private static final int MAX_OUTPUT_LENGTH = 500;
 
 	/**
-	 * Truncates the output to the maximum length.
+	 * Requires a state, and truncates the output to 500 characters without splitting a
+	 * surrogate pair.
 	 */
 	public HealthCheck {
 		Objects.requireNonNull(state);

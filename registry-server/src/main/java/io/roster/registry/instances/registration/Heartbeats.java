@@ -86,10 +86,12 @@ final class Heartbeats {
 	}
 
 	/**
-	 * Parses an instance znode, and computes how much of its TTL is left.
+	 * Parses an instance znode, and computes how much of its TTL is left, which is at
+	 * least zero.
 	 * @param node the instance znode
 	 * @param ttl the TTL of the registration
 	 * @param sentAt the ticker time at which the last write was sent, in nanoseconds
+	 * @throws IllegalStateException if the znode is not a valid instance
 	 */
 	InstanceWithTtl toInstanceWithTtl(Node node, Duration ttl, long sentAt) {
 		Instance instance = this.table.layout().parse(node);

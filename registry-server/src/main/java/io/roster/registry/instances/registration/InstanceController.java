@@ -58,6 +58,12 @@ class InstanceController {
 
 	private final ChangeLog changeLog;
 
+	/**
+	 * Changes the status or the metadata of an instance, records this in the change log,
+	 * and returns the changed instance. Responds with 400 for an empty, invalid or
+	 * oversized patch, 404 for a missing or suspect instance, 409 for a format that
+	 * cannot be edited, and 503 if the data has not been loaded yet.
+	 */
 	@Operation(summary = "Change the status or the metadata of an instance",
 			description = "Callers send new requests only to instances with the status UP. The status stays "
 					+ "until an operator sets UP again, also when the application registers again after a lost "
@@ -114,9 +120,10 @@ class InstanceController {
 	}
 
 	/**
-	 * Translates the failure of an edit into the API's exception for an instance that is
-	 * missing, too large, or in a format that cannot be edited. Wraps any other failure
-	 * in a {@link CompletionException}.
+	 * Translates the failure of an edit into the API's exception. A deleted znode or any
+	 * {@link ProblemException} means that the instance does not exist, oversized data is
+	 * an invalid request, and an {@link IllegalArgumentException} means that the format
+	 * cannot be edited. Wraps any other failure in a {@link CompletionException}.
 	 */
 	private static RuntimeException toProblem(Instance instance, Throwable cause) {
 		boolean isInstanceDeleted = cause instanceof KeeperException.NoNodeException missing
@@ -152,7 +159,8 @@ class InstanceController {
 		/**
 		 * Validates this patch and converts it into an edit. A change of the status also
 		 * updates the metadata entries of the {@link StatusSetting}.
-		 * @throws InvalidRequestException if the patch is empty or invalid
+		 * @throws InvalidRequestException if the patch is empty, the status is unknown,
+		 * or the metadata is invalid or uses a key that is reserved for the status
 		 */
 		InstanceEdit toEdit(Author author) {
 			if (this.status == null && (this.metadata == null || this.metadata.isEmpty())) {

@@ -50,7 +50,8 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 		@Schema(description = "The operator who has set the status. null if the status is the instance's own") @Nullable StatusSetting statusSetting) {
 
 	/**
-	 * Creates the view of an instance.
+	 * Creates the view of an instance. The metadata entries that record who set the
+	 * status are shown as the status setting instead of as metadata.
 	 * @param instance the instance
 	 * @return the view
 	 */
@@ -65,9 +66,11 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 
 	/**
 	 * Returns an identifier of the registration to which an operator's status applies.
-	 * For an application with its own session, the identifier stays the same when the
-	 * application loses the session and registers again. Any other instance is identified
-	 * by the transaction that created its znode.
+	 * For an application with its own session, the identifier consists of the
+	 * registration id, the endpoint and the registration time, so it stays the same when
+	 * the application loses the session and registers again. An instance that was
+	 * registered over HTTP, or lacks the id or the time, is identified by the transaction
+	 * that created its znode.
 	 * @param instance the instance
 	 * @return a unique identifier. A restarted process gets a new one, even with the same
 	 * instance-id

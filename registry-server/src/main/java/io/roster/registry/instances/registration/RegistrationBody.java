@@ -52,6 +52,10 @@ record RegistrationBody(
 				Boolean.TRUE.equals(this.secure), InstanceStatus.UP, validatedMetadata());
 	}
 
+	/**
+	 * Returns the address after checking that it is present, and is a host name or an IP
+	 * address.
+	 */
 	private String validatedAddress() {
 		if (this.address == null) {
 			throw new InvalidRequestException("address", "address is missing.");
@@ -172,8 +176,9 @@ record RegistrationBody(
 		}
 
 		/**
-		 * Validates that the text is an absolute path without a host, and returns it
-		 * encoded as ASCII and without its fragment.
+		 * Validates that the text is an absolute path of at most 2,000 characters without
+		 * a host, and returns it encoded as ASCII, with its query but without its
+		 * fragment.
 		 */
 		private static String parsePath(String text) {
 			try {
