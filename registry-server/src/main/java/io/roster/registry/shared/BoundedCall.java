@@ -26,7 +26,8 @@ public final class BoundedCall {
 	}
 
 	/**
-	 * Sends the given request and waits for the complete response.
+	 * Sends the given request and waits for the complete response. The request is
+	 * cancelled if the wait times out or is interrupted.
 	 * @param http the client
 	 * @param request the request
 	 * @param timeout the maximum time to wait, including the response body
@@ -59,6 +60,7 @@ public final class BoundedCall {
 	 * Waits for the result of a ZooKeeper request.
 	 * @throws KeeperException the error that ZooKeeper reports, or
 	 * {@link KeeperException.OperationTimeoutException} if the timeout elapses
+	 * @throws IllegalStateException if the request fails for any other reason
 	 */
 	public static <T> T await(CompletableFuture<T> request, Duration timeout)
 			throws KeeperException, InterruptedException {

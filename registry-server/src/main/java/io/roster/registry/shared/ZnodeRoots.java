@@ -39,6 +39,12 @@ public record ZnodeRoots(String instances, String services, String locks, String
 	 */
 	public static final String TEAMS = ROSTER + "/teams";
 
+	/**
+	 * Takes the roots of the instances from the discovery properties, and the others from
+	 * {@code roster.locks.root} (by default {@code /locks}) and
+	 * {@code spring.cloud.zookeeper.config.root} (by default {@code /config}). Relative
+	 * roots are made absolute.
+	 */
 	@Autowired
 	ZnodeRoots(RosterDiscoveryProperties discovery, ZookeeperDiscoveryProperties curator, Environment environment) {
 		this(discovery.root(), absolute(curator.getRoot()),

@@ -41,6 +41,12 @@ final class BackupCommand extends Subcommand implements Runnable {
 	@Option(names = "--partial", description = "Save the backup also if Roster may not read some znodes.")
 	boolean partial;
 
+	/**
+	 * Downloads and verifies a backup, writes it to the file or to standard output, and
+	 * prints a summary.
+	 * @throws Failure if the file cannot be written, or if the backup is empty or is
+	 * incomplete without {@code --partial}
+	 */
 	@Override
 	public void run() {
 		try {
@@ -75,7 +81,10 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/** Creates the temporary file for a download. Only the file's owner can read it. */
+	/**
+	 * Creates the temporary file for a download next to the target, or in the system's
+	 * temporary folder if the target is {@code null}. Only the file's owner can read it.
+	 */
 	private static Path createPartFile(@Nullable Path target) throws IOException {
 		if (target == null) {
 			return Files.createTempFile("roster-", ".part");
@@ -85,6 +94,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 
 	/**
 	 * Opens a backup for reading. The name may denote a file, a pipe or standard input.
+	 * @throws Failure with {@link Failure#USAGE} if the file cannot be opened
 	 */
 	static InputStream open(String file) {
 		try {
@@ -122,6 +132,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	 * Saves the response body in the temporary file, verifies the backup and returns its
 	 * summary. If the server cannot make a complete backup and {@code --partial} is set,
 	 * the result contains only the server's message, in the field {@code missing}.
+	 * @throws Failure for any other error response
 	 */
 	private JsonObject download(HttpURLConnection connection, Path partFile) throws IOException {
 		JsonObject summary = new JsonObject();
@@ -206,14 +217,19 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
+	/**
+	 * Creates the failure, with exit code 1, for a backup file that cannot be written. A
+	 * {@link NoSuchFileException} is reported as a missing folder.
+	 */
 	private Failure writeFailure(IOException failure) {
 		String reason = (failure instanceof NoSuchFileException) ? "its folder does not exist" : failure.toString();
 		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file, reason));
 	}
 
 	/**
-	 * Prints the summary. Uses standard error if the backup itself went to standard
-	 * output.
+	 * Prints the number of saved znodes, the size, and whether the backup is partial, as
+	 * text or JSON. If the backup itself went to standard output, prints only the text,
+	 * to standard error.
 	 */
 	private void printSummary(JsonObject summary) {
 		long kilobytes = summary.getLong("bytes") / 1024 + 1;

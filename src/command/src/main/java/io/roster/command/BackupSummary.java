@@ -49,6 +49,10 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		}
 	}
 
+	/**
+	 * Returns a buffered stream that decompresses the data if it begins with the magic
+	 * number of gzip.
+	 */
 	private static InputStream decompressIfNecessary(InputStream file) throws IOException {
 		InputStream in = new BufferedInputStream(file);
 		in.mark(2);
@@ -57,6 +61,12 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		return (magic == GZIP) ? new BufferedInputStream(new GZIPInputStream(in)) : in;
 	}
 
+	/**
+	 * Parses an uncompressed snapshot, passes each znode to the listener, and returns the
+	 * summary. A snapshot counts as a server's if it has sessions or data after its end
+	 * marker.
+	 * @throws IOException if the magic number or the checksum is wrong
+	 */
 	private static BackupSummary read(CheckedInputStream checked, ObjIntConsumer<String> listener) throws IOException {
 		DataInputStream in = new DataInputStream(checked);
 		if (in.readInt() != MAGIC) {
@@ -101,7 +111,8 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 	}
 
 	/**
-	 * Reads a length-prefixed UTF-8 string.
+	 * Reads a length-prefixed UTF-8 string. A negative length results in an empty string.
+	 * @throws IOException if the length exceeds {@link #MAX_STRING_BYTES}
 	 */
 	private static String readString(DataInputStream in) throws IOException {
 		int length = in.readInt();

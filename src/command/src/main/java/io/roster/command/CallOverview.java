@@ -33,7 +33,8 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 
 	/**
 	 * Fetches the calls from and to a service, or all calls if the service is
-	 * {@code null}. An error is recorded in {@link #failure()} instead of being thrown.
+	 * {@code null}. An error, including stale data or a server without this report, is
+	 * recorded in {@link #failure()} instead of being thrown.
 	 */
 	static CallOverview read(Api api, @Nullable String service) {
 		try {
@@ -48,7 +49,7 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 
 	/**
 	 * Returns a one-line summary such as "2 callers of 3 services", with a note if data
-	 * is missing.
+	 * is missing, or "unknown" and the reason if the report could not be fetched.
 	 */
 	String summary() {
 		return withGaps(countDistinct("caller") + " of " + countDistinct("service"));
@@ -97,6 +98,10 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return entries("failures").map(CallOverview::describeFailingService).toList();
 	}
 
+	/**
+	 * Describes the percentage of a service's requests that fail, the reason, the start
+	 * time and the affected callers.
+	 */
 	private static ProblemMessage describeFailingService(JsonObject failure) {
 		return new ProblemMessage(
 				"About %d%% of the requests to %s fail: %s.".formatted(failure.getInt("failedPercent"),
@@ -114,6 +119,11 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 			.toList();
 	}
 
+	/**
+	 * Describes why, since when and by which callers an instance is ejected. The headline
+	 * says "is UP, but fails" if most callers have ejected it, and otherwise "has
+	 * failed".
+	 */
 	private static ProblemMessage describeEjectedInstance(JsonObject ejection) {
 		String verdict = ejection.getBoolean("sick") ? "is UP, but fails" : "has failed";
 		return new ProblemMessage(
@@ -181,8 +191,9 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 	}
 
 	/**
-	 * Describes whether callers have ejected the given instance, and if so, why and since
-	 * when.
+	 * Describes why, since when and by how many callers the given instance is ejected. If
+	 * no ejection is listed, returns "not ejected", or "unknown" if the report is
+	 * truncated.
 	 */
 	String describeEjection(String service, String address) {
 		for (JsonObject ejection : entriesWhere("ejections", "service", service).toList()) {
@@ -202,7 +213,7 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 
 	/**
 	 * Returns the reason and start time of a failure or ejection, such as "status 503
-	 * since 12:00:00".
+	 * since 12:00:00". A missing reason is shown as "errors".
 	 */
 	private static String reasonSince(JsonObject entry) {
 		String reason = entry.getString("reason", "");
@@ -217,6 +228,7 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 
 	/**
 	 * Returns an abbreviated list of the applications that report a failure or ejection.
+	 * Ends with "and at least N more" if the server may have truncated its list.
 	 */
 	private static String formatApplications(JsonObject entry) {
 		List<String> names = entry.getArray("applications").stream().map(String::valueOf).toList();
@@ -231,7 +243,11 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return entriesWhere("calls", "service", service).findAny().isPresent();
 	}
 
-	/** Returns one line with the first callers of a service. */
+	/**
+	 * Returns one line with the first callers of a service, or "none reported", followed
+	 * by any notes about missing data. The line says "unknown" if the report could not be
+	 * fetched.
+	 */
 	String calledBy(String service) {
 		List<String> callers = entriesWhere("calls", "service", service).map((call) -> formatCaller(call, "")).toList();
 		String names = callers.isEmpty() ? "none reported" : Names.abbreviated(callers);
@@ -239,7 +255,9 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 	}
 
 	/**
-	 * Returns the lines with all callers of a service, and all services that it calls.
+	 * Returns the lines with all callers of a service, any notes about missing data, and
+	 * the services that it calls, if any. Entries mention failures and ejections. Without
+	 * callers, the first line is that of {@link #calledBy}.
 	 */
 	List<String> describeCallersAndTargets(String service) {
 		List<String> lines = new ArrayList<>();
@@ -259,6 +277,10 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return lines;
 	}
 
+	/**
+	 * Returns the caller's name and instance count, with the failure rate if its calls
+	 * fail, or a note if it has ejected an instance.
+	 */
 	private static String formatCallerWithState(JsonObject call) {
 		String suffix = switch (call.getString("state")) {
 			case "FAILING" -> ", " + formatFailureRate(call);
@@ -291,11 +313,18 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return call.getString("service") + problem;
 	}
 
+	/**
+	 * Returns a text such as "about 30% of calls fail", or just "calls fail" if the
+	 * percentage is missing or 0.
+	 */
 	private static String formatFailureRate(JsonObject call) {
 		int percent = call.getInt("failedPercent");
 		return (percent > 0) ? "about " + percent + "% of calls fail" : "calls fail";
 	}
 
+	/**
+	 * Returns whether the name in the given field has the form {@code service@lane}.
+	 */
 	private static boolean isInLane(JsonObject entry, String field) {
 		return LanesCommand.isInLane(entry.getString(field));
 	}

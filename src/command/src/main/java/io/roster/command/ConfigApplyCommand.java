@@ -70,6 +70,16 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	@Mixin
 	private final WriteOptions options = new WriteOptions();
 
+	/**
+	 * Prints the files, their differences from the stored values, and any warnings.
+	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and
+	 * waits for the running instances to report their use.
+	 * @return 2 if {@code --check} finds differences, 1 or 75 if {@code --require-use} is
+	 * not satisfied after a write, and otherwise 0
+	 * @throws Failure without {@code --force}, if the files have no properties or, except
+	 * with {@code --check}, if {@code --prune} would delete more than half of an
+	 * application's values
+	 */
 	@Override
 	public Integer call() {
 		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names);
@@ -105,6 +115,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		return awaitUse(api, diffs);
 	}
 
+	/**
+	 * Prints a table with the name, the application and the profile of each file,
+	 * followed by a blank line.
+	 */
 	private void printFiles(ConfigRepository repository) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("FILE", "APPLICATION", "PROFILE")));
 		repository.entries().forEach((entry) -> rows.add(List.of(entry.name(), entry.application(), entry.profile())));
@@ -115,6 +129,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Asks the server to compare each application's files with its stored values. The
 	 * shared files are included in every request. Writes nothing.
+	 * @throws Failure if the server rejects an application's files, or is too old to
+	 * import a folder
 	 */
 	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
 		Map<String, String> shared = readFiles(repository, ConfigRepository.SHARED);
@@ -164,6 +180,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Fetches the stored applications, and warns that those without a file keep their
+	 * values. Prints nothing if all have files.
+	 */
 	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {
 		List<String> withFiles = repository.applications();
 		List<String> others = ValueUsage.objects(api.get("/config"), "applications")
@@ -179,8 +199,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Reports the applications whose stored values differ from the files, and returns the
-	 * exit code of {@code --check}.
+	 * Prints the JSON output, and names the applications whose stored values differ from
+	 * the files on standard error. Returns {@link #DRIFT} if there are any, and otherwise
+	 * 0.
 	 */
 	private int reportDrift(List<ConfigDiff> diffs) {
 		printJson(diffs);
@@ -206,8 +227,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Writes the changes one application at a time. Stops at the first failure without
-	 * rolling back earlier applications.
+	 * Writes the changes one application at a time, and prints the name of each written
+	 * application. Skips unchanged applications. Reports and rethrows the first failure,
+	 * without rolling back earlier applications.
 	 */
 	private void write(Api api, List<ConfigDiff> diffs) {
 		for (ConfigDiff diff : diffs.stream().filter(ConfigDiff::hasChanges).toList()) {
@@ -225,7 +247,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Waits for the running instances to report whether they use the changes, prints the
-	 * result and returns the exit code.
+	 * result and returns the exit code of {@link UsageWait#report}. With
+	 * {@code --require-use}, unchanged values are checked too.
 	 */
 	private int awaitUse(Api api, List<ConfigDiff> diffs) {
 		List<ConfigEdit> edits = diffs.stream()
@@ -238,6 +261,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		return wait.report(edits);
 	}
 
+	/**
+	 * Prints the differences by application if {@code --json} is set. The field
+	 * {@code dryRun} is true for both {@code --dry-run} and {@code --check}.
+	 */
 	private void printJson(List<ConfigDiff> diffs) {
 		JsonObject applications = new JsonObject();
 		diffs.forEach((diff) -> applications.put(diff.application(), diff.json()));

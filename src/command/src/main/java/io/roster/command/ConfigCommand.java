@@ -42,6 +42,13 @@ final class ConfigCommand extends Subcommand {
 	private static final Pattern FILE_REFERENCE = Pattern
 		.compile("-|@(?!(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$).+");
 
+	/**
+	 * Prints all applications, the properties of the given application, or a single
+	 * value, depending on the arguments.
+	 * @return 0, or 69 if the data is stale, except for a list in JSON
+	 * @throws Failure if the property does not exist or, without {@code --json}, if the
+	 * application has no properties to show
+	 */
 	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them.")
 	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
 			description = APPLICATION) @Nullable String application,
@@ -69,8 +76,12 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Prints a single property and returns the exit code. Details about its usage go to
-	 * standard error, so that scripts can read the value from standard output.
+	 * Prints a single property. Details about its usage go to standard error, so that
+	 * scripts can read the value from standard output. They are printed only without
+	 * {@code --json}, and only on a terminal or if an instance has rejected the value.
+	 * @return 0, or 69 if the data is stale
+	 * @throws Failure if the property does not exist, after naming any instances that
+	 * still use a deleted value
 	 */
 	private int printProperty(Api.Response response, String application, String key) {
 		JsonObject found = response.requireSuccess();
@@ -105,6 +116,11 @@ final class ConfigCommand extends Subcommand {
 		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + hint);
 	}
 
+	/**
+	 * Sets a property with {@link #write} and returns the exit code. Warns first if the
+	 * value looks like a file reference or a password in plain text, but stores it
+	 * literally all the same.
+	 */
 	@Command(description = "Write a property, and say which running instances use it.")
 	int set(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key,
@@ -119,12 +135,20 @@ final class ConfigCommand extends Subcommand {
 		return write(createApi(), application, key, value, options);
 	}
 
+	/**
+	 * Deletes a property with {@link #write} and returns the exit code. A missing
+	 * property is not an error.
+	 */
 	@Command(description = "Delete a property. Applications return to the value of their own configuration.")
 	int unset(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key, @Mixin WriteOptions options) {
 		return write(createApi(), application, key, null, options);
 	}
 
+	/**
+	 * Prints each version of a property with its value, time, author and reason. Returns
+	 * 0, or 69 if the data is stale and {@code --json} is not set.
+	 */
 	@Command(description = "Show the old values of a property, the latest first.")
 	int history(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key) {
@@ -140,6 +164,12 @@ final class ConfigCommand extends Subcommand {
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
+	/**
+	 * Restores the given version of a property, by default the previous one, with
+	 * {@link #write} and returns the exit code. Deletes the property if that version is a
+	 * deletion. The reason defaults to "back to version N".
+	 * @throws Failure if the version does not exist or the history is stale
+	 */
 	@Command(description = "Write an old value of a property again.")
 	int revert(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
 			@Parameters(paramLabel = "KEY", description = KEY) String key,
@@ -178,8 +208,10 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Fetches the history of a property. A 404 response is returned only if the server
-	 * has current data.
+	 * Fetches the history of a property, and returns the response regardless of its
+	 * status.
+	 * @throws Failure if the status is 404 but the server has no current data, so that
+	 * the property may exist after all
 	 */
 	private static Api.Response readVersions(Api api, String application, String key) {
 		// A 404 response does not show whether it is stale, so select the server with
@@ -194,10 +226,11 @@ final class ConfigCommand extends Subcommand {
 
 	/**
 	 * Prints the change to a property, writes it, and waits for the running instances to
-	 * report whether they use it. A concurrent modification makes the write fail. Nothing
-	 * is written in a dry run or if the value is unchanged.
+	 * report whether they use it. A concurrent modification makes the write fail. An
+	 * unchanged value is not written, but its usage is still reported. A dry run neither
+	 * writes nor waits.
 	 * @param value the new value, or {@code null} to delete the property
-	 * @return the exit code
+	 * @return 0 for a dry run, and otherwise the exit code of {@link UsageWait#report}
 	 */
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));

@@ -30,6 +30,11 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 			description = "yaml (the default) or properties.")
 	private ConfigFormat format = ConfigFormat.YAML;
 
+	/**
+	 * Fetches the values of the application and all its profiles, and prints them in the
+	 * selected format, or as JSON with {@code --json}. Fails if neither the application
+	 * nor any of its profiles is stored.
+	 */
 	@Override
 	public void run() {
 		Api api = createApi();

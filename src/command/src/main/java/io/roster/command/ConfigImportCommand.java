@@ -47,6 +47,14 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	@Mixin
 	private final WriteOptions options = new WriteOptions();
 
+	/**
+	 * Prints the differences between the file and the stored values, and any warnings.
+	 * Unless this is a dry run, then writes the changes, if any, and waits for the
+	 * running instances to report their use. The use of unchanged values is checked too
+	 * if nothing has changed or {@code --require-use} is set.
+	 * @return 0 for a dry run, and otherwise the exit code of {@link UsageWait#report}
+	 * @throws Failure if the file has no properties
+	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -78,7 +86,9 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 
 	/**
 	 * Asks the server to compare the file's content with the stored values. Writes
-	 * nothing.
+	 * nothing. The format is that of {@code --format} or of the file's extension, and is
+	 * otherwise left to the server.
+	 * @throws Failure if the server rejects the file, or is too old to import one
 	 */
 	private JsonObject requestDiff(Api api, String text) {
 		JsonObject body = new JsonObject();

@@ -35,6 +35,11 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	private boolean allPassed = true;
 
+	/**
+	 * Checks this machine's host name and the connection to each configured server, runs
+	 * the remaining checks on the reachable servers, and prints the results. Returns 1 if
+	 * a check has failed, and otherwise 0.
+	 */
 	@Override
 	public Integer call() {
 		checkHostName();
@@ -78,7 +83,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Checks that this machine can resolve its own host name.
+	 * Reports whether this machine can resolve its own host name, as a passed or failed
+	 * check.
 	 */
 	private void checkHostName() {
 		try {
@@ -119,7 +125,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Checks the clock, the credentials, the ensemble, the lock service and the access
-	 * settings through one server.
+	 * settings through one server. A {@link Failure} is reported as a failed check and
+	 * skips the remaining checks of that server.
 	 */
 	private void checkServer(URI url) {
 		Api api = roster().server.createApi(List.of(url));
@@ -146,7 +153,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Checks that the local clock agrees with the server's clock.
+	 * Reports a failed check if the local clock differs from the server's by more than
+	 * five seconds, and otherwise a passed one.
 	 * @param date the server's time in epoch milliseconds, or 0 to skip the check
 	 */
 	private void checkClock(long date) {
@@ -165,6 +173,11 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Reports a quorum as a passed check, notices as notes, and all other findings as
+	 * failed checks. Also reports a failure if the server has no current data and no
+	 * critical finding explains why.
+	 */
 	private void checkEnsemble(EnsembleReport report) {
 		if (Boolean.TRUE.equals(report.quorum())) {
 			reportSuccess("ZooKeeper has a quorum.");
@@ -184,6 +197,13 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Lists the locks, and reports a passed check for current data, or a failed one for
+	 * stale data or a server error.
+	 * @param sessionWorks whether the server reaches ZooKeeper. If not, the advice is to
+	 * repair that connection first
+	 * @throws Failure if the request is rejected or gets no response
+	 */
 	private void checkLockService(Api api, boolean sessionWorks) {
 		Api.Response response = api.read("/lock-service/locks");
 		try {
@@ -201,8 +221,9 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Reports what the server considers unprotected. An open installation still works, so
-	 * these findings do not affect the exit code.
+	 * Reports what the server considers unprotected, or a passed check if it finds
+	 * nothing. An open installation still works, so these findings do not affect the exit
+	 * code. After an error response, only notes that access was not checked.
 	 */
 	private void checkAccess(Api api) {
 		Api.Response response = api.read("/access");
@@ -223,6 +244,10 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		findings.forEach(this::reportAccessFinding);
 	}
 
+	/**
+	 * Prints a finding as a note or, for any other severity, as "OPEN", and adds it to
+	 * the JSON output with its code. Does not affect the exit code.
+	 */
 	private void reportAccessFinding(JsonObject finding) {
 		boolean isNote = finding.getString("severity", "").equals("note");
 		String label = isNote ? "note " : terminal().yellow("OPEN ");

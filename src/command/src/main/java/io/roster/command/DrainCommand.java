@@ -34,6 +34,10 @@ final class DrainCommand extends Subcommand implements Runnable {
 			description = "The process keeps running: do not record its end as a normal stop.")
 	boolean staysRunning;
 
+	/**
+	 * Sets the instance's status to {@code DRAINING}, or to {@code OUT_OF_SERVICE} with
+	 * {@code --out-of-service}.
+	 */
 	@Override
 	public void run() {
 		String status = this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING";
@@ -41,10 +45,11 @@ final class DrainCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Sets the status of an instance and prints the result. Warns if this takes the
-	 * service's last available instance out of service.
-	 * @throws Failure if the instance's own status or health check overrides the new
-	 * status
+	 * Sets the status of the instance with the given id or address, and prints the
+	 * result. If this takes the service's last available instance out of service, the
+	 * text output has a warning that names the callers.
+	 * @throws Failure if not exactly one instance matches, or if the instance's own
+	 * status or health check overrides the new status
 	 */
 	static void setStatus(Subcommand command, String service, String instance, String status, @Nullable String why) {
 		Api api = command.createApi();

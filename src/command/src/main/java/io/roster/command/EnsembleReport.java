@@ -24,7 +24,9 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	private static final Set<String> NOT_SERVING = Set.of("waiting", "looking", "alone");
 
 	/**
-	 * Returns whether the ensemble has a quorum, or {@code null} if that is unknown.
+	 * Returns whether the ensemble has a quorum. Returns {@code null} if the server does
+	 * not say, or if an older server reports a lost quorum that
+	 * {@link #refusesNewConnections} explains.
 	 */
 	@Nullable Boolean quorum() {
 		if (!serverSendsFindings() && refusesNewConnections()) {
@@ -37,7 +39,10 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		return Api.entries(this.json, "members");
 	}
 
-	/** Returns one line, such as "3 of 3 members answer, zk1:2181 leads". */
+	/**
+	 * Returns one line, such as "3 of 3 members answer, zk1:2181 leads". Counts only
+	 * voting members, and also mentions how many are not serving or unknown, if any.
+	 */
 	String summary() {
 		List<JsonObject> voters = voters();
 		StringBuilder summary = new StringBuilder("%d of %d members answer"
@@ -68,6 +73,10 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 			.toList();
 	}
 
+	/**
+	 * Returns the findings that the server has sent, or derives them if the server is too
+	 * old to send any.
+	 */
 	List<Finding> findings() {
 		if (!serverSendsFindings()) {
 			return derivedFindings();
@@ -88,8 +97,9 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	}
 
 	/**
-	 * Derives the findings for an older server from the quorum flag and the members'
-	 * roles.
+	 * Derives the findings for an older server. A lost quorum or refused connections are
+	 * critical. Each member that is unreachable, or that runs standalone although there
+	 * are others, causes a warning.
 	 */
 	private List<Finding> derivedFindings() {
 		List<Finding> findings = new ArrayList<>();
@@ -118,9 +128,10 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 
 	/**
 	 * Returns whether the quorum only appears to be lost because members refuse new
-	 * connections. The server queries each member over a new connection, which a member
-	 * refuses once {@code maxClientCnxns} is reached. A working session proves that there
-	 * is a quorum.
+	 * connections: the session works, no quorum is reported, and at least half of the
+	 * voters do not respond. The server queries each member over a new connection, which
+	 * a member refuses once {@code maxClientCnxns} is reached. A working session proves
+	 * that there is a quorum.
 	 */
 	private boolean refusesNewConnections() {
 		long silent = voters().stream().filter((voter) -> !isResponding(voter)).count();
@@ -128,6 +139,9 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		return this.sessionWorks && !this.json.getBoolean("quorum") && tooFewRespond;
 	}
 
+	/**
+	 * Returns the members that are not marked as non-voting.
+	 */
 	private List<JsonObject> voters() {
 		return members().stream().filter((member) -> member.getBoolean("voter", true)).toList();
 	}

@@ -47,6 +47,13 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			description = "How far to look back, such as 1h30m. 1h by default.")
 	Duration since = Duration.ZERO;
 
+	/**
+	 * Prints the events within {@code --since} of the server's time, oldest first,
+	 * optionally only those for the given name. If there are none and the data is
+	 * current, the text output says so, or the command fails if the name is entirely
+	 * unknown.
+	 * @return 0, or 69 if the server's data is stale
+	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -100,8 +107,9 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fetches the events of all kinds, unsorted. Prints a warning and continues if the
-	 * revocations cannot be read.
+	 * Fetches the instance events, the operators' changes, the elections and the
+	 * revocations of locks, unsorted. Prints a warning and continues if the revocations
+	 * cannot be read.
 	 */
 	private List<Event> readEvents(Api api) {
 		List<Event> all = new ArrayList<>();
@@ -138,6 +146,11 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Converts an entry of the change log to an event. The text has the old and new value
+	 * of a property or a share, the action on a znode, or the new status of an instance,
+	 * followed by the author and any reason.
+	 */
 	private static Event toChangeEvent(JsonObject change) {
 		String detail = change.getString("detail", "");
 		String description = switch (change.getString("area")) {
@@ -162,6 +175,10 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 				text);
 	}
 
+	/**
+	 * Converts an entry of the audit trail to an event of its lock. The text says which
+	 * holder or waiter was revoked or removed by force and, if known, by whom and why.
+	 */
 	private static Event toRevocationEvent(JsonObject entry) {
 		String role = entry.getString("state", "").equals("WAITING") ? "waiter" : "holder";
 		String owner = entry.getString("owner", entry.getString("lease", entry.getString("node", "?")));
@@ -176,6 +193,10 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
 	}
 
+	/**
+	 * Converts an election to an event of the ensemble that names the new and the
+	 * previous leader.
+	 */
 	private static Event toElectionEvent(JsonObject election) {
 		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member %d leads, before: member %d"
 			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));

@@ -55,7 +55,8 @@ record InstanceLosses(List<InstanceEvent> events) {
 	}
 
 	/**
-	 * Returns a message for each service whose last instance was lost.
+	 * Returns a message, with the time and the cause, for each service that has no
+	 * instances and whose latest event is a loss.
 	 * @param present the services that currently have instances
 	 */
 	List<String> describeLostServices(Set<String> present) {
@@ -74,7 +75,9 @@ record InstanceLosses(List<InstanceEvent> events) {
 	}
 
 	/**
-	 * Returns a message for each instance that is flapping.
+	 * Returns a message for each instance, identified by service and address, that has a
+	 * current series of at least {@link #FLAPPING_THRESHOLD} losses and has not become
+	 * stable since.
 	 * @param now the current time on the server's clock
 	 */
 	List<String> describeFlappingInstances(Instant now) {

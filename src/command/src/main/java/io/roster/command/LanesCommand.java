@@ -56,7 +56,8 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Fetches the lanes in which a service has instances, omitting the instances of other
-	 * services. If the request fails, prints a warning and returns an empty list.
+	 * services. Returns an empty list if the request fails, and prints a warning unless
+	 * the server is merely too old to support lanes.
 	 */
 	static List<JsonObject> readLanesOf(Api api, String service, Terminal terminal) {
 		try {
@@ -87,10 +88,17 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 				&& ValueUsage.objects(lane, "instances").stream().noneMatch(Instances::isUp);
 	}
 
+	/**
+	 * Returns the lane's share as a percentage without trailing zeros, such as "5%".
+	 */
 	static String formatShare(JsonObject lane) {
 		return BigDecimal.valueOf(lane.getDouble("percent")).stripTrailingZeros().toPlainString() + "%";
 	}
 
+	/**
+	 * Prints the lanes with their shares and instances. Returns 0, or 69 if the data is
+	 * stale and {@code --json} is not set.
+	 */
 	@Override
 	public Integer call() {
 		JsonObject found = createApi().read("/lanes").requireSuccess();
@@ -117,6 +125,12 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		return rows;
 	}
 
+	/**
+	 * Sets the lane's share of the requests and prints the result, with a note if the
+	 * share is positive but no instance is up in the lane.
+	 * @throws Failure with {@link Failure#USAGE} if the share is neither 0 nor a number
+	 * with a percent sign
+	 */
 	@Command(description = "Let gateways send a share of their requests into a lane. 0%% ends it at once.")
 	void share(@Parameters(paramLabel = "LANE", description = "The name of the lane.") String name,
 			@Parameters(paramLabel = "SHARE", description = "Such as 5%% or 0.25%%.") String share,

@@ -92,6 +92,14 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private @Nullable GuardedProcess process;
 
+	/**
+	 * Acquires the lock from the lock service, runs the command while holding it, and
+	 * returns the job's exit code. Installs handlers that forward stop signals to the
+	 * job, and a shutdown hook that closes the lock client.
+	 * @throws Failure with exit code 64 for a blank name, a TTL below ten seconds or a
+	 * {@code --keep} above the TTL; 69 if no lock service is available; 74 if the lock is
+	 * lost; 75 if it is not free in time; and 1 for other errors
+	 */
 	@Override
 	public Integer call() throws Exception {
 		if (this.lock.isBlank()) {
@@ -148,8 +156,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Returns the URLs of the lock service's replicas, after verifying that one of them
-	 * responds. Uses {@code --lock-service} or the environment if set, and otherwise
-	 * derives the URLs from those of the server.
+	 * responds. Uses {@code --lock-service} or the environment if set. Otherwise uses the
+	 * server's URLs or, if the server responds with 404, port 8770 of the same hosts.
+	 * @throws Failure if no lock service responds successfully
 	 */
 	private List<URI> findLockServices() throws InterruptedException {
 		ServerOptions server = roster().server;
@@ -195,7 +204,10 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Acquires the lock, and prints a notice if it is still waiting after a second.
+	 * Without {@code --wait}, waits indefinitely, or not at all if {@code --keep} is set.
 	 * @return the held lock, or empty if the lock did not become free in time
+	 * @throws LockException if the lock client reports an error
+	 * @throws Failure with {@link Failure#LATER} if the wait fails for any other reason
 	 */
 	private Optional<HeldLock> acquire(LockClient client) throws Exception {
 		// With --keep, do not wait by default: a waiter would get the lock afterwards and
@@ -242,7 +254,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Starts the job, or fails if the lock has already been lost.
+	 * Starts the job, and stores it so that {@link #stop} can forward signals.
+	 * @throws Failure with {@link Failure#LOST} if the lock has already been lost, or
+	 * with {@link Failure#REFUSED} if the job cannot be started
 	 */
 	private synchronized GuardedProcess startJob(HeldLock held) {
 		if (!held.isHeld()) {

@@ -23,6 +23,11 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	@Parameters(arity = "0..1", paramLabel = "LOCK", description = "The name of a lock.")
 	@Nullable String lock;
 
+	/**
+	 * Prints the locks in use and the scheduled tasks. If a lock is named, prints its
+	 * holders and waiters instead, or its claims if it belongs to a task. Returns 0, or
+	 * 69 if the data is stale and {@code --json} is not set.
+	 */
 	@Override
 	public Integer call() {
 		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
@@ -41,6 +46,11 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
+	/**
+	 * Prints the holder, the holding time, the number of waiters and the longest wait of
+	 * each lock, or a message if no lock is in use. Omits scheduled tasks and idle locks,
+	 * and adds a note if the server has more locks than are shown.
+	 */
 	private void printLocks(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("LOCK", "HOLDER", "HELD FOR", "WAITERS", "LONGEST WAIT"));
@@ -59,6 +69,10 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints the table of the scheduled tasks, if there are any, and a note if the list
+	 * is incomplete.
+	 */
 	private void printTasks(TaskReport report) {
 		if (!report.tasks().isEmpty()) {
 			terminal().print("");
@@ -82,6 +96,10 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		terminal().printTable(rows);
 	}
 
+	/**
+	 * Prints the owner, the elapsed time and the lease of each holder and waiter of the
+	 * lock, or a message if it has none.
+	 */
 	private void printQueue(JsonObject queue) {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("", "OWNER", "SINCE", "LEASE"));
@@ -103,8 +121,10 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds a table row for each holder or waiter in the given field of the lock.
-	 * @param label the text of the first column
+	 * Adds a table row with the owner, the elapsed time and the lease or znode of each
+	 * holder or waiter in the given field of the lock.
+	 * @param label the text of the first column, to which ", revoked" is appended where
+	 * applicable
 	 */
 	private static void addQueueRows(JsonObject lock, String field, String label, List<List<String>> rows) {
 		for (JsonObject entry : Api.entries(lock, field)) {

@@ -19,6 +19,10 @@ final class ManualCommand extends Subcommand implements Runnable {
 
 	private static final Pattern HEADING = Pattern.compile("^(\\S.*):$");
 
+	/**
+	 * Prints the man page in roff format: the synopsis, the main help, and a section for
+	 * each visible command with its help and that of its subcommands.
+	 */
 	@Override
 	public void run() {
 		PrintStream out = terminal().out;
@@ -53,8 +57,8 @@ final class ManualCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Escapes a line for roff, which would treat a leading dot or apostrophe as a
-	 * formatting request.
+	 * Escapes backslashes and hyphens for roff, as well as a leading dot or apostrophe,
+	 * which roff would treat as a formatting request.
 	 */
 	private static String escape(String line) {
 		String escaped = line.replace("\\", "\\e").replace("-", "\\-");

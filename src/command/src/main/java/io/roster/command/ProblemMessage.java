@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ProblemMessage(String headline, @Nullable String detail) {
 
-	/** Returns the lines for a terminal. Control characters are not escaped yet. */
+	/**
+	 * Returns the headline prefixed with "!", followed by the indented detail, if any.
+	 * Control characters are not escaped yet.
+	 */
 	List<String> lines() {
 		String first = "! " + this.headline;
 		return (this.detail != null) ? List.of(first, "  " + this.detail) : List.of(first);

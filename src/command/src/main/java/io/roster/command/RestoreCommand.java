@@ -51,6 +51,14 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	@Option(names = "--partial", description = "Accept a member's snapshot without its transaction log.")
 	boolean partial;
 
+	/**
+	 * Prints the plan, asks for confirmation and restores the backup. {@code --dry-run}
+	 * stops after the plan, and {@code --yes} alone skips both the plan and the question.
+	 * A backup from a pipe is first copied to a temporary file.
+	 * @return 1 if any znode cannot be restored, and otherwise 0
+	 * @throws Failure if the caller is not an operator, if the backup is a folder, or if
+	 * it is standard input and neither of the two options is set
+	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -138,8 +146,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Uploads the backup and returns the result of the restore, or the plan for a dry
-	 * run.
+	 * Uploads the backup with the command's path, reason and {@code --partial} option,
+	 * and returns the result of the restore. With {@code --dry-run}, requests the
+	 * complete lists of paths.
+	 * @param isDryRun whether the server only returns the plan and writes nothing
 	 */
 	private JsonObject upload(Api api, Path backup, boolean isDryRun) {
 		String requestPath = "/ensemble/restore?dryRun=" + isDryRun;
@@ -155,6 +165,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return api.transfer("POST", Api.withReason(requestPath, this.why), (connection) -> upload(connection, backup));
 	}
 
+	/**
+	 * Streams the backup as the request body, and returns the JSON of the response.
+	 * @throws Failure if the response is an error
+	 */
 	private static JsonObject upload(HttpURLConnection connection, Path backup) throws IOException {
 		connection.setRequestProperty("Content-Type", "application/octet-stream");
 		connection.setDoOutput(true);
@@ -165,6 +179,9 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return Api.Response.read(connection).requireSuccess();
 	}
 
+	/**
+	 * Returns whether the plan creates or changes at least one znode.
+	 */
 	private static boolean writesZnodes(JsonObject plan) {
 		return count(plan, "created") + count(plan, "changed") > 0;
 	}
@@ -185,7 +202,11 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Prints the plan or the result of a restore.
+	 * Prints the plan or the result of a restore: the backup's number of znodes and
+	 * latest change, whether the fencing tokens are raised, any skipped installations,
+	 * and the created, changed and refused znodes.
+	 * @param isPlan the value of the field {@code dryRun}, which is added to the given
+	 * JSON
 	 * @param tense the verb for the messages: "would be", "will be" or "were"
 	 */
 	private void print(JsonObject result, boolean isPlan, String tense) {
@@ -210,7 +231,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints the number and the paths of the znodes in a category, if there are any. The
-	 * list is shortened, except in a dry run and for refused znodes.
+	 * list is limited to 20 paths, except in a dry run and for refused znodes, which are
+	 * shown with their reasons.
 	 */
 	private void printZnodes(JsonObject result, String category, String description) {
 		int count = count(result, category);

@@ -44,6 +44,12 @@ final class RevokeCommand extends Subcommand implements Runnable {
 			+ "The old holder may still write. So this is safe only if the resource checks fencing tokens.")
 	boolean force;
 
+	/**
+	 * Revokes the specified lease, by default that of the only holder, and prints the
+	 * result. With {@code --force}, removes the holder or waiter immediately.
+	 * @throws Failure if the entry has no visible lease and {@code --force} is not set,
+	 * or if the specified lease neither exists nor appears in the audit trail
+	 */
 	@Override
 	public void run() {
 		Api api = createApi();
@@ -105,6 +111,11 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		return name.equals(queueEntry.getString("lease")) || name.equals(queueEntry.getString("node"));
 	}
 
+	/**
+	 * Returns a message with the owner and the new state, or one that says that the lease
+	 * had already ended if the state is {@code GONE}. For a revocation without
+	 * {@code --force}, adds how long the lease may still last.
+	 */
 	private String describeResult(JsonObject queueEntry, String state) {
 		if (state.equals("GONE")) {
 			return "It had already ended.";

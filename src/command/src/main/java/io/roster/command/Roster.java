@@ -78,7 +78,8 @@ public final class Roster {
 	}
 
 	/**
-	 * Runs a subcommand and exits the JVM with its exit code.
+	 * Runs a subcommand and exits the JVM with its exit code. Interrupts the remaining
+	 * threads first, so that they do not delay the exit.
 	 * @param args the arguments, of which the first non-option names the subcommand
 	 */
 	public static void main(String[] args) {
@@ -103,6 +104,13 @@ public final class Roster {
 		return run(new Terminal(), args);
 	}
 
+	/**
+	 * Runs a command with the given terminal, or prints the help if there are no
+	 * arguments. Sets system properties that disable logging and unused picocli
+	 * converters.
+	 * @return the command's exit code, 0 for the help, 64 if an argument is not valid
+	 * UTF-8, or 1 if the command succeeded but its output could not be written
+	 */
 	static int run(Terminal terminal, String... args) {
 		// Disable logging, because the command prints its own messages.
 		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
@@ -149,6 +157,11 @@ public final class Roster {
 		return commandLine(COMMANDS.keySet());
 	}
 
+	/**
+	 * Creates a parser with only the named subcommands. It writes to the terminal, uses
+	 * this class's error handlers, and does not expand arguments that begin with an at
+	 * sign.
+	 */
 	private CommandLine commandLine(Set<String> commands) {
 		CommandLine line = new CommandLine(this);
 		COMMANDS.forEach((name, command) -> {
@@ -166,7 +179,8 @@ public final class Roster {
 	}
 
 	/**
-	 * Prints a usage error with suggestions and the synopsis, and returns the exit code.
+	 * Prints a usage error with suggestions and the synopsis, and returns
+	 * {@link Failure#USAGE}.
 	 */
 	private int handleUsageError(ParameterException ex) {
 		this.terminal.err.println("roster: " + ex.getMessage());
@@ -177,7 +191,8 @@ public final class Roster {
 	}
 
 	/**
-	 * Prints the exception that a subcommand has thrown, and returns the exit code.
+	 * Prints the message of a {@link Failure} and returns its exit code. Any other
+	 * exception is printed as unexpected, with exit code 1.
 	 */
 	private int handleFailure(Exception ex) {
 		if (ex instanceof Failure failure) {
@@ -193,6 +208,9 @@ public final class Roster {
 	 */
 	static final class Version implements CommandLine.IVersionProvider {
 
+		/**
+		 * Returns the implementation version, or "unknown" if there is none.
+		 */
 		@Override
 		public String[] getVersion() {
 			String version = Roster.class.getPackage().getImplementationVersion();

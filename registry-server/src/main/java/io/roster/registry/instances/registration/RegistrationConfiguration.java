@@ -24,12 +24,20 @@ class RegistrationConfiguration {
 	 */
 	static final String RECORDS = "registrationRecords";
 
+	/**
+	 * Creates the mirror of the registration records, including their data. The bean is
+	 * injected only by its qualifier.
+	 */
 	@Bean(name = RECORDS, defaultCandidate = false)
 	@Qualifier(RECORDS)
 	Mirror records(Coordination coordination) {
 		return coordination.mirror(RegistrationRecord.ROOT, MirrorOptions.withData());
 	}
 
+	/**
+	 * Creates the table that joins the two mirrors. Its requests to ZooKeeper use the
+	 * session that both mirrors share, and fail while either is disconnected.
+	 */
 	@Bean
 	RegistrationTable registrationTable(@Qualifier("rosterDiscoveryMirror") Mirror instances,
 			@Qualifier(RECORDS) Mirror records) {

@@ -46,6 +46,11 @@ class RegistrationController {
 
 	private final RegistrationProperties properties;
 
+	/**
+	 * Registers an instance under a generated id on behalf of the caller, and responds
+	 * with 201 and its URL. An invalid name, body or TTL is rejected before anything is
+	 * written, as is metadata that is too large.
+	 */
 	@Operation(summary = "Register an instance",
 			description = "For programs without a ZooKeeper client. The instance expires after a TTL without a "
 					+ "heartbeat. With a check, it needs no heartbeats, and replaces the principal's checked instance "
@@ -71,6 +76,11 @@ class RegistrationController {
 			.thenApply((registered) -> ResponseEntity.created(location(registered)).body(toView(registered)));
 	}
 
+	/**
+	 * Renews the instance on behalf of the caller, and returns it with its remaining
+	 * lifetime. An id that cannot belong to the service is rejected with 410 without a
+	 * lookup.
+	 */
 	@Operation(summary = "Send a heartbeat",
 			description = "Keeps the instance registered for another TTL. Send a heartbeat every third of the "
 					+ "TTL, to any replica. expiresInMs is at least two thirds of the TTL.")
@@ -89,6 +99,11 @@ class RegistrationController {
 			.thenApply(RegistrationController::toView);
 	}
 
+	/**
+	 * Removes the instance on behalf of the caller, and responds with 204. The response
+	 * is the same, and nothing is removed, if the id is unknown or cannot belong to the
+	 * service.
+	 */
 	@Operation(summary = "Deregister an instance", description = "Callers stop using the instance immediately.")
 	@ApiResponse(responseCode = "204", description = "The instance is no longer registered.")
 	@ApiResponse(responseCode = "403", description = "Another principal has registered the instance.")
@@ -110,6 +125,9 @@ class RegistrationController {
 				registered.expiresIn().toMillis());
 	}
 
+	/**
+	 * Returns the encoded API path of the instance, for the {@code Location} header.
+	 */
 	private static URI location(InstanceWithTtl registered) {
 		return UriComponentsBuilder.fromPath("/api/v1/services/{name}/instances/{id}")
 			.encode()
@@ -125,8 +143,10 @@ class RegistrationController {
 	}
 
 	/**
-	 * Returns the given service name if it is valid.
-	 * @throws InvalidRequestException if the name is invalid
+	 * Returns the given name if it follows the rules of {@link ServiceName}: it must be a
+	 * readable znode name of at most 200 characters that does not end with a minus sign.
+	 * @throws InvalidRequestException for the field {@code name}, with the violated rule
+	 * as a sentence
 	 */
 	private static String requireValidName(String name) {
 		try {

@@ -140,7 +140,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Passes the change on to the {@link RegistrationRepair}.
+	 * Passes the change on to the {@link RegistrationRepair}, on the executor.
 	 */
 	@Override
 	public void changed(RowChange change) {
@@ -148,18 +148,26 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Lets the {@link RegistrationRepair} examine all registrations.
+	 * Lets the {@link RegistrationRepair} examine all registrations, on the executor. The
+	 * given changes are ignored.
 	 */
 	@Override
 	public void synced(List<RowChange> changes) {
 		this.thread.execute(() -> this.repair.scheduleRepairs(this.ticker.getAsLong()));
 	}
 
+	/**
+	 * Replaces the deadlines of the record, on the executor.
+	 */
 	@Override
 	public void recordWritten(Node node, Supplier<@Nullable RegistrationRecord> record) {
 		this.thread.execute(() -> updateDeadlines(node, record.get()));
 	}
 
+	/**
+	 * Cancels the deadlines of the record and discards the cached time of its last write,
+	 * on the executor.
+	 */
 	@Override
 	public void recordDeleted(String recordPath) {
 		this.thread.execute(() -> {
@@ -184,6 +192,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		});
 	}
 
+	/**
+	 * Suspends all expiry until the records are loaded again, by running {@link #pause}
+	 * on the executor.
+	 */
 	@Override
 	public void recordsDisconnected() {
 		this.thread.execute(this::pause);
@@ -218,10 +230,12 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	/**
 	 * Replaces the deadlines of a record that was written or reloaded. A record without
 	 * checks gets one deadline, a full TTL from now, or from its last write if the
-	 * instance has already expired. Otherwise each check that can time out or has failed
-	 * gets a deadline, which restarts only if the check has changed.
-	 * @param node the record znode
-	 * @param content the parsed record, or {@code null} if it is unreadable
+	 * instance has already expired. Otherwise each check gets a deadline for its timeout
+	 * or, if it has failed, for the removal of the instance, provided that it defines
+	 * that period. A check's deadline restarts only if the check has changed.
+	 * @param node the record znode, which is ignored if it has no stat
+	 * @param content the parsed record, or {@code null} if it is unreadable, in which
+	 * case a TTL of at least a day applies
 	 */
 	private void updateDeadlines(Node node, @Nullable RegistrationRecord content) {
 		Stat stat = node.stat();
@@ -285,7 +299,8 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	/**
 	 * Runs the periodic work. Extends the deadlines if the process was stalled, runs due
 	 * repairs, and removes unconfirmed registrations. Then expires the registrations and
-	 * fails the checks whose deadlines have passed.
+	 * fails the checks whose deadlines have passed. Such a deadline is rescheduled, so
+	 * that the action is retried every second until it has taken effect.
 	 */
 	void tick() {
 		long now = this.ticker.getAsLong();
@@ -381,6 +396,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Unsubscribes from the table, and stops the thread if {@link #startThread} has
+	 * created one.
+	 */
 	@Override
 	public void close() {
 		this.subscriptions.forEach(Subscription::close);

@@ -63,6 +63,10 @@ public record RegistrationKey(String client, String scope, String id) {
 		return PREFIX + this.client + "-" + sha256(text).substring(0, HASH_LENGTH);
 	}
 
+	/**
+	 * Returns the SHA-256 hash of the UTF-8 encoded text, in lower-case hexadecimal
+	 * digits.
+	 */
 	private static String sha256(String text) {
 		try {
 			return HexFormat.of()

@@ -94,6 +94,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	private final Subscription subscription;
 
+	/**
+	 * Creates the limits, and subscribes to the table to track the usage. The withdrawal
+	 * threshold is {@code max-names}, but at least {@link #MIN_WITHDRAWAL_THRESHOLD}.
+	 */
 	RegistrationLimits(RegistrationTable table, RegistrationProperties properties) {
 		this.table = table;
 		this.properties = properties;
@@ -112,8 +116,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Updates the usage and the admitted size of the registration. Releases its
-	 * reservation once the registration is complete or one of its znodes is deleted.
+	 * Updates the usage, and releases the registration's reservation once it is complete
+	 * or one of its znodes is deleted. The admitted size follows the data size while the
+	 * usage is within the limits, can only shrink while it is not, and is discarded for
+	 * an incomplete registration.
 	 */
 	@Override
 	public synchronized void changed(RowChange change) {
@@ -208,7 +214,8 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	/**
 	 * Reserves space for the growth of a registration, and then runs the write. The
-	 * reservation ends when the write fails or reaches the mirrors, or after a delay.
+	 * reservation ends when the write fails or reaches the mirrors, or after a delay. A
+	 * write without growth runs without a check or a reservation.
 	 * <p>
 	 * An existing registration may always grow slightly, so that a client can register a
 	 * running instance again or report that it is down.
@@ -244,7 +251,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Reserves space for a write, replacing any earlier reservation for the record.
+	 * Reserves space for a write, replacing any earlier reservation for the record. First
+	 * checks the principal's limit, and the total limit of either the reserve copies or
+	 * the local registrations. If the write is for a copy or any copies exist, also
+	 * checks the size of the shared name list.
 	 * @throws ProblemException if a limit would be exceeded
 	 */
 	private synchronized void reserve(String recordPath, RegistrationShare reservation) {
@@ -299,8 +309,9 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Throws a {@link ProblemException} if bytes are added and the total would exceed the
-	 * given percentage of the maximum. The two strings are used in the error message.
+	 * Throws a {@link ProblemException} with status 429 and a retry delay of 30 seconds
+	 * if bytes are added and the total would exceed the given percentage of the maximum.
+	 * The two strings are used in the error message.
 	 */
 	private static void requireWithinLimit(String subject, String resource, long used, long growth, DataSize max,
 			int percent) {
@@ -313,6 +324,9 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Unsubscribes from the table.
+	 */
 	@Override
 	public void close() {
 		this.subscription.close();

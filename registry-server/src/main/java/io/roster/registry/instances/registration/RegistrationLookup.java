@@ -85,7 +85,8 @@ record RegistrationLookup(RegistrationTable table, String path) {
 
 	/**
 	 * Reads the record that the data of the instance refers to, and combines both into a
-	 * registration.
+	 * registration. The result has no record if the instance is {@code null} or was not
+	 * registered over HTTP.
 	 */
 	private CompletableFuture<StoredRegistration> joinWithRecord(Znodes znodes, @Nullable Node instance) {
 		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
@@ -96,7 +97,8 @@ record RegistrationLookup(RegistrationTable table, String path) {
 	/**
 	 * Finds the record's instance in the mirror, reads it from ZooKeeper, and combines
 	 * both into a registration. If the mirror has not caught up with the record yet,
-	 * first waits for up to the given number of round trips.
+	 * first waits for up to the given number of round trips. The result has no instance
+	 * if the mirror has none.
 	 */
 	private CompletableFuture<StoredRegistration> joinWithInstance(Znodes znodes, @Nullable Node record,
 			int roundTripsLeft) {
@@ -114,7 +116,7 @@ record RegistrationLookup(RegistrationTable table, String path) {
 
 	/**
 	 * Reads a znode. The result is empty if the znode does not exist or the path is
-	 * {@code null}.
+	 * {@code null}. The future fails if the request is rejected or its reply is lost.
 	 */
 	static CompletableFuture<Optional<Node>> read(Znodes znodes, @Nullable String path) {
 		if (path == null) {

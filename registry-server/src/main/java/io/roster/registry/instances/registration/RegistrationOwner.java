@@ -41,7 +41,8 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	}
 
 	/**
-	 * Returns this caller as the author of a change with the given reason.
+	 * Returns this caller as the author of a change with the given reason. A caller
+	 * without a principal is named {@link Caller#ANONYMOUS}.
 	 */
 	Author toAuthor(@Nullable String reason) {
 		return new Author(Objects.requireNonNullElse(this.name, Caller.ANONYMOUS), reason);

@@ -202,10 +202,11 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
-	 * Returns the record that retains the operators' edits after the instance has
-	 * expired. That record has no owner and no checks.
-	 * @param published the data in the instance znode, or {@code null} if the znode is
-	 * gone
+	 * Returns the record that retains the operators' edits for 30 days after the instance
+	 * has expired. That record has no owner and no checks, but stores the former owner
+	 * and address. An override of {@code UP} is not retained.
+	 * @param published the data in the instance znode, which may contain direct edits, or
+	 * {@code null} if the znode is gone
 	 * @param address the last address of the instance, or {@code null} if it is unknown
 	 * @return the record to retain, or {@code null} if there are no edits or if this
 	 * record is already a retained one
@@ -264,6 +265,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean away,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String overrideText) {
 
+		/**
+		 * Requires the status, the metadata and the fields, and replaces missing checks
+		 * and edits with empty collections.
+		 */
 		ClientData {
 			Objects.requireNonNull(status);
 			Objects.requireNonNull(metadata);
@@ -273,6 +278,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			edits = (edits != null) ? edits : Map.of();
 		}
 
+		/**
+		 * Creates client data from the submitted status, metadata, fields and checks,
+		 * without an override or edits.
+		 */
 		static ClientData of(ClientRegistration requested) {
 			return new ClientData(requested.data().status(), null, requested.data().metadata(), requested.fields(),
 					requested.checks(), Map.of(), null, null);
@@ -282,7 +291,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * Derives client data for an instance of Roster's own API without checks. Such a
 		 * client has no status of its own, so any status other than {@code UP} becomes an
 		 * override. Of the metadata, only the entries of the {@link StatusSetting} are
-		 * kept.
+		 * kept, as edits. The result has no override and no edits if the instance is
+		 * {@code UP} or gone.
 		 * @param published the data in the instance znode, or {@code null} if the znode
 		 * is gone
 		 */
@@ -352,7 +362,9 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 
 		/**
 		 * Returns a copy that includes the status and the metadata that operators have
-		 * written directly to the instance znode.
+		 * written directly to the instance znode. A status that differs from the
+		 * effective one becomes the override, except that {@code UP} removes the
+		 * override.
 		 * @param published the data in the instance znode, or {@code null} if the znode
 		 * is gone, in which case this object is returned
 		 */

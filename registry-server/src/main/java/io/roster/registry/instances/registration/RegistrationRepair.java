@@ -65,8 +65,9 @@ final class RegistrationRepair {
 	}
 
 	/**
-	 * Examines all mirrored registrations and schedules a repair of the broken ones,
-	 * because this replica may have missed deletions.
+	 * Examines all mirrored registrations and schedules a repair of the broken ones in 30
+	 * seconds, because this replica may have missed deletions. Pending repairs are
+	 * unchanged.
 	 */
 	void scheduleRepairs(long now) {
 		for (String recordPath : this.table.recordPaths()) {
@@ -86,8 +87,9 @@ final class RegistrationRepair {
 	}
 
 	/**
-	 * Starts the repairs that are due and still needed, each with a fresh read from
-	 * ZooKeeper. Does nothing until both mirrors are loaded.
+	 * Starts the repairs that are due, each with a fresh read from ZooKeeper, and
+	 * schedules another attempt in two seconds. A due repair is dropped if the mirrored
+	 * registration is not broken. Does nothing until both mirrors are loaded.
 	 */
 	void tick(long now) {
 		if (this.pendingRepairs.isEmpty() || !this.table.instances().snapshot().loaded()

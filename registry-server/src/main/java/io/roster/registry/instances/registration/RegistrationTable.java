@@ -119,7 +119,11 @@ final class RegistrationTable implements AutoCloseable {
 		return this.znodes.get();
 	}
 
-	/** Adds a listener, which gets the current rows before this method returns. */
+	/**
+	 * Adds a listener, and returns the subscription that removes it. Before this method
+	 * returns, the listener receives the current rows, and also all records if their
+	 * mirror is in sync.
+	 */
 	synchronized Subscription subscribe(RegistrationListener listener) {
 		List<RowChange> all = new ArrayList<>();
 		this.rows.forEach((path, row) -> all.add(new RowChange(path, RegistrationRow.ABSENT, row, null)));
@@ -133,7 +137,8 @@ final class RegistrationTable implements AutoCloseable {
 
 	/**
 	 * Applies an event of the instance mirror to the rows, the size of the name list and
-	 * the latest zxid, and notifies the listeners.
+	 * the latest zxid, and notifies the listeners. Writes of unchanged data are skipped.
+	 * After a full load, also reassigns the instances to their records.
 	 */
 	private synchronized void onInstanceEvent(MirrorEvent event) {
 		List<RowChange> changes = new ArrayList<>();
@@ -199,7 +204,7 @@ final class RegistrationTable implements AutoCloseable {
 
 	/**
 	 * Adds the name of a created instance to the size of the name list, or subtracts the
-	 * name of a deleted one.
+	 * name of a deleted one. Ignores updates and record znodes.
 	 */
 	private void updateInstanceListBytes(NodeChange change) {
 		String path = change.node().path();
@@ -348,10 +353,11 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the path of the record that a znode belongs to.
+	 * Returns the path of the record that a znode belongs to. For an instance, the path
+	 * is derived from the registration id in its data.
 	 * @param node an instance znode, or the record itself
 	 * @return the path, or {@code null} if the znode is not part of a registration over
-	 * HTTP
+	 * HTTP, for example because it is ephemeral or has no data
 	 */
 	static @Nullable String recordPath(Node node) {
 		if (RegistrationRecord.isPath(node.path())) {
@@ -464,6 +470,9 @@ final class RegistrationTable implements AutoCloseable {
 		return StoredRegistration.ofRecord(this.layout, known, recordPath, record);
 	}
 
+	/**
+	 * Unsubscribes from both mirrors, without closing them.
+	 */
 	@Override
 	public void close() {
 		this.subscriptions.forEach(Subscription::close);

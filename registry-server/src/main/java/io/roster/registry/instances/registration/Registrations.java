@@ -289,7 +289,8 @@ public final class Registrations {
 
 	/**
 	 * Stores a result that this server has determined in all checks of the registration
-	 * that match the predicate.
+	 * that match the predicate, and updates the status of the instance accordingly.
+	 * Neither the ownership nor the size limits are checked.
 	 */
 	public CompletableFuture<Void> reportCheckResult(String id, Predicate<HealthCheck> filter, HealthCheck.State state,
 			String output) {
@@ -329,13 +330,15 @@ public final class Registrations {
 
 	/**
 	 * Overrides the status that the client reports, with a protocol-specific status name
-	 * and a reason. A reason is stored as a {@link StatusSetting}.
+	 * and a reason. The reason for a status other than {@code UP} is stored as a
+	 * {@link StatusSetting}; in all other cases, an existing setting is removed. The size
+	 * limits do not apply.
 	 * @param key the client's key for the instance
 	 * @param status the status, or {@code null} to remove the override
 	 * @param text the name of the status that only clients of the same protocol see, or
 	 * {@code null} for the default name
 	 * @param reason a human-readable reason, or {@code null} if none was given
-	 * @param caller the sender of the request
+	 * @param caller the sender of the request, which must be the owner or an operator
 	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
@@ -353,11 +356,11 @@ public final class Registrations {
 	}
 
 	/**
-	 * Adds metadata to an instance, as an operator does. The entries are preserved when
-	 * the client registers again.
+	 * Adds metadata to an instance, as an operator does, subject to the size limits. The
+	 * entries are preserved when the client registers again.
 	 * @param key the client's key for the instance
 	 * @param metadata the entries to set; other entries are unchanged
-	 * @param caller the sender of the request
+	 * @param caller the sender of the request, which must be the owner or an operator
 	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> addMetadata(RegistrationKey key, Map<String, String> metadata,
@@ -369,14 +372,16 @@ public final class Registrations {
 
 	/**
 	 * Applies an operator's change of the status, the metadata or both, in one
-	 * transaction with the given operations.
+	 * transaction with the given operations. Neither the ownership nor the size limits
+	 * are checked.
 	 * @param instance an instance whose record
 	 * {@linkplain ClientStates#keepsOperatorEdits stores operators' edits}
 	 * @param status the new status. {@code UP} removes the override, and {@code null}
 	 * leaves the status unchanged
 	 * @param metadata the entries to set; a {@code null} value removes the entry
 	 * @param additionalOps additional operations to commit atomically with the change
-	 * @return a future with the changed instance
+	 * @return a future with the instance as read after the change. It fails if the
+	 * instance is gone or has been replaced by a newer one
 	 */
 	CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
 			Map<String, @Nullable String> metadata, List<Op> additionalOps) {
@@ -459,6 +464,10 @@ public final class Registrations {
 		return withdraw(lookup(key.registrationId()));
 	}
 
+	/**
+	 * Removes the instance that the lookup finds, retaining the operators' edits.
+	 * Completes with whether an instance was removed.
+	 */
 	private CompletableFuture<Boolean> withdraw(RegistrationLookup lookup) {
 		return remove(lookup, (found, isLastTry) -> found.planWithdrawal(this.table.findByAddress(found.address())));
 	}

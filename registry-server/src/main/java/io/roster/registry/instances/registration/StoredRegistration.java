@@ -184,8 +184,9 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 
 	/**
 	 * Plans the registration of the instance. An existing instance of the same service
-	 * that was created together with its record is updated in place. Otherwise, both
-	 * znodes are created and any old ones are deleted. Operators' edits are preserved.
+	 * that has client data and was created together with its record is updated in place,
+	 * and keeps its owner if it has one. Otherwise, both znodes are created with the
+	 * caller as the owner, and any old ones are deleted. Operators' edits are preserved.
 	 * @param requested the data that the client has submitted
 	 * @param inherited the operators' edits of the {@link Predecessors}, used only if
 	 * there is no record with client data yet
@@ -270,7 +271,8 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 
 	/**
 	 * Plans an in-place update of the instance and the record with the client's new data
-	 * and the given owner. Operators' edits are preserved.
+	 * and the given owner. Operators' edits are preserved. The instance is written first
+	 * if its new status is {@code UP}, and otherwise the record is.
 	 */
 	private RegistrationPlan planUpdate(Instance current, ClientData before, ClientRegistration requested,
 			RegistrationOwner owner, Instant now) {
@@ -296,6 +298,8 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 	 * @param caller the caller, which must be allowed to update the registration
 	 * @param now the current time
 	 * @return the plan, which has no operations if the checks are unchanged
+	 * @throws ProblemException if the instance or its client data is missing, or if the
+	 * caller is not permitted
 	 */
 	RegistrationPlan planCheckUpdate(String name, UnaryOperator<List<HealthCheck>> change, RegistrationOwner caller,
 			Instant now) {
@@ -322,6 +326,8 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 	 * @param caller the caller, which must be the owner or an operator
 	 * @param now the current time
 	 * @return the plan
+	 * @throws ProblemException if the instance or its client data is missing, if the
+	 * instance is newer than the edit allows, or if the caller is not permitted
 	 */
 	RegistrationPlan planEdit(String name, OperatorEdit edit, RegistrationOwner caller, Instant now) {
 		Instance current = instance();
@@ -363,7 +369,8 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 
 	/**
 	 * Returns the planned instance znode with the given data, or the existing znode if
-	 * the data is unchanged.
+	 * the data is unchanged. The time of the registration is preserved, and {@code now}
+	 * is used only if there is none.
 	 */
 	private Node instanceWith(Instance current, InstanceData data, Instant now) {
 		if (data.equals(current.data())) {

@@ -38,6 +38,9 @@ public class ChangeLog {
 
 	private final JsonMapper json;
 
+	/**
+	 * Creates the log, and starts mirroring its records below {@code /roster/changes}.
+	 */
 	ChangeLog(Coordination coordination, JsonMapper json) {
 		this.journal = new Journal(coordination, ROOT);
 		this.json = json;
@@ -62,7 +65,7 @@ public class ChangeLog {
 	}
 
 	/**
-	 * Returns the changes in this replica's copy of the log.
+	 * Returns the changes in this replica's copy of the log, skipping invalid records.
 	 * @return the changes, newest first, or an empty stream if the log has not been
 	 * loaded yet
 	 */

@@ -27,6 +27,12 @@ class ChangesController {
 
 	private final ChangeLog log;
 
+	/**
+	 * Returns the latest changes, optionally only those of exactly the given path. Direct
+	 * changes of znodes are omitted unless the caller is an operator. Responds with 400
+	 * if the limit is not from 1 to 1,000, and with 503 if the log has not been loaded
+	 * yet.
+	 */
 	@Operation(summary = "List the changes of operators",
 			description = "Returns who changed the status of an instance, the configuration, a share or a znode over this "
 					+ "API, when, and why. The latest change comes first. The last 1,000 changes are kept. Only "

@@ -59,6 +59,11 @@ class OpenApiConfiguration {
 		return new Parameter().name(name).example(example).description(description);
 	}
 
+	/**
+	 * Creates the defaults for the documented operations: an example of an
+	 * invalid-request problem, the descriptions of common parameters, and the parsed
+	 * example responses.
+	 */
 	@Bean
 	OperationDefaults operationDefaults(JsonMapper json) {
 		ProblemDetail problem = Problem.INVALID_REQUEST.because("path is missing.", "field", "path");

@@ -19,6 +19,12 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class EnsembleProblems {
 
+	/**
+	 * Responds with the problem that matches ZooKeeper's error code: a missing or
+	 * existing znode, remaining children, a stale version, an ephemeral parent, a denying
+	 * ACL or an exceeded quota. A lost connection, a lost session or a timeout is
+	 * reported as an unreachable ensemble, and any other code as an internal error.
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onRefusal(KeeperException ex, HttpMethod method) {
 		String path = "'" + ex.getPath() + "' ";
@@ -40,6 +46,9 @@ class EnsembleProblems {
 		return problem.toResponse();
 	}
 
+	/**
+	 * Responds to a timeout with the problem for an unreachable ensemble (503).
+	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onTimeout(TimeoutException ex, HttpMethod method) {
 		return onRefusal(new KeeperException.OperationTimeoutException(), method);

@@ -253,7 +253,8 @@ public enum Problem implements ProblemType {
 	 * @param loaded whether the data has been loaded
 	 * @param refusal supplies the reason why ZooKeeper refuses the read, or {@code null}
 	 * if it does not
-	 * @throws ProblemException if the data has not been loaded
+	 * @throws ProblemException of the type {@link #NOT_READ_YET}, with a retry delay of
+	 * one second, if the data has not been loaded
 	 */
 	public static void requireLoaded(boolean loaded, Supplier<@Nullable String> refusal) {
 		if (!loaded) {
@@ -293,6 +294,11 @@ public enum Problem implements ProblemType {
 	@Component
 	static class Catalog implements ProblemCatalog {
 
+		/**
+		 * Returns the generic type for the status 400, 403, 404, 405, 406, 413 or 503.
+		 * Any other server error maps to {@link Problem#INTERNAL_ERROR}, and any
+		 * remaining status to {@link Problem#REFUSED}.
+		 */
 		@Override
 		public ProblemType kindOf(int status) {
 			return switch (status) {

@@ -35,6 +35,10 @@ public class ReportNodes {
 
 	private final Mirror refusals;
 
+	/**
+	 * Starts mirroring the reports of current and earlier starters. Missing parent znodes
+	 * are created each time one of the mirrors has been fully loaded.
+	 */
 	ReportNodes(Coordination coordination) {
 		this.buckets = coordination.mirror(ReportNode.ROOT, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
 		this.refusals = coordination.mirror(ZnodeRoots.REFUSALS, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
