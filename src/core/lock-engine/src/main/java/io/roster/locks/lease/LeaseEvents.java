@@ -54,8 +54,10 @@ public final class LeaseEvents {
 
 	/**
 	 * Creates the events for an answer: the grants and the outcome of an acquire, or the
-	 * refusal of a renewal. Each grant is reported once per lock. Acquires that add or
-	 * read the claims of a task produce no events.
+	 * refusal of a renewal that names a lock. Each grant is reported once per lock, and
+	 * is marked as reported in the lease. If the future of an acquire was already
+	 * cancelled or has failed, the outcome is abandoned or unavailable. Acquires that add
+	 * or read the claims of a task produce no events.
 	 * @param lease the lease of the request
 	 * @param request the request that is being answered
 	 * @param result the answer
@@ -143,8 +145,9 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * Returns how long a lease was queued before it held all its locks. A long wait
-	 * consists of several calls, so the last call does not show it.
+	 * Returns the longest time that a node of the lease was queued before it held its
+	 * lock, or 0 if no wait was measured, as for a standby. A long wait consists of
+	 * several calls, so the last call does not show it.
 	 */
 	private static long nanosInQueue(LeaseNodes nodes) {
 		long longest = 0;

@@ -91,7 +91,8 @@ record LeaseNodes(List<QueueNode> nodes) {
 	}
 
 	/**
-	 * Returns the data of the first node as of its last read or write.
+	 * Returns the data of the first node as of its last read or write. Fails if that node
+	 * has no lease data.
 	 */
 	LeaseData data() {
 		return Objects.requireNonNull(first().data());

@@ -345,6 +345,10 @@ public final class LeaseProtocol {
 		record Create(List<PendingRequest.Acquire> requests, LeaseData data,
 				Map<String, String> prefixes) implements StoreStep {
 
+			/**
+			 * Returns one transaction that creates a node with the lease data in each
+			 * lock. A missing lock is created as undeclared.
+			 */
 			@Override
 			public StoreRequest toStoreRequest(Queues queues) {
 				List<NewNode> nodes = this.prefixes.entrySet()
@@ -365,6 +369,10 @@ public final class LeaseProtocol {
 		 */
 		record Renew(QueueNode node, LeaseData data, List<PendingRequest<?>> requests) implements StoreStep {
 
+			/**
+			 * Returns a write of the data that succeeds only if the node still has its
+			 * known version.
+			 */
 			@Override
 			public StoreRequest toStoreRequest(Queues queues) {
 				return new StoreRequest.Commit(
@@ -385,6 +393,11 @@ public final class LeaseProtocol {
 		record Delete(List<QueueNode> nodes, int version, Reason reason,
 				List<PendingRequest.Release> releases) implements StoreStep {
 
+			/**
+			 * Returns one transaction that deletes all nodes, and checks only the version
+			 * of the first. An expiry is marked as raced, because all replicas attempt it
+			 * and only one succeeds.
+			 */
 			@Override
 			public StoreRequest toStoreRequest(Queues queues) {
 				List<Change> deletes = new ArrayList<>();
@@ -393,7 +406,6 @@ public final class LeaseProtocol {
 					int expectedVersion = isFirst ? this.version : StoreRequest.ANY_VERSION;
 					deletes.add(new Change.Remove(queues.path(node), expectedVersion));
 				}
-				// All replicas try to delete an expired node, and one of them succeeds.
 				return new StoreRequest.Commit(deletes, this.reason == Reason.EXPIRED);
 			}
 
@@ -408,6 +420,10 @@ public final class LeaseProtocol {
 		 */
 		record EndByOperator(PendingRequest.End request, List<QueueNode> nodes) implements StoreStep {
 
+			/**
+			 * Returns one transaction with the change that ends each node. The audit
+			 * record is not included, and must be added by the caller.
+			 */
 			@Override
 			public StoreRequest.Commit toStoreRequest(Queues queues) {
 				return new StoreRequest.Commit(this.nodes.stream().map((node) -> createChange(queues, node)).toList(),

@@ -67,7 +67,10 @@ public final class LockQuota {
 	}
 
 	/**
-	 * Checks whether a new node in the given lock would exceed a limit.
+	 * Checks whether a new node in the given lock would exceed the limits for its waiters
+	 * and nodes or, if the lock is not in use yet, the number of locks, the total size of
+	 * their names or the principal's share. Creates in flight count toward the nodes, the
+	 * size and the share.
 	 * @return the refusal for the request, or {@code null} if the node may be created
 	 */
 	@Nullable AcquireResult checkLimits(Queues queues, String lock, @Nullable String principal) {
@@ -112,7 +115,8 @@ public final class LockQuota {
 
 	/**
 	 * Counts a create that is about to be sent against the quota, until
-	 * {@link #endCreate} is called.
+	 * {@link #endCreate} is called. The first create for an unused lock also counts that
+	 * lock as pending, in total and for its principal.
 	 * @param queues the queues
 	 * @param step the create step
 	 */

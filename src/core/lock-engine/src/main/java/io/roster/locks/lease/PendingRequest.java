@@ -87,10 +87,16 @@ public abstract sealed class PendingRequest<R> {
 		this.notYoursResult = notYoursResult;
 	}
 
+	/**
+	 * Creates a request that does not wait, with the lock and the principal of the claim.
+	 */
 	private PendingRequest(Claim claim, R goneResult, R notYoursResult) {
 		this(locksOf(claim), claim.principal(), claim.principalType(), Duration.ZERO, goneResult, notYoursResult);
 	}
 
+	/**
+	 * Returns a list with the claim's lock, or an empty list if it names none.
+	 */
 	private static List<String> locksOf(Claim claim) {
 		return (claim.lock() != null) ? List.of(claim.lock()) : List.of();
 	}
@@ -171,7 +177,8 @@ public abstract sealed class PendingRequest<R> {
 	}
 
 	/**
-	 * Records that the ensemble has confirmed a renewal for this request.
+	 * Records that the ensemble has confirmed a renewal for this request. The base
+	 * implementation only stores the czxid.
 	 * @param czxid the czxid of the renewed nodes
 	 * @param previousVersion the version of the first node before the renewal
 	 * @param version the version of the first node after the renewal
@@ -204,7 +211,8 @@ public abstract sealed class PendingRequest<R> {
 
 	/**
 	 * Returns whether the write for this request went to nodes that are older than the
-	 * given ones, and are therefore gone.
+	 * given ones, and are therefore gone. Returns {@code false} if the czxid of that
+	 * write is unknown. Only meaningful if {@link #hasWritten()}.
 	 */
 	boolean hasWrittenBefore(LeaseNodes nodes) {
 		return this.writtenCzxid != QueueNode.UNKNOWN_CZXID && this.writtenCzxid < nodes.czxid();
@@ -323,9 +331,11 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Records that the ensemble has confirmed the creation of nodes for this request.
+		 * Records that the ensemble has confirmed the creation of nodes for this request,
+		 * and resets the progress of its wait.
 		 * @param czxid the czxid of the nodes
-		 * @param isOnlyCall whether the nodes were created only for this request
+		 * @param isOnlyCall whether the nodes were created only for this request, which
+		 * then owns them and may delete them
 		 */
 		void recordCreation(long czxid, boolean isOnlyCall) {
 			resetProgress(false);
@@ -333,6 +343,11 @@ public abstract sealed class PendingRequest<R> {
 			this.ownVersion = isOnlyCall ? 0 : NOT_OWN;
 		}
 
+		/**
+		 * Records the renewal. If this request has not written to these nodes before, it
+		 * counts as joining them and its progress is reset. It remains their owner only
+		 * if it owned the previous version and the renewal served no other request.
+		 */
 		@Override
 		void recordRenewal(long czxid, int previousVersion, int version, boolean isOnlyCall) {
 			if (super.writtenCzxid != czxid) {
@@ -368,6 +383,10 @@ public abstract sealed class PendingRequest<R> {
 		/**
 		 * Returns whether another node already existed when this request began to wait.
 		 * Of two requests that close a cycle, only the later one is refused.
+		 * <p>
+		 * The result is {@code true} if this request joined existing nodes, or if both
+		 * nodes belong to the same lease. Otherwise the nodes are compared by czxid, and
+		 * then by lock and name.
 		 * @param own the node of this request
 		 * @param other the node to compare with
 		 * @return {@code true} if this request counts as the later one
@@ -437,6 +456,10 @@ public abstract sealed class PendingRequest<R> {
 			return node;
 		}
 
+		/**
+		 * Returns whether this renewal comes from an acquire request whose mode differs
+		 * from the node's. Returns {@code false} for a plain renewal.
+		 */
 		boolean asksForOtherMode(LeaseData node) {
 			return this.request != null && this.request.mode() != node.mode();
 		}

@@ -34,6 +34,10 @@ final class ReleasedLeases {
 
 	};
 
+	/**
+	 * Records a release, replacing any earlier claim for the lease. Evicts the oldest
+	 * claim if the limit is exceeded.
+	 */
 	void add(Claim claim) {
 		this.claims.put(claim.lease(), claim);
 	}

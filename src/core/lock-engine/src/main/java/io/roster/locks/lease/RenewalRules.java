@@ -76,7 +76,8 @@ final class RenewalRules {
 	 * Refuses a renewal whose token or mode does not match the lease. This rule precedes
 	 * any write, because a refused call must change nothing. A token that belongs to
 	 * other nodes is answered as gone only after a sync, because this replica may not
-	 * have seen those nodes yet.
+	 * have seen those nodes yet. A request for another mode is answered with the
+	 * unchanged lease, which the caller turns into the refusal.
 	 */
 	static @Nullable Step refuseOtherTokenOrMode(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Renew request : input.lease().renewals) {

@@ -99,6 +99,10 @@ public final class ReplicaState {
 		return this.leases.get(id);
 	}
 
+	/**
+	 * Returns the tracked lease whose id is in the node's name, or {@code null} if there
+	 * is none.
+	 */
 	private @Nullable TrackedLease leaseOf(QueueNodeName node) {
 		return (node.lease() != null) ? find(node.lease()) : null;
 	}
@@ -195,9 +199,10 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Adds this replica's own release to a lease that was released before. A pending
-	 * release of a client is no substitute: it may time out, be cancelled or be refused
-	 * before it has deleted anything.
+	 * Adds this replica's own release, which has no deadline, to a lease that was
+	 * released before. Does nothing if no release is recorded or such a release is
+	 * already pending. A pending release of a client is no substitute: it may time out,
+	 * be cancelled or be refused before it has deleted anything.
 	 */
 	private void releaseAgain(TrackedLease lease) {
 		Claim claim = (lease.id() != null) ? this.releasedLeases.find(lease.id()) : null;
@@ -257,7 +262,8 @@ public final class ReplicaState {
 
 	/**
 	 * Replaces the queues after a resync, reassigns all nodes to their leases, and wakes
-	 * every lease.
+	 * every lease. For a lease that has lost a node, records the current time as the time
+	 * of the loss.
 	 */
 	void replaceQueues(Queues queues) {
 		this.queues = queues;
@@ -288,14 +294,16 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Adds a new node to its queue and its lease, without changing the queue's numbering.
+	 * Adds a new node like {@link #add(QueueNode, Numbering)}, without changing the
+	 * queue's numbering.
 	 */
 	void add(QueueNode node) {
 		add(node, null);
 	}
 
 	/**
-	 * Adds a new node to its queue and its lease.
+	 * Adds a new node to its queue and its lease, wakes the affected leases, and reports
+	 * the change. A lease that was released before is released again.
 	 * @param numbering the new numbering of the queue, or {@code null} to keep the
 	 * current one
 	 */
@@ -367,9 +375,13 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Removes a node whose deletion an event or a reply has confirmed, and wakes its
-	 * lease and the new holders. A lease whose client had scheduled its end is recorded
-	 * as released. Does nothing if the queue does not contain this very node.
+	 * Removes a node whose deletion an event or a reply has confirmed, reports the
+	 * change, and wakes its lease and the new holders. Does nothing if the queue does not
+	 * contain this very node.
+	 * <p>
+	 * A lease whose client had scheduled its end is recorded as released, and is released
+	 * again if it has another node in the same lock. Removing a hidden node marks the
+	 * queue to be listed again.
 	 * @param node the deleted node
 	 */
 	void remove(QueueNode node) {

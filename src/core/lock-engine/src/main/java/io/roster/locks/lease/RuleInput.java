@@ -83,13 +83,16 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		return nodes.nodes().stream().filter((node) -> !this.queues.holds(node)).toList();
 	}
 
+	/**
+	 * Returns the queue of the node's lock, which must exist.
+	 */
 	LockQueue queue(QueueNode node) {
 		return Objects.requireNonNull(this.queues.find(node.lock()));
 	}
 
 	/**
 	 * Returns those of the given locks whose znodes this replica has never read, or has
-	 * not read since their last modification.
+	 * not read since their last modification. Locks that have no queue are omitted.
 	 */
 	List<String> outdatedLocks(Collection<String> locks) {
 		List<String> outdated = new ArrayList<>(0);

@@ -39,8 +39,9 @@ public final class StoreEventHandler {
 	}
 
 	/**
-	 * Applies an event of the ensemble to the state, regardless of which client caused
-	 * it.
+	 * Advances the revision and applies an event of the ensemble to the state, regardless
+	 * of which client caused it. A disconnection only records the time of the last
+	 * contact, which the next resync uses to pause the TTLs.
 	 * @param event the event
 	 */
 	public void handle(StoreEvent event) {
@@ -63,8 +64,10 @@ public final class StoreEventHandler {
 	}
 
 	/**
-	 * Adds the queue of a new lock, or adds a new node to its queue. A child znode whose
-	 * name is not that of a node only advances the queue's numbering.
+	 * Adds the queue of a new lock, or adds a new node to its queue. If a new lock
+	 * already has a queue, its configuration is marked as outdated and its numbering
+	 * restarts. A child znode whose name is not that of a node only advances the queue's
+	 * numbering.
 	 */
 	private void onCreated(StoreEvent.Znode znode) {
 		LockQueue queue = queues().find(znode.lock());

@@ -76,7 +76,8 @@ public final class StoreReplyHandler {
 	}
 
 	/**
-	 * Records a step as in flight. Must be called before the step is sent.
+	 * Records a step as in flight, and tracks its nodes as {@link EndingNodes} if it is
+	 * an expiry or an operator's request. Must be called before the step is sent.
 	 * @param lease the lease
 	 * @param step the step that is about to be sent
 	 * @param resyncs the current resync count
@@ -87,7 +88,12 @@ public final class StoreReplyHandler {
 	}
 
 	/**
-	 * Applies the reply to the step that is in flight for a lease, and wakes the lease.
+	 * Applies the reply to the step that is in flight for a lease, and wakes the lease. A
+	 * step whose reply was lost is remembered until the next resync.
+	 * <p>
+	 * If the ensemble has refused the step, expiry is paused and the failure is returned,
+	 * except for a read that only serves to explain a refusal. A failure is also returned
+	 * if created nodes are missing from the queues although the connection was not lost.
 	 * @param lease the lease
 	 * @param reply the reply
 	 * @param wasDisconnected whether the connection has been lost since the step was
@@ -147,7 +153,8 @@ public final class StoreReplyHandler {
 
 	/**
 	 * Pauses the expiry of the lease if the ensemble has refused the step, so that it is
-	 * not retried immediately. A refused expiry is logged once per lock.
+	 * not retried immediately. A lost reply, a missing node and a version conflict are
+	 * not refusals. A refused expiry is logged once per lock.
 	 * @return whether the step was refused
 	 */
 	private boolean pauseIfRefused(TrackedLease lease, Step.StoreStep step, StoreReply reply) {
@@ -327,9 +334,14 @@ public final class StoreReplyHandler {
 
 	/**
 	 * Applies the reply to a delete. On success, reports the end of the lease and removes
-	 * the nodes. If the nodes may still exist, they count in their queues again, and are
-	 * marked as outdated where the failure requires a new read. Releases count as
-	 * successful even if the reply was lost.
+	 * the nodes. A single node that was already gone is removed without a report. If the
+	 * nodes may still exist, they count in their queues again, and are marked as outdated
+	 * where the failure requires a new read. Releases count as successful even if the
+	 * reply was lost.
+	 * <p>
+	 * If the delete of refused or duplicate nodes fails, this replica no longer regards
+	 * them as its own. After a delete of misplaced nodes, the acquires start over
+	 * regardless of the outcome.
 	 */
 	private void afterDelete(TrackedLease lease, Step.Delete step, StoreReply reply) {
 		boolean isSingleNode = step.nodes().size() == 1;
@@ -405,7 +417,7 @@ public final class StoreReplyHandler {
 	/**
 	 * Applies the reply to an operator's request. On success, reports the end of the
 	 * lease and, if it was forced, removes the nodes. After a failure, marks the nodes to
-	 * be read again.
+	 * be read again. Does nothing if the reply was lost.
 	 */
 	private void afterEnd(TrackedLease lease, Step.EndByOperator step, StoreReply reply) {
 		if (reply.isDone()) {

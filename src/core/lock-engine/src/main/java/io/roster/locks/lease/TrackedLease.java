@@ -163,9 +163,9 @@ public final class TrackedLease {
 
 	/**
 	 * Returns the latest acquire if it has been refused and must delete its nodes before
-	 * it is answered, or otherwise {@code null}. A call may only delete nodes that no
-	 * other call has written to, because only the client knows which of its calls was the
-	 * last.
+	 * it is answered. Returns {@code null} otherwise, and whenever a renewal is pending.
+	 * A call may only delete nodes that no other call has written to, because only the
+	 * client knows which of its calls was the last.
 	 */
 	PendingRequest.@Nullable Acquire findRefusedAcquire() {
 		if (this.acquires.isEmpty()) {

@@ -151,7 +151,8 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
-	 * Returns the paths of the znodes that store this floor. They must be created in the
+	 * Returns the paths of the znodes that store this floor: that of the base and then
+	 * that of the epoch, each omitted if its value is 0. They must be created in the
 	 * returned order, because a stored epoch implies that the base has been raised for
 	 * it.
 	 * @param root the root path of the locks

@@ -110,9 +110,11 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 	}
 
 	/**
-	 * Returns whether a token could have been issued for a node. The token's floor need
-	 * not be stored any more. But it must not be below the floor at the node's creation,
-	 * which excludes the tokens of older nodes whose czxid has the same lower half.
+	 * Returns whether a token could have been issued for a node, which means that it is
+	 * the czxid plus a floor. That floor need not be stored any more. But it must not be
+	 * below the floor at the node's creation, which excludes the tokens of older nodes
+	 * whose czxid has the same lower half. A floor of whole epochs, as 0.1.0-preview
+	 * used, is always accepted.
 	 * @param token the token to check
 	 * @param czxid the transaction that created the node
 	 */

@@ -77,7 +77,8 @@ public final class FloorHistory {
 	 * Returns the base that was in effect at a transaction. Bases are deleted from the
 	 * lowest upwards, so no base is missing after one that is still stored.
 	 * @param zxid the transaction
-	 * @return the base, or {@code null} if the stored znodes do not show it
+	 * @return the base, or {@code null} if no stored base is old enough or the czxid of
+	 * any floor znode is unknown
 	 */
 	public @Nullable Long baseAt(long zxid) {
 		long base = lowerBoundAt(zxid).base();

@@ -53,6 +53,10 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 
 	private static final ObjectWriter WRITER = JSON.writerFor(LeaseData.class);
 
+	/**
+	 * Copies the collections and normalizes the values: missing metadata becomes an empty
+	 * map, and an empty principal or list of locks becomes {@code null}.
+	 */
 	@SuppressWarnings("NullAway") // Jackson passes null for absent fields
 	public LeaseData {
 		metadata = (metadata != null) ? Map.copyOf(metadata) : Map.of();
@@ -98,7 +102,8 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 	}
 
 	/**
-	 * Returns a copy that is marked as ending, with the given time as its TTL.
+	 * Returns a copy that is marked as ending, with the given time, but at least one
+	 * millisecond, as its TTL.
 	 * @param time the remaining lifetime, counted from the write
 	 */
 	public LeaseData endingAfter(Duration time) {

@@ -65,7 +65,8 @@ public record LockConfig(@Nullable LockKind kind, @Nullable Integer permits) {
 
 	/**
 	 * Returns whether the data of a lock's znode was written by Roster, rather than by a
-	 * ZooKeeper client that created the lock itself.
+	 * ZooKeeper client that created the lock itself. Roster writes either an empty JSON
+	 * object or a declaration.
 	 */
 	public static boolean isWrittenByRoster(byte @Nullable [] bytes) {
 		return Arrays.equals(NONE.bytes(), bytes) || parse(bytes).declared();

@@ -95,7 +95,8 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 
 	/**
 	 * Returns a copy in which the given node is added, or replaces the node of the same
-	 * name. Adding a node updates the holders.
+	 * name. Adding a node updates the holders. A node that was handed over stays among
+	 * the released nodes.
 	 */
 	public LockQueue with(QueueNode node, long now) {
 		if (this.released.containsKey(node.name())) {
@@ -192,7 +193,8 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 
 	/**
 	 * Returns a copy in which the nodes after the known holders become holders, in order,
-	 * until one of them has to wait.
+	 * until one of them has to wait. A node that holds the lock for the first time
+	 * records the given time.
 	 * @param count the number of known holders, or 0 to recompute all holders
 	 * @param lastKnownHolder the last known holder, or {@code null} to start at the head
 	 * of the line
@@ -219,7 +221,8 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 
 	/**
 	 * Returns whether the next node can join the given number of holders, because a
-	 * permit is free or because the node and the holders are all shared.
+	 * permit is free, or because the lock has a single permit and both the node and the
+	 * first holder are shared.
 	 */
 	private boolean canJoinHolders(int holderCount, boolean isShared) {
 		if (holderCount < permits()) {

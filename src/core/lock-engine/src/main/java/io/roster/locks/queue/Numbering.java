@@ -26,8 +26,10 @@ public record Numbering(@Nullable Long next, boolean isComplete) {
 	public static final Numbering NEW = new Numbering(0L, true);
 
 	/**
-	 * Returns the state after a node has been created. The result is marked as incomplete
-	 * if a number was skipped or the expected number was unknown.
+	 * Returns the state after a node has been created. The expected number normally
+	 * advances by one, even for a node with no number or an older one. If a number was
+	 * skipped or the expected number was unknown, the result is marked as incomplete and
+	 * continues after the node's number, if it has one.
 	 * @param name the name of the node, or {@code null} if it has no sequence number
 	 */
 	public Numbering afterCreate(@Nullable QueueNodeName name) {

@@ -234,6 +234,9 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 				this.version, this.type, this.data, now);
 	}
 
+	/**
+	 * Returns the lock name and the node name, separated by a slash.
+	 */
 	@Override
 	public String toString() {
 		return this.lock + "/" + this.name.text();

@@ -84,7 +84,8 @@ public record QueueNodeName(String text, long sequence, LockKind kind, boolean s
 
 	/**
 	 * Builds the name for the node of a lease, without the sequence number that ZooKeeper
-	 * appends.
+	 * appends. The name has Curator's format, and ends with the read or write marker for
+	 * a read-write lock, and with the mutex marker for any other kind.
 	 */
 	public static String prefix(UUID lease, LockKind kind, Mode mode) {
 		String marker = MUTEX;

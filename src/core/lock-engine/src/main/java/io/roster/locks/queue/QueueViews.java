@@ -112,8 +112,9 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Returns the shortest owner or principal name in a queue that contains the search
-	 * text, with its position (0 for a holder). Returns {@code null} if no name matches.
+	 * Returns the shortest name in a queue that contains the search text, with its
+	 * position (0 for a holder). A node's principal is considered only if its owner does
+	 * not match. Returns {@code null} if no name matches.
 	 */
 	private static LockSummary.@Nullable Match findClosestMatch(LockQueue queue, String searchText) {
 		LockSummary.Match closest = null;
@@ -290,7 +291,9 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Infers the kind of client that created a node from the node's type and name format.
+	 * Infers the kind of client that created a node. A lease, or an unread node that is
+	 * named like one, is {@code REST}. An ephemeral node with such a name is
+	 * {@code CURATOR}, and any other node is {@code FOREIGN}.
 	 */
 	private static ClientKind clientKind(QueueNode node) {
 		return switch (node.type()) {
@@ -304,7 +307,8 @@ public final class QueueViews {
 	/**
 	 * Returns the time from which the TTL of a node's lease counts. For a multi-lock
 	 * lease, the time comes from the node of the alphabetically first lock, because
-	 * renewals write only to that node.
+	 * renewals write only to that node. If that node is missing, the given node's own
+	 * time is used.
 	 */
 	private long leaseTtlStart(QueueNode node) {
 		String firstLock = Collections.min(node.locks());

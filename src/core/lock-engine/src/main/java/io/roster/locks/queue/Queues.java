@@ -181,8 +181,9 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	}
 
 	/**
-	 * Returns the numbers of locks, holders, waiters and scheduled tasks. The nodes of
-	 * tasks are not counted as holders or waiters.
+	 * Returns the numbers of locks, holders, waiters and scheduled tasks. The number of
+	 * locks includes idle locks and those of tasks, but the nodes of tasks are not
+	 * counted as holders or waiters.
 	 */
 	public LockCounts counts() {
 		List<LockQueue> tasks = this.locks.values().stream().filter((queue) -> queue.task() != null).toList();

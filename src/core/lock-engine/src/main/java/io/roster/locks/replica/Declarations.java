@@ -98,9 +98,11 @@ final class Declarations {
 	}
 
 	/**
-	 * Continues a declaration after the znode of the lock has been read. Creates a
-	 * missing znode, completes the call if the configuration already matches, increases
-	 * the permits of a semaphore in use, or else replaces the znode.
+	 * Continues a declaration after the znode of the lock has been read, or fails the
+	 * call if the read failed. Creates a missing znode, completes the call if the
+	 * configuration already matches, increases the permits of a semaphore in use, or else
+	 * replaces the znode. Another client's znode is replaced through
+	 * {@link #replaceForeign}.
 	 */
 	private void writeDeclaration(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
 			int attemptsLeft, StoreReply read) {
@@ -239,10 +241,12 @@ final class Declarations {
 	}
 
 	/**
-	 * Handles the reply to the write of a declaration. Completes the call if the lock was
-	 * declared or is in use, and otherwise retries. Fails the call if the reply was lost
-	 * or no attempts are left.
-	 * @param isAllowedInUse whether the change is allowed while the lock has nodes
+	 * Handles the reply to the write of a declaration, and completes the call on success.
+	 * If the lock has nodes that forbid the change, reads its current kind and permits
+	 * and reports it as in use. Any other failure is retried, but fails the call if the
+	 * reply was lost or no attempts are left.
+	 * @param isAllowedInUse whether the change is allowed while the lock has nodes, in
+	 * which case a non-empty queue causes a retry
 	 */
 	private void handleWriteReply(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
 			StoreReply reply, boolean isAllowedInUse, int attemptsLeft) {

@@ -55,8 +55,9 @@ final class FloorClock {
 	 * @param floor the current floor
 	 * @param isLossKnown whether data has been lost, so that the floor may be arbitrarily
 	 * old
-	 * @return the clock's date, or {@link #NO_DATE} if it is too far ahead of or behind
-	 * the floor
+	 * @return the clock's date, or {@link #NO_DATE} if it is after {@link #LATEST_DATE},
+	 * too far behind the floor, or too far ahead of it. The last check is skipped after a
+	 * loss of data and for a floor that was never raised
 	 */
 	Instant dateForRaise(FencingFloor floor, boolean isLossKnown) {
 		Instant now = this.clock.instant();

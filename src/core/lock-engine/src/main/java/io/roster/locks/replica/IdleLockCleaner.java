@@ -65,8 +65,9 @@ final class IdleLockCleaner {
 
 	/**
 	 * Starts deleting the locks that have been idle for too long, and the oldest idle
-	 * locks in excess of the limit. Does nothing if a cleanup is running or the replica
-	 * is not in sync.
+	 * locks in excess of the limit. All idle locks are deleted if the lock names take
+	 * more than half of the permitted size. Does nothing if a cleanup is running or the
+	 * replica is not in sync.
 	 */
 	void cleanUp() {
 		if (this.isRemoving || !this.replica.isInSync()) {

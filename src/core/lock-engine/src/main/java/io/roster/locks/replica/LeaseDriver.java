@@ -81,7 +81,9 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * Submits a request for a lease, and returns the future of its answer. Thread-safe.
+	 * Sets the deadline of a request for a lease, submits it, and returns the future of
+	 * its answer. The future fails if this replica is unavailable, and cancelling it
+	 * abandons the request. Thread-safe.
 	 */
 	<R> CompletableFuture<R> submit(UUID lease, PendingRequest<R> request) {
 		request.recordArrival(this.replica.now(), this.options.answerWithin());
@@ -137,8 +139,9 @@ final class LeaseDriver {
 
 	/**
 	 * Withdraws a request that was cancelled because its client has gone or this replica
-	 * is stopping. The nodes of a waiting request are kept. A request that does not want
-	 * to wait stays pending until its nodes have been deleted.
+	 * is stopping, and reports an acquire to the listeners as abandoned. The nodes of a
+	 * waiting request are kept. An acquire that does not want to wait and owns its nodes
+	 * stays pending until they have been deleted.
 	 */
 	private void abandon(UUID id, PendingRequest<?> request) {
 		TrackedLease lease = this.state.find(id);
@@ -179,7 +182,8 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * Executes the steps of a lease until the protocol lets it sleep.
+	 * Executes the steps of a lease until the protocol lets it sleep. Then sets its wake
+	 * timer, or stops tracking the lease if it is idle.
 	 */
 	private void drive(TrackedLease lease) {
 		Step step = chooseNextStep(lease);
@@ -196,6 +200,12 @@ final class LeaseDriver {
 						this.quota, this.replica.tokens(), this.state::isRefused));
 	}
 
+	/**
+	 * Answers, fails or refuses a request, begins a wait, or sends a store request,
+	 * according to the type of the step. A refusal is only recorded, and is answered by a
+	 * later step. A failed acquire that still has nodes to delete stays pending, although
+	 * its future fails.
+	 */
 	private void executeStep(TrackedLease lease, Step step) {
 		if (step instanceof Step.Answer<?> answer) {
 			answer(lease, answer);
@@ -279,9 +289,10 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * Sends a step to the ensemble, and hands the lock over early if the step is a
-	 * release. The reply updates the state and wakes the lease, and fails its requests if
-	 * the step was refused.
+	 * Sends a step to the ensemble, and may hand the lock over early if the step is a
+	 * release. A create counts against the quota while it is in flight. The reply updates
+	 * the state and wakes the lease, and fails its requests if the step was refused. A
+	 * successful operator's request also trims the audit records.
 	 */
 	private void send(TrackedLease lease, Step.StoreStep step) {
 		StoreRequest request = createStoreRequest(step);

@@ -200,6 +200,9 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		return (text != null) ? text.length() : 0;
 	}
 
+	/**
+	 * Returns the total number of characters in all keys and values.
+	 */
 	private static int length(Map<String, String> texts) {
 		return texts.entrySet().stream().mapToInt((text) -> text.getKey().length() + text.getValue().length()).sum();
 	}

@@ -38,8 +38,9 @@ final class QueueReader implements NodeReader {
 	}
 
 	/**
-	 * Reads the given nodes and locks into the replica's state. The callback receives
-	 * {@code false} if any reply was lost.
+	 * Reads the given nodes together, and each lock separately, into the replica's state.
+	 * The callback runs once after all replies, and receives {@code false} only if one
+	 * was lost. If there is nothing to read, it receives {@code true} without a request.
 	 */
 	@Override
 	public void read(Collection<QueueNode> nodes, Collection<String> locks, Consumer<Boolean> callback) {
@@ -67,9 +68,10 @@ final class QueueReader implements NodeReader {
 	}
 
 	/**
-	 * Looks up a node after a sync with the ensemble, and reads it if its owner is not
-	 * known yet.
-	 * @return a future with the node, or with an empty result if the node does not exist
+	 * Looks up a node after a sync with the ensemble, and reads it if it has never been
+	 * read.
+	 * @return a future with the node, or with an empty result if the node does not exist.
+	 * Fails with a {@link LocksUnavailableException} if the ensemble does not answer
 	 */
 	CompletableFuture<Optional<QueueNode>> locate(NodeKey key) {
 		return this.replica.callWithTimeout((call) -> this.replica.store.send(new StoreRequest.Sync(), (synced) -> {
@@ -100,8 +102,9 @@ final class QueueReader implements NodeReader {
 	}
 
 	/**
-	 * Lists the locks that have holders or waiters, optionally filtered by a part of the
-	 * owner or, if requested, of the lock name.
+	 * Lists the known locks, including idle ones, optionally filtered by a part of an
+	 * owner or principal or, if requested, of the lock name. If more than the limit
+	 * match, returns those with the longest waits.
 	 */
 	CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
 		return readAndBuildView((views) -> views.unreadLeaseNodes(owner != null), null,
@@ -110,7 +113,7 @@ final class QueueReader implements NodeReader {
 
 	/**
 	 * Returns the deadlocks that the last search has found, without reading from the
-	 * ensemble.
+	 * ensemble. The future fails if the queues have never been loaded.
 	 */
 	CompletableFuture<DeadlockList> deadlocks() {
 		return readAndBuildView((views) -> List.of(), "", (views) -> this.replica.deadlocks.latestResult());

@@ -78,6 +78,10 @@ final class Replica {
 
 	private int resyncCount;
 
+	/**
+	 * Creates and connects the components. No events are received until {@link #open()}
+	 * is called.
+	 */
 	Replica(LockStore store, LockOptions options, LongSupplier ticker, Clock clock, AuditRecords records,
 			long counterResetThreshold, LeaseDriver.Protocol protocol) {
 		this.store = store;
@@ -135,8 +139,13 @@ final class Replica {
 
 	/**
 	 * Applies an event of the ensemble to the floor of the tokens, the state and the
-	 * other components. A disconnection marks this replica as out of sync and starts
-	 * delaying requests. A resync marks it as in sync and resumes them.
+	 * other components.
+	 * <p>
+	 * A disconnection marks this replica as out of sync and, if it was in sync, starts
+	 * delaying requests. A resync marks it as loaded and in sync, completes
+	 * {@link #started}, and resumes the requests. A deleted lock is restored if its
+	 * declaration has recently replaced a foreign znode, and a modified lock is read
+	 * again if it has nodes.
 	 */
 	private void handleEvent(StoreEvent received) {
 		StoreEvent event = this.floor.applyAndFilter(received);
@@ -236,7 +245,8 @@ final class Replica {
 	}
 
 	/**
-	 * Stops accepting requests, fails the pending ones, and closes the watches. The
+	 * Stops accepting requests, fails the pending and delayed ones and an incomplete
+	 * {@link #started} future, and closes the watches. The store stays open, and the
 	 * stored leases are not affected. Thread-safe.
 	 */
 	void close() {
@@ -264,6 +274,9 @@ final class Replica {
 		return this.state.queues();
 	}
 
+	/**
+	 * Creates views of the current queues, with the current tokens and time.
+	 */
 	QueueViews views() {
 		return new QueueViews(queues(), tokens(), now());
 	}

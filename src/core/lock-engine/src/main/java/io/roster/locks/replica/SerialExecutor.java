@@ -50,6 +50,12 @@ final class SerialExecutor implements Executor {
 		this.afterEachTask = afterEachTask;
 	}
 
+	/**
+	 * Waits for the lock, and runs the task and all tasks that it submits on the calling
+	 * thread, each followed by the {@code afterEachTask} callback. Then releases the lock
+	 * and runs the deferred actions. Failures are logged and not thrown. A call from
+	 * within a task only queues the new task.
+	 */
 	@Override
 	public void execute(Runnable task) {
 		if (this.lock.isHeldByCurrentThread()) {

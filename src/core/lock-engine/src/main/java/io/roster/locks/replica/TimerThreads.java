@@ -33,6 +33,10 @@ final class TimerThreads implements AutoCloseable {
 	 */
 	private volatile long lastTick = System.nanoTime();
 
+	/**
+	 * Starts two daemon threads, and schedules the replica's ticks, deadlock scans and
+	 * cleanups of idle locks.
+	 */
 	TimerThreads(Replica replica) {
 		this.threads = new ScheduledThreadPoolExecutor(2, new DaemonThreads("roster-locks-timer"));
 		IdleLockCleaner idleLocks = new IdleLockCleaner(replica);
@@ -60,6 +64,9 @@ final class TimerThreads implements AutoCloseable {
 		return System.nanoTime() - this.lastTick < STALL_TIMEOUT.toNanos();
 	}
 
+	/**
+	 * Stops the periodic work and interrupts the threads, without waiting for them.
+	 */
 	@Override
 	public void close() {
 		this.threads.shutdownNow();

@@ -82,6 +82,10 @@ public final class ZooKeeperLocks implements Locks {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
+	/**
+	 * Creates the store, the audit trail and the replica, subscribes to the mirror, and
+	 * starts the timer threads.
+	 */
 	private ZooKeeperLocks(Mirror mirror, Mirror records, Supplier<Znodes> znodes, LockOptions options,
 			LongSupplier ticker, Clock clock, long counterResetThreshold) {
 		this.store = new LockStore(mirror, znodes, options.writesTogether());
@@ -107,6 +111,10 @@ public final class ZooKeeperLocks implements Locks {
 		return create(coordination, options, System::nanoTime, Clock.systemUTC(), COUNTER_RESET_THRESHOLD);
 	}
 
+	/**
+	 * Opens mirrors of the locks and the audit records, and starts a replica with the
+	 * given clocks and threshold for resetting sequence counters.
+	 */
 	static ZooKeeperLocks create(Coordination coordination, LockOptions options, LongSupplier ticker, Clock clock,
 			long counterResetThreshold) {
 		Mirror mirror = coordination.mirror(options.root(), MirrorOptions.namesOnly());
@@ -178,13 +186,18 @@ public final class ZooKeeperLocks implements Locks {
 		return this.mirror.subscribe(listener);
 	}
 
+	/**
+	 * Validates the request against the limits, throwing immediately if it is invalid,
+	 * and submits it. A request with a fencing token comes from a holder that asks for a
+	 * longer TTL, and is processed as a renewal. Cancelling the future abandons the
+	 * request.
+	 */
 	@Override
 	public CompletableFuture<AcquireResult> acquire(AcquireRequest request) {
 		this.limits.check(request);
 		if (request.fencingToken() == null) {
 			return submit(request.lease(), new PendingRequest.Acquire(request));
 		}
-		// A client with a token holds the lock already, and asks for a longer TTL.
 		CompletableFuture<RenewResult> renewal = submit(request.lease(), new PendingRequest.Renew(request));
 		CompletableFuture<AcquireResult> result = renewal.thenApply((done) -> AcquireResult.of(done, request.mode()));
 		// If the caller cancels the result, the renewal ends too.
@@ -195,7 +208,8 @@ public final class ZooKeeperLocks implements Locks {
 	/**
 	 * Acquires locks only if they are free now. Intended for a replica that cannot accept
 	 * more waiting calls. Writes nothing if this replica sees other holders or waiters of
-	 * a lock. A lease that is already queued keeps its position for another TTL.
+	 * a lock. A lease that is already queued keeps its position for another TTL. A
+	 * request with a fencing token is processed as a renewal, as in {@link #acquire}.
 	 * @param request the request, whose wait is ignored
 	 * @return the result. If the call would have to wait, this is
 	 * {@link AcquireResult.Refused}, possibly without holders, or
@@ -237,18 +251,31 @@ public final class ZooKeeperLocks implements Locks {
 				new PendingRequest.Renew(claim, FencingTokenCalculator.parse(fencingToken), endAfter));
 	}
 
+	/**
+	 * Validates the claim and releases its lease, whether it is held or waiting. The
+	 * result shows if the lease was already gone or belongs to another principal.
+	 */
 	@Override
 	public CompletableFuture<ReleaseResult> release(Claim claim) {
 		this.limits.check(claim);
 		return submit(claim.lease(), new PendingRequest.Release(claim));
 	}
 
+	/**
+	 * Validates the claim and looks up its lease after a sync with the ensemble, without
+	 * renewing it.
+	 */
 	@Override
 	public CompletableFuture<FindResult> find(Claim claim) {
 		this.limits.check(claim);
 		return submit(claim.lease(), new PendingRequest.Find(claim));
 	}
 
+	/**
+	 * Validates the name and the permits, and stores the declaration, creating the lock
+	 * if necessary. While the lock has nodes, any change other than more permits for a
+	 * semaphore is answered as in use.
+	 */
 	@Override
 	public CompletableFuture<DeclareResult> declare(String lock, LockKind kind, int permits) {
 		String name = this.limits.checkNewLock(lock);
@@ -404,19 +431,22 @@ public final class ZooKeeperLocks implements Locks {
 		return this.replica.reader.view(name, limit);
 	}
 
+	/**
+	 * Lists all locks that this replica knows, including idle ones, ordered by name.
+	 */
 	@Override
 	public CompletableFuture<LockList> locks() {
 		return locks(null, false, Integer.MAX_VALUE);
 	}
 
 	/**
-	 * Lists the locks that have holders or waiters.
-	 * @param owner text that an owner or a principal must contain, or {@code null} for
-	 * all locks
+	 * Lists the matching locks that this replica knows, including idle ones.
+	 * @param owner text that an owner or a principal must contain, ignoring case, or
+	 * {@code null} for all locks
 	 * @param matchLockName whether a lock also matches if its name contains the text
 	 * @param limit the maximum number of locks. If more match, those with the longest
 	 * waits are returned
-	 * @return the locks, ordered by name
+	 * @return the locks, ordered by name, or by longest wait if more than the limit match
 	 */
 	public CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
 		return this.replica.reader.locks(owner, matchLockName, limit);
@@ -440,6 +470,10 @@ public final class ZooKeeperLocks implements Locks {
 		return this.replica.queues().longestWait(this.replica.now());
 	}
 
+	/**
+	 * Returns the deadlocks that the last periodic search has found, without starting a
+	 * new search.
+	 */
 	@Override
 	public CompletableFuture<DeadlockList> deadlocks() {
 		return this.replica.reader.deadlocks();

@@ -203,7 +203,8 @@ public final class LockStore implements AutoCloseable {
 	/**
 	 * Returns the exception to report for a request that the ensemble rejected, or
 	 * {@code null} if there was no error or the connection was lost. Denied access
-	 * becomes a {@link LocksUnavailableException}, because a later retry may succeed.
+	 * becomes a {@link LocksUnavailableException}, because a later retry may succeed. Any
+	 * other error becomes an {@link IllegalStateException}.
 	 */
 	private @Nullable RuntimeException toException(Reply answer) {
 		KeeperException failure = answer.failure();
@@ -218,8 +219,9 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Creates the requested queue nodes in one transaction. If a lock has no znode yet,
-	 * creates that znode and retries.
+	 * Creates the requested queue nodes in one transaction. A single node may be batched
+	 * with other writes. If a lock has no znode yet and attempts remain, creates that
+	 * znode and retries. Any other failure is passed to the callback.
 	 * @param tries the number of remaining attempts, including this one
 	 * @param lockCreations the replies to the creation of lock znodes in earlier attempts
 	 */
@@ -343,6 +345,9 @@ public final class LockStore implements AutoCloseable {
 	 * connection is lost. A znode that does not exist is marked as missing. A znode that
 	 * cannot be read is omitted, and the last such error becomes the failure of the
 	 * reply.
+	 * <p>
+	 * The observed data sizes limit later groups, and the znodes of a group whose reply
+	 * was lost are next read individually.
 	 * @param paths the paths that remain to be read
 	 * @param results the znodes read so far, to which this method adds
 	 * @param earlierFailure the last failed reply so far, or {@code null}
@@ -453,7 +458,7 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Stops delivering events, and closes the mirror.
+	 * Stops delivering events, stops the timer for batched writes, and closes the mirror.
 	 */
 	@Override
 	public void close() {

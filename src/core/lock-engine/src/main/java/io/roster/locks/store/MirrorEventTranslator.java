@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 record MirrorEventTranslator(Mirror mirror) {
 
+	/**
+	 * Translates a change into the event for its znode, a synchronization into
+	 * {@link StoreEvent.Resynced} with all locks and nodes, and any other event into
+	 * {@link StoreEvent.Disconnected}.
+	 */
 	StoreEvent translate(MirrorEvent event) {
 		Snapshot snapshot = event.snapshot();
 		if (event instanceof MirrorEvent.Changed changed) {

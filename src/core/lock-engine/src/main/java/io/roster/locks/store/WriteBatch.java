@@ -58,7 +58,7 @@ final class WriteBatch {
 	/**
 	 * Adds a write to the first suitable transaction, starting a new transaction if
 	 * necessary. A create always goes into a later transaction than the previous create
-	 * for the same lock.
+	 * for the same lock, and into one of its own if the lock is not known to exist.
 	 * @return {@code false} if the batch is full and the write was not added
 	 */
 	private boolean add(NodeWrite write, Predicate<String> lockExists) {

@@ -127,7 +127,8 @@ final class WriteBatcher implements AutoCloseable {
 	}
 
 	/**
-	 * Sends a write immediately, or queues it for the next batch.
+	 * Queues a write for the next batch, and sends that batch at once if it is ready. If
+	 * batching is disabled, sends the write immediately as its own transaction.
 	 */
 	void send(NodeWrite write) {
 		if (this.timer != null) {
@@ -216,7 +217,8 @@ final class WriteBatcher implements AutoCloseable {
 
 	/**
 	 * Handles the reply to a transaction. If a shared transaction was rejected, resends
-	 * its writes individually. Otherwise, passes each write its own reply. A batch that
+	 * its writes individually. Otherwise, passes each write its own reply and, after a
+	 * large transaction, makes the next batch wait briefly for more writes. A batch that
 	 * is ready is sent before the callbacks run, to keep the ensemble busy.
 	 */
 	private void handleReply(Reply reply, List<NodeWrite> writes, long sentAt) {
@@ -255,8 +257,8 @@ final class WriteBatcher implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the timer. Queued writes are reported as lost, because the mirror is closed
-	 * as well.
+	 * Stops the timer, if there is one. Does not send or answer the queued writes, which
+	 * are reported as lost because the store closes the mirror as well.
 	 */
 	@Override
 	public void close() {
