@@ -84,6 +84,11 @@ class ConfigController {
 		return respondAfterCatchUp((isBehind) -> this.tree.versions(valid, isBehind));
 	}
 
+	/**
+	 * Validates and writes a value, subject to the {@code If-Match} or
+	 * {@code If-None-Match} header. Responds with the property and its new version as the
+	 * {@code ETag}, or with 400 to an invalid name, header or value.
+	 */
 	@Operation(summary = "Write a property",
 			description = "Rejected are whole files, encrypted values that cannot be decrypted, and placeholders "
 					+ "that refer to the property itself.")
@@ -107,6 +112,9 @@ class ConfigController {
 		});
 	}
 
+	/**
+	 * Deletes a property, subject to the {@code If-Match} header, and responds with 204.
+	 */
 	@Operation(summary = "Delete a property", description = "Running applications return to their own value.")
 	@ApiResponse(responseCode = "404", description = "The property does not exist.")
 	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")

@@ -52,6 +52,9 @@ public class ConfigTree {
 
 	private final Mirror records;
 
+	/**
+	 * Starts to mirror the values and the history records.
+	 */
 	ConfigTree(Coordination coordination, ZnodeRoots roots, JsonMapper json) {
 		this.json = json;
 		this.values = coordination.mirror(roots.config(), MirrorOptions.withData());
@@ -112,7 +115,8 @@ public class ConfigTree {
 	}
 
 	/**
-	 * Returns the znodes of an application's properties, by property name.
+	 * Returns the znodes of an application's properties, by property name. Throws an
+	 * exception if the mirrors have not been loaded yet.
 	 */
 	SortedMap<String, PropertyNodes> getProperties(String application) {
 		return PropertyNodes.findBelow(requireLoadedValues(), pathOf(application));

@@ -122,8 +122,8 @@ public class ConfigViews {
 	}
 
 	/**
-	 * Returns the values and deletions that running instances refuse. Must not be called
-	 * on ZooKeeper's event thread.
+	 * Returns the values and deletions that running instances refuse, or none if the
+	 * values are not loaded yet. Must not be called on ZooKeeper's event thread.
 	 * @return the total number of refusals, and the first few in the order of application
 	 * and property name
 	 */

@@ -49,7 +49,8 @@ class ConfigWriter {
 	private final WriterThreads threads;
 
 	/**
-	 * Applies the edits atomically.
+	 * Applies the edits atomically, within a timeout. Then trims the history of the
+	 * properties and lets the mirrors catch up, ignoring a failure of either step.
 	 * @param edits at least one edit, and at most one per property
 	 * @return a future with the version and time of the change. It fails with a
 	 * {@link ProblemException} if a precondition is not met, a property to delete does

@@ -67,6 +67,9 @@ public class OldVersions {
 		});
 	}
 
+	/**
+	 * Starts a {@link #sweep} without waiting for it, and ignores its outcome.
+	 */
 	@Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
 	void sweepNow() {
 		// If ZooKeeper is unreachable, the next run does the cleanup.
@@ -102,8 +105,9 @@ public class OldVersions {
 
 	/**
 	 * Deletes the history of a property that no longer exists, once the retention period
-	 * has passed. If the deletion has not been recorded, records it instead, which starts
-	 * that period.
+	 * has passed. If the deletion has not been recorded and the last record is at least a
+	 * minute old, records the deletion instead, which starts that period. Does not wait
+	 * for the result.
 	 * @param folder the znode that contains the history records of the property
 	 */
 	private void sweepDeletedProperty(PropertyKey key, Node folder, Snapshot records, Instant now, Znodes znodes) {

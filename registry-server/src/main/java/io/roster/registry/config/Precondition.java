@@ -45,8 +45,11 @@ record Precondition(@Nullable String version) {
 	}
 
 	/**
-	 * Parses the {@code If-Match} and {@code If-None-Match} headers. At most one of them
-	 * may be present, and {@code If-None-Match} must be {@code *}.
+	 * Parses the {@code If-Match} and {@code If-None-Match} headers. {@code If-Match}
+	 * must be a version or {@code *}, with optional quotes. {@code If-None-Match} must be
+	 * {@code *}, and requires that the property does not exist. Without either header,
+	 * the change is unconditional.
+	 * @throws InvalidRequestException if a header is invalid, or both are present
 	 */
 	static Precondition fromHeaders(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
 		if (ifNoneMatch != null) {

@@ -101,6 +101,9 @@ record PropertyKey(String application, String key) {
 		return "'" + text + "'";
 	}
 
+	/**
+	 * Returns a description for messages, such as {@code 'ride.price' of bikesvc}.
+	 */
 	@Override
 	public String toString() {
 		return "'" + this.key + "' of " + this.application;

@@ -73,6 +73,9 @@ record PropertyNodes(Node node, List<Node> duplicates) {
 		return new PropertyNodes(other, allDuplicates);
 	}
 
+	/**
+	 * Returns whether the znode has at least one byte of data.
+	 */
 	static boolean hasData(Node node) {
 		byte[] data = node.data();
 		return data != null && data.length > 0;

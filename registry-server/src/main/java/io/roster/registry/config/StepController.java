@@ -38,6 +38,9 @@ class StepController {
 
 	private final WriterThreads threads;
 
+	/**
+	 * Validates the changes, applies them atomically, and returns their version and time.
+	 */
 	@Operation(summary = "Change several properties", description = "All or none, in one transaction of up to 1 MB.")
 	@PostMapping
 	CompletableFuture<StepView> changeProperties(@PathVariable String application, @RequestBody StepBody body,
@@ -48,6 +51,10 @@ class StepController {
 		return this.writer.write(edits, author);
 	}
 
+	/**
+	 * Compares a file with the stored values, and returns the differences and warnings.
+	 * Writes nothing, but fails if the changes would be rejected.
+	 */
 	@Operation(summary = "List what a file would change")
 	@PostMapping("/file/diff")
 	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body,
@@ -58,6 +65,11 @@ class StepController {
 				() -> DiffView.compare(valid, file, this.tree).withWarnings(file.warnings(valid)), request);
 	}
 
+	/**
+	 * Compares the merged files with the stored values, and returns the differences and
+	 * warnings. With {@code prune}, lists all stored values that the files lack as
+	 * deletions. Writes nothing, but fails if the changes would be rejected.
+	 */
 	@Operation(summary = "List what the files of an application would change",
 			description = "The files have the names and priorities of Spring Cloud Config Server. "
 					+ "Shared files such as application.yml may be added, to get warnings about their priority.")

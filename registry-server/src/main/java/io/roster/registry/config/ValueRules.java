@@ -55,9 +55,10 @@ class ValueRules {
 	private final ConfigProperties properties;
 
 	/**
-	 * Validates values that are to be written together.
+	 * Validates values that are to be written together. Deletions are not checked.
 	 * @param edits all writes and deletions of the transaction
-	 * @throws InvalidRequestException if applications could not bind a value
+	 * @throws InvalidRequestException if a value is too large, cannot be decrypted, or
+	 * would refer to itself through placeholders after the edits
 	 */
 	void validate(List<Edit> edits) {
 		Map<String, Map<String, String>> knownValues = new HashMap<>();
@@ -122,8 +123,9 @@ class ValueRules {
 	}
 
 	/**
-	 * Returns whether the value looks like a YAML or properties file. JSON, and text
-	 * without a line break, never count as a file.
+	 * Returns whether the value looks like a YAML or properties file: it has a line break
+	 * and at least one entry, and all other lines match {@link #NON_ENTRY_LINE}. JSON
+	 * never counts as a file.
 	 */
 	private static boolean looksLikeFile(String value) {
 		if (value.indexOf('\n') < 0) {
@@ -143,7 +145,8 @@ class ValueRules {
 
 	/**
 	 * Returns the values that an application will see after the edits, by property name.
-	 * Its own values override those that all applications share.
+	 * The values of its profile, if any, override its own values, which override those
+	 * that all applications share.
 	 */
 	private Map<String, String> getValuesAfterEdits(String application, List<Edit> edits) {
 		Map<String, String> knownValues = new HashMap<>();

@@ -58,7 +58,8 @@ class AgentController extends ConsulErrors {
 
 	/**
 	 * Registers a service, or updates its registration. Existing checks that the request
-	 * omits are kept unless {@code replace-existing-checks} is set.
+	 * omits are kept unless {@code replace-existing-checks} is set. Logs a warning if the
+	 * address of the service has changed.
 	 */
 	@PutMapping("/service/register")
 	CompletableFuture<Void> register(@RequestBody(required = false) byte @Nullable [] body,
@@ -90,6 +91,10 @@ class AgentController extends ConsulErrors {
 		}
 	}
 
+	/**
+	 * Deregisters a service. Responds with 404 if the id is unknown in the caller's
+	 * scope.
+	 */
 	@PutMapping("/service/deregister/{*id}")
 	CompletableFuture<Void> deregister(@PathVariable String id, HttpServletRequest request) {
 		return this.registrations.deregister(key(id, request), RegistrationOwner.of(request)).thenAccept((existed) -> {
@@ -145,7 +150,9 @@ class AgentController extends ConsulErrors {
 	}
 
 	/**
-	 * Adds a check to a registered service.
+	 * Adds a check to a registered service, or redefines the check with the same id.
+	 * Responds with 400 if {@code ServiceID} is missing, and with 404 if the service is
+	 * unknown.
 	 */
 	@PutMapping("/check/register")
 	CompletableFuture<Void> addCheck(@RequestBody(required = false) byte @Nullable [] body,
@@ -168,23 +175,35 @@ class AgentController extends ConsulErrors {
 				(before) -> ConsulRegistration.merge(before, List.of(parsed), false), RegistrationOwner.of(request));
 	}
 
+	/**
+	 * Removes a check from its service. Responds with 404 if the check is unknown.
+	 */
 	@PutMapping("/check/deregister/{*check}")
 	CompletableFuture<Void> removeCheck(@PathVariable String check, HttpServletRequest request) {
 		return updateCheck(check, (found) -> null, request);
 	}
 
+	/**
+	 * Reports a TTL check as passing, with the note as its output.
+	 */
 	@PutMapping("/check/pass/{*check}")
 	CompletableFuture<Void> pass(@PathVariable String check, @RequestParam(defaultValue = "") String note,
 			HttpServletRequest request) {
 		return reportCheckStatus(check, "passing", note, request);
 	}
 
+	/**
+	 * Reports a TTL check as warning, with the note as its output.
+	 */
 	@PutMapping("/check/warn/{*check}")
 	CompletableFuture<Void> warn(@PathVariable String check, @RequestParam(defaultValue = "") String note,
 			HttpServletRequest request) {
 		return reportCheckStatus(check, "warning", note, request);
 	}
 
+	/**
+	 * Reports a TTL check as critical, with the note as its output.
+	 */
 	@PutMapping("/check/fail/{*check}")
 	CompletableFuture<Void> fail(@PathVariable String check, @RequestParam(defaultValue = "") String note,
 			HttpServletRequest request) {
@@ -247,9 +266,10 @@ class AgentController extends ConsulErrors {
 	}
 
 	/**
-	 * Returns the id of the registration that owns a check. Falls back to the id that
-	 * follows from the default check id, {@code service:<service id>}. Every replica can
-	 * derive that id, even before it has received the registration.
+	 * Returns the id of the registration that owns a check. First tries the id that
+	 * follows from the default check id, {@code service:<service id>}, and then searches
+	 * the other registrations. Falls back to the derived id, which every replica can
+	 * compute even before it has received the registration.
 	 */
 	private String findRegistrationId(String checkId, String clientAddress) {
 		String scope = this.properties.scope(clientAddress);
@@ -261,10 +281,16 @@ class AgentController extends ConsulErrors {
 		return this.clients.findByCheck(scope, checkId, clientAddress).orElse(derivedId);
 	}
 
+	/**
+	 * Creates the exception for an unknown service or check id, which results in 404.
+	 */
 	private static RuntimeException unknownIdException(String kind, String id) {
 		return Problem.INSTANCE_GONE.exception("Unknown " + kind + " ID '" + id + "' at the address of this client.");
 	}
 
+	/**
+	 * Returns the services that were registered from the caller's address, keyed by id.
+	 */
 	@GetMapping("/services")
 	JsonNode services(HttpServletRequest request) {
 		ObjectNode services = JsonNodeFactory.instance.objectNode();
@@ -272,6 +298,10 @@ class AgentController extends ConsulErrors {
 		return services;
 	}
 
+	/**
+	 * Returns the service with the given id, or responds with 404 if none was registered
+	 * from the caller's address.
+	 */
 	@GetMapping("/service/{*id}")
 	JsonNode service(@PathVariable String id, HttpServletRequest request) {
 		return findCallerInstances(request).stream()
@@ -281,6 +311,10 @@ class AgentController extends ConsulErrors {
 			.orElseThrow(() -> unknownIdException("service", stripLeadingSlash(id)));
 	}
 
+	/**
+	 * Returns the checks of the services that were registered from the caller's address,
+	 * keyed by check id.
+	 */
 	@GetMapping("/checks")
 	JsonNode checks(HttpServletRequest request) {
 		ObjectNode checks = JsonNodeFactory.instance.objectNode();

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Implements Consul's catalog, health and status APIs, which cover the services of all
- * clients.
+ * clients. The lists of services, instances, nodes and checks support blocking queries.
  */
 @Hidden
 @RestController
@@ -50,9 +50,10 @@ class CatalogController extends ConsulErrors {
 	private final ConsulProperties properties;
 
 	/**
-	 * Lists the services with their tags. A caller without credentials receives an empty
-	 * catalog instead of an error, because the health indicator of a Spring application
-	 * sends this request without the application's token.
+	 * Lists the services outside lanes with their tags. A caller without credentials
+	 * receives an empty catalog, because the health indicator of a Spring application
+	 * sends this request without the application's token. A blocking query without
+	 * credentials is rejected with 401.
 	 */
 	@GetMapping("/catalog/services")
 	Object services(HttpServletRequest request) {
@@ -63,18 +64,28 @@ class CatalogController extends ConsulErrors {
 				() -> List.of(this.views.tagsOfServices()), (services) -> services, (all) -> true), request);
 	}
 
+	/**
+	 * Lists the instances of a service that have all requested tags, regardless of their
+	 * health. The name is matched ignoring case.
+	 */
 	@GetMapping("/catalog/service/{name}")
 	Object service(@PathVariable String name, HttpServletRequest request) {
 		return this.queries.answer(name, new Query<>("catalog", true, () -> this.views.entriesIgnoringCase(name),
 				this.views::toCatalogJson, createTagFilter(request)), request);
 	}
 
+	/**
+	 * Lists the nodes of all services outside lanes.
+	 */
 	@GetMapping("/catalog/nodes")
 	Object nodes(HttpServletRequest request) {
 		return this.queries.answer(ConsulIndex.ALL,
 				new Query<>("nodes", true, this.overview::nodes, this.views::toNodeJson, (all) -> true), request);
 	}
 
+	/**
+	 * Returns an array that contains only the configured datacenter.
+	 */
 	@GetMapping("/catalog/datacenters")
 	JsonNode datacenters() {
 		return JSON.arrayNode().add(this.properties.datacenter());
@@ -94,14 +105,17 @@ class CatalogController extends ConsulErrors {
 				request);
 	}
 
+	/**
+	 * Lists the checks of all instances of a service, in any state.
+	 */
 	@GetMapping("/health/checks/{name}")
 	Object checks(@PathVariable String name, HttpServletRequest request) {
 		return this.queries.answer(name, checks(() -> this.views.entriesIgnoringCase(name), null), request);
 	}
 
 	/**
-	 * Lists the checks of all services that are in the given state, which may be
-	 * {@code any}.
+	 * Lists the checks in the given state, which may be {@code any}, of all services
+	 * outside lanes. Responds with 400 to an unknown state.
 	 */
 	@GetMapping("/health/state/{state}")
 	Object state(@PathVariable String state, HttpServletRequest request) {

@@ -24,6 +24,11 @@ import tools.jackson.databind.node.MissingNode;
  */
 record ConsulBody(Map<String, JsonNode> fields) {
 
+	/**
+	 * Parses a request body.
+	 * @throws InvalidRequestException if the body is missing, is not a JSON object, or
+	 * contains invalid Unicode
+	 */
 	static ConsulBody parse(byte @Nullable [] body) {
 		byte[] bytes = (body != null) ? body : new byte[0];
 		try {
@@ -53,6 +58,10 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return field.replace("_", "").toLowerCase(Locale.ROOT);
 	}
 
+	/**
+	 * Returns a field, ignoring case and underscores in its name, or a
+	 * {@link MissingNode} if it is absent.
+	 */
 	private JsonNode get(String field) {
 		return this.fields.getOrDefault(normalizeName(field), MissingNode.getInstance());
 	}
@@ -65,11 +74,19 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return get(field).asString("").strip();
 	}
 
+	/**
+	 * Returns the stripped text of a field, or the default if the field is missing or
+	 * blank.
+	 */
 	String text(String field, String defaultValue) {
 		String text = text(field);
 		return text.isEmpty() ? defaultValue : text;
 	}
 
+	/**
+	 * Returns a field as an integer, or the default if the field is missing or blank.
+	 * @throws InvalidRequestException if the value is not an integer
+	 */
 	int number(String field, int defaultValue) {
 		String text = text(field);
 		try {
@@ -80,6 +97,11 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		}
 	}
 
+	/**
+	 * Parses a field as a {@link GoDuration}, or returns the default if the field is
+	 * missing or blank.
+	 * @throws InvalidRequestException if the value is not a duration
+	 */
 	Duration duration(String field, Duration defaultValue) {
 		String text = text(field);
 		return text.isEmpty() ? defaultValue : GoDuration.parse(field, text);
@@ -120,13 +142,17 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return value.valueStream().map(ConsulBody::of).toList();
 	}
 
+	/**
+	 * Returns the elements of an array field as strings, or an empty list if the field is
+	 * missing.
+	 */
 	List<String> texts(String field) {
 		return get(field).valueStream().map((each) -> each.asString("")).toList();
 	}
 
 	/**
 	 * Returns an object field as a map of strings, with its keys unchanged. If a value is
-	 * an array, its first element is used.
+	 * an array, its first element is used. Null values and nested objects are skipped.
 	 */
 	Map<String, String> map(String field) {
 		Map<String, String> map = new LinkedHashMap<>();

@@ -54,7 +54,9 @@ final class ConsulCheck {
 	}
 
 	/**
-	 * Parses a check definition.
+	 * Parses a check definition, which must have either a TTL or an HTTP or TCP probe.
+	 * The check starts as critical unless it specifies another valid status. A TTL or
+	 * removal delay that is too short is raised to its minimum.
 	 * @param check the definition sent by the client
 	 * @param id the id to use if the definition has none
 	 * @param name the name to use if the definition has none
@@ -101,7 +103,10 @@ final class ConsulCheck {
 	/**
 	 * Creates the probe for an HTTP check. The probe always connects to the instance's
 	 * address. The host of the URL, which is often {@code localhost}, is only used for
-	 * the {@code Host} header.
+	 * the {@code Host} header, and its credentials become an {@code Authorization}
+	 * header. The check's own headers override both.
+	 * @throws InvalidRequestException if the URL is not a valid HTTP or HTTPS URL, or the
+	 * method is neither {@code GET} nor {@code HEAD}
 	 */
 	private static Probe createHttpProbe(ConsulBody check, String address) {
 		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);
@@ -164,6 +169,11 @@ final class ConsulCheck {
 		}
 	}
 
+	/**
+	 * Creates a probe that connects to the instance's address, with TLS if
+	 * {@code TCPUseTLS} is set. Only the port of the {@code TCP} field is used, and it is
+	 * required.
+	 */
 	private static Probe createTcpProbe(ConsulBody check, String address) {
 		return createProbe(check, address, parsePort(check.text("TCP"), 0), check.has("TCPUseTLS"), null, "GET",
 				Map.of());

@@ -67,6 +67,9 @@ class ConsulClients implements ClientStates.Listener {
 
 	private volatile boolean loaded;
 
+	/**
+	 * Creates the index, and subscribes it to the changes of all registrations.
+	 */
 	ConsulClients(ClientStates states) {
 		states.subscribe(this);
 	}
@@ -85,8 +88,9 @@ class ConsulClients implements ClientStates.Listener {
 
 	/**
 	 * Stores and indexes the new state of a Consul registration, and notifies the
-	 * listeners if the registration is new or has visibly changed. Ignores the
-	 * registrations of other protocols.
+	 * listeners if the registration is new or has visibly changed. A {@code null} state
+	 * removes the registration without a notification. Ignores the registrations of other
+	 * protocols.
 	 */
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
@@ -109,8 +113,9 @@ class ConsulClients implements ClientStates.Listener {
 
 	/**
 	 * Stores a state and returns the previous one. A {@code null} state moves the
-	 * registration to {@link #removedStates}. During that move, a concurrent reader finds
-	 * the state in one of the two maps.
+	 * registration to {@link #removedStates}, evicting the oldest entry if that map is
+	 * full, or drops it from there if it was already removed. During the move, a
+	 * concurrent reader finds the state in one of the two maps.
 	 */
 	private @Nullable ClientState replace(String registrationId, @Nullable ClientState current) {
 		synchronized (this.removedStates) {

@@ -26,11 +26,17 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 @Slf4j
 abstract class ConsulErrors {
 
+	/**
+	 * Responds with 400 and the reason for the rejection.
+	 */
 	@ExceptionHandler
 	ResponseEntity<String> onInvalidRequest(InvalidRequestException ex, HttpServletRequest request) {
 		return reject(HttpStatus.BAD_REQUEST, ex.reason(), request);
 	}
 
+	/**
+	 * Responds with 400 if an instance is too large to be stored.
+	 */
 	@ExceptionHandler
 	ResponseEntity<String> onTooLarge(InstanceTooLargeException ex, HttpServletRequest request) {
 		return reject(HttpStatus.BAD_REQUEST, "Invalid value: " + ex.getMessage() + ".", request);
@@ -50,7 +56,7 @@ abstract class ConsulErrors {
 
 	/**
 	 * Translates a problem for Consul clients: 409 and 410 become 404, 503 becomes 500,
-	 * and other statuses are kept.
+	 * and other statuses are kept. Only a write that is rejected with 429 is logged.
 	 */
 	@ExceptionHandler
 	ResponseEntity<String> onProblem(ProblemException ex, HttpServletRequest request) {
@@ -64,6 +70,9 @@ abstract class ConsulErrors {
 		};
 	}
 
+	/**
+	 * Responds with 429 if the ZooKeeper quota is exceeded.
+	 */
 	@ExceptionHandler
 	ResponseEntity<String> onFullQuota(KeeperException.QuotaExceededException ex, HttpServletRequest request) {
 		return reject(HttpStatus.TOO_MANY_REQUESTS, String.valueOf(Problem.quotaExceeded(ex).getDetail()), request);

@@ -75,6 +75,10 @@ class ConsulIndex {
 	 */
 	private long newestWithoutInstances;
 
+	/**
+	 * Subscribes to the changes of the directory and of the Consul registrations. A
+	 * snapshot event refreshes the name lookup without advancing the index.
+	 */
 	ConsulIndex(Directory directory, @Qualifier("rosterDiscoveryMirror") Mirror instances, ConsulClients clients) {
 		this.directory = directory;
 		this.instances = instances;
@@ -166,7 +170,9 @@ class ConsulIndex {
 	}
 
 	/**
-	 * Returns the index of a service's last change. The name must be in lower case.
+	 * Returns the index of a service's last change, which is at least the initial index.
+	 * A service without an index of its own has the one that all services without
+	 * instances share. The name must be in lower case.
 	 */
 	synchronized long lastChangeOf(String service) {
 		return Math.max(ensureInitialIndex(), this.indexByService.getOrDefault(service, this.newestWithoutInstances));

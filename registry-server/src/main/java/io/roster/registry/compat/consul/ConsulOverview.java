@@ -72,7 +72,8 @@ class ConsulOverview {
 	}
 
 	/**
-	 * Indexes the services that have changed since the last query, except for lanes.
+	 * Indexes the services that have changed since the last query, or all services if the
+	 * changes are unknown. Skips lanes.
 	 */
 	private void update() {
 		Set<String> changed = this.index.takeChangedServices();

@@ -74,6 +74,11 @@ final class ConsulPeer {
 		return new IOException("the agent responded with " + response.statusCode() + " to " + path);
 	}
 
+	/**
+	 * Sends a request with the ACL token, if any, and returns the response regardless of
+	 * its status.
+	 * @throws IOException if the request fails, times out or is interrupted
+	 */
 	private HttpResponse<byte[]> call(String path, String method, String body) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.address + path))
 			.timeout(TIMEOUT)
@@ -97,6 +102,9 @@ final class ConsulPeer {
 		return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
 	}
 
+	/**
+	 * Returns the URL of the agent without its credentials.
+	 */
 	@Override
 	public String toString() {
 		return this.address.toString();

@@ -157,9 +157,10 @@ class ConsulPeerSync implements AutoCloseable {
 	}
 
 	/**
-	 * Runs one round of renewing, exporting and importing instances. Only clears the
-	 * cached state if another replica has taken over or the local data is not loaded yet.
-	 * Logs the first of a series of failures, and the recovery.
+	 * Runs one round of renewing, exporting and importing instances. Only the responsible
+	 * replica imports, whereas the previous one keeps exporting until the handover is
+	 * certain. After the handover, and until the local data is loaded, a round just
+	 * clears the cached state. Logs the first of a series of failures, and the recovery.
 	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
@@ -236,6 +237,7 @@ class ConsulPeerSync implements AutoCloseable {
 	/**
 	 * Exports all instances that were not imported and have no failing check, and
 	 * deregisters the other exported instances from the agent.
+	 * @param renew whether to also renew unchanged instances, and retry rejected ones
 	 */
 	private void exportInstances(ConsulPeer agent, boolean renew) throws IOException {
 		Map<String, ConsulViews.Entry> local = new LinkedHashMap<>();
@@ -260,7 +262,8 @@ class ConsulPeerSync implements AutoCloseable {
 	/**
 	 * Registers an instance with the agent if it is new or has changed, and passes its
 	 * TTL check. An unchanged or previously rejected instance is only handled in a
-	 * renewal round. Nothing is registered while the directory is stale.
+	 * renewal round. Nothing is registered while the directory is stale. Records whether
+	 * the agent accepted the instance, and logs its first rejection.
 	 */
 	private void exportInstance(ConsulPeer agent, String id, ConsulViews.Entry entry, boolean renew)
 			throws IOException {
@@ -295,8 +298,9 @@ class ConsulPeerSync implements AutoCloseable {
 	}
 
 	/**
-	 * Creates the request body that registers an instance with the agent, including a TTL
-	 * check.
+	 * Creates the request body that registers an instance with the agent, including a
+	 * passing TTL check. The metadata and the weight are restricted to Consul's limits.
+	 * The tags of a lane are replaced with {@link #LANE_TAG}.
 	 */
 	private ObjectNode createRegistrationBody(String id, ConsulViews.Entry entry) {
 		ObjectNode body = this.views.toServiceJson(entry);
@@ -353,6 +357,7 @@ class ConsulPeerSync implements AutoCloseable {
 	/**
 	 * Verifies that the token may read instances, by checking that the Consul servers
 	 * themselves are visible.
+	 * @throws IOException if they are not
 	 */
 	private static void requireReadable(ConsulPeer agent) throws IOException {
 		if (agent.get(HEALTH_PATH + CONSUL_SERVICE).isEmpty()) {
@@ -364,7 +369,8 @@ class ConsulPeerSync implements AutoCloseable {
 
 	/**
 	 * Converts an entry of Consul's health API to a registration and adds it to the map.
-	 * An invalid entry is skipped and logged once.
+	 * The instance is out of service if any of its checks is critical. An invalid entry
+	 * is skipped and logged once.
 	 */
 	private void addRegistration(JsonNode entry, Map<RegistrationKey, ClientRegistration> all) {
 		ObjectNode service = ((ObjectNode) entry.path("Service")).deepCopy();
@@ -384,6 +390,9 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stops the synchronization, without removing exported or imported instances.
+	 */
 	@Override
 	public void close() {
 		this.thread.close();

@@ -60,12 +60,15 @@ class ConsulQueries {
 
 	/**
 	 * Answers a query. If the request has an {@code index} and the service has not
-	 * changed since, the response is deferred until a change or the timeout.
+	 * changed since, the response is deferred until a change or the timeout. A client
+	 * whose index is ahead of this replica waits for at most one second.
 	 * @param name the name of the service, ignoring case, or {@link ConsulIndex#ALL}
 	 * @param query the query
 	 * @param request the HTTP request
 	 * @return a {@code ResponseEntity}, or a {@code DeferredResult} if the response is
 	 * deferred
+	 * @throws InvalidRequestException if a parameter is malformed or unsupported, or
+	 * names another datacenter
 	 */
 	Object answer(String name, Query<?> query, HttpServletRequest request) {
 		String service = name.toLowerCase(Locale.ROOT);
@@ -90,8 +93,10 @@ class ConsulQueries {
 	}
 
 	/**
-	 * Creates a response with the current data and Consul's headers. The index is read
-	 * first, so that the body is at least as recent as the index.
+	 * Creates a response with the current data and Consul's headers, or fails if the
+	 * directory is not loaded yet. The index of the response is that of the service's
+	 * last change, raised to the client's index as far as this replica has reached it.
+	 * The index is read first, so that the body is at least as recent as the index.
 	 */
 	private ResponseEntity<Resource> createResponse(String service, Query<?> query, long clientIndex) {
 		long changed = this.index.lastChangeOf(service);
@@ -106,9 +111,9 @@ class ConsulQueries {
 	}
 
 	/**
-	 * Returns an empty catalog, or rejects a watch: anonymous callers must not use up the
-	 * limit of open requests. The catalog has an index, because a client without an index
-	 * repeats its request without a pause.
+	 * Returns an empty catalog, or status 401 for a blocking query: anonymous callers
+	 * must not use up the limit of open requests. The catalog has an index, because a
+	 * client without an index repeats its request without a pause.
 	 */
 	static ResponseEntity<String> answerWithoutToken(HttpServletRequest request) {
 		if (parseIndex(request) > 0) {
@@ -125,6 +130,10 @@ class ConsulQueries {
 			.body("{}");
 	}
 
+	/**
+	 * Throws an {@link InvalidRequestException} if any of the
+	 * {@link #UNSUPPORTED_PARAMETERS} has a non-empty value.
+	 */
 	static void rejectUnsupportedParameters(HttpServletRequest request) {
 		for (String parameter : UNSUPPORTED_PARAMETERS) {
 			if (StringUtils.hasLength(request.getParameter(parameter))) {
@@ -155,6 +164,7 @@ class ConsulQueries {
 
 	/**
 	 * Returns the {@code index} parameter, or 0 if it is missing.
+	 * @throws InvalidRequestException if the value is not a non-negative number
 	 */
 	private static long parseIndex(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("index"), "");

@@ -57,7 +57,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Parses a service definition.
+	 * Parses a service definition. The id defaults to the name, and the address to the
+	 * caller's address. Wildcard addresses and service mesh fields are rejected.
 	 * @param body the request body
 	 * @param caller the address of the client
 	 * @param properties the settings that determine the scope of ids

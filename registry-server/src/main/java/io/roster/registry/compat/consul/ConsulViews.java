@@ -72,8 +72,9 @@ class ConsulViews {
 	}
 
 	/**
-	 * Returns the services that a client finds without naming them. A lane has the tags
-	 * of its service, so a proxy would route normal requests to the lane.
+	 * Returns the names of the services that are not lanes. Lanes are left out of
+	 * listings because a lane has the tags of its service, so a proxy would route normal
+	 * requests to it.
 	 */
 	private Stream<String> servicesOutsideLanes() {
 		return serviceNames().filter((name) -> Lanes.laneOf(name) == null);
@@ -91,7 +92,8 @@ class ConsulViews {
 	}
 
 	/**
-	 * Returns the instances that Consul clients have registered from the given address.
+	 * Returns the instances that Consul clients have registered from the given address,
+	 * excluding imported instances and those whose registration has been removed.
 	 */
 	List<Entry> entriesOfAgent(String agent) {
 		return entries(this.clients.findByAgent(agent).map(Field.SERVICE::of).distinct()).stream()
@@ -102,7 +104,7 @@ class ConsulViews {
 
 	/**
 	 * Returns the instances of the given services in the order of the directory, omitting
-	 * instances without an address.
+	 * those for which {@link #toEntry} returns {@code null}.
 	 */
 	List<Entry> entries(Stream<String> services) {
 		return services.flatMap((service) -> this.directory.instances(service).instances().stream())
@@ -172,6 +174,11 @@ class ConsulViews {
 		return toNodeJson(name, "Meta");
 	}
 
+	/**
+	 * Returns a node in Consul's format. The name also serves as the node's address, and
+	 * determines its id.
+	 * @param metadataField the name of the field for the node's metadata, which is empty
+	 */
 	private ObjectNode toNodeJson(String name, String metadataField) {
 		ObjectNode node = JSON.objectNode();
 		node.put("ID", UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
@@ -213,6 +220,10 @@ class ConsulViews {
 		return json;
 	}
 
+	/**
+	 * Returns a check in Consul's format, together with its node and service. The id of a
+	 * built-in check, which begins with an underscore, is suffixed with the service id.
+	 */
 	ObjectNode toCheckJson(Entry entry, HealthCheck check) {
 		ObjectNode json = JSON.objectNode();
 		// Append the service id to the id of a built-in check, because check ids are
@@ -226,7 +237,10 @@ class ConsulViews {
 		return json.put("Type", checkType(check));
 	}
 
-	/** Returns Consul's name for the type of a check. */
+	/**
+	 * Returns Consul's name for the type of a check: {@code ttl}, {@code http},
+	 * {@code tcp}, or {@code maintenance} if it has neither a TTL nor a probe.
+	 */
 	private static String checkType(HealthCheck check) {
 		if (check.ttlMs() > 0) {
 			return "ttl";

@@ -86,6 +86,10 @@ final class DnsAnswers {
 
 	private final SOARecord soa;
 
+	/**
+	 * Creates the SOA record and the name resolver for the configured zone.
+	 * @throws IllegalArgumentException if the zone is not a valid DNS name
+	 */
 	DnsAnswers(Directory directory, DnsProperties properties) {
 		this.directory = directory;
 		this.ttl = properties.ttl().toSeconds();
@@ -152,6 +156,9 @@ final class DnsAnswers {
 		}
 	}
 
+	/**
+	 * Returns the header of a message, or {@code null} if it cannot be parsed.
+	 */
 	private static @Nullable Header parseHeader(byte[] query) {
 		try {
 			return new Header(query);
@@ -203,7 +210,12 @@ final class DnsAnswers {
 
 	/**
 	 * Validates a query, adds the matching records to the response, and returns the
-	 * response code. A negative response receives the zone's SOA record.
+	 * response code. The code is NOTIMP for an unsupported opcode, FORMERR for a
+	 * malformed query, REFUSED for a zone transfer or another zone or class, and SERVFAIL
+	 * until the directory is loaded.
+	 * <p>
+	 * Any other response is authoritative, with NXDOMAIN for an unknown name, and
+	 * receives the zone's SOA record if it has no answers.
 	 */
 	private int resolve(Message response, Message query, @Nullable Record question) {
 		Header queryHeader = query.getHeader();
@@ -233,8 +245,10 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Adds the records of the queried type for the routable instances, in random order.
-	 * The name of the zone itself only has an SOA record.
+	 * Adds the records of the queried type for up to {@link #MAX_INSTANCES} routable
+	 * instances, in random order. An address query receives a CNAME record if the
+	 * instances only have host names. Only the name of a service has SRV records, and the
+	 * name of the zone itself only has an SOA record.
 	 */
 	private void addRecords(Message response, Record question, DnsNameResolver.Resolution found) {
 		Name name = question.getName();

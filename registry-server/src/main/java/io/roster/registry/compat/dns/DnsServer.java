@@ -81,6 +81,7 @@ final class DnsServer implements AutoCloseable {
 	/**
 	 * Binds the TCP and UDP sockets and starts their threads. Retries only if the
 	 * configured port is 0, which selects a random port.
+	 * @throws IllegalStateException if the last attempt fails
 	 */
 	private void bind(int tries) {
 		try {

@@ -53,7 +53,8 @@ final class DnsUdpListener implements AutoCloseable {
 	private long lastScanNanos;
 
 	/**
-	 * Binds the UDP port.
+	 * Binds the UDP port. For the wildcard address, also opens a socket for each local
+	 * address.
 	 * @param answers creates the responses
 	 * @param address the address to bind exclusively
 	 * @throws IOException if the port is in use
@@ -136,7 +137,8 @@ final class DnsUdpListener implements AutoCloseable {
 	}
 
 	/**
-	 * Serves queries on the calling thread until {@link #close()} is called.
+	 * Serves queries on the calling thread until {@link #close()} is called. A failure is
+	 * logged, and does not end the loop.
 	 */
 	void run() {
 		while (this.selector.isOpen()) {

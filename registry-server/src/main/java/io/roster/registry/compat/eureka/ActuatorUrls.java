@@ -32,6 +32,9 @@ record ActuatorUrls(String health, String info) {
 		return new ActuatorUrls(server + path(base, health), server + path(base, "info"));
 	}
 
+	/**
+	 * Returns whether the URLs use HTTPS.
+	 */
 	boolean secure() {
 		return this.health.startsWith("https:");
 	}

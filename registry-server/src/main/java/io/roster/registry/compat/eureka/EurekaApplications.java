@@ -148,8 +148,10 @@ class EurekaApplications {
 	}
 
 	/**
-	 * Returns the current state of a service, and appends its differences from the listed
-	 * state to the two lists. A changed instance is reported as both removed and added.
+	 * Returns the current state of a service, appends its differences from the listed
+	 * state to the two lists, and reindexes its registrations. A changed instance is
+	 * reported as both removed and added. Returns the listed state if neither the
+	 * instances nor their records have changed.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private Service refreshService(String name, boolean hasNewRecords, List<EurekaInstance> removed,
@@ -193,8 +195,10 @@ class EurekaApplications {
 
 	/**
 	 * Converts an instance to Eureka's format, reusing the previous result if nothing has
-	 * changed. Returns {@code null} if the instance has no address or port, or if its
-	 * registration record has not arrived yet.
+	 * changed. Uses the fields that a Eureka client has registered, or the previous
+	 * fields if its record is gone, and generates the fields of other instances. Returns
+	 * {@code null} if the instance has no address or port, or if its registration record
+	 * has not arrived yet.
 	 * <p>
 	 * Instances are compared by identity, so an instance that was changed and changed
 	 * back counts as modified. A client may have received the intermediate state from

@@ -84,6 +84,9 @@ class EurekaController {
 
 	private final RegistrationProperties properties;
 
+	/**
+	 * Responds with all applications, and sets the {@link #AS_OF_COOKIE} cookie.
+	 */
 	@GetMapping({ "/apps", "/apps/" })
 	void all(HttpServletRequest request, HttpServletResponse response) throws IOException {
 		EurekaDocument all = this.applications.list().all();
@@ -103,8 +106,9 @@ class EurekaController {
 	}
 
 	/**
-	 * Responds with one application, or with the recent changes if the name is
-	 * {@code delta}.
+	 * Responds with one application, or with 404 if it has no instances. If the name is
+	 * {@code delta}, responds with the recent changes instead, and renews the
+	 * {@link #AS_OF_COOKIE} cookie unless the changes are unknown.
 	 */
 	@GetMapping("/apps/{app}")
 	void application(@PathVariable String app, @CookieValue(name = AS_OF_COOKIE, required = false) @Nullable Long asOf,
@@ -120,18 +124,30 @@ class EurekaController {
 		writeDocument(changes, request, response);
 	}
 
+	/**
+	 * Responds with one instance, or with 404 if it is unknown. Searches all applications
+	 * if none is given.
+	 */
 	@GetMapping({ "/apps/{app}/{id}", "/instances/{id}" })
 	void instance(@PathVariable(required = false) @Nullable String app, @PathVariable String id,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		writeDocument(this.applications.instance(app, id), request, response);
 	}
 
+	/**
+	 * Responds with the possibly empty list of the instances that have the virtual
+	 * address.
+	 */
 	@GetMapping("/vips/{address}")
 	void withAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
 		writeDocument(this.applications.list().withAddress("vipAddress", address), request, response);
 	}
 
+	/**
+	 * Responds with the possibly empty list of the instances that have the secure virtual
+	 * address.
+	 */
 	@GetMapping("/svips/{address}")
 	void withSecureAddress(@PathVariable String address, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
@@ -164,8 +180,9 @@ class EurekaController {
 	}
 
 	/**
-	 * Registers an instance, unless the stored registration is newer. A client's own
-	 * registration always replaces one that was replicated from a Eureka server.
+	 * Registers an instance, unless the stored registration is newer, and responds with
+	 * 204 in both cases. A client's own registration always replaces one that was
+	 * replicated from a Eureka server.
 	 */
 	@PostMapping("/apps/{app}")
 	CompletableFuture<ResponseEntity<@Nullable Void>> register(@PathVariable String app, @RequestBody byte[] body,
@@ -215,6 +232,9 @@ class EurekaController {
 		}
 	}
 
+	/**
+	 * Deregisters an instance. Responds with 200, or with 404 if it was not registered.
+	 */
 	@DeleteMapping("/apps/{app}/{id}")
 	CompletableFuture<ResponseEntity<@Nullable Void>> cancel(@PathVariable String app, @PathVariable String id,
 			HttpServletRequest request) {
@@ -225,6 +245,10 @@ class EurekaController {
 			});
 	}
 
+	/**
+	 * Overrides the status of an instance. Responds with 400 if the value is not a Eureka
+	 * status.
+	 */
 	@PutMapping("/apps/{app}/{id}/status")
 	CompletableFuture<Void> override(@PathVariable String app, @PathVariable String id, @RequestParam String value,
 			HttpServletRequest request) {
@@ -237,6 +261,9 @@ class EurekaController {
 				RegistrationOwner.of(request));
 	}
 
+	/**
+	 * Removes the status override of an instance.
+	 */
 	@DeleteMapping("/apps/{app}/{id}/status")
 	CompletableFuture<Void> endOverride(@PathVariable String app, @PathVariable String id, HttpServletRequest request) {
 		return this.registrations.overrideStatus(EurekaRegistration.key(app, id), null, RegistrationOwner.of(request));
@@ -272,6 +299,10 @@ class EurekaController {
 			.body(ex.getBody());
 	}
 
+	/**
+	 * Responds with a 400 problem for the {@code metadata} field if an instance is too
+	 * large to be stored.
+	 */
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> onTooLarge(InstanceTooLargeException ex) {
 		ProblemDetail problem = Problem.INVALID_REQUEST.because("Invalid value: " + ex.getMessage() + ".");

@@ -33,6 +33,10 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 
 	private static final int DEFAULT_SECURE_PORT = 443;
 
+	/**
+	 * Creates an instance whose JSON combines the fields with the current status and
+	 * metadata, and with the given action type.
+	 */
 	static EurekaInstance of(Instance instance, long version, ObjectNode fields, @Nullable String overrideText,
 			String action) {
 		return new EurekaInstance(instance, version, fields,
@@ -141,10 +145,11 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	}
 
 	/**
-	 * Returns the status to report to Eureka clients. The result is never
-	 * {@code DRAINING}, because clients reject a list with an unknown status. For an
-	 * instance that is not {@code UP}, its own report of being down or starting takes
-	 * precedence over an operator's override, as in Eureka's {@code DownOrStartingRule}.
+	 * Returns the status to report to Eureka clients. An instance that is {@code UP} in
+	 * Roster is reported as such. For any other instance, its own report of being down,
+	 * starting or unknown comes first, as in Eureka's {@code DownOrStartingRule}, then
+	 * the operator's override, and finally {@code OUT_OF_SERVICE}. The result is never
+	 * {@code DRAINING}, because clients reject a list with an unsupported status.
 	 */
 	private static String effectiveStatus(InstanceStatus status, String reportedStatus, @Nullable String overrideText) {
 		if (status == InstanceStatus.UP) {

@@ -96,7 +96,8 @@ final class EurekaList {
 	private long updatedAt;
 
 	/**
-	 * Applies changes atomically, and invalidates the cached documents.
+	 * Applies changes atomically, and invalidates the cached documents. Once per time
+	 * bucket, also discards the deletions that are older than the retention period.
 	 * @param removed the removed instances, and the old versions of changed instances
 	 * @param added the new instances, and the new versions of changed instances
 	 * @param now the time at which the instances were read, or slightly earlier, in
@@ -216,6 +217,9 @@ final class EurekaList {
 		return found.values().stream().filter((each) -> !each.deleted).map((each) -> each.instance).toList();
 	}
 
+	/**
+	 * Returns the cached document with all instances except the deleted ones.
+	 */
 	synchronized EurekaDocument all() {
 		return document(this.fullListPages, (each) -> !each.deleted);
 	}
@@ -261,13 +265,14 @@ final class EurekaList {
 	}
 
 	/**
-	 * Returns the changes since a client last fetched the list.
+	 * Returns the changes since a client last fetched the list, with some overlap. Also
+	 * evicts the cached deltas that have expired.
 	 * @param asOf the time at which the client's list was up to date, in milliseconds. If
 	 * {@code null}, the client is assumed to poll more often than every three minutes, as
 	 * Eureka clients usually do
 	 * @param now the current time in milliseconds
-	 * @return the changes, or {@link #UNKNOWN_CHANGES} if this replica may not know all
-	 * of them
+	 * @return the changes, or {@link #UNKNOWN_CHANGES} if the client's list may predate
+	 * the retention period or the first update of this list
 	 */
 	synchronized EurekaDocument changes(@Nullable Long asOf, long now) {
 		long retainedSince = now - RETENTION_MILLIS;

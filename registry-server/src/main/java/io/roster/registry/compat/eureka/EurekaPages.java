@@ -84,6 +84,10 @@ final class EurekaPages {
 
 		private final boolean endsPage;
 
+		/**
+		 * Creates an entry, marking the instance as {@code DELETED} if requested. A hash
+		 * of the instance's name determines whether the entry ends a page.
+		 */
 		Entry(EurekaInstance instance, boolean deleted, long changedAt) {
 			this.instance = deleted ? instance.asDeleted() : instance;
 			this.deleted = deleted;

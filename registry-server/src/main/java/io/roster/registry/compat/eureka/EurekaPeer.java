@@ -80,7 +80,8 @@ final class EurekaPeer {
 
 	/**
 	 * Sends the registrations and cancellations since the last call, and heartbeats if
-	 * they are due. Stops at the first batch that fails.
+	 * they are due. Stops at the first batch that fails, in which case the next call
+	 * registers all instances again.
 	 * @param instances all instances to export, by name
 	 * @param importedNames the names of the instances that were replicated from a Eureka
 	 * server, which are never cancelled
@@ -116,7 +117,7 @@ final class EurekaPeer {
 
 	/**
 	 * Creates an item of a replication batch. Only a {@code Register} item contains the
-	 * whole instance.
+	 * whole instance, with its status override cleared.
 	 */
 	private static ObjectNode createChange(String action, JsonNode instance) {
 		ObjectNode change = JsonNodeFactory.instance.objectNode();

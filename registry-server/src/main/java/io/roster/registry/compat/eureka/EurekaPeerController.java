@@ -44,6 +44,7 @@ class EurekaPeerController {
 
 	/**
 	 * Applies a batch of changes, and responds with a status code for each change.
+	 * Rejects a body without a {@code replicationList} array with 400.
 	 */
 	@PostMapping({ "/batch", "/batch/" })
 	CompletableFuture<ResponseEntity<byte[]>> replicate(@RequestBody byte[] body) {
@@ -61,8 +62,9 @@ class EurekaPeerController {
 	}
 
 	/**
-	 * Applies one change and completes with its HTTP status. A failure is converted to a
-	 * status so that it does not affect the rest of the batch.
+	 * Applies one change and completes with its HTTP status, which is 200 on success. A
+	 * failure is converted to a status so that it does not affect the rest of the batch.
+	 * An invalid or oversized change is logged and results in 400.
 	 */
 	private CompletableFuture<Integer> applyAndGetStatus(JsonNode change) {
 		try {
@@ -81,7 +83,10 @@ class EurekaPeerController {
 
 	/**
 	 * Performs the action of a change: a registration, a heartbeat, a cancellation, or
-	 * setting or deleting a status override.
+	 * setting or deleting a status override. A registration is marked as replicated, and
+	 * is ignored if the stored one is newer. Deleting an override sets it to {@code UP}
+	 * instead if the change carries that status.
+	 * @throws InvalidRequestException if the action is unknown
 	 */
 	private CompletableFuture<?> apply(JsonNode change) {
 		String app = change.path("appName").asString("");

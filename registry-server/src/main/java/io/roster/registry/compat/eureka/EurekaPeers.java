@@ -35,6 +35,9 @@ class EurekaPeers implements AutoCloseable {
 
 	private final TaskThread thread = new TaskThread("roster-eureka-peers");
 
+	/**
+	 * Starts the periodic replication, unless no peers are configured.
+	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
 		List<EurekaPeer> peers = this.properties.peers().stream().map(EurekaPeer::new).toList();

@@ -69,6 +69,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	private static final int MAX_FIELDS_LENGTH = 10_000;
 
+	/**
+	 * Returns the registration key of an instance, with the application name in upper
+	 * case.
+	 */
 	static RegistrationKey key(String app, String id) {
 		return new RegistrationKey(CLIENT, app.toUpperCase(Locale.ROOT), id);
 	}
@@ -230,6 +234,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	/**
 	 * Returns the id after checking that it is usable as a path segment. Clients put the
 	 * id into the path of each heartbeat without encoding it.
+	 * @throws InvalidRequestException if the id is blank, or contains a slash, backslash,
+	 * semicolon, question mark or hash sign
 	 */
 	private static String requireValidId(String id) {
 		if (id.isBlank() || id.chars().anyMatch((each) -> "/\\;?#".indexOf(each) >= 0)) {
@@ -326,6 +332,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return (requested.compareTo(properties.maxTtl()) > 0) ? properties.maxTtl() : requested;
 	}
 
+	/**
+	 * Returns the stripped text of a field, or the default if the field is missing or
+	 * blank.
+	 */
 	private static String textOrDefault(JsonNode node, String field, String defaultValue) {
 		String text = node.path(field).asString("");
 		return text.isBlank() ? defaultValue : text.strip();

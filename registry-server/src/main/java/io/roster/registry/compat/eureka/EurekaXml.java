@@ -48,6 +48,10 @@ final class EurekaXml {
 		return text.toString();
 	}
 
+	/**
+	 * Writes the content of an object: the field {@code $} as text, an array as one
+	 * element per value, and other fields as single elements. Skips attributes.
+	 */
 	private void writeChildren(JsonNode parent) throws XMLStreamException {
 		for (var field : parent.properties()) {
 			String name = field.getKey();
@@ -92,7 +96,9 @@ final class EurekaXml {
 
 	/**
 	 * Encodes a field name or an arbitrary metadata key as an XML name. Eureka clients
-	 * expect the encoding of XStream's {@code XmlFriendlyNameCoder}.
+	 * expect the encoding of XStream's {@code XmlFriendlyNameCoder}, except that
+	 * {@code overriddenStatus} is written in lower case, and {@code versions__delta} and
+	 * {@code apps__hashcode} are not escaped.
 	 */
 	static String encodeName(String name) {
 		if (name.equals("overriddenStatus")) {

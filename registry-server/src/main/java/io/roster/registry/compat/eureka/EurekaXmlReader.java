@@ -68,6 +68,7 @@ final class EurekaXmlReader {
 	/**
 	 * Reads the current element up to its end tag. Returns an object if the element has
 	 * children or attributes, or else a string.
+	 * @throws XMLStreamException if the element is malformed, or is nested too deeply
 	 */
 	private JsonNode readElement(int depth) throws XMLStreamException {
 		if (depth > MAX_DEPTH) {

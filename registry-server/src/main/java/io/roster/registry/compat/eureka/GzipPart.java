@@ -33,6 +33,10 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 	 */
 	private static final int ONE = 1 << 31;
 
+	/**
+	 * Compresses the text as UTF-8, and computes the values that are needed to join it
+	 * with other parts.
+	 */
 	static GzipPart of(String text) {
 		byte[] plain = text.getBytes(StandardCharsets.UTF_8);
 		// The buffer has ample room even for incompressible text.

@@ -27,6 +27,10 @@ class TargetController {
 
 	private final Directory directory;
 
+	/**
+	 * Returns a target group for each instance that has an address, except for instances
+	 * from another centre. Responds with 503 until the directory is loaded.
+	 */
 	@Operation(summary = "List all instances as Prometheus targets",
 			description = "For http_sd_configs. Contains every instance with an address, regardless of its status. "
 					+ "While ZooKeeper is unreachable, the answer contains the last known instances. Before "

@@ -43,6 +43,10 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 
 	private static final int MAX_PORT = 65_535;
 
+	/**
+	 * Creates the group for an instance. Besides the labels for relabelling, sets the
+	 * scheme and, if the metadata has a management path, the path of the metrics.
+	 */
 	static TargetGroup of(Instance instance) {
 		Map<String, String> labels = new TreeMap<>();
 		Map<String, String> metadata = instance.metadata();
@@ -92,6 +96,9 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		return host + ":" + instance.port();
 	}
 
+	/**
+	 * Replaces each character other than an ASCII letter or digit with an underscore.
+	 */
 	private static String sanitizeLabelName(String key) {
 		return key.replaceAll("[^a-zA-Z0-9_]", "_");
 	}

@@ -69,7 +69,10 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	/**
 	 * Adds the documents of a file, which take priority over the earlier documents.
+	 * Ignores byte order marks, and detects the format if it is {@code null}.
 	 * @param fileProfile the profile in the name of the file, or {@link #NO_PROFILE}
+	 * @throws InvalidRequestException if the text contains a NUL character, cannot be
+	 * parsed, or uses a feature that Roster cannot store
 	 */
 	void append(String text, @Nullable FileFormat format, String fileProfile) {
 		if (text.indexOf('\0') >= 0) {
@@ -105,6 +108,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return warnings;
 	}
 
+	/**
+	 * Returns the values of exactly this profile, or an empty map if it has none.
+	 */
 	Map<String, String> valuesOf(String profile) {
 		return this.profiles.getOrDefault(profile, Map.of());
 	}
