@@ -31,6 +31,14 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	@Option(names = { "-w", "--watch" }, description = "Show each change, until Ctrl-C.")
 	boolean watch;
 
+	/**
+	 * Prints the services, or the instances of the selected service. With
+	 * {@code --watch}, then polls indefinitely and prints each changed listing; a failed
+	 * poll is reported and does not end the watch.
+	 * @return 0, or 69 if the data is stale and {@code --json} is not set
+	 * @throws Failure if the service is unknown and neither {@code --watch} nor
+	 * {@code --json} is set
+	 */
 	@Override
 	public Integer call() throws InterruptedException {
 		Api api = createApi();
@@ -63,7 +71,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fetches the list of services, or the instances of the selected service.
+	 * Fetches the list of services, or the instances of the selected service with its
+	 * calls and lanes. With both {@code --json} and {@code --watch}, the listing has only
+	 * the server's plain list, without rows, notes, calls or lanes.
 	 * @param query the query string, which is used only if a service is selected
 	 */
 	private Listing readListing(Api api, String query) {
@@ -80,6 +90,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return listInstances(api, this.service, list);
 	}
 
+	/**
+	 * Creates a listing with each service's name, its number of instances and how many of
+	 * them are up.
+	 */
 	private static Listing listServices(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("SERVICE", "INSTANCES", "UP")));
 		for (JsonObject entry : ValueUsage.objects(list, "services")) {
@@ -89,8 +103,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Creates the listing of a service's instances. Also fetches the service's calls and
-	 * lanes, and adds them to the notes and to the given JSON.
+	 * Creates a listing with the address, status, registration time and id of each
+	 * instance, and its ejections if the service has callers. Also fetches the service's
+	 * calls and lanes, and adds them to the notes and to the given JSON.
 	 */
 	private Listing listInstances(Api api, String service, JsonObject list) {
 		CallOverview calls = CallOverview.read(api, service);
@@ -116,6 +131,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return new Listing(list, rows, notes);
 	}
 
+	/**
+	 * Returns one line with the lane's name, its share of the requests, and the address
+	 * and status of each of its instances.
+	 */
 	private static String describeLane(JsonObject lane) {
 		List<String> instances = ValueUsage.objects(lane, "instances")
 			.stream()
@@ -126,8 +145,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fails unless the service is listed or has past events. The server itself returns an
-	 * empty instance list for an unknown name.
+	 * Fails unless the service is listed or has past events. The error names any callers
+	 * of the service. The server itself returns an empty instance list for an unknown
+	 * name.
 	 */
 	private static void requireKnown(Api api, String service) {
 		if (!Api.hasNamed(api.get("/services"), "services", service)
@@ -138,6 +158,10 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints the listing as JSON or as a table with notes, and warns on standard error if
+	 * the data is stale.
+	 */
 	private void print(Listing listing) {
 		if (terminal().isJson) {
 			terminal().printJson(listing.json());
@@ -160,8 +184,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Returns an instance's status for display. Includes the operator who set the status
-	 * and the data centre of a reserve instance, where applicable.
+	 * Returns an instance's status for display, or "SUSPECT" in its place for a suspect
+	 * instance. Appends the operator who set the status and the data centre of a reserve
+	 * instance, where applicable.
 	 */
 	static String formatStatus(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");

@@ -73,6 +73,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private TaskReport tasks = new TaskReport(List.of(), 0);
 
+	/**
+	 * Prints the summary of each topic and then the findings, most severe first, or "All
+	 * is well" if there are none. If the status cannot be fetched, prints only the error.
+	 * @return 2 for a critical finding or such an error, 1 for a warning, and otherwise 0
+	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -95,7 +100,13 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Queries the server and collects the summary lines and findings of all topics.
+	 * Queries the server and collects the summary lines and findings for ZooKeeper,
+	 * services, reserves, calls, locks, tasks, limits, configuration and lanes. Stale
+	 * data is a critical finding, and an impaired replica beside a current one is a
+	 * warning.
+	 * <p>
+	 * If the list of services has the status 503, checks only the ensemble, adds a
+	 * critical finding, and marks services and locks as unknown.
 	 */
 	private void collectStatus(Api api) {
 		Api.Response response = api.read("/services");
@@ -162,6 +173,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints a finding in red if it is critical, and otherwise in yellow.
+	 */
 	private void print(Finding finding) {
 		for (String line : finding.problem().lines()) {
 			String text = Terminal.escape(line);
@@ -170,6 +184,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Prints the summary lines, the quorum, the members, the scheduled tasks and the
+	 * findings if {@code --json} is set. Notices are listed separately from the other
+	 * findings.
+	 */
 	private void printJson() {
 		JsonObject json = new JsonObject();
 		this.summary.forEach((topic, text) -> json.put(topic.toLowerCase(Locale.ROOT), text));
@@ -187,8 +206,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds the ensemble's summary and findings, and the state of each member if there is
-	 * a problem.
+	 * Adds the ensemble's summary and findings, and its quorum and members for the JSON
+	 * output. Also adds a line for each member if there are findings or the server's
+	 * session does not work.
 	 */
 	private void checkEnsemble(EnsembleReport report) {
 		this.summary.put(ZOOKEEPER, report.summary());
@@ -210,9 +230,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds findings for services in which no instance is up and for instances that
-	 * operators have taken out of service.
-	 * @return the summary line with the numbers of services and instances
+	 * Adds a critical finding for each service that has instances but none that is up.
+	 * For the first five services with an instance that is not up, also warns of statuses
+	 * that operators have set. Services in lanes are counted, but cause no findings.
+	 * @return the summary line with the numbers of services, instances and instances that
+	 * are up
 	 */
 	private String checkServices(Api api, List<JsonObject> services) {
 		int instances = 0;
@@ -260,7 +282,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds findings for services that have lost all instances and for flapping instances.
+	 * Adds critical findings for services that have lost all instances, and warnings for
+	 * flapping instances, based on the last hour's events outside of lanes. If the
+	 * history is unavailable, only prints a message.
 	 * @return the services that an instance has recently left or that have an instance
 	 * that is not up; empty if the history is unavailable
 	 */
@@ -295,7 +319,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds warnings for configuration values that running instances have rejected.
+	 * Adds warnings for up to five configuration values that running instances have
+	 * rejected, and one with the total if there are more. If the request fails, only
+	 * prints a message.
 	 */
 	private void checkRefusedConfiguration(Api api) {
 		JsonObject refused;
@@ -322,7 +348,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Adds a warning for each lane that has a share of the requests but no instance that
-	 * is up.
+	 * is up. A failed request is ignored.
 	 */
 	private void checkLaneShares(Api api) {
 		try {
@@ -347,8 +373,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds the first few problems as findings, and one further finding that counts the
-	 * rest.
+	 * Adds up to six problems as findings. If there are more, adds the first five and one
+	 * further finding that counts the rest.
 	 * @param overflowText the text that follows "N more" in that finding
 	 */
 	private void addProblems(int level, List<ProblemMessage> problems, String overflowText) {
@@ -363,9 +389,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds findings for deadlocks, long waits or an unavailable lock service, and stores
-	 * the scheduled tasks.
-	 * @return the summary line with the numbers of holders and waiters
+	 * Adds critical findings for deadlocks, and warnings for the holders of other locks
+	 * with a wait of a minute or more, and stores the scheduled tasks. An unavailable
+	 * lock service causes a warning.
+	 * @return the summary line with the numbers of holders and waiters, or "unknown" if
+	 * the lock service is unavailable
 	 */
 	private String checkLocks(Api api) {
 		JsonObject locks;
@@ -414,6 +442,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return from.getArray(field).stream().map(String::valueOf).toList();
 	}
 
+	/**
+	 * Returns a sentence with the holder, the name of its lock or the number of its
+	 * locks, and the longest wait for them.
+	 */
 	private static String describeLongWait(String holder, List<JsonObject> locks) {
 		long longestMs = locks.stream().mapToLong((lock) -> lock.getLong("waitingMs")).max().orElse(0);
 		String longest = Terminal.formatDuration(Duration.ofMillis(longestMs));
@@ -430,6 +462,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 			return this.problem.text();
 		}
 
+		/**
+		 * Returns the text and the level, which is "WARNING" for any finding that is not
+		 * critical.
+		 */
 		JsonObject json() {
 			String name = (this.level == CRITICAL) ? "CRITICAL" : "WARNING";
 			return JsonObject.builder().value("level", name).value("text", text()).done();

@@ -17,6 +17,10 @@ import io.roster.command.terminal.Terminal;
  */
 record TaskReport(List<Task> tasks, int count) {
 
+	/**
+	 * Extracts the scheduled tasks from a list of locks. The count is the server's total,
+	 * or the number of listed tasks if the server sends none.
+	 */
 	static TaskReport of(JsonObject list) {
 		List<Task> tasks = Api.entries(list, "locks")
 			.stream()
@@ -32,6 +36,10 @@ record TaskReport(List<Task> tasks, int count) {
 		return lock.has("task");
 	}
 
+	/**
+	 * Returns a header row, and a row with the name, the last due time and the lock of
+	 * each task.
+	 */
 	List<List<String>> table() {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("TASK", "LAST DUE", "STORED AS"));
@@ -59,6 +67,9 @@ record TaskReport(List<Task> tasks, int count) {
 			return new Task(task.getString("name"), Instant.parse(task.getString("due")), lock.getString("name"));
 		}
 
+		/**
+		 * Returns the name and the last due time, such as "billing: last due 12:00:00".
+		 */
 		String line() {
 			return "%s: last due %s".formatted(this.name, Terminal.formatTime(this.due));
 		}

@@ -51,6 +51,11 @@ record TeamSettings(JsonObject team) {
 				""".formatted(field("username"), field("password"), field("clientUsername"), field("clientPassword"));
 	}
 
+	/**
+	 * Returns the reminder that the passwords are shown only once. Adds advice to replace
+	 * the address if the connect string begins with a loopback address, and instructions
+	 * for certificates if the ensemble uses TLS.
+	 */
 	private String notes() {
 		String notes = "Keep the passwords: they are shown only now.\n";
 		if (LOOPBACK.matcher(field("connectString")).matches()) {
@@ -63,6 +68,10 @@ record TeamSettings(JsonObject team) {
 				""".formatted(secretName()));
 	}
 
+	/**
+	 * Returns the properties for the team's registry-server and lock-service: the connect
+	 * string, the credentials of both ZooKeeper users, and any TLS settings.
+	 */
 	private String serverProperties() {
 		return """
 				# registry-server and lock-service of the team
@@ -75,6 +84,10 @@ record TeamSettings(JsonObject team) {
 				field("clientPassword")) + ifTls(TLS_PROPERTIES);
 	}
 
+	/**
+	 * Returns the properties for the team's applications: the connect string, the client
+	 * credentials, and any TLS settings.
+	 */
 	private String applicationProperties() {
 		return """
 				# Each application of the team
@@ -85,6 +98,10 @@ record TeamSettings(JsonObject team) {
 				+ ifTls(TLS_PROPERTIES);
 	}
 
+	/**
+	 * Returns the manifest of a Kubernetes Secret with the credentials of the team's
+	 * servers and clients.
+	 */
 	private String kubernetesSecret() {
 		return """
 				# With Helm: a Secret in the namespace of the team
@@ -101,6 +118,10 @@ record TeamSettings(JsonObject team) {
 				field("clientPassword"));
 	}
 
+	/**
+	 * Returns the Helm values with the connect string, the name of the Secret, and any
+	 * TLS settings.
+	 */
 	private String helmValues() {
 		return """
 				# With Helm: the values of the release
@@ -116,6 +137,9 @@ record TeamSettings(JsonObject team) {
 				""".formatted(secretName()));
 	}
 
+	/**
+	 * Returns the team's name with the suffix {@code -ensemble}.
+	 */
 	private String secretName() {
 		return field("name") + "-ensemble";
 	}

@@ -35,6 +35,10 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	 */
 	private static final List<String> UNITS = List.of("B", "KB", "MB", "GB");
 
+	/**
+	 * Prints each team with its usage and quota of znodes and data, its state, and
+	 * whether its passwords are being replaced.
+	 */
 	@Override
 	public void run() {
 		JsonObject found = createApi().get("/teams");
@@ -49,6 +53,10 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		terminal().printTable(rows);
 	}
 
+	/**
+	 * Adds a team, and prints its quota and its settings including the passwords, or the
+	 * server's response with {@code --json}.
+	 */
 	@Command(description = "Give a team a znode, a quota and two ZooKeeper users. Prints the settings of the team.",
 			footer = "The passwords are shown only once.")
 	void add(@Parameters(paramLabel = "NAME", description = "Up to 40 characters of a-z, 0-9 and -.") String name,
@@ -73,6 +81,12 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		printResult(team, new TeamSettings(team).text());
 	}
 
+	/**
+	 * Starts replacing a team's passwords and prints the new ones with instructions. With
+	 * {@code --finish}, removes the old passwords instead.
+	 * @throws Failure if {@code --force} is set without {@code --finish}, or if the team
+	 * does not exist or is defined in the server's properties
+	 */
 	@Command(description = "Give a team new passwords. The old ones stay valid until --finish.",
 			footer = "Until --finish, the command prints the same new passwords.")
 	void passwords(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
@@ -98,6 +112,12 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		}
 	}
 
+	/**
+	 * Deletes a team with all its data, after asking for confirmation unless
+	 * {@code --yes} is set.
+	 * @throws Failure if the user does not confirm, or if the team does not exist or is
+	 * defined in the server's properties
+	 */
 	@Command(description = "Delete all znodes of a team, its quota and its users. Asks first.",
 			footer = "An interrupted removal can be repeated.")
 	void remove(@Parameters(paramLabel = "NAME", description = "The name of the team.") String name,
@@ -137,8 +157,10 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Sends a request without a body. Uses the long timeout of file transfers, because a
-	 * team may have many znodes.
+	 * Sends a request without a body, with the reason in the query, and returns the JSON
+	 * of the response. Uses the long timeout of file transfers, because a team may have
+	 * many znodes.
+	 * @throws Failure if the request fails
 	 */
 	private JsonObject send(String method, String call, @Nullable String why) {
 		String path = Api.withReason(call, why);
@@ -154,7 +176,9 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Parses a size such as {@code 100MB} into bytes.
+	 * Parses a size such as {@code 100MB} into bytes, with units in steps of 1,000.
+	 * @throws Failure with {@link Failure#USAGE} unless the text is a whole number with a
+	 * unit
 	 */
 	private static long parseSize(String text) {
 		Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
@@ -164,10 +188,17 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		return new BigDecimal(size.group(1)).movePointRight(3 * UNITS.indexOf(size.group(2))).longValueExact();
 	}
 
+	/**
+	 * Formats a numeric field with thousands separators, or returns "-" if it is missing.
+	 */
 	private static String formatCount(JsonObject team, String field) {
 		return team.has(field) ? String.format(Locale.ROOT, "%,d", team.getLong(field)) : "-";
 	}
 
+	/**
+	 * Formats a field in bytes with a decimal unit and up to three significant digits,
+	 * such as "1.25 MB", or returns "-" if it is missing.
+	 */
 	private static String formatSize(JsonObject team, String field) {
 		if (!team.has(field)) {
 			return "-";

@@ -39,8 +39,10 @@ final class TrainingRun {
 	}
 
 	/**
-	 * Runs the commands, and ends the process with 0 if all of them have succeeded.
-	 * @param args none
+	 * Starts the stub server on a loopback port, and runs {@code status},
+	 * {@code services}, {@code locks} and {@code lock} against it. Then exits the JVM,
+	 * with 0 only if all of them have succeeded.
+	 * @param args ignored
 	 * @throws IOException if no port is free
 	 * @throws URISyntaxException if the loopback address does not fit into a URL
 	 */
@@ -80,6 +82,10 @@ final class TrainingRun {
 		}
 	}
 
+	/**
+	 * Discards the request body and responds with 200 and {@link #STUB_RESPONSE}, chunked
+	 * for a GET request and otherwise with a fixed length.
+	 */
 	private static void sendStubResponse(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			exchange.getRequestBody().readAllBytes();

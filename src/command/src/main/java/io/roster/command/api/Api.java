@@ -201,7 +201,8 @@ public final class Api {
 	/**
 	 * Executes a request with a long timeout, such as a file upload or download.
 	 * @param transfer the callback that performs the exchange. For {@code GET}, it is
-	 * retried with the next server if a server is unavailable
+	 * retried with the next server if a server is unavailable. For other methods, it runs
+	 * only once
 	 */
 	public <T> T transfer(String method, String path, Attempt<HttpURLConnection, T> transfer) {
 		Attempt<URI, T> attempt = (url) -> {
@@ -217,7 +218,8 @@ public final class Api {
 
 	/**
 	 * Tries each server in turn and returns the first result. The successful server is
-	 * tried first from then on.
+	 * tried first from then on. A server whose attempt fails with
+	 * {@link Failure#UNAVAILABLE} is recorded as impaired.
 	 * @throws Failure if a server rejects the request, or all servers are unavailable
 	 */
 	private <T> T executeWithFailover(Attempt<URI, T> attempt) {
@@ -243,8 +245,10 @@ public final class Api {
 	}
 
 	/**
-	 * Sends a change to the preferred server without retrying. After an I/O error, the
-	 * failure states whether the change may have been applied.
+	 * Sends a change to one server without retrying. If there are several, first probes
+	 * them to select one with current data.
+	 * @throws Failure with {@link Failure#UNAVAILABLE} after an I/O error, stating
+	 * whether the change may have been applied
 	 */
 	private <T> T executeOnce(Attempt<URI, T> change) {
 		if (this.urls.size() > 1) {
@@ -275,6 +279,9 @@ public final class Api {
 		this.urls.add(0, url);
 	}
 
+	/**
+	 * Joins the server's URL, the prefix {@code /api/v1} and the path.
+	 */
 	private static URI apiUrl(URI server, String path) {
 		return URI.create(server + "/api/v1" + path);
 	}
@@ -297,6 +304,10 @@ public final class Api {
 		return " does not answer: " + describeCause(failure);
 	}
 
+	/**
+	 * Returns "its name is unknown" for an unknown host, and otherwise the exception's
+	 * message or, without one, its string form.
+	 */
 	private static String describeCause(IOException failure) {
 		if (failure instanceof UnknownHostException) {
 			return "its name is unknown";
@@ -306,7 +317,7 @@ public final class Api {
 
 	/**
 	 * Prepares a connection with the timeouts, headers, credentials and trusted
-	 * certificates. Sends nothing yet.
+	 * certificates, and disables redirects. Sends nothing yet.
 	 */
 	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
 			throws IOException {
@@ -326,7 +337,8 @@ public final class Api {
 	}
 
 	/**
-	 * Sends the request with an optional JSON body and reads the response.
+	 * Sends the request with an optional JSON body, which is ignored for GET, and returns
+	 * the response regardless of its status.
 	 */
 	public static Response exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
 		if (!connection.getRequestMethod().equals("GET")) {
@@ -384,6 +396,11 @@ public final class Api {
 	 */
 	public record Response(URI url, int status, String body, long date) {
 
+		/**
+		 * Reads the status, the date and the body of a response, including an error
+		 * response. If the header {@code Roster-Stale} is present, marks the body as
+		 * stale.
+		 */
 		public static Response read(HttpURLConnection connection) throws IOException {
 			int status = connection.getResponseCode();
 			try (InputStream in = openBody(connection, status)) {
@@ -394,6 +411,10 @@ public final class Api {
 			}
 		}
 
+		/**
+		 * Returns the input stream or, for a status of 400 or above, the error stream,
+		 * which is {@code null} without a body.
+		 */
 		private static @Nullable InputStream openBody(HttpURLConnection connection, int status) throws IOException {
 			if (status < HttpURLConnection.HTTP_BAD_REQUEST) {
 				return connection.getInputStream();
@@ -420,9 +441,11 @@ public final class Api {
 		}
 
 		/**
-		 * Returns the JSON body of a successful response.
-		 * @throws Failure if the response is an error or does not come from a Roster
-		 * server
+		 * Returns the JSON body of a successful response, or an empty object for the
+		 * status 204.
+		 * @throws Failure with {@link Failure#UNAVAILABLE} for a server error or a body
+		 * that is not JSON, and with {@link Failure#REFUSED} for any other status of 300
+		 * or above. For 401, the message asks for an API key
 		 */
 		public JsonObject requireSuccess() {
 			if (this.status == HttpURLConnection.HTTP_NO_CONTENT) {
@@ -456,8 +479,8 @@ public final class Api {
 		}
 
 		/**
-		 * Returns whether the server has received no data from ZooKeeper since it
-		 * started.
+		 * Returns whether the response is the problem {@code not-read-yet}, which means
+		 * that the server has received no data from ZooKeeper since it started.
 		 */
 		public boolean isNotReadYet() {
 			return "urn:roster:problem:not-read-yet".equals(parseBody().getString("type"));
@@ -508,6 +531,11 @@ public final class Api {
 			return isStale() ? parseBody().getLong("ageMs") : Long.MAX_VALUE;
 		}
 
+		/**
+		 * Parses the body as a JSON object.
+		 * @throws Failure with {@link Failure#UNAVAILABLE} if it is not one, because the
+		 * response then does not come from Roster
+		 */
 		private JsonObject parseBody() {
 			try {
 				return JsonParser.object().from(this.body);

@@ -35,6 +35,10 @@ public record InstanceEvent(Instant at, String service, String address, String c
 		return events;
 	}
 
+	/**
+	 * Creates an event from its JSON. The instance id replaces a missing address. The
+	 * cause is the new status for an update, and "unknown" if it is missing.
+	 */
 	private static InstanceEvent of(Instant at, JsonObject event) {
 		String change = event.getString("change");
 		String address = (event.getString("address") != null) ? Instances.address(event) : event.getString("instance");
@@ -55,7 +59,8 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	}
 
 	/**
-	 * Describes the event with the same wording as the console.
+	 * Describes the event with the same wording as the console: "registered", the new
+	 * status after an update, or the cause of a departure, such as "session expired".
 	 */
 	public String text() {
 		if (!hasLeft()) {

@@ -36,7 +36,8 @@ public final class Instances {
 	}
 
 	/**
-	 * Finds an instance by its id, its address with the port, or its address alone.
+	 * Finds an instance by its id, its address with the port, or its address alone,
+	 * ignoring case.
 	 * @throws Failure if none or several match
 	 */
 	public static JsonObject find(List<JsonObject> all, String service, String instance) {
@@ -55,6 +56,10 @@ public final class Instances {
 		return found.get(0);
 	}
 
+	/**
+	 * Returns whether the name is the lower-case form of the instance's id, of its
+	 * address with the port, or of its address alone.
+	 */
 	private static boolean hasIdOrAddress(JsonObject instance, String lowerCaseName) {
 		return lowerCaseName.equals(instance.getString("id").toLowerCase(Locale.ROOT))
 				|| lowerCaseName.equals(address(instance).toLowerCase(Locale.ROOT))

@@ -76,7 +76,9 @@ public final class ServerOptions {
 	}
 
 	/**
-	 * Parses a comma-separated list of server addresses.
+	 * Parses a comma-separated list of server addresses, skipping blank entries.
+	 * @throws Failure with {@link Failure#USAGE} if an address is invalid or there is
+	 * none
 	 */
 	public static List<URI> parse(String text) {
 		List<URI> urls = Stream.of(text.split(","))
@@ -93,6 +95,8 @@ public final class ServerOptions {
 	/**
 	 * Parses a server address and removes trailing slashes. An address without a scheme
 	 * defaults to HTTP and port 8760.
+	 * @throws Failure with {@link Failure#USAGE} unless the result is an HTTP or HTTPS
+	 * URL with a host
 	 */
 	private static URI parseOne(String text) {
 		String url = text.contains("://") ? text : "http://" + text;
@@ -140,6 +144,10 @@ public final class ServerOptions {
 		}
 	}
 
+	/**
+	 * Returns the content of {@code --key-file} or else {@code $ROSTER_KEY}, without a
+	 * byte order mark, or an empty string if neither is set.
+	 */
 	private String readRawKey() throws IOException {
 		if (this.keyFile != null) {
 			return new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8);

@@ -39,12 +39,17 @@ public record ConfigDiff(String application, JsonObject json) {
 		return edits(false).stream().filter((edit) -> edit.value() == null).count();
 	}
 
+	/**
+	 * Returns the changes as edits, optionally followed by an edit for each unchanged
+	 * property.
+	 */
 	public List<ConfigEdit> edits(boolean withUnchanged) {
 		return entries(withUnchanged).stream().map(this::toEdit).toList();
 	}
 
 	/**
-	 * Prints the changes, with a heading for each profile.
+	 * Prints the changes, with a heading for each profile, or a message that the
+	 * application already has these values.
 	 * @param implied the name that needs no heading at the top, if any
 	 */
 	public void print(Terminal terminal, @Nullable String implied) {
@@ -61,6 +66,10 @@ public record ConfigDiff(String application, JsonObject json) {
 		}
 	}
 
+	/**
+	 * Prints the server's warnings to standard error, and warns of each changed or
+	 * unchanged value that looks like a password in plain text.
+	 */
 	public void printWarnings(Terminal terminal) {
 		this.json.getArray("warnings", new JsonArray()).forEach((warning) -> terminal.printError(warning.toString()));
 		edits(true).forEach((edit) -> PlainPasswords.warn(edit, terminal));
@@ -110,6 +119,10 @@ public record ConfigDiff(String application, JsonObject json) {
 		return lines;
 	}
 
+	/**
+	 * Converts a JSON entry to an edit. The entry's profile, if any, is appended to the
+	 * application name after a comma.
+	 */
 	private ConfigEdit toEdit(JsonObject entry) {
 		String name = this.application;
 		if (entry.has("profile")) {

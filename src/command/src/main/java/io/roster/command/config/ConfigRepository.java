@@ -37,9 +37,14 @@ public final class ConfigRepository {
 	private final List<String> skippedFolders = new ArrayList<>();
 
 	/**
-	 * Lists the files, and finds the application and the profile of each.
+	 * Lists the files, and finds the application and the profile of each. A file belongs
+	 * to the longest known application name that equals its base name or precedes a
+	 * hyphen in it, and the rest is the profile. Any other file defines a new
+	 * application.
 	 * @param excluded the names of files and subfolders to ignore
 	 * @param names names that are known to be applications
+	 * @throws Failure if a folder is unreadable, there are no files, two files have the
+	 * same name, or one of the given applications has no file
 	 */
 	public ConfigRepository(List<Path> folders, Collection<String> excluded, Collection<String> names) {
 		List<Path> files = listFiles(folders, excluded);
@@ -97,6 +102,10 @@ public final class ConfigRepository {
 		return new ArrayList<>(files.values());
 	}
 
+	/**
+	 * Returns the sorted files and subfolders directly inside a folder.
+	 * @throws Failure if the path does not exist, is not a folder or cannot be read
+	 */
 	private static List<Path> children(Path folder) {
 		if (!Files.exists(folder)) {
 			throw new Failure(Failure.REFUSED, folder + " does not exist");
@@ -132,7 +141,10 @@ public final class ConfigRepository {
 		return List.copyOf(this.entries);
 	}
 
-	/** Returns the applications that have files, beginning with {@link #SHARED}. */
+	/**
+	 * Returns the applications that have files, with {@link #SHARED} first if it is among
+	 * them.
+	 */
 	public List<String> applications() {
 		return this.entries.stream()
 			.map(Entry::application)
@@ -141,7 +153,11 @@ public final class ConfigRepository {
 			.toList();
 	}
 
-	/** Returns warnings about files that may have been missed or misunderstood. */
+	/**
+	 * Returns a warning about skipped subfolders, if any, and one for each application
+	 * whose name ends like a profile, such as {@code orders-dev}. Both common profile
+	 * names and those of the other files count.
+	 */
 	public List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
 		if (!this.skippedFolders.isEmpty()) {
@@ -169,6 +185,9 @@ public final class ConfigRepository {
 	 */
 	public record Entry(Path file, String application, String profile) {
 
+		/**
+		 * Returns the file name, including its extension.
+		 */
 		public String name() {
 			return nameOf(this.file);
 		}

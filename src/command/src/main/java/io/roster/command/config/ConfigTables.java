@@ -18,6 +18,9 @@ public final class ConfigTables {
 	private ConfigTables() {
 	}
 
+	/**
+	 * Prints a table with the name and the number of properties of each application.
+	 */
 	public static void printApplications(JsonObject found, Terminal terminal) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("APPLICATION", "PROPERTIES")));
 		for (JsonObject application : ValueUsage.objects(found, "applications")) {
@@ -39,8 +42,9 @@ public final class ConfigTables {
 	}
 
 	/**
-	 * Prints an application's properties as a table, followed by the instances that do
-	 * not use a value and their reasons.
+	 * Prints a table with the value, time, author and usage of an application's
+	 * properties, sorted by key, and with deleted properties that are still in use.
+	 * Warnings and the instances that do not use a value follow, with their reasons.
 	 */
 	public static void printProperties(JsonObject application, Terminal terminal) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("PROPERTY", "VALUE", "SINCE", "BY", "USE")));
@@ -68,7 +72,8 @@ public final class ConfigTables {
 
 	/**
 	 * Returns the usage summary of a property, and adds its warnings and the instances
-	 * that do not use it to {@code details}.
+	 * that do not use it to {@code details}. Instances whose usage is unknown are omitted
+	 * there.
 	 */
 	private static String summarizeUsage(String key, JsonObject json, Set<String> details) {
 		ValueUsage usage = new ValueUsage(json);

@@ -25,7 +25,11 @@ public final class TextReader {
 			description = "For a file that is neither UTF-8 nor UTF-16, such as GBK. By default windows-1252.")
 	private @Nullable Charset encoding;
 
-	/** Returns the text of a file, or of the standard input for {@code -}. */
+	/**
+	 * Returns the text of a file, or of standard input for {@code -}. Recognizes UTF-8
+	 * and UTF-16, and otherwise falls back to {@link #decodeLegacyEncoding}.
+	 * @throws Failure if the file cannot be read or decoded, or exceeds 4 MB
+	 */
 	public String read(String file, Terminal terminal) {
 		byte[] bytes;
 		try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
@@ -46,6 +50,7 @@ public final class TextReader {
 	/**
 	 * Decodes a non-Unicode file with the charset of {@code --encoding}. Without that
 	 * option, uses windows-1252 and prints a warning.
+	 * @throws Failure if the bytes are not valid in that charset
 	 */
 	private String decodeLegacyEncoding(byte[] bytes, String file, Terminal terminal) {
 		Charset charset = (this.encoding != null) ? this.encoding : Charset.forName("windows-1252");

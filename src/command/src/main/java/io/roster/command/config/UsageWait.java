@@ -85,7 +85,9 @@ public final class UsageWait {
 	}
 
 	/**
-	 * Returns whether an instance may still respond and the timeout has not elapsed.
+	 * Returns whether {@code --wait} has not elapsed and an instance may still respond:
+	 * one is pending, or one's usage is unknown and {@link #UNKNOWN_USAGE_TIMEOUT} has
+	 * not elapsed.
 	 */
 	private boolean shouldKeepWaiting(Duration waited) {
 		if (waited.compareTo(this.options.wait) >= 0) {
@@ -176,6 +178,11 @@ public final class UsageWait {
 		return usage.isUsedByAll() ? 2 : 1;
 	}
 
+	/**
+	 * Prints the usage summary of one property or deletion, in yellow unless all
+	 * instances use it, followed by the instances that do not. Names the application if
+	 * several were edited.
+	 */
 	private void print(ConfigEdit edit, ValueUsage usage) {
 		String subject = (edit.value() == null) ? "The deletion of " + edit.key() : edit.key();
 		if (this.applications.size() > 1) {
@@ -211,8 +218,9 @@ public final class UsageWait {
 
 	/**
 	 * Prints the usage of the edits, followed by warnings and hints on standard error.
-	 * @return the exit code, which is 0 unless {@code --require-use} is set and not all
-	 * instances are known to use all edits
+	 * @return 0 without {@code --require-use}, or if there are edits and all instances
+	 * are known to use all of them. Otherwise 1 if an instance rejects an edit, and 75 if
+	 * none does
 	 */
 	public int report(List<ConfigEdit> edits) {
 		print();

@@ -55,7 +55,8 @@ public record ValueUsage(JsonObject json) {
 	}
 
 	/**
-	 * Returns a one-line summary such as {@code refused by 1 of 3, in use by 2 of 3}.
+	 * Returns a one-line summary such as {@code refused by 1 of 3, in use by 2 of 3}, or
+	 * "no instance runs".
 	 */
 	public String summary() {
 		if (groups().isEmpty()) {
@@ -83,6 +84,10 @@ public record ValueUsage(JsonObject json) {
 		return lines;
 	}
 
+	/**
+	 * Adds a line for each reason in a group, with the state and the instances that the
+	 * server names as examples. If it names only some, a further line counts the rest.
+	 */
 	private static void addDetails(JsonObject group, List<String> lines) {
 		List<JsonObject> examples = objects(group, "examples");
 		Map<String, List<String>> byReason = new LinkedHashMap<>();
@@ -107,6 +112,10 @@ public record ValueUsage(JsonObject json) {
 		return "%s %d of %d".formatted(stateLabel(group), group.getInt("count"), this.json.getInt("instances"));
 	}
 
+	/**
+	 * Returns the phrase for a group's state, such as "refused by", or
+	 * {@link #UNKNOWN_LABEL} for an unrecognized state.
+	 */
 	private static String stateLabel(JsonObject group) {
 		return STATE_LABELS.getOrDefault(group.getString("state", ""), UNKNOWN_LABEL);
 	}

@@ -84,7 +84,9 @@ public final class GuardedProcess {
 	private volatile @Nullable StopSignal stoppedBy;
 
 	/**
-	 * Starts the watchdog and the job.
+	 * Starts the watchdog and the job, with timeouts derived from the lock's TTL. The job
+	 * inherits the standard streams and the caller's original environment, with
+	 * {@code ROSTER_LOCK} and {@code ROSTER_FENCING_TOKEN} added.
 	 * @param messages receives messages for the user while the job runs
 	 * @throws IOException if a required util-linux program is missing
 	 */
@@ -106,8 +108,9 @@ public final class GuardedProcess {
 	}
 
 	/**
-	 * Queues a signal to be forwarded to the job. The lock remains held for as long as
-	 * the job takes to stop.
+	 * Queues a signal to be forwarded to the job, and marks the job as stopped, which
+	 * determines its exit code. The lock remains held for as long as the job takes to
+	 * stop.
 	 */
 	public void stop(StopSignal signal) {
 		this.signals.add(signal);
@@ -115,9 +118,10 @@ public final class GuardedProcess {
 	}
 
 	/**
-	 * Waits for the job to finish. Terminates the job if the lock is lost, and before
-	 * throwing any exception.
-	 * @throws Failure if the job did not finish while the lock was held
+	 * Waits for the job to finish, and then stops the watchdog. Terminates an unfinished
+	 * job if the lock or the watchdog is lost, or if the wait fails.
+	 * @throws Failure with {@link Failure#LOST} if the job did not finish while the lock
+	 * was held, or if the watchdog has fired or died
 	 */
 	public void await() throws IOException, InterruptedException {
 		try (this.watchdog) {
@@ -179,8 +183,8 @@ public final class GuardedProcess {
 
 	/**
 	 * Checks the lock's remaining time and updates the deadline. Sends a heartbeat to the
-	 * watchdog if one is due and the watchdog could still terminate the job in time
-	 * afterwards.
+	 * watchdog if one is due or the job's processes have changed, provided that the
+	 * watchdog could still terminate the job in time afterwards.
 	 * @return {@code false} if the lock is lost or about to be lost
 	 */
 	private boolean heartbeat() {
@@ -260,7 +264,8 @@ public final class GuardedProcess {
 	/**
 	 * Terminates the job and blocks until none of its processes is left. Sends SIGTERM
 	 * first, and SIGKILL after the grace period or shortly before the lock's deadline,
-	 * whichever comes first.
+	 * whichever comes first. Reports processes that survive repeated kills to the user
+	 * once.
 	 */
 	private void terminate() throws InterruptedException {
 		for (Stat process : this.processes.search()) {

@@ -56,8 +56,9 @@ final class JobProcesses {
 	}
 
 	/**
-	 * Starts the command with the mark. Does not use a shell, because a shell drops some
-	 * environment variables.
+	 * Starts the command through {@code prlimit}, with the mark in its limits and its
+	 * environment, and remembers it as the job's first process. Does not use a shell,
+	 * because a shell drops some environment variables.
 	 */
 	Process start(ProcessBuilder builder) throws IOException {
 		List<String> command = new ArrayList<>(List.of(PRLIMIT, "--locks=" + this.mark + ":", "--"));
@@ -87,7 +88,7 @@ final class JobProcesses {
 
 	/**
 	 * Scans all processes on the machine, and returns and remembers those that belong to
-	 * the job.
+	 * the job: the known ones that still run, the marked ones, and their descendants.
 	 */
 	List<Stat> search() {
 		Map<Long, Stat> job = new HashMap<>();
@@ -114,6 +115,10 @@ final class JobProcesses {
 		return this.known;
 	}
 
+	/**
+	 * Returns whether the named file of the process in {@code /proc} contains the job's
+	 * mark, or {@code false} if it is unreadable.
+	 */
 	private boolean hasMark(String pid, String file) {
 		return this.marked.matcher(readProcFile(pid, file)).find();
 	}

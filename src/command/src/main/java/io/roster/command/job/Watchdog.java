@@ -59,7 +59,7 @@ final class Watchdog implements AutoCloseable {
 
 	/**
 	 * Sends a heartbeat with the job's space-separated process ids, which restarts the
-	 * shell's timeout.
+	 * shell's timeout. Has no effect if the shell has ended.
 	 */
 	void heartbeat(String pids) {
 		try {
@@ -85,6 +85,9 @@ final class Watchdog implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Kills the shell, without terminating the job.
+	 */
 	@Override
 	public void close() {
 		this.shell.destroyForcibly();

@@ -30,7 +30,9 @@ public final class InputFile {
 
 	/**
 	 * Reads the file. A regular file is read each time, because a token in it may change.
+	 * The content of a pipe is cached and returned by all later calls.
 	 * @return text in UTF-8 without a byte order mark, or other data as it is
+	 * @throws IOException if the file cannot be read or exceeds 4 MB
 	 */
 	public synchronized byte[] read(Path file) throws IOException {
 		if (this.pipeContent != null) {
@@ -43,7 +45,11 @@ public final class InputFile {
 		}
 	}
 
-	/** Reads a stream to its end, as {@link #read(Path)} reads a file. */
+	/**
+	 * Reads a stream to its end. Converts UTF-16 to UTF-8 and removes a byte order mark;
+	 * other data is returned as it is.
+	 * @throws IOException if the stream cannot be read or exceeds 4 MB
+	 */
 	public static byte[] read(InputStream in) throws IOException {
 		byte[] bytes = in.readNBytes(MAX_BYTES);
 		if (in.read() >= 0) {

@@ -86,6 +86,10 @@ public final class Terminal {
 		this.err.println("roster: " + escape(String.valueOf(message)));
 	}
 
+	/**
+	 * Warns on standard error that the server cannot reach ZooKeeper and shows its last
+	 * known state.
+	 */
 	public void warnOfStaleData() {
 		printError("ZooKeeper does not answer the server. This is the last known state.");
 	}
@@ -100,8 +104,9 @@ public final class Terminal {
 	}
 
 	/**
-	 * Prints a table with aligned columns, unless {@code --json} is set.
-	 * @param rows the rows, beginning with the header
+	 * Prints a table with escaped cells in aligned columns, unless {@code --json} is set.
+	 * @param rows the rows, beginning with the header, which is bold if colours are
+	 * enabled
 	 */
 	public void printTable(List<List<String>> rows) {
 		int[] widths = new int[rows.get(0).size()];
@@ -150,6 +155,10 @@ public final class Terminal {
 		return escape(text).codePoints().map(Terminal::characterWidth).sum();
 	}
 
+	/**
+	 * Returns the number of columns for a code point: 0 for combining marks, 2 for East
+	 * Asian wide characters and emoji, and otherwise 1.
+	 */
 	private static int characterWidth(int character) {
 		int type = Character.getType(character);
 		if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
@@ -208,7 +217,9 @@ public final class Terminal {
 	}
 
 	/**
-	 * Formats a duration in its two largest units, such as {@code 2h 5m}.
+	 * Formats a duration in its largest unit and, unless it is zero, the next smaller
+	 * one, such as {@code 2h 5m}. A duration below one second, including a negative one,
+	 * is {@code 0s}.
 	 */
 	public static String formatDuration(Duration time) {
 		long seconds = Math.max(0, time.toSeconds());

@@ -80,7 +80,8 @@ final class ChangeQueue {
 
 	/**
 	 * Queues a watch event, starts any read that the event requires, and publishes the
-	 * changes that are ready.
+	 * changes that are ready. A deletion releases the node's queued changes from waiting
+	 * for their reads. If the event has no zxid, it is read from the server.
 	 */
 	void onEvent(EventType type, String path, long zxid) {
 		boolean readsData = this.watch.readsDataOf(path);
@@ -189,8 +190,9 @@ final class ChangeQueue {
 
 	/**
 	 * Requests the node's data, then resolves the change and publishes the changes that
-	 * are ready. If access is denied, the change resolves to a node without stat and
-	 * data.
+	 * are ready. Data above the mirror's size limit is dropped. The change resolves to a
+	 * node without stat and data if access is denied, and to {@code null} if the node is
+	 * missing.
 	 */
 	private void readData(PendingChange change) {
 		change.reading = true;
@@ -224,8 +226,9 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * Removes and publishes all changes up to the first one that still waits for its
-	 * read, then runs the steps that waited for those changes.
+	 * Removes all changes up to the first one that still waits for its read. If the watch
+	 * is in sync, publishes them in one snapshot and reports the publication delay. Then
+	 * runs the steps that waited for those changes.
 	 */
 	private void publishResolved() {
 		List<NodeChange> changes = new ArrayList<>();
@@ -277,7 +280,12 @@ final class ChangeQueue {
 
 	/**
 	 * Returns the snapshot with the given change applied, and adds the resulting
-	 * notifications for listeners to {@code changes}.
+	 * notifications for listeners to {@code changes}. A recreated node is reported as
+	 * deleted and created.
+	 * <p>
+	 * A creation or write is skipped if the node has since been deleted, if its part has
+	 * since been requested, or if access to a known node was denied. A write just before
+	 * a deletion is remembered in {@link #finalWrites}.
 	 */
 	private TreeSnapshot apply(PendingChange change, TreeSnapshot tree, List<NodeChange> changes) {
 		Node known = tree.find(change.path);
@@ -318,8 +326,9 @@ final class ChangeQueue {
 
 	/**
 	 * Returns the snapshot without the deleted node, and adds the deletion to
-	 * {@code changes}. Ignores the deletion if the node is unknown or was created after
-	 * the deletion.
+	 * {@code changes}, noting whether a final write preceded it. Ignores the deletion if
+	 * the node is unknown or was created after the deletion. In either case, the deletion
+	 * no longer counts as queued.
 	 */
 	private TreeSnapshot applyDeletion(PendingChange change, @Nullable Node known, TreeSnapshot tree,
 			List<NodeChange> changes) {

@@ -48,8 +48,9 @@ final class Chroot {
 	}
 
 	/**
-	 * Creates the chroot and its parents as persistent nodes if the chroot is missing.
-	 * Does not block.
+	 * Creates the chroot and its parents as persistent nodes on a background thread if
+	 * the chroot is missing. Does nothing if no chroot is configured or the client has no
+	 * handle. Does not block.
 	 */
 	void ensure() {
 		if (path().isEmpty()) {
@@ -67,8 +68,9 @@ final class Chroot {
 	}
 
 	/**
-	 * Creates the chroot through a temporary client, blocking until done. Logs a failure
-	 * instead of throwing it.
+	 * Creates the chroot and its parents with a {@link ZnodeGrant#SHARED} ACL through a
+	 * temporary client, blocking until done. An existing chroot is not an error. Logs a
+	 * failure instead of throwing it.
 	 */
 	private void create() {
 		String connectString = connectString();

@@ -71,7 +71,7 @@ public final class ConnectionProblem {
 
 	/**
 	 * Probes this server and describes its TLS problem, or returns {@code null} if there
-	 * is none.
+	 * is none. For a client without TLS, only checks whether the server requires TLS.
 	 */
 	private @Nullable String find() {
 		if (this.tls != null) {
@@ -86,7 +86,8 @@ public final class ConnectionProblem {
 
 	/**
 	 * Attempts a TLS handshake with the given settings and describes the problem, or
-	 * returns {@code null} if there is no TLS problem.
+	 * returns {@code null} if there is no TLS problem. If the SSL context cannot be
+	 * obtained, reports that without connecting.
 	 */
 	private @Nullable String findWithTls(ClientTls settings) {
 		SSLContext context;
@@ -108,7 +109,9 @@ public final class ConnectionProblem {
 
 	/**
 	 * Translates a failed handshake into advice for the operator, or returns {@code null}
-	 * if TLS is not the cause. May probe the server again in plain text.
+	 * if TLS is not the cause. Distinguishes an expired, mismatched or untrusted server
+	 * certificate, a rejected client certificate, a server without TLS, and other TLS
+	 * errors. May probe the server again in plain text.
 	 */
 	private @Nullable String explain(IOException failure, ClientTls settings) {
 		String message = String.valueOf(failure.getMessage());
@@ -187,7 +190,8 @@ public final class ConnectionProblem {
 
 	/**
 	 * Reads from the socket so that a late rejection by the server is thrown as an
-	 * exception. Returns normally if the read times out.
+	 * exception. Returns normally if the read times out, receives a byte or reaches the
+	 * end of the stream.
 	 */
 	private static void awaitRefusal(Socket socket) throws IOException {
 		try {
@@ -261,6 +265,10 @@ public final class ConnectionProblem {
 		}
 	}
 
+	/**
+	 * Opens a plain TCP connection to the server, with connect and read timeouts of two
+	 * seconds.
+	 */
 	private Socket open() throws IOException {
 		Socket socket = new Socket();
 		try {

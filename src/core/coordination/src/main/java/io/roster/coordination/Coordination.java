@@ -150,7 +150,9 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Builds a Curator client with the given settings, without starting it.
+	 * Builds a Curator client with the given settings, without starting it. The client
+	 * retries with exponential backoff, uses the session timeout as its connection
+	 * timeout, and neither tracks the ensemble's addresses nor creates container parents.
 	 */
 	static CuratorFramework buildClient(String connectString, Duration sessionTimeout, ZnodeAccess access,
 			@Nullable ClientTls tls) {
@@ -280,12 +282,13 @@ public final class Coordination implements AutoCloseable {
 
 	/**
 	 * Checks whether ZooKeeper's event thread is making progress, and logs its stack
-	 * trace once if it is blocked.
+	 * trace once each time it becomes blocked.
 	 * <p>
 	 * If a listener blocks that thread, all mirrors stop updating although the client is
 	 * connected, and the process must be restarted. A lost connection or denied access
 	 * does not fail this check.
-	 * @return {@code false} if the thread has been blocked for two minutes
+	 * @return {@code false} if there are mirrors in sync and none of them has received a
+	 * response or event for two minutes
 	 */
 	public boolean checkEventThread() {
 		Optional<Duration> lowestAge = this.mirrors.stream()
@@ -301,6 +304,11 @@ public final class Coordination implements AutoCloseable {
 		return !isBlocked;
 	}
 
+	/**
+	 * Returns the stack frames of all threads that are inside a method named
+	 * {@code processEvent}, as a busy event thread is, or an empty string if there are
+	 * none.
+	 */
 	private static String stackOfEventThread() {
 		return Thread.getAllStackTraces()
 			.values()
@@ -425,7 +433,8 @@ public final class Coordination implements AutoCloseable {
 
 	/**
 	 * Runs the periodic work: checks for connection and login problems, attaches all
-	 * mirrors, and sends a heartbeat if one is due.
+	 * mirrors, and sends a heartbeat if one is due. A failure to attach a mirror or to
+	 * send the heartbeat is logged and does not stop the remaining work.
 	 */
 	private void tick() {
 		this.connectionCheck.tick();
@@ -450,6 +459,9 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns the chroot path of the connect string, or an empty string if there is none.
+	 */
 	String chroot() {
 		return this.chroot.path();
 	}

@@ -50,6 +50,8 @@ public interface Mirror extends AutoCloseable {
 	 * session's {@linkplain MirrorOptions#ownNodes() own nodes} look for new nodes at the
 	 * next heartbeat. After the first call, this mirror only looks for new nodes after an
 	 * announcement or a reconnect, which saves one request per heartbeat.
+	 * <p>
+	 * The default implementation does nothing.
 	 */
 	default void announceOwnNodes() {
 	}
@@ -143,6 +145,8 @@ public interface Mirror extends AutoCloseable {
 	 * A mirror with data must read a changed node before publishing the change. After the
 	 * response to a write on the same handle, wait for this future to be sure that the
 	 * snapshot and the listeners have seen the write.
+	 * <p>
+	 * The default implementation returns a completed future.
 	 * @return a future that completes on the handle's event thread. It also completes if
 	 * the mirror is not in sync or loses the connection, but may never complete if the
 	 * mirror is closed in the meantime

@@ -16,8 +16,8 @@ public sealed interface MirrorEvent {
 
 	/**
 	 * Returns the changes that this event makes to the snapshot.
-	 * @return the changes in order, or an empty list for {@link PartsRead} and
-	 * {@link Disconnected}
+	 * @return the changes in order. The default implementation, which {@link PartsRead}
+	 * and {@link Disconnected} use, returns an empty list
 	 */
 	default List<NodeChange> changes() {
 		return List.of();

@@ -150,6 +150,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 		startReading(Scope.NODES, outdated);
 	}
 
+	/**
+	 * Sets a persistent, non-recursive watch on the node asynchronously, and ignores the
+	 * result.
+	 */
 	private void watchNode(String path) {
 		handle().addWatch(path, watcher(), AddWatchMode.PERSISTENT, (rc, at, context) -> {
 		}, null);

@@ -10,6 +10,10 @@ final class Paths {
 	private Paths() {
 	}
 
+	/**
+	 * Returns the parent path, which is {@code /} for a top-level node and for {@code /}
+	 * itself.
+	 */
 	static String parent(String path) {
 		int slash = path.lastIndexOf('/');
 		return (slash > 0) ? path.substring(0, slash) : "/";

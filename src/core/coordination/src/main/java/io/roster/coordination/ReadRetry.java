@@ -59,6 +59,9 @@ final class ReadRetry {
 		this.dueAt = ticker.getAsLong();
 	}
 
+	/**
+	 * Returns whether the delay before the next attempt, if any, has elapsed.
+	 */
 	boolean mayTryAgain() {
 		return this.ticker.getAsLong() - this.dueAt >= 0;
 	}
@@ -97,7 +100,9 @@ final class ReadRetry {
 	}
 
 	/**
-	 * Records an error response and delays the next attempt. Logs only the first failure.
+	 * Records an error response and delays the next attempt. {@code NOAUTH} is recorded
+	 * as a {@link #refusal()}, with a lower limit for the delay. Any other error is
+	 * logged only if it causes the first delay since the last success.
 	 */
 	void recordFailure(Code code) {
 		this.failures++;

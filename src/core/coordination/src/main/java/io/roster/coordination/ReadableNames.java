@@ -88,6 +88,9 @@ public final class ReadableNames {
 		return (index < name.length()) ? describe(name.codePointAt(index)) : "nothing";
 	}
 
+	/**
+	 * Returns the code and Unicode name of a character, such as {@code U+0020 (SPACE)}.
+	 */
 	private static String describe(int character) {
 		return "U+%04X (%s)".formatted(character, Character.getName(character));
 	}

@@ -113,6 +113,11 @@ final class SubtreeMirror implements Mirror {
 		return this.options;
 	}
 
+	/**
+	 * Records the part as requested and schedules its read. Does nothing if the part has
+	 * already been requested, if this is not an on-demand mirror, or if parts are watched
+	 * separately and the name is not a valid znode name.
+	 */
 	@Override
 	public void read(String part) {
 		if (this.options.partOf() == null) {
@@ -126,6 +131,10 @@ final class SubtreeMirror implements Mirror {
 		}
 	}
 
+	/**
+	 * Marks this mirror as relying on announcements, and increments the connection's
+	 * announcement counter, so that mirrors of the session's own nodes list them again.
+	 */
 	@Override
 	public void announceOwnNodes() {
 		this.getsAnnouncements = true;
@@ -156,6 +165,10 @@ final class SubtreeMirror implements Mirror {
 		return this.snapshot;
 	}
 
+	/**
+	 * Returns a copy of the future for the first snapshot, so that a caller cannot
+	 * complete or cancel the original.
+	 */
 	@Override
 	public CompletableFuture<Snapshot> firstSnapshot() {
 		return this.firstSnapshot.copy();
@@ -166,29 +179,50 @@ final class SubtreeMirror implements Mirror {
 		return Duration.ofNanos(Math.max(0, this.ticker.getAsLong() - this.lastContactNanos));
 	}
 
+	/**
+	 * Returns whether the mirror is not in sync, or has received no response or event for
+	 * more than three heartbeats.
+	 */
 	@Override
 	public boolean stale() {
 		return handle() == null
 				|| this.ticker.getAsLong() - this.lastContactNanos > SILENT_HEARTBEATS * this.heartbeatNanos;
 	}
 
+	/**
+	 * Returns whether the underlying client is connected, even if this mirror is not in
+	 * sync.
+	 */
 	@Override
 	public boolean connected() {
 		return this.coordination.client().getZookeeperClient().isConnected();
 	}
 
+	/**
+	 * Returns why access to the root is denied, or else the connection's TLS or login
+	 * problem, or {@code null} if there is neither.
+	 */
 	@Override
 	public @Nullable String refusal() {
 		String refusal = this.retry.refusal();
 		return (refusal != null) ? refusal : this.coordination.connectionProblem();
 	}
 
+	/**
+	 * Returns the handle of the current watch, or {@code null} unless the mirror is in
+	 * sync.
+	 */
 	@Override
 	public @Nullable ZooKeeper handle() {
 		SubtreeWatch current = this.watch;
 		return (current != null && current.inSync()) ? current.handle() : null;
 	}
 
+	/**
+	 * Returns a future that completes once the events received so far have been
+	 * published, or the watch has ended. The future is already complete if there is no
+	 * watch.
+	 */
 	@Override
 	public CompletableFuture<Void> caughtUp() {
 		SubtreeWatch current = this.watch;
@@ -207,6 +241,10 @@ final class SubtreeMirror implements Mirror {
 		return caughtUp;
 	}
 
+	/**
+	 * Adds the listener and delivers its initial events, if any. If another thread holds
+	 * the lock, that thread delivers them instead.
+	 */
 	@Override
 	public Subscription subscribe(MirrorListener listener) {
 		Subscription subscription = this.mirrorListeners.add(listener);
@@ -219,6 +257,11 @@ final class SubtreeMirror implements Mirror {
 		return this.publicationDelays.add(observer);
 	}
 
+	/**
+	 * Removes the listeners and the watch, unregisters this mirror from the connection,
+	 * and fails {@link #firstSnapshot()} if it is still pending. Further calls have no
+	 * effect.
+	 */
 	@Override
 	public void close() {
 		if (this.closed) {
@@ -237,9 +280,10 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Starts watching on the given handle, provided that it is connected and no retry
-	 * delay is pending. Drops any watch on a previous handle. If the mirror already
-	 * watches on this handle, only reads newly requested parts.
+	 * Starts watching on the given handle, provided that it is connected, the mirror is
+	 * open and no retry delay is pending. Drops any watch on a previous handle. If the
+	 * mirror already watches on this handle, only reads newly requested parts. Finally,
+	 * delivers any pending initial events.
 	 * <p>
 	 * Called after connecting, after each {@link #read}, and periodically in case an
 	 * attempt has failed.
@@ -273,6 +317,10 @@ final class SubtreeMirror implements Mirror {
 		notifyNewSubscribers();
 	}
 
+	/**
+	 * Creates an {@link OwnNodesWatch} for a mirror of the session's own nodes, and
+	 * otherwise a plain {@link SubtreeWatch}. The watch is not started.
+	 */
 	private SubtreeWatch createWatch(ZooKeeper handle) {
 		if (this.options.ownSessionOnly()) {
 			return new OwnNodesWatch(this, handle);
@@ -290,7 +338,7 @@ final class SubtreeMirror implements Mirror {
 	/**
 	 * Runs a step under the lock, unless the given watch is no longer the current one. If
 	 * the step throws an exception, logs it and detaches the watch so that the subtree is
-	 * read again.
+	 * read again. Finally, delivers any pending initial events.
 	 */
 	void runIfCurrent(SubtreeWatch source, Runnable step) {
 		this.lock.lock();
@@ -357,9 +405,10 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Replaces the snapshot after a full read, marks the watch as in sync, notifies the
-	 * listeners, and completes {@link #firstSnapshot()}. If the given zxid is lower than
-	 * the newest one seen before, reports the ensemble as rebuilt.
+	 * Replaces the snapshot after a full read, resets the retry backoff, marks the watch
+	 * as in sync, notifies the listeners, and completes {@link #firstSnapshot()}. The
+	 * given zxid is passed on for the detection of elections. If it is lower than the
+	 * newest one seen before, the ensemble is reported as rebuilt.
 	 */
 	void publishSynced(SubtreeWatch source, Collection<Node> nodes, long newest, Set<String> loadedParts) {
 		TreeSnapshot before = this.snapshot;
@@ -466,8 +515,9 @@ final class SubtreeMirror implements Mirror {
 
 	/**
 	 * Ends the given watch after a lost connection or a failed read, if it is still
-	 * current. Updates the retry backoff, and notifies the listeners if the mirror was in
-	 * sync. A later tick attaches the mirror again.
+	 * current, and notifies the listeners if the mirror was in sync. The failure counts
+	 * towards the retry backoff, except for a connection that was lost while in sync. A
+	 * later tick attaches the mirror again.
 	 */
 	void detach(SubtreeWatch ended, Code code) {
 		if (this.watch != ended) {
@@ -486,7 +536,8 @@ final class SubtreeMirror implements Mirror {
 
 	/**
 	 * Ends the given watch and schedules an immediate full read, because events may have
-	 * been missed.
+	 * been missed. Logs the reason, and sends a {@link MirrorEvent.Disconnected} if the
+	 * mirror was in sync.
 	 */
 	void restart(SubtreeWatch ended, String reason) {
 		logger.info("{} is read again: {}", this.root, reason);
@@ -533,8 +584,9 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Returns the events that bring a new subscriber up to date, or an empty list before
-	 * the first read.
+	 * Returns the events that bring a new subscriber up to date: a sync that reports all
+	 * nodes as created, the parts read so far, if any, and a disconnection if the mirror
+	 * is not in sync. The list is empty before the first read.
 	 */
 	private List<MirrorEvent> initialEvents() {
 		TreeSnapshot current = this.snapshot;

@@ -72,6 +72,10 @@ final class SubtreeReader {
 
 	private long newestZxid;
 
+	/**
+	 * Creates a reader with the given paths queued. Nothing is sent until
+	 * {@link #proceed} is called.
+	 */
 	SubtreeReader(SubtreeMirror mirror, SubtreeWatch watch, Scope scope, Collection<String> paths) {
 		this.mirror = mirror;
 		this.watch = watch;
@@ -83,8 +87,9 @@ final class SubtreeReader {
 
 	/**
 	 * Sends the next batch of size checks, data reads or listings, in that order of
-	 * priority. When nothing is left, passes the nodes to the watch. Only one batch is in
-	 * flight at a time.
+	 * priority. When nothing is left, passes the nodes to the watch. If a full read has
+	 * found no root, first obtains the revision through {@link #readAncestor}. Only one
+	 * batch is in flight at a time.
 	 */
 	void proceed() {
 		this.inFlight = List.of();
@@ -213,8 +218,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Handles the result of a size check. Keeps an oversized node without its data, skips
-	 * a missing node, and queues any other node for reading.
+	 * Records the result of a size check, after which the path is no longer a suspect.
+	 * Keeps an oversized node without its data, skips a missing node, and queues any
+	 * other node for reading.
 	 */
 	private void onSizeChecked(String path, Code code, @Nullable Stat stat) {
 		this.batches.nodes().clearSuspect(path);
@@ -230,8 +236,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Reads a single node and then proceeds. Uses a plain request to avoid the few bytes
-	 * that a {@code multi} adds to the response.
+	 * Reads a single node, adds it to the result, and then proceeds, unless an error
+	 * aborts the attempt (see {@link #handleReadError}). Uses a plain request to avoid
+	 * the few bytes that a {@code multi} adds to the response.
 	 */
 	private void readAlone(String path) {
 		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.handleResponse(rc, () -> {
@@ -247,7 +254,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Reads the given nodes in one request, adds them to the result, and then proceeds.
+	 * Reads the given nodes in one request, adds them to the result, and then proceeds,
+	 * unless an error aborts the attempt (see {@link #handleReadError}). Records the
+	 * response size for later batches. A single node is read with {@link #readAlone}.
 	 */
 	private void read(List<String> batch) {
 		this.inFlight = batch;
@@ -277,7 +286,8 @@ final class SubtreeReader {
 	/**
 	 * Lists the children of the given nodes in one request, includes them in the read,
 	 * and then proceeds. Aborts the attempt instead if the listing is known to be too
-	 * large.
+	 * large or is denied for the root. Any other node whose listing is denied keeps its
+	 * previously known children.
 	 */
 	private void list(List<String> batch) {
 		String first = batch.get(0);
@@ -369,6 +379,9 @@ final class SubtreeReader {
 		}
 	}
 
+	/**
+	 * Advances the newest zxid of this read if the given one is higher.
+	 */
 	private void recordZxid(long zxid) {
 		this.newestZxid = Math.max(this.newestZxid, zxid);
 	}
@@ -425,7 +438,8 @@ final class SubtreeReader {
 	/**
 	 * Copies an unreadable node and its descendants from the previous snapshot, because
 	 * denied access does not mean that they have changed. An unknown node is added with
-	 * only its path. Skips nodes that were already read or deleted during this read.
+	 * only its path. Skips nodes that were already read or deleted during this read. A
+	 * mirror with data warns of the first known and the first unknown such node.
 	 */
 	private void keepPreviousState(String path) {
 		if (this.nodes.containsKey(path) || this.deleted.containsKey(path)) {

@@ -191,8 +191,9 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Starts watching and reading the parts that have been requested since the last read.
-	 * Does nothing while another read is in progress.
+	 * Starts watching and reading the parts that have been requested since the last read,
+	 * if any. Does nothing before the first read has finished, or while another read is
+	 * in progress.
 	 */
 	void readParts() {
 		ChangeQueue current = this.queue;
@@ -299,9 +300,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Forwards a change to the queue, and to the active reader if that reader covers the
-	 * path. In parts that have not been requested, ignores everything except the creation
-	 * and deletion of the root's children.
+	 * Forwards a change to the queue, which exists once the first read has finished, and
+	 * to the active reader if that reader covers the path. In parts that have not been
+	 * requested, ignores everything except the creation and deletion of the root's
+	 * children. A change of the root invalidates its known size.
 	 */
 	private void dispatchChange(EventType type, String path, long zxid) {
 		if (path.equals(root())) {
@@ -381,6 +383,10 @@ class SubtreeWatch {
 		handleResponse(codeOf(result), () -> onRootChecked(stat), Code.NONODE);
 	}
 
+	/**
+	 * Returns the error code of a failed operation, and otherwise the code for
+	 * {@code OK}.
+	 */
 	static int codeOf(OpResult result) {
 		return (result instanceof OpResult.ErrorResult error) ? error.getErr() : Code.OK.intValue();
 	}
@@ -414,9 +420,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Handles a response on the event thread. Runs the step under the mirror's lock if
-	 * the result code is {@code OK} or one of the accepted codes, and otherwise ends this
-	 * watch. Ignores the response if this watch has already ended.
+	 * Handles a response on the event thread. If the result code is {@code OK} or one of
+	 * the accepted codes, resets the mirror's age and runs the step under the mirror's
+	 * lock. Otherwise ends this watch. Ignores the response if this watch has already
+	 * ended.
 	 */
 	void handleResponse(int rc, Runnable step, Code... accepted) {
 		this.mirror.runIfCurrent(this, () -> {
@@ -450,7 +457,7 @@ class SubtreeWatch {
 
 	/**
 	 * Runs a step once the currently queued changes have been published, or when the
-	 * connection is lost.
+	 * connection is lost. Runs the step immediately if nothing is queued.
 	 */
 	void runAfterQueuedChanges(Runnable step) {
 		if (this.queue != null) {
@@ -463,7 +470,8 @@ class SubtreeWatch {
 
 	/**
 	 * Sends the given reads in one request and passes the results to the step. An error
-	 * in an individual operation does not end this watch.
+	 * in an individual operation does not end this watch, but a failure of the whole
+	 * request does.
 	 */
 	void multi(List<Op> operations, Consumer<List<OpResult>> step) {
 		this.handle.multi(operations, (rc, path, context, results) -> {

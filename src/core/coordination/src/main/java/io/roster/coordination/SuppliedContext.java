@@ -33,6 +33,7 @@ public final class SuppliedContext implements Supplier<SSLContext> {
 	/**
 	 * Returns a context from the supplier that was set for the current thread, and clears
 	 * that supplier.
+	 * @throws NullPointerException if no supplier was set
 	 */
 	@Override
 	public SSLContext get() {

@@ -29,6 +29,13 @@ final class TlsClientConfig extends ZKClientConfig {
 
 	private final String supplierProperty;
 
+	/**
+	 * Creates a configuration that enables TLS over Netty, with the JDK's provider, host
+	 * name verification, contexts from {@link SuppliedContext}, and any given protocols
+	 * and cipher suites.
+	 * @param fallback the source of all other properties, or {@code null} for the
+	 * defaults
+	 */
 	TlsClientConfig(ClientTls tls, @Nullable ZKClientConfig fallback) {
 		this.tls = tls;
 		this.fallback = fallback;

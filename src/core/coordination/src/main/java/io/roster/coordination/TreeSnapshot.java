@@ -38,6 +38,9 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return new TreeSnapshot(root, false, 0, null, HashTreePMap.empty(), 0);
 	}
 
+	/**
+	 * Creates a loaded snapshot from the given nodes, which may include the root.
+	 */
 	static TreeSnapshot of(String root, long revision, Collection<Node> nodes) {
 		Node rootNode = null;
 		Map<String, TreeMap<String, Node>> byParent = new HashMap<>();
@@ -112,6 +115,10 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return withChildren(parent, childrenByName(parent).minus(Paths.name(path)));
 	}
 
+	/**
+	 * Returns a copy in which the parent has exactly the given children, with the size
+	 * adjusted. An empty map removes the parent's entry from the index.
+	 */
 	private TreeSnapshot withChildren(String parent, TreePMap<String, Node> children) {
 		int newSize = this.size + children.size() - childrenByName(parent).size();
 		HashPMap<String, TreePMap<String, Node>> newByParent;

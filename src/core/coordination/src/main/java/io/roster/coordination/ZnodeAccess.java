@@ -79,8 +79,9 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	}
 
 	/**
-	 * Returns the ACL for a znode that this process creates. Without credentials, the ACL
-	 * is open to everyone.
+	 * Returns the ACL for a znode that this process creates: all permissions for its own
+	 * users, the granted permissions for the users of applications, and the additional
+	 * entries. Without credentials, the ACL is open to everyone.
 	 * @param grant the permissions of applications on the znode
 	 * @return the ACL, never empty
 	 */
@@ -104,7 +105,8 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	}
 
 	/**
-	 * Returns a human-readable explanation of a {@code NoAuth} error.
+	 * Returns a human-readable explanation of a {@code NoAuth} error, with the path, the
+	 * user names of this process or its lack of credentials, and advice.
 	 * @param path the znode to which access was denied
 	 * @return the message, without a final period
 	 */
@@ -120,9 +122,10 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 	}
 
 	/**
-	 * Configures a client to authenticate on every connection, and to use these ACLs for
-	 * the znodes that Curator's recipes create. Even without credentials, disables a JAAS
-	 * login that ZooKeeper's client cannot use.
+	 * Configures a client to authenticate on every connection as each own and application
+	 * user that has a password, and to use the {@link ZnodeGrant#SHARED} ACL for the
+	 * znodes that Curator's recipes create. Also disables a JAAS login that ZooKeeper's
+	 * client cannot use, which is the only effect without credentials.
 	 * @param builder the builder of the client
 	 */
 	public void applyTo(CuratorFrameworkFactory.Builder builder) {
@@ -154,7 +157,8 @@ public record ZnodeAccess(List<DigestCredentials> own, List<DigestCredentials> c
 
 	/**
 	 * Parses an ACL entry in the format of ZooKeeper's command line, such as
-	 * {@code digest:backup:7mX2n4…=:r}.
+	 * {@code digest:backup:7mX2n4…=:r}. The subject of an {@code x509} entry is
+	 * normalized.
 	 * @param text the scheme, id and permissions (letters from {@code cdrwa}), separated
 	 * by colons
 	 * @return the entry

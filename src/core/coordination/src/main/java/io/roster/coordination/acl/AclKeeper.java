@@ -62,9 +62,10 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Creates missing roots, and checks and corrects the ACL of every planned znode. Logs
-	 * each change, and logs each inaccessible znode once. A scan that loses its
-	 * connection is repeated when a followed mirror has synced again.
+	 * Creates missing roots, checks and corrects the ACL of every planned znode, and then
+	 * runs the callbacks of {@link #afterEachRound}. Logs each change, and logs each
+	 * inaccessible znode once. A scan that loses its connection is repeated when a
+	 * followed mirror has synced again.
 	 * @return a future for the scan's summary, which fails if there is no connection. It
 	 * completes on the handle's event thread, which must not be blocked
 	 */
@@ -87,8 +88,11 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Checks and corrects the ACLs of the given paths, and optionally of their
-	 * descendants. If the scan fails after starting, marks a full scan as needed.
+	 * Checks and corrects the ACLs of the given paths. The future fails immediately if
+	 * the client has no handle. If the scan fails after starting, marks a full scan as
+	 * needed.
+	 * @param recursive whether to include the descendants, watch for a missing chroot,
+	 * and log how many znodes were changed
 	 */
 	private CompletableFuture<Summary> scan(List<String> paths, boolean recursive) {
 		ZooKeeper handle = this.coordination.currentHandle();
@@ -131,7 +135,9 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Checks and corrects the ACLs of znodes as they appear in the given mirror.
+	 * Checks and corrects the ACLs of znodes as they appear in the given mirror. When the
+	 * mirror syncs, runs a full scan instead if one is outstanding or the ensemble was
+	 * rebuilt.
 	 * @param mirror the mirror to follow
 	 * @param pathFilter the filter for the paths to check. Each check costs one request
 	 * @return a subscription that stops following the mirror when closed

@@ -111,7 +111,8 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Returns whether the given znode should be created if it is missing.
+	 * Returns whether the given znode should be created if it is missing, which applies
+	 * to the root of a planned tree and to a znode with an owner.
 	 */
 	boolean shouldCreate(String path) {
 		return this.rules.stream()
@@ -126,10 +127,13 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Returns the ACL that should replace the current ACL of a znode.
+	 * Returns the ACL that should replace the current ACL of a znode. Down to the rule's
+	 * exact depth, this is the planned ACL. For a deeper znode, foreign identities are
+	 * removed and the ACL depends on the creator.
 	 * @param path the path of the znode
 	 * @param current the current ACL
-	 * @return the new ACL, or {@code null} if no change is needed
+	 * @return the new ACL, or {@code null} if no rule covers the path or the current ACL
+	 * already grants the same permissions
 	 */
 	@Nullable List<ACL> correction(String path, List<ACL> current) {
 		Rule rule = findRule(path).orElse(null);
@@ -188,9 +192,11 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Returns the desired ACL for a znode that belongs to its creator, following the
-	 * rules in the class description. Infers from the current ACL whether Roster, an
-	 * application or an unknown user created the znode.
+	 * Returns the desired ACL for a znode that belongs to its creator, which is inferred
+	 * from the current ACL. A znode that is more open to everyone than planned gets the
+	 * planned ACL. One created by Roster gets the {@link ZnodeGrant#SHARED} ACL if
+	 * applications may write to it, and otherwise the {@link ZnodeGrant#READABLE} ACL.
+	 * Any other keeps its ACL, extended by {@link #withAllClients}.
 	 */
 	private List<ACL> aclByCreator(List<ACL> current, List<ACL> planned) {
 		if (isMoreOpenThan(current, planned)) {
@@ -227,7 +233,8 @@ public final class AclPlan {
 
 	/**
 	 * Returns the ACL extended so that every application user has the permissions that
-	 * any of them has. The old and the new user thus have equal access during a rotation.
+	 * any of them has, or unchanged if none has any. The old and the new user thus have
+	 * equal access during a rotation.
 	 */
 	private List<ACL> withAllClients(List<ACL> current) {
 		int perms = 0;
@@ -295,6 +302,9 @@ public final class AclPlan {
 		return (open & ~mayBeOpen) != 0;
 	}
 
+	/**
+	 * Returns the combined permission bits of each identity in the ACL.
+	 */
 	private static Map<Id, Integer> permissionsById(List<ACL> acl) {
 		Map<Id, Integer> perms = new HashMap<>();
 		for (ACL entry : acl) {
@@ -308,6 +318,10 @@ public final class AclPlan {
 	 */
 	private record Rule(String root, ZnodeGrant grant, int exactDepth, boolean tree, @Nullable Id owner) {
 
+		/**
+		 * Returns whether the path is this rule's root or, for a tree, one of its
+		 * descendants.
+		 */
 		boolean covers(String path) {
 			if (path.equals(this.root)) {
 				return true;
