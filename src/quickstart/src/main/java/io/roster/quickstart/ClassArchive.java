@@ -43,7 +43,8 @@ final class ClassArchive implements AutoCloseable {
 	}
 
 	/**
-	 * Moves the temporary file to its final location if the writing process succeeded.
+	 * Makes the temporary file writable and moves it to its final location, if the
+	 * writing process succeeded. Failures are ignored.
 	 */
 	private static void finish(DemoProcess writer, Path unfinished, Path archive) {
 		// The JVM makes the file read-only, and Windows deletes no such file.

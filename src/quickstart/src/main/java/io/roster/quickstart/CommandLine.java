@@ -65,6 +65,12 @@ final class CommandLine {
 		return new CommandLine(args).parseCommand();
 	}
 
+	/**
+	 * Consumes the arguments and returns their command: {@link Help} if help is requested
+	 * anywhere, {@link RunDemo} if there are only options, or {@link Member} for
+	 * {@code member ACTION N}.
+	 * @throws UsageException for any other words, or for an invalid value
+	 */
 	private Command parseCommand() {
 		List<String> words = consumeOptions();
 		if (words.contains("help")) {
@@ -84,7 +90,9 @@ final class CommandLine {
 
 	/**
 	 * Consumes all arguments, stores the options in this parser's fields, and returns the
-	 * other words. Help options are returned as the word {@code help}.
+	 * other words, including unknown options. Help options are returned as the word
+	 * {@code help}.
+	 * @throws UsageException if an option lacks its value or has an invalid number
 	 */
 	private List<String> consumeOptions() {
 		List<String> words = new ArrayList<>();
@@ -117,6 +125,11 @@ final class CommandLine {
 		return value;
 	}
 
+	/**
+	 * Returns the action with the given name, ignoring case. Also accepts {@code run},
+	 * which the usage does not list.
+	 * @throws UsageException if there is no such action
+	 */
 	private static MemberAction parseAction(String word) {
 		try {
 			return MemberAction.valueOf(word.toUpperCase(Locale.ROOT));

@@ -54,8 +54,9 @@ final class Demo {
 	}
 
 	/**
-	 * Starts all members and applications, waits until they are ready, and prints their
-	 * addresses.
+	 * Prepares the folder, unpacks the jars, starts all members and applications, waits
+	 * up to three minutes until they are ready, and prints their addresses. Also starts
+	 * printing changes of the members' roles and of the registrations.
 	 * @param archiveClasses whether to write a class archive in the background, which
 	 * speeds up the next start
 	 * @throws DemoException if a jar is missing, a port is in use, or a process does not
@@ -93,7 +94,9 @@ final class Demo {
 	}
 
 	/**
-	 * Stops all processes in order, waits for them to exit, and releases the demo's lock.
+	 * Stops the watches and the writing of the class archive, stops all processes in
+	 * order, waits for them to exit, and releases the demo's lock. Prints its progress
+	 * only if a process had been started.
 	 */
 	void stop() throws IOException, InterruptedException {
 		boolean started = !this.demoProcesses.all().isEmpty();
@@ -146,6 +149,10 @@ final class Demo {
 		return checks;
 	}
 
+	/**
+	 * Formats the "Roster is ready" banner, with the startup time, the URLs of the demo's
+	 * pages and APIs, and the members' connect string.
+	 */
 	private String readyText(Duration elapsed) {
 		return String.format(Locale.ROOT, """
 

@@ -63,6 +63,10 @@ record DemoFolder(Path root) {
 		deleteAll(this.root.resolve("run"), Path.of(BIKES).getFileName() + ".*.db");
 	}
 
+	/**
+	 * Deletes the entries directly in the folder whose names match the glob, without
+	 * recursing.
+	 */
 	static void deleteAll(Path folder, String glob) throws IOException {
 		try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
 			for (Path file : found) {

@@ -98,7 +98,8 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	}
 
 	/**
-	 * Returns the last lines of the log, for reporting a failed start.
+	 * Returns the last 15 lines of the log, for reporting a failed start, or an
+	 * explanation if the log cannot be read.
 	 */
 	String readLogTail() {
 		try {

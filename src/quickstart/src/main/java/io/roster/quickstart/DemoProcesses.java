@@ -33,7 +33,8 @@ final class DemoProcesses {
 	}
 
 	/**
-	 * Starts a process.
+	 * Starts a process, tracks it under the given shutdown stage, and arranges for its
+	 * exit to be reported.
 	 * @throws DemoException if it cannot be started, or all are being stopped
 	 */
 	synchronized DemoProcess start(ShutdownStage shutdownStage, String name, List<String> command) {
@@ -55,7 +56,9 @@ final class DemoProcesses {
 
 	/**
 	 * Stops all processes stage by stage, followed by any manually started members, and
-	 * waits for them to exit. Subsequent calls have no effect.
+	 * waits for them to exit. If the demo has started no process, manually started
+	 * members keep running. No process can be started afterwards, and subsequent calls
+	 * have no effect.
 	 */
 	void stop() throws InterruptedException {
 		synchronized (this) {
@@ -90,7 +93,8 @@ final class DemoProcesses {
 
 	/**
 	 * Stops the members that were started with {@code member start}, using their pid
-	 * files.
+	 * files. Prints a line for each stopped member, and for each I/O error, which is not
+	 * propagated.
 	 */
 	private void stopMembersStartedByHand() {
 		for (int id : Members.ids().toArray()) {

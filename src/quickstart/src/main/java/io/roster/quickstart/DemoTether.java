@@ -76,8 +76,9 @@ public final class DemoTether {
 	}
 
 	/**
-	 * Makes this process ignore the given signal. Uses reflection, because javac warns
-	 * about every direct use of {@code sun.misc}.
+	 * Makes this process ignore the given signal, or prints a warning if that is not
+	 * possible. Uses reflection, because javac warns about every direct use of
+	 * {@code sun.misc}.
 	 */
 	private static void ignoreSignal(String signal) {
 		try {

@@ -48,7 +48,7 @@ final class EnsembleWatch implements AutoCloseable {
 
 	/**
 	 * Queries the members, records whether there is a quorum, and prints any role changes
-	 * or loss of the quorum.
+	 * or loss of the quorum. A failure is printed and not propagated.
 	 */
 	private void poll() {
 		try {
@@ -67,7 +67,9 @@ final class EnsembleWatch implements AutoCloseable {
 	}
 
 	/**
-	 * Records the member's role, and prints it if it has changed.
+	 * Records the member's role, and prints it if it has changed: with the epoch for a
+	 * leader, and as the problem for an unreachable member. A member initially counts as
+	 * unreachable, so nothing is printed until it has another role.
 	 */
 	private void reportRoleChange(int id, MemberStatus member) {
 		Role role = member.role();

@@ -45,9 +45,13 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Starts the member in the background unless it is already running, and waits briefly
-	 * for it to join a quorum.
-	 * @return the exit code
+	 * Writes the member's configuration, starts the member in the background, and waits
+	 * briefly for it to join a quorum. Only prints the process id if the member is
+	 * already running.
+	 * @return the exit code, which is 0 even if the member was already running or has no
+	 * quorum yet
+	 * @throws DemoException if the client port is in use, or the process cannot be
+	 * started or exits during the wait
 	 */
 	int start(Installation installation) throws IOException, InterruptedException {
 		Optional<ProcessHandle> running = pidFile().findRunningProcess();
@@ -91,7 +95,8 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Stops the member.
+	 * Stops the member, killing it if it exceeds the grace period, and prints the
+	 * outcome.
 	 * @return the exit code: 0 if the member was stopped, or 1 if it was not running
 	 */
 	int stop() throws IOException {

@@ -37,7 +37,8 @@ record PidFile(Path file) {
 
 	/**
 	 * Stops the recorded process, which need not be a child of this process, and deletes
-	 * the file. Kills the process if it does not exit within the timeout.
+	 * the file. Kills the process if it does not exit within the timeout. If the process
+	 * is not running, the file is left as it is.
 	 * @return whether the process was running
 	 */
 	boolean stop(Duration timeout) throws IOException {
@@ -68,6 +69,10 @@ record PidFile(Path file) {
 		Files.deleteIfExists(this.file);
 	}
 
+	/**
+	 * Returns the start time of the process in ISO-8601 format, or {@code -} if it is
+	 * unknown.
+	 */
 	private static String formatStartTime(ProcessHandle process) {
 		return process.info().startInstant().map(Instant::toString).orElse("-");
 	}

@@ -30,7 +30,9 @@ public final class Quickstart {
 	}
 
 	/**
-	 * Parses and runs the command, prints any error, and returns the exit code.
+	 * Parses and runs the command, and returns its exit code. An invalid command line
+	 * prints the mistake and the usage to standard error, and yields 2. A failure of the
+	 * demo, of a member's start or of I/O is printed there too, and yields 1.
 	 */
 	private int run(String... args) throws InterruptedException {
 		try {
@@ -47,6 +49,10 @@ public final class Quickstart {
 		}
 	}
 
+	/**
+	 * Runs the demo or a member action and returns its exit code. For the help command,
+	 * prints the usage and returns 0.
+	 */
 	private int run(Command command) throws IOException, InterruptedException {
 		if (command instanceof Command.RunDemo demo) {
 			return runDemo(demo.options());
@@ -61,6 +67,8 @@ public final class Quickstart {
 	/**
 	 * Locks the demo's folder, starts the demo, and blocks until the process is
 	 * terminated. A shutdown hook stops the demo.
+	 * @throws DemoException if a demo is already running in the folder, or the start
+	 * fails
 	 */
 	private int runDemo(Options options) throws IOException, InterruptedException {
 		DemoFolder folder = DemoFolder.open(options.folder());
@@ -76,6 +84,10 @@ public final class Quickstart {
 		return 0;
 	}
 
+	/**
+	 * Stops the demo. An I/O error or an interrupt is printed and not propagated, and the
+	 * interrupt flag is restored.
+	 */
 	private void stop(Demo demo) {
 		try {
 			demo.stop();

@@ -65,6 +65,10 @@ final class Readiness {
 		return Duration.ofNanos(this.ticker.getAsLong() - this.startedAt);
 	}
 
+	/**
+	 * Throws a {@link DemoException} with the exit status and the end of the log if the
+	 * process has exited.
+	 */
 	private static void requireAlive(DemoProcess process) {
 		if (!process.isAlive()) {
 			throw new DemoException(

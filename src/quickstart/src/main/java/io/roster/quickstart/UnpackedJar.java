@@ -58,7 +58,8 @@ final class UnpackedJar {
 
 	/**
 	 * Unpacks the programs, unless the demo's folder holds the same build of them for the
-	 * same Java.
+	 * same Java. Unpacking first deletes the previously unpacked files, including the
+	 * class archive, and finally records the new version.
 	 * @param jars the executable jar of each program
 	 */
 	static void unpack(Map<String, Path> jars, DemoFolder folder) throws IOException {

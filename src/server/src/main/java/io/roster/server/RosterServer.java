@@ -35,7 +35,9 @@ public class RosterServer {
 			+ "(LockServiceApplication|EventThreadHealthIndicator|problem\\..*|api\\.OpenApiDescription)";
 
 	/**
-	 * Starts the server, or runs a command such as {@code status}.
+	 * Starts the server, or runs a command such as {@code status} if the first argument
+	 * names one. Only prints the usage if the first argument is {@code --help},
+	 * {@code -h} or {@code help}.
 	 * @param args command line properties, or a command with its arguments
 	 */
 	public static void main(String[] args) {

@@ -29,6 +29,11 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 
 	static final String ENABLED = "roster.test.embedded";
 
+	/**
+	 * Adds the lazy property source directly after the test's inlined properties, if
+	 * {@code roster.test.embedded} is {@code true}. Does nothing during AOT processing,
+	 * or if the source is already present.
+	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		MutablePropertySources sources = environment.getPropertySources();
@@ -46,7 +51,9 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 
 	/**
 	 * Returns the value suppliers of the test properties, by property name. The suppliers
-	 * of the ZooKeeper and lock service addresses start their servers on first use.
+	 * of the ZooKeeper and lock service addresses start their servers on first use. The
+	 * other properties register the instance at 127.0.0.1, disable the grace period on
+	 * shutdown, and set ZooKeeper's log level to {@code warn}.
 	 */
 	private static Map<String, Supplier<String>> createProperties() {
 		Supplier<String> ensemble = SingletonSupplier.of(EmbeddedEnsemble::createRoot);

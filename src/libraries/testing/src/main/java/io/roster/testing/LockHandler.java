@@ -100,7 +100,8 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 
 	/**
 	 * Performs the acquisition, renewal or release that the route specifies, and waits
-	 * for its result.
+	 * for its result. If the route names no lock, converts the response to the multi-lock
+	 * format.
 	 */
 	private LockApiResponse dispatch(LeaseRoute route, JsonNode body) {
 		LockApiResponse answer = switch (route.type()) {
@@ -113,6 +114,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return MultiLease.convertIfMultiLock(route.lock() == null, answer);
 	}
 
+	/**
+	 * Acquires the lock that the route names under the route's lease id, and waits for
+	 * the result. The TTL defaults to 30 seconds.
+	 */
 	private LockApiResponse acquireOne(LeaseRoute route, AcquireFields fields) {
 		List<String> names = List.of(Objects.requireNonNull(route.decodeLockName()));
 		return acquire(fields.toRequest(names, LockNames.parseLease(route.lease()), null, null, DEFAULT_TTL));
@@ -162,6 +167,9 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return json.treeToValue(body, type);
 	}
 
+	/**
+	 * Returns whether the body is absent or is the JSON value {@code null}.
+	 */
 	private static boolean isMissing(JsonNode body) {
 		return body.isMissingNode() || body.isNull();
 	}
@@ -186,6 +194,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		send(exchange, problem.status(), "application/problem+json", body);
 	}
 
+	/**
+	 * Sends the body as JSON with the given status and content type, and with a
+	 * {@code Connection: close} header.
+	 */
 	private static void send(HttpExchange exchange, int status, String contentType, Object body) throws IOException {
 		byte[] bytes = json.writeValueAsBytes(body);
 		exchange.getResponseHeaders().set("Content-Type", contentType);

@@ -66,7 +66,8 @@ public final class TestConfig {
 
 	/**
 	 * Writes the property's znode, or deletes it if the value is {@code null}, and waits
-	 * for the application to report on the change.
+	 * for the application to report on the change. First creates the parent znodes of the
+	 * reports if they are missing.
 	 * @throws IllegalStateException if the write fails, no report arrives in time, or the
 	 * application does not apply the change
 	 */

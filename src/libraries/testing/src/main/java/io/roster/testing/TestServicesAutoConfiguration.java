@@ -33,6 +33,12 @@ public final class TestServicesAutoConfiguration {
 		return new TestServices(registrar, directory);
 	}
 
+	/**
+	 * Creates the {@link TestConfig} for the znode that
+	 * {@code spring.cloud.zookeeper.config.root} and {@code .name} specify. The root
+	 * defaults to {@code config}, and the name to the application's name or else
+	 * {@code application}.
+	 */
 	@Bean
 	@Lazy
 	TestConfig rosterTestConfig(CuratorFramework client, Environment environment, Optional<ImportedConfig> imported) {

@@ -44,6 +44,10 @@ final class LockClientMetrics implements MeterBinder {
 		Objects.requireNonNull(this.losses.get(lost.reason())).incrementAndGet();
 	}
 
+	/**
+	 * Registers a counter of lost locks for each reason. The client's gauges and the
+	 * counters of skipped occurrences are registered only if the respective bean exists.
+	 */
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		this.client.ifAvailable((lockClient) -> bindClientGauges(lockClient, registry));

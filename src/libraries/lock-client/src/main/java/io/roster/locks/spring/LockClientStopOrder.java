@@ -49,9 +49,9 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 
 	/**
 	 * Registers the first executor and all later singletons as dependents of the
-	 * {@code rosterWithLockCalls} bean, which is closed before the client. Leaves out
-	 * that bean's own dependencies. Does nothing if another context is closing or the
-	 * application uses no locks.
+	 * {@code rosterWithLockCalls} bean, which is created now if necessary and is closed
+	 * before the client. Leaves out that bean's own dependencies. Does nothing if another
+	 * context is closing or the application uses no locks.
 	 */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
@@ -71,6 +71,10 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 		}
 	}
 
+	/**
+	 * Returns {@code false}, because the order must be adjusted before the beans are
+	 * destroyed.
+	 */
 	@Override
 	public boolean supportsAsyncExecution() {
 		return false;

@@ -44,6 +44,13 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 		this.client = client;
 	}
 
+	/**
+	 * Returns the lock with the given name, creating and caching it if necessary. Does
+	 * not acquire the lock.
+	 * @param lockKey the name of the lock
+	 * @return the lock
+	 * @throws IllegalArgumentException if the key is not a non-empty {@code String}
+	 */
 	@Override
 	public RosterLock obtain(Object lockKey) {
 		return getOrCreateLock(lockKey);
@@ -75,6 +82,12 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 		}
 	}
 
+	/**
+	 * Renews a lock that the current thread holds, with its current TTL.
+	 * @param lockKey the name of the lock
+	 * @throws IllegalMonitorStateException if the current thread has not acquired the
+	 * lock
+	 */
 	@Override
 	public void renewLock(Object lockKey) {
 		getOrCreateLock(lockKey).renew(null);

@@ -38,6 +38,10 @@ import org.springframework.core.type.AnnotationMetadata;
 @Import({ WithLockAutoConfiguration.Proxies.class, ReleasedBeanNames.class })
 public final class WithLockAutoConfiguration {
 
+	/**
+	 * Creates the advisor that applies the {@link LockInterceptor} to {@link WithLock}
+	 * methods. Its order places it inside method security and outside transactions.
+	 */
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static DefaultPointcutAdvisor rosterWithLockAdvisor(BeanFactory beans, Environment environment) {
@@ -77,6 +81,9 @@ public final class WithLockAutoConfiguration {
 		return new LaneStandby(environment);
 	}
 
+	/**
+	 * Creates the tracker of running locked calls on first use.
+	 */
 	@Bean
 	@Lazy
 	RunningCalls rosterWithLockCalls(LockClient client) {
@@ -94,6 +101,10 @@ public final class WithLockAutoConfiguration {
 		return new TransactionManagerPostProcessor(usage);
 	}
 
+	/**
+	 * Creates the post-processor that checks the results of Spring Data repositories for
+	 * outdated entities, once the application is known to have a {@link WithLock} method.
+	 */
 	@Bean
 	@ConditionalOnClass(name = { "org.hibernate.Session", "org.springframework.data.jpa.repository.JpaRepository" })
 	static BeanPostProcessor rosterWithLockRepositoryPostProcessor(WithLockUsage usage) {

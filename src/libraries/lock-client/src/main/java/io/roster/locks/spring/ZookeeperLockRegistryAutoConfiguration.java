@@ -36,6 +36,11 @@ public final class ZookeeperLockRegistryAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(ZookeeperLockRegistryAutoConfiguration.class);
 
+	/**
+	 * Creates a registry with the configured root and cache capacity. The registry tracks
+	 * its held locks, and publishes {@link HeldLocksInDoubt} if the connection is
+	 * suspended or lost while it holds any.
+	 */
 	@Bean
 	@ConditionalOnMissingBean(LockRegistry.class)
 	ZookeeperLockRegistry rosterLockRegistry(CuratorFramework client, LockRegistryProperties properties,

@@ -18,8 +18,10 @@ final class Columns {
 
 	/**
 	 * Returns whether a value of the property may be read back differently even though no
-	 * writer has changed it. For example, a column can round a number or a time, and a
-	 * converter can encrypt with a random salt.
+	 * writer has changed it. This applies to a basic property that has a floating-point
+	 * or temporal column, a custom write expression, or a converter for a mutable value.
+	 * For example, a column can round a number or a time, and a converter can encrypt
+	 * with a random salt.
 	 */
 	static boolean mayAlterValuesOf(AttributeMapping property) {
 		if (!(property instanceof BasicValuedModelPart column)) {
@@ -50,6 +52,9 @@ final class Columns {
 		return !names.isEmpty() && written.containsAll(names);
 	}
 
+	/**
+	 * Returns whether the property is insertable or updatable.
+	 */
 	private static boolean isWritable(AttributeMapping property) {
 		return property.getAttributeMetadata().isInsertable() || property.getAttributeMetadata().isUpdatable();
 	}

@@ -44,8 +44,9 @@ final class EntityRefresh {
 	}
 
 	/**
-	 * Adds an entity to this refresh, provided that it is not read-only and that every
-	 * entity the refresh can cascade to can be refreshed safely.
+	 * Adds an entity to this refresh, and remembers the state of the loaded entities to
+	 * which the refresh can cascade. Adds nothing if the entity is read-only, or if it or
+	 * a cascade target has a filtered collection or cannot be refreshed safely.
 	 * @return whether the entity was added
 	 */
 	boolean tryAdd(ManagedEntity root, StoredEntities stored) {
@@ -135,8 +136,10 @@ final class EntityRefresh {
 
 	/**
 	 * Restores the entity's original property values where the refresh has replaced them
-	 * with equal objects. For all other replaced values, registers a listener that fails
-	 * the flush if the application later modifies the old object.
+	 * with equal objects that contain no mapped collection. For the other replaced
+	 * values, registers a listener that fails the flush if the application later modifies
+	 * the old object. Skips to-one associations, and values that were {@code null}, not
+	 * fetched or already changed.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private void protectReferences(ManagedEntity entity) {
@@ -197,6 +200,11 @@ final class EntityRefresh {
 	 */
 	private record ReplacedValuesListener(String entity, List<Property> properties) implements SessionEventListener {
 
+		/**
+		 * Throws an {@link OptimisticLockException} if a replaced value has been
+		 * modified. The modified values are then no longer watched, so each fails only
+		 * one flush.
+		 */
 		@Override
 		public void flushStart() {
 			if (this.properties.removeIf(Property::isChanged)) {

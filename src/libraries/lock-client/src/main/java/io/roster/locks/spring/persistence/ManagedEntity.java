@@ -40,6 +40,11 @@ final class ManagedEntity {
 
 	private final List<Property> properties = new ArrayList<>();
 
+	/**
+	 * Captures the loaded and the current value of each property, skipping virtual and
+	 * non-selectable mappings. If the entity has no loaded state, its current values
+	 * count as loaded.
+	 */
 	private ManagedEntity(SessionImplementor session, Object instance, EntityEntry entry) {
 		this.session = session;
 		this.instance = instance;
@@ -182,9 +187,11 @@ final class ManagedEntity {
 
 	/**
 	 * Returns whether the entity can be refreshed without discarding unsaved changes and
-	 * without changing its version.
+	 * without changing its version. The entity must have a row and one of the
+	 * {@link #REFRESHABLE_MODES}. A mutable entity that was loaded read-only never
+	 * qualifies, because its changes cannot be detected.
 	 * @param copy the entity as read from the database, or {@code null} if its row was
-	 * not found
+	 * not found, in which case every change counts as unsaved
 	 */
 	boolean isRefreshable(@Nullable ManagedEntity copy) {
 		if (!hasRow() || !REFRESHABLE_MODES.contains(this.entry.getLockMode())) {
@@ -268,6 +275,9 @@ final class ManagedEntity {
 		return this.properties.stream().flatMap((property) -> property.flatten().stream());
 	}
 
+	/**
+	 * Returns the entity name and the id, for use in messages.
+	 */
 	@Override
 	public String toString() {
 		return this.entry.getEntityName() + " " + this.entry.getId();

@@ -62,7 +62,12 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 		return false;
 	}
 
-	/** Returns whether the application has changed the value since it was loaded. */
+	/**
+	 * Returns whether the application has changed the value since it was loaded. An
+	 * embeddable is compared part by part. A collection counts as changed if it is dirty,
+	 * differs from its snapshot, or has been replaced by a plain collection or
+	 * {@code null}.
+	 */
 	boolean isChanged() {
 		if (this.mapping instanceof EmbeddableValuedModelPart) {
 			return flatten().stream().anyMatch(Property::isChanged);
@@ -106,7 +111,8 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Returns whether writing the current value would undo a change by another writer. A
+	 * Returns whether writing the current value would undo a change by another writer:
+	 * the value has changed in the database, and the current value differs from it. A
 	 * conflict fails the call, so a difference is ignored if it may have another cause,
 	 * such as a restriction on a collection or a column that alters values.
 	 */
@@ -121,9 +127,11 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Returns whether a value that a flush can write has changed in the database.
-	 * Formulas, inverse sides of associations, column defaults and JSON columns are
-	 * ignored, because they can also differ after the session's own writes.
+	 * Returns whether a value that a flush can write has changed in the database. A
+	 * collection counts only if the application has changed it too, and any other
+	 * property only if it is both insertable and updatable. Formulas, inverse sides of
+	 * associations, column defaults and JSON columns are ignored, because they can also
+	 * differ after the session's own writes.
 	 */
 	boolean isChangedInDatabase(@Nullable Object stored) {
 		if (isInverse()) {

@@ -81,7 +81,8 @@ final class SessionCheck {
 
 	/**
 	 * Records that an entity has been read from the database during the call, and clears
-	 * any problem recorded for it.
+	 * any problem recorded for it. Also prunes detached entities from oversized tracking
+	 * sets.
 	 */
 	void recordRead(Object entity) {
 		this.readDuringCall.add(entity);
@@ -94,7 +95,9 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Checks the entity that a {@code find} has returned, refreshing it if necessary.
+	 * Checks the entity that a {@code find} has returned, refreshing it if necessary. A
+	 * deletion found here causes no warning, because the caller does not receive the
+	 * entity. Skips the check unless the session is {@linkplain #isIdle() idle}.
 	 * @return the given entity, or {@code null} if its row has been deleted
 	 */
 	@Nullable Object checkFound(Object found) {
@@ -112,9 +115,10 @@ final class SessionCheck {
 
 	/**
 	 * Compares the entities among the candidates, and the entities to which they cascade
-	 * a refresh, with the database. Refreshes outdated entities where that is safe, and
-	 * {@linkplain #inspect inspects} their other associations. Each entity is checked
-	 * only once.
+	 * a refresh, with the database if they were loaded before the call. Refreshes
+	 * outdated entities where that is safe, and {@linkplain #inspect inspects} the other
+	 * associations. Each entity is checked only once. Does nothing unless the session is
+	 * {@linkplain #isIdle() idle}.
 	 * @throws ConcurrencyFailureException if saving an entity would overwrite a change by
 	 * another writer
 	 */
@@ -191,8 +195,10 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Compares the unprotected entities among the candidates with the database, and
-	 * records a problem for each outdated entity. Does not refresh them.
+	 * Compares the unprotected entities among the candidates with the database, once
+	 * each, and records a problem for each entity whose row has changed. Does not refresh
+	 * them, and ignores deleted rows. Does nothing unless the session is
+	 * {@linkplain #isIdle() idle}.
 	 */
 	void inspect(List<Object> candidates) {
 		if (!isIdle()) {
@@ -216,10 +222,12 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Reads database copies of the entities and passes them to the given comparison.
+	 * Reads database copies of the entities and passes them to the given comparison, with
+	 * checks suspended. Succeeds without calling the comparison if there are no entities.
 	 * @return {@code false} if the copies cannot be read outside a transaction, as with
 	 * PostgreSQL's large objects. In that case a problem is recorded for each entity, and
 	 * the entity is checked again the next time it is loaded
+	 * @throws HibernateException if reading fails within a transaction
 	 */
 	private boolean tryCompare(List<ManagedEntity> entities, Consumer<StoredEntities> comparison) {
 		try {
@@ -264,7 +272,10 @@ final class SessionCheck {
 
 	/**
 	 * Returns a description of an entity that may still be outdated at the end of the
-	 * call, or {@code null} if there is none.
+	 * call, or {@code null} if there is none or the session is closed. Discards the
+	 * problems of detached entities, and returns any remaining problem. Failing that,
+	 * looks for an unprotected entity in a table that the call has queried outside
+	 * repositories.
 	 */
 	@Nullable String findProblem() {
 		if (!this.session.isOpen()) {

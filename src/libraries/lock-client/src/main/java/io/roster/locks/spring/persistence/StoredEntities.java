@@ -69,6 +69,10 @@ final class StoredEntities {
 		return session;
 	}
 
+	/**
+	 * Enables the original session's filters in the given session, with their parameter
+	 * values, and disables all other filters.
+	 */
 	private static void copyFilters(SessionImplementor original, Session session) {
 		for (String name : original.getFactory().getDefinedFilterNames()) {
 			Filter filter = original.getEnabledFilter(name);
@@ -91,7 +95,8 @@ final class StoredEntities {
 
 	/**
 	 * Creates lazy references to the entities in the temporary session, so that Hibernate
-	 * later loads them in batches.
+	 * later loads them in batches. Skips entity types that have no proxy or use concrete
+	 * proxies.
 	 */
 	private void prepareBatches(List<ManagedEntity> entities) {
 		for (ManagedEntity entity : entities) {

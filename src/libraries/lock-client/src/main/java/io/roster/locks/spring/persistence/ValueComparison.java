@@ -50,7 +50,8 @@ enum ValueComparison {
 	/**
 	 * Returns whether two values of the given mapping are equal under this strategy.
 	 * Collections are compared by element, embeddables by property, and associated
-	 * entities by key.
+	 * entities by key. Unless they are identical, unfetched values and values of
+	 * unsupported mappings are equal only under {@link #AS_STORED}.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	boolean isSame(ModelPart mapping, @Nullable Object first, @Nullable Object second) {
@@ -108,8 +109,9 @@ enum ValueComparison {
 
 	/**
 	 * Returns whether two values of a basic column are equal as Java values, as JSON or
-	 * XML text, or after conversion to their database representation. Large objects
-	 * cannot be compared.
+	 * XML text, or after conversion to their database representation. {@link #AS_STORED}
+	 * also tolerates rounding and padding. Large objects cannot be compared, so they are
+	 * equal only under that strategy.
 	 */
 	@SuppressWarnings("unchecked")
 	private boolean isSameColumn(JdbcMapping column, @Nullable Object first, @Nullable Object second) {

@@ -32,7 +32,8 @@ final class CallOrigin {
 	private final AtomicBoolean attempted = new AtomicBoolean();
 
 	/**
-	 * Determines the origin of an invocation from the current thread.
+	 * Captures the occurrence that is bound to the current thread. The call comes from a
+	 * task if there is such an occurrence, or if the detector reports a task.
 	 */
 	private CallOrigin(MethodInvocation invocation, TaskDetector detector) {
 		this.occurrence = CURRENT_OCCURRENCE.get();

@@ -23,9 +23,10 @@ record DueTime(Instant instant, @Nullable Instant next, Duration rate) {
 	private static final Duration EXPIRY_DELAY = Duration.ofSeconds(2);
 
 	/**
-	 * Returns {@code keepAtLeast}, shortened if necessary so that the lock is free for
-	 * the next occurrence. A duration that is longer than the interval is meant to skip
-	 * occurrences, and is returned unchanged.
+	 * Returns {@code keepAtLeast}, shortened if necessary so that it ends
+	 * {@link #EXPIRY_DELAY} before the next occurrence, but never below zero. A duration
+	 * that is longer than the interval is meant to skip occurrences, and is returned
+	 * unchanged. So is any duration if there is no next occurrence.
 	 */
 	Duration limitKeepAtLeast(Duration keepAtLeast, Instant now) {
 		if (this.next == null || this.instant.plus(keepAtLeast).isAfter(this.next)) {

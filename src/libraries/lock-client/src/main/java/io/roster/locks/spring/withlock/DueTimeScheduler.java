@@ -39,6 +39,11 @@ final class DueTimeScheduler implements TaskScheduler {
 		return this.scheduler.getClock();
 	}
 
+	/**
+	 * Schedules a locked cron task as a {@link LockedTask}, whose runs receive the
+	 * trigger's execution times as their due times. Any other task or trigger is passed
+	 * to the scheduler unchanged.
+	 */
 	@Override
 	public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
 		if (!(trigger instanceof CronTrigger) || !this.tasks.contains(task)) {

@@ -92,6 +92,10 @@ public final class LockedCall {
 	 */
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
+	/**
+	 * Creates a call with a unique owner name, made of the client's owner, the method
+	 * name and a sequence number. Does not acquire any lock yet.
+	 */
 	LockedCall(LockedMethod method, List<String> names, @Nullable Occurrence occurrence, boolean isFirstTaskAttempt,
 			RunningCalls runningCalls, ObservationRegistry observations) {
 		this.method = method;
@@ -139,12 +143,15 @@ public final class LockedCall {
 	/**
 	 * Starts to acquire the locks, without blocking. Reuses the locks that are already
 	 * held, requests the others, and then waits for earlier calls that reuse the same
-	 * locks. {@link #end()} must be called whatever the outcome.
+	 * locks. Acquires nothing if the call has already ended, and throws an exception
+	 * directly if {@link #tryReuseLock} rejects a held lock. {@link #end()} must be
+	 * called whatever the outcome.
 	 * @param caller the enclosing call, or {@code null} if there is none
 	 * @param transactionLocks the locks retained by the caller's open transactions, by
 	 * name
 	 * @return a future that completes with {@code true} if the method may run, with
-	 * {@code false} if it is skipped, or exceptionally if the call fails
+	 * {@code false} if it is skipped, postponed or cancelled, or exceptionally if the
+	 * call fails
 	 */
 	synchronized CompletableFuture<Boolean> begin(@Nullable LockedCall caller,
 			Map<String, CallQueue> transactionLocks) {
@@ -208,8 +215,8 @@ public final class LockedCall {
 
 	/**
 	 * Handles a failed acquisition. Postpones the occurrence if this is the first attempt
-	 * of a task and the lock service did not respond. Otherwise reports the occurrence,
-	 * if any, as skipped and throws the failure in a {@link CompletionException}.
+	 * of a task and the lock service did not respond. Otherwise throws the failure in a
+	 * {@link CompletionException}, after reporting a task's first attempt as skipped.
 	 */
 	private void onFailure(Throwable failure) {
 		boolean isUnanswered = failure instanceof LockUnavailableException || failure instanceof TimeoutException;
@@ -222,8 +229,8 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Handles a wait that was cancelled or timed out, reporting the occurrence, if any,
-	 * as skipped.
+	 * Handles a wait that was cancelled or timed out. A task's first attempt is reported
+	 * as skipped, with the reason {@code STOPPED} or {@code BUSY} respectively.
 	 * @throws LockTimeoutException if the wait timed out and the method may not be
 	 * skipped
 	 */
@@ -251,9 +258,9 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Waits for the result of {@link #begin}, and returns whether the method may run. A
-	 * scheduled task stops waiting and is postponed if the lock service becomes
-	 * unreachable.
+	 * Waits for the result of {@link #begin}, and returns whether the method may run. The
+	 * first attempt of a scheduled task stops waiting and is postponed if the lock
+	 * service becomes unreachable.
 	 */
 	boolean await(CompletableFuture<Boolean> mayRun) throws InterruptedException, ExecutionException {
 		if (this.occurrence != null && this.isFirstTaskAttempt) {
@@ -351,9 +358,11 @@ public final class LockedCall {
 
 	/**
 	 * Requests the given locks from the lock service, and records them once they are
-	 * granted. Creates observations for the wait time and the hold time.
-	 * @return a future that completes with {@code true} if the locks are granted, or with
-	 * {@code false} if they are busy or the request is cancelled
+	 * granted. A shared request that is rejected with a conflict is retried in exclusive
+	 * mode. Creates observations for the wait time and the hold time.
+	 * @return a future that completes with {@code true} if the locks are granted, with
+	 * {@code false} if they are busy or the request is cancelled, or exceptionally on any
+	 * other failure
 	 */
 	private CompletableFuture<Boolean> acquire(List<String> missingNames, AcquireOptions options) {
 		LockClient client = this.runningCalls.client;

@@ -56,6 +56,11 @@ final class LockedMethod {
 
 	private final Duration keepAtLeast;
 
+	/**
+	 * Parses and validates the method's annotation, resolving its placeholders. By
+	 * default, {@code keepAtLeast} is zero, and the maximum wait is zero for a scheduled
+	 * method and the client's default for any other.
+	 */
 	LockedMethod(Method method, Class<? extends Annotation> annotationType, Environment environment,
 			BeanFactory beans) {
 		this.method = method;
@@ -195,6 +200,10 @@ final class LockedMethod {
 		return ReactiveAdapterRegistry.getSharedInstance().getAdapter(returnType) != null;
 	}
 
+	/**
+	 * Returns the declared return type of the method, without unwrapping a future or a
+	 * publisher.
+	 */
 	Class<?> resultType() {
 		return this.method.getReturnType();
 	}

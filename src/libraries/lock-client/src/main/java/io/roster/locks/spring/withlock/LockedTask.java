@@ -63,6 +63,11 @@ final class LockedTask implements SchedulingAwareRunnable {
 		this.schedule = schedule;
 	}
 
+	/**
+	 * Creates an occurrence with the next due time, records it as the latest, and runs
+	 * the task with that occurrence bound to the thread. Waits while a resumed run is in
+	 * progress.
+	 */
 	@Override
 	public void run() {
 		Occurrence occurrence = new Occurrence(this, this.dueTimes.get());
@@ -107,6 +112,10 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return this.scheduler.getClock().instant();
 	}
 
+	/**
+	 * Returns the scheduler qualifier of the wrapped runnable, or {@code null} if it has
+	 * none.
+	 */
 	@Override
 	public @Nullable String getQualifier() {
 		return (this.work instanceof SchedulingAwareRunnable aware) ? aware.getQualifier() : null;

@@ -61,6 +61,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return this.skipped;
 	}
 
+	/**
+	 * Registers the locked tasks of the bean's target class, and returns the bean
+	 * unchanged.
+	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		registerTasks(beanName, AopProxyUtils.ultimateTargetClass(bean));
@@ -100,6 +104,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
+	/**
+	 * Decorates the registrar's scheduler with a {@link DueTimeScheduler}. Does nothing
+	 * if the registrar has no scheduler.
+	 */
 	private void wrapScheduler(ScheduledTaskRegistrar registrar) {
 		TaskScheduler scheduler = registrar.getScheduler();
 		if (scheduler != null) {

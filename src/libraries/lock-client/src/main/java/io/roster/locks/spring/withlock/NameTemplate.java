@@ -69,7 +69,9 @@ final class NameTemplate {
 
 	/**
 	 * Parses and validates a template whose property placeholders have already been
-	 * resolved.
+	 * resolved. Rejects a blank template, references to unknown parameters, members or
+	 * beans, arguments without a usable string form, arguments written without their
+	 * {@code #} or braces, and literal text that cannot form a valid lock name.
 	 * @throws RuntimeException if the template is invalid regardless of the arguments
 	 */
 	NameTemplate(String text, Method method, BeanFactory beans) {

@@ -85,15 +85,23 @@ final class Occurrence {
 		return target().method().equals(method);
 	}
 
+	/**
+	 * Returns the bound target, or throws a {@link NullPointerException} if {@link #bind}
+	 * has not been called.
+	 */
 	private Target target() {
 		return Objects.requireNonNull(this.target);
 	}
 
 	/**
 	 * Claims the occurrence if a claim is needed, blocking for at most one second.
-	 * Postpones the occurrence if the lock service does not respond in that time.
+	 * Postpones the occurrence if the lock service does not respond in that time, or if
+	 * it is unreachable, even when no claim is needed. Later calls reuse the decision,
+	 * except that a failure is thrown and discarded, so that a retry sends a new request.
 	 * @return {@code true} if this instance should run the method now, or {@code false}
 	 * if another instance has the claim or the occurrence is postponed
+	 * @throws InterruptedException if the thread is interrupted. If the claim still
+	 * succeeds, the occurrence is reported as skipped
 	 */
 	boolean claim() throws InterruptedException {
 		CompletableFuture<Boolean> pending = this.decision;
@@ -221,9 +229,11 @@ final class Occurrence {
 	}
 
 	/**
-	 * Submits the postponed occurrence to the scheduler. Instead reports that it does not
-	 * run if the task has been cancelled, a newer occurrence has started, or the
-	 * scheduler rejects it.
+	 * Submits the postponed occurrence to the scheduler. A claimed occurrence is instead
+	 * reported as skipped: as {@code STOPPED} if the task has been cancelled or the
+	 * scheduler rejects it, and as {@code LATE} if a newer occurrence has started. An
+	 * unclaimed occurrence is dropped in these cases, with a warning if it was superseded
+	 * while it still needed a claim.
 	 */
 	private void resume() {
 		if (this.task.isCancelled()) {

@@ -44,8 +44,9 @@ final class OpenTransaction implements TransactionSynchronization {
 
 	/**
 	 * Returns the instance for the current transaction, creating and registering it if
-	 * necessary. This also covers a transaction manager that is not a bean and therefore
-	 * does not report when its transactions begin.
+	 * necessary. A new instance owns the thread's resource holders that no enclosing
+	 * transaction owns. This also covers a transaction manager that is not a bean and
+	 * therefore does not report when its transactions begin.
 	 */
 	static OpenTransaction current() {
 		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {

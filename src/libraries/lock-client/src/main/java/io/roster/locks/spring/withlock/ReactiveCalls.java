@@ -88,8 +88,9 @@ final class ReactiveCalls {
 	}
 
 	/**
-	 * Proceeds with a clone of the invocation and adapts its result to a {@link Flux}. An
-	 * exception becomes an error signal.
+	 * Proceeds with a clone of the invocation while the call is bound to the current
+	 * thread, and adapts the result to a {@link Flux}. A plain value becomes a single
+	 * element, {@code null} an empty publisher, and an exception an error signal.
 	 */
 	private static Flux<Object> proceed(LockedCall call, ProxyMethodInvocation invocation) {
 		try {

@@ -68,6 +68,10 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 		return Optional.empty();
 	}
 
+	/**
+	 * Returns a {@link Mono} that fails, and so prevents the commit, if a retained lock
+	 * has been lost.
+	 */
 	@Override
 	public Mono<Void> beforeCommit(boolean readOnly) {
 		return Mono.fromRunnable(() -> {
@@ -77,6 +81,10 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 		});
 	}
 
+	/**
+	 * Returns a {@link Mono} that releases the transaction's references to its locks,
+	 * whatever the outcome. Cancelling the subscription does not stop the release.
+	 */
 	@Override
 	public Mono<Void> afterCompletion(int status) {
 		return Mono.fromFuture(() -> CountedLock.releaseAll(this.retainedLocks.values()), true);

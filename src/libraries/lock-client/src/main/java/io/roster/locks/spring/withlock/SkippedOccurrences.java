@@ -20,6 +20,10 @@ public final class SkippedOccurrences {
 	SkippedOccurrences() {
 	}
 
+	/**
+	 * Logs a warning about the skipped occurrence, and increments the count for its
+	 * reason.
+	 */
 	void add(String task, Instant due, Reason reason, String detail) {
 		log.warn("Task {} skips the occurrence of {}, which this instance has claimed: {}", task, due, detail);
 		this.counts.merge(reason, 1L, Long::sum);

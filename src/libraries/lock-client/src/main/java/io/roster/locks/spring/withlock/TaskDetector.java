@@ -41,6 +41,9 @@ final class TaskDetector {
 		this.client = SingletonSupplier.of(this::findClient)::obtain;
 	}
 
+	/**
+	 * Returns the application's lock client, or empty if there is no unique one.
+	 */
 	private Optional<LockClient> findClient() {
 		return Optional.ofNullable(this.annotation.beans().getBeanProvider(LockClient.class).getIfUnique());
 	}

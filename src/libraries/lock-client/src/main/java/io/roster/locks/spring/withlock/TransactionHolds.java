@@ -29,6 +29,10 @@ final class TransactionHolds implements MethodInterceptor {
 	private static final boolean HAS_MYBATIS = HAS_TRANSACTIONS
 			&& LockedMethod.isClassPresent("org.mybatis.spring.SqlSessionHolder");
 
+	/**
+	 * Returns whether the current thread has an actual transaction with active
+	 * synchronization. Returns {@code false} if Spring's transaction support is absent.
+	 */
 	static boolean isInTransaction() {
 		return HAS_TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive()
 				&& TransactionSynchronizationManager.isSynchronizationActive();

@@ -24,6 +24,11 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 		this.usage = usage;
 	}
 
+	/**
+	 * Arranges for an {@link AbstractPlatformTransactionManager} to receive the listener
+	 * once a locked method is found. Other beans, including reactive transaction
+	 * managers, are left unchanged.
+	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		if (bean instanceof AbstractPlatformTransactionManager manager) {
@@ -55,6 +60,10 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	 */
 	private static final class OpenTransactionListener implements TransactionExecutionListener {
 
+		/**
+		 * Registers an {@link OpenTransaction} and records its start, provided that a new
+		 * transaction has begun successfully and has active synchronization.
+		 */
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null && transaction.isNewTransaction() && TransactionHolds.isInTransaction()) {
@@ -63,9 +72,10 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 		}
 
 		/**
-		 * Verifies once more that the transaction's locks are still held. This callback
-		 * runs after all synchronizations, which may be slow or may acquire further
-		 * locks.
+		 * Verifies once more that the locks of a new transaction are still held, and
+		 * otherwise prevents the commit. Ignores nested and participating transactions.
+		 * This callback runs after all synchronizations, which may be slow or may acquire
+		 * further locks.
 		 */
 		@Override
 		public void beforeCommit(TransactionExecution transaction) {

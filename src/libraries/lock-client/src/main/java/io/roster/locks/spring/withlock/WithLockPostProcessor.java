@@ -47,9 +47,10 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	}
 
 	/**
-	 * Validates the bean's locked methods and records that the application uses
-	 * {@code @WithLock}. Adds the {@link CallOrigin} recorder as the bean's first advice
-	 * and {@link TransactionHolds} as its last.
+	 * Validates the bean's locked methods and, if it has any, records that the
+	 * application uses {@code @WithLock} and adds {@link TransactionHolds} as the bean's
+	 * last advice. Also adds the {@link CallOrigin} recorder as the first advice if such
+	 * a bean is already a proxy and is not frozen. Other beans are left unchanged.
 	 * @throws IllegalStateException if an annotation is invalid, or if a scheduled locked
 	 * method has no proxy
 	 */
