@@ -44,8 +44,9 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Creates any missing directories, locks the data directory, and verifies or writes
-	 * {@code myid}.
+	 * Creates any missing directories and locks the data directory. Unless the member is
+	 * standalone, also verifies or writes {@code myid}, and releases the lock if that
+	 * fails.
 	 * @param config the member's configuration
 	 * @return the locked directory
 	 * @throws MemberStartException if the directory is in use, is unusable, or belongs to
@@ -64,7 +65,8 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Creates any missing directories and locks the data directory.
+	 * Creates the data and transaction log directories if they are missing, checks that
+	 * both are writable, and locks the data directory.
 	 * @param storage the member's directories
 	 * @return the locked directory
 	 * @throws MemberStartException if the directory is in use or unusable
@@ -84,9 +86,10 @@ final class DataDirectory implements AutoCloseable {
 
 	/**
 	 * Verifies that {@code myid} contains the configured id, or writes the file if it is
-	 * missing. Does nothing for a standalone member.
+	 * missing or empty. Does nothing for a standalone member.
 	 * @param config the member's configuration
-	 * @throws MemberStartException if the directory belongs to another member
+	 * @throws MemberStartException if the directory belongs to another member, or the
+	 * file cannot be read or written
 	 */
 	void requireId(MemberConfig config) {
 		if (!config.isDistributed()) {
@@ -148,6 +151,10 @@ final class DataDirectory implements AutoCloseable {
 				+ holder + ": stop that member, or give this one a dataDir of its own", null);
 	}
 
+	/**
+	 * Returns the trimmed start of the lock file, where the holder stores its process id.
+	 * The result is empty if nothing has been written.
+	 */
 	private static String readHolderPid(FileChannel channel) throws IOException {
 		ByteBuffer bytes = ByteBuffer.allocate(32);
 		channel.read(bytes, 0);

@@ -41,10 +41,13 @@ public final class ElectionWatch {
 	private @Nullable LeaderTerm lastLeader;
 
 	/**
-	 * Records the result of a status poll and checks it for a new election.
+	 * Records the result of a status poll and checks it for a new election. Without a
+	 * leader, only records which members do not respond. Otherwise stores the leader and
+	 * the members' states, after discarding the old states if the epoch has decreased.
 	 * @param status the status that the members reported
 	 * @param at the time of the poll, used only for the timestamps in the result
-	 * @return the election that has taken place since the previous poll, if any
+	 * @return the election if the leader's epoch is higher than that of the last leader
+	 * seen; empty otherwise, including for the first leader seen
 	 */
 	public Optional<SeenElection> observe(EnsembleStatus status, Instant at) {
 		LeaderTerm current = findLeader(status);
@@ -97,7 +100,8 @@ public final class ElectionWatch {
 
 	/**
 	 * Reconstructs an election from the members' last reported states, and checks whether
-	 * the {@link ElectionRules} explain the actual winner.
+	 * the {@link ElectionRules} explain the actual winner. If the state of any candidate
+	 * is unknown, the election is reported as unexplained without applying the rules.
 	 */
 	private SeenElection reconstructElection(EnsembleStatus status, LeaderTerm current, LeaderTerm previous,
 			Instant at) {
@@ -122,7 +126,9 @@ public final class ElectionWatch {
 	}
 
 	/**
-	 * Returns the explanation for a leader that the rules would not have elected.
+	 * Returns the explanation for a leader that the rules would not have elected. It
+	 * names the member that was ahead, or says that there was no majority, and suggests
+	 * later writes or absent members as the cause.
 	 */
 	private static String describeUnexpectedWinner(LeaderTerm current, Result result) {
 		String expected = "there was no majority";

@@ -87,6 +87,12 @@ public final class EmbeddedMember implements AutoCloseable {
 		start(true);
 	}
 
+	/**
+	 * Cleans up after a failed run and launches the member. Does nothing if the member is
+	 * already running.
+	 * @param hasLostData whether the member must copy a leader's data before it may vote
+	 * @throws IllegalStateException if the member has been closed
+	 */
 	private synchronized void start(boolean hasLostData) {
 		if (this.closed) {
 			throw new IllegalStateException("Member " + this.config.id() + " has been closed and cannot start again");
@@ -139,6 +145,10 @@ public final class EmbeddedMember implements AutoCloseable {
 		return this.tls.applyTo(this.config);
 	}
 
+	/**
+	 * Translates a bind failure into an error about the client port. Reports any other
+	 * failure as {@link Reason#REFUSED}, naming its root cause and the remedy.
+	 */
 	private MemberStartException toStartException(Throwable cause) {
 		if (cause instanceof BindException bind) {
 			return MemberPorts.translateBindFailure("client port (clientPort)", this.config.client(), bind);
@@ -245,9 +255,10 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the address that clients on this host connect to. With TLS, a wildcard
-	 * address is replaced by the host name from the server list, because certificates are
-	 * issued for host names.
+	 * Returns the address that clients on this host connect to. For a member of an
+	 * ensemble with TLS, a wildcard address is replaced by the host name from the server
+	 * list, because certificates are issued for host names. Otherwise, a wildcard is
+	 * replaced by loopback.
 	 * @return the address, never a wildcard
 	 */
 	public MemberAddress reachableClient() {
@@ -259,8 +270,8 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the member and blocks until its ports and its data directory are released.
-	 * Does nothing if the member is already stopped.
+	 * Stops the member, releases its data directory, and waits up to ten seconds for its
+	 * ports to become free. Does nothing if the member is already stopped.
 	 */
 	public synchronized void stop() {
 		RunningMember stopping = this.running;

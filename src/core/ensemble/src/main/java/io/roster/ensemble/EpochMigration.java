@@ -44,8 +44,13 @@ final class EpochMigration {
 
 	/**
 	 * Corrects ZooKeeper's epoch files if the directory contains {@code epoch-N} files,
-	 * and then deletes the latter. Leaves the directory unchanged if it last ran
-	 * standalone but several members are now configured.
+	 * and then deletes the latter. After a standalone run, both the current and the
+	 * accepted epoch are set to the highest {@code N}. Otherwise, only an inflated
+	 * accepted epoch is. Nothing is corrected if either of ZooKeeper's epoch files is
+	 * missing.
+	 * <p>
+	 * Leaves the directory unchanged if it last ran standalone but several members are
+	 * now configured.
 	 */
 	void run() throws IOException {
 		NavigableMap<Long, Path> files = epochFiles();
@@ -73,9 +78,11 @@ final class EpochMigration {
 	}
 
 	/**
-	 * Returns whether the member has run standalone since its last election. In the
-	 * affected releases, a standalone member began a new epoch at each start, which
-	 * appears in its transaction log but not in ZooKeeper's epoch files.
+	 * Returns whether the member has run standalone since its last election, which is the
+	 * case if the epoch of its last logged transaction is above the current epoch and not
+	 * above the recorded one. In the affected releases, a standalone member began a new
+	 * epoch at each start, which appears in its transaction log but not in ZooKeeper's
+	 * epoch files.
 	 */
 	private boolean hasRunAloneSinceLastElection(long recordedEpoch) throws IOException {
 		try (FileTxnLog transactions = new FileTxnLog(this.config.storage().logs().toFile())) {
@@ -85,11 +92,11 @@ final class EpochMigration {
 	}
 
 	/**
-	 * Returns whether the accepted epoch was raised to a value that no leader proposed.
-	 * The releases 0.1.0-preview.2 and 0.1.0-preview.3 added the hours of downtime to the
-	 * accepted epoch, which makes the member reject its leader. If the current epoch is
-	 * above the recorded one, another program has used the data since, and the files are
-	 * correct.
+	 * Returns whether the accepted epoch is above the recorded epoch while the current
+	 * epoch is not, and so has a value that no leader proposed. The releases
+	 * 0.1.0-preview.2 and 0.1.0-preview.3 added the hours of downtime to the accepted
+	 * epoch, which makes the member reject its leader. If the current epoch is above the
+	 * recorded one, another program has used the data since, and the files are correct.
 	 */
 	private boolean hasInflatedAcceptedEpoch(long recordedEpoch) throws IOException {
 		return readEpoch(this.currentEpoch) <= recordedEpoch && recordedEpoch < readEpoch(this.acceptedEpoch);
@@ -111,6 +118,10 @@ final class EpochMigration {
 		return epochs;
 	}
 
+	/**
+	 * Reads the number in an epoch file.
+	 * @throws IOException if the file cannot be read or does not contain a number
+	 */
 	private static long readEpoch(Path file) throws IOException {
 		String text = Files.readString(file).strip();
 		try {
@@ -121,6 +132,9 @@ final class EpochMigration {
 		}
 	}
 
+	/**
+	 * Logs the change, and atomically replaces the file's content with the epoch.
+	 */
 	private static void writeEpoch(Path file, long epoch) throws IOException {
 		log.info("Setting {} to {}, because an earlier release of Roster has changed the epochs", file, epoch);
 		new AtomicFileWritingIdiom(file.toFile(), (WriterStatement) (writer) -> writer.write(Long.toString(epoch)));

@@ -38,6 +38,10 @@ final class FreePorts implements AutoCloseable {
 
 	private final List<FileLock> locks = new ArrayList<>();
 
+	/**
+	 * Opens or creates the current user's reservation file in the temporary directory.
+	 * @throws UncheckedIOException if the file cannot be opened
+	 */
 	private static FileChannel openReservationFile() {
 		Path file = Path.of(System.getProperty("java.io.tmpdir"),
 				"roster-ports-" + System.getProperty("user.name") + ".lock");
@@ -53,6 +57,7 @@ final class FreePorts implements AutoCloseable {
 	/**
 	 * Reserves a random free port until {@link #close} is called.
 	 * @return a loopback port that is not in use
+	 * @throws IllegalStateException if no port is found in {@link #TRIES} attempts
 	 */
 	int next() {
 		for (int tries = 0; tries < TRIES; tries++) {

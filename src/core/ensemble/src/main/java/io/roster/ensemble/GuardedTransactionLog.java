@@ -37,6 +37,10 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		this.onWriteError = onWriteError;
 	}
 
+	/**
+	 * Appends the request, or throws an exception if an earlier write has failed. Records
+	 * and rethrows a new write error.
+	 */
 	@Override
 	public boolean append(Request request) throws IOException {
 		requireIntact();
@@ -48,6 +52,10 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
+	/**
+	 * Commits the log, or throws an exception if an earlier write has failed. Records and
+	 * rethrows a new write error.
+	 */
 	@Override
 	public void commit() throws IOException {
 		requireIntact();
@@ -59,6 +67,10 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
+	/**
+	 * Rolls the log over, or throws an exception if an earlier write has failed. Records
+	 * and rethrows a new write error.
+	 */
 	@Override
 	public void rollLog() throws IOException {
 		requireIntact();
@@ -71,9 +83,10 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 	}
 
 	/**
-	 * Writes a snapshot. A failure counts as a fatal write error only if the snapshot
-	 * comes from the leader, because the member would request that snapshot again in a
-	 * tight loop. ZooKeeper tolerates the failure of a periodic snapshot.
+	 * Writes a snapshot, even after an earlier write error. A failure is always rethrown,
+	 * but counts as a fatal write error only if the snapshot comes from the leader,
+	 * because the member would request that snapshot again in a tight loop. ZooKeeper
+	 * tolerates the failure of a periodic snapshot.
 	 */
 	@Override
 	public File save(DataTree znodes, ConcurrentHashMap<Long, Integer> sessions, boolean isFromLeader)

@@ -115,8 +115,9 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts an ensemble, retrying a few times with new ports if a port turns out to be
-	 * in use.
+	 * Starts an ensemble, and closes it again if that fails. Retries a few times with new
+	 * ports if a port turns out to be in use. A temporary directory is deleted on close.
+	 * @throws IllegalArgumentException if fewer than one member is requested
 	 */
 	private static LocalEnsemble start(int members, Path directory, boolean temporary, MemberTiming timing,
 			@Nullable MemberTls tls) {
@@ -143,7 +144,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Creates and starts the members, and waits until all of them serve clients.
+	 * Creates and starts the members, and waits until all of them serve clients. A single
+	 * member runs standalone.
 	 */
 	private synchronized void startAll(int count, MemberTiming timing, @Nullable MemberTls tls) {
 		List<ServerEntry> servers = List.of();
@@ -202,8 +204,9 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Creates an observer with the next free id and adds it to the members, without
-	 * starting it.
+	 * Creates an observer without TLS with the next free id, and adds it to the members
+	 * without starting it.
+	 * @throws IllegalStateException if the ensemble consists of a standalone member
 	 */
 	private synchronized EmbeddedMember newObserver() {
 		MemberConfig voter = member(1).config();
@@ -289,6 +292,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		await(new QuorumWait(voterAddresses(), null, statusTls()), timeout);
 	}
 
+	/**
+	 * Waits for the quorum. If interrupted, restores the interrupt flag and throws an
+	 * {@link IllegalStateException}.
+	 */
 	private static void await(QuorumWait wait, Duration timeout) {
 		try {
 			wait.await(timeout);
@@ -316,6 +323,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	 * @param deleteData whether to delete the member's data first. The member then copies
 	 * the data from the leader. Stopping all members and starting each without its data
 	 * creates a new ensemble
+	 * @throws IllegalStateException if the data is to be deleted while the member is
+	 * running
 	 */
 	public void start(int id, boolean deleteData) {
 		EmbeddedMember member = member(id);
@@ -332,10 +341,10 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Restarts a member with other settings for TLS, on its own data and ports, and waits
-	 * until it serves clients.
-	 * @param id the member's id, from 1
-	 * @param tls how its connections are encrypted; {@code null} for plain ones
+	 * Restarts a member with different TLS settings, keeping its data and ports. If a
+	 * majority is then running, waits until the member serves clients.
+	 * @param id the member's id, starting at 1
+	 * @param tls the new TLS settings, or {@code null} for unencrypted connections
 	 */
 	public void restart(int id, @Nullable MemberTls tls) {
 		EmbeddedMember old = member(id);
@@ -359,6 +368,10 @@ public final class LocalEnsemble implements AutoCloseable {
 			.orElse(null);
 	}
 
+	/**
+	 * Returns whether more than half of the voting members are running. Observers are not
+	 * counted.
+	 */
 	private synchronized boolean isMajorityRunning() {
 		long running = this.members.headMap(FIRST_OBSERVER).values().stream().filter(EmbeddedMember::isRunning).count();
 		return running * 2 > voterAddresses().size();
@@ -381,6 +394,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns the member with the given id.
+	 * @throws IllegalArgumentException if there is no such member
+	 */
 	private synchronized EmbeddedMember member(int id) {
 		EmbeddedMember member = this.members.get(id);
 		if (member == null) {

@@ -43,6 +43,11 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	 */
 	static final String FOUR_LETTER_WORDS = "srvr,conf,ruok,isro,wchs";
 
+	/**
+	 * Copies the collections and validates the server list, which may be empty.
+	 * @throws IllegalArgumentException if the list has duplicate ids, consists only of
+	 * observers, or lacks this member's id
+	 */
 	public MemberConfig {
 		servers = List.copyOf(servers);
 		other = Map.copyOf(other);

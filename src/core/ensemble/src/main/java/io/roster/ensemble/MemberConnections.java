@@ -19,6 +19,9 @@ import org.apache.zookeeper.server.ZooKeeperServer;
  */
 public final class MemberConnections extends NIOServerCnxnFactory {
 
+	/**
+	 * Gives the server an empty database if it has none, and then starts up as usual.
+	 */
 	@Override
 	public void startup(ZooKeeperServer server, boolean startServer) throws IOException, InterruptedException {
 		if (server.getZKDatabase() == null) {

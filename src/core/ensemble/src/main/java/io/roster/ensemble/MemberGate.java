@@ -60,8 +60,10 @@ final class MemberGate implements AutoCloseable {
 	}
 
 	/**
-	 * Locks and inspects the data directory, and begins to exchange greetings with the
-	 * other members, if there are any. Does not wait for them.
+	 * Locks and inspects the data directory, verifies or writes {@code myid}, and begins
+	 * to exchange greetings with the other members, without waiting for them. If no other
+	 * members are configured, sends no greetings, and rejects data from an ensemble of
+	 * several members.
 	 * @throws MemberStartException if the data does not match the configuration
 	 * @throws IOException if the data cannot be read, or the quorum port cannot be opened
 	 */
@@ -98,8 +100,9 @@ final class MemberGate implements AutoCloseable {
 	}
 
 	/**
-	 * Reads and classifies the member's data. Data from a single-member run is moved
-	 * aside, and {@code myid} is deleted, if users have stored nothing in it.
+	 * Reads and classifies the member's data. If the data is from a single-member run and
+	 * users have stored nothing in it, moves it aside, deletes {@code myid} and returns
+	 * {@link MemberData#NONE}.
 	 * @throws MemberStartException if such data has been used and this is not the first
 	 * member
 	 */
@@ -128,6 +131,10 @@ final class MemberGate implements AutoCloseable {
 		return found;
 	}
 
+	/**
+	 * Returns the address on which to listen for greetings: this member's quorum address,
+	 * or that port on all interfaces if {@code quorumListenOnAllIPs} is true.
+	 */
 	private InetSocketAddress quorumAddress() {
 		MemberAddress address = Objects.requireNonNull(this.config.self()).quorum();
 		if (Boolean.parseBoolean(this.config.other().get("quorumListenOnAllIPs"))) {
@@ -137,7 +144,10 @@ final class MemberGate implements AutoCloseable {
 	}
 
 	/**
-	 * Decides whether the waiting member may start now, and whether it may vote.
+	 * Decides whether the waiting member may start now, and whether it may vote. The only
+	 * configured member always starts with a vote. Otherwise, the rules decide from the
+	 * member's data, the greetings of its peers, and the presence of the operator's
+	 * confirmation file.
 	 */
 	Admission decide() {
 		if (isOnlyConfiguredMember()) {
@@ -146,7 +156,11 @@ final class MemberGate implements AutoCloseable {
 		return this.rules.decide(this.data, this.greeter.peers(), Files.exists(this.folder.confirmationFile()));
 	}
 
-	/** Records the admission, and frees the directory and the port for ZooKeeper. */
+	/**
+	 * Records the configured members in the data folder, and frees the quorum port and
+	 * the directory for ZooKeeper. If there are other members, first calls
+	 * {@link #admitData}.
+	 */
 	void completeAdmission(Admission admission) throws IOException {
 		if (!isOnlyConfiguredMember()) {
 			admitData(admission);
@@ -175,14 +189,19 @@ final class MemberGate implements AutoCloseable {
 		announce(Activity.RUNS, null);
 	}
 
-	/** Returns whether the running member has neither data nor a vote. */
+	/**
+	 * Returns whether other members are configured and this member has no data, and
+	 * therefore no vote.
+	 */
 	boolean lacksVote() {
 		return !isOnlyConfiguredMember() && this.data.content() == Content.NONE;
 	}
 
 	/**
-	 * Updates the greeting of the running member from its quorum state. Once the member
-	 * is part of a quorum, its data counts as ensemble data.
+	 * Updates the greeting of the running member from its quorum state. Outside a quorum,
+	 * announces that the member runs, without a leader. In a quorum, reclassifies its
+	 * data as used ensemble data of the installation found in the live znodes, and
+	 * announces whether the member leads or only runs.
 	 */
 	void updateGreeting(Optional<InQuorum> quorum) {
 		if (quorum.isEmpty()) {
@@ -219,6 +238,9 @@ final class MemberGate implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Closes the greeter permanently and unlocks the data directory.
+	 */
 	@Override
 	public void close() {
 		this.greeter.close();

@@ -41,8 +41,9 @@ final class MemberPorts {
 
 	/**
 	 * Waits up to ten seconds for the ports of a stopped member to be released, and
-	 * returns normally even if they are not. Netty closes its port asynchronously, and
-	 * once a member in a JVM has used TLS, all later members use Netty.
+	 * returns normally even if they are not. Stops waiting if an address is unusable for
+	 * another reason. Netty closes its port asynchronously, and once a member in a JVM
+	 * has used TLS, all later members use Netty.
 	 */
 	static void awaitFree(MemberConfig config) {
 		long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
@@ -60,6 +61,11 @@ final class MemberPorts {
 		}
 	}
 
+	/**
+	 * Checks an address by briefly binding it.
+	 * @throws MemberStartException if the host name is unknown or the address cannot be
+	 * bound
+	 */
 	private static void requireFree(String portDescription, MemberAddress address) {
 		InetSocketAddress socketAddress = address.resolve();
 		if (socketAddress.isUnresolved()) {

@@ -45,8 +45,10 @@ public final class MemberProcess {
 	}
 
 	/**
-	 * Reads the configuration that the arguments specify, runs the member, and returns
-	 * the exit code.
+	 * Reads the configuration from the given file and optional member id, runs the
+	 * member, and returns the exit code. Logs an error and returns
+	 * {@link #BAD_CONFIGURATION} for invalid arguments, and for an unreadable or invalid
+	 * file.
 	 */
 	private static int run(String[] args) throws InterruptedException {
 		if (args.length < 1 || args.length > 2) {
@@ -72,7 +74,8 @@ public final class MemberProcess {
 	 * Starts a member and blocks until it terminates. Registers a shutdown hook that
 	 * stops the member.
 	 * @param config the member's configuration
-	 * @return the exit code for the process: {@link #STOPPED} or {@link #FAILED}
+	 * @return {@link #STOPPED} after a normal stop, or {@link #FAILED} if the member
+	 * could not start or ZooKeeper failed, in which case the cause is logged
 	 * @throws InterruptedException if the thread is interrupted, which also stops the
 	 * member
 	 */

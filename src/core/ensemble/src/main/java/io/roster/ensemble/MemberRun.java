@@ -121,6 +121,10 @@ interface MemberRun extends AutoCloseable {
 			}
 		}
 
+		/**
+		 * Returns the leader's id and the live data tree, or empty unless the peer has
+		 * started and has a running server.
+		 */
 		@Override
 		public Optional<InQuorum> inQuorum() {
 			QuorumPeer peer = this.startedPeer;
@@ -167,6 +171,10 @@ interface MemberRun extends AutoCloseable {
 			this.started = started;
 		}
 
+		/**
+		 * Runs a standalone server until it ends. After a failure, shuts the server down
+		 * and rethrows the exception.
+		 */
 		@Override
 		public void run() throws Exception {
 			ServerConfig server = new ServerConfig();

@@ -32,6 +32,11 @@ public record MemberStorage(Path dataDir, Path dataLogDir, int snapRetainCount, 
 
 	private static final Logger log = LoggerFactory.getLogger(MemberStorage.class);
 
+	/**
+	 * Validates the values, and makes both paths absolute and normalized.
+	 * @throws IllegalArgumentException if {@code dataDir} is blank, fewer than three
+	 * snapshots are retained, or the purge interval is negative
+	 */
 	public MemberStorage {
 		if (dataDir.toString().isBlank()) {
 			throw new IllegalArgumentException("dataDir must name a directory, but is blank");

@@ -77,10 +77,13 @@ public final class MemberSupervisor implements AutoCloseable {
 	private Duration restartDelay = Duration.ZERO;
 
 	/**
-	 * Creates a supervisor. Closing the supervisor also stops the member.
+	 * Creates a supervisor, and initializes ZooKeeper's JVM-wide settings. Closing the
+	 * supervisor also stops the member.
 	 * @param member a member that has not been started
 	 * @param marks the znodes by which an installation is recognized
 	 * @param ticker nanoseconds of a monotonic clock
+	 * @throws IllegalArgumentException if the member's {@code dataLogDir} differs from
+	 * its {@code dataDir}
 	 */
 	public MemberSupervisor(EmbeddedMember member, InstallationMarks marks, LongSupplier ticker) {
 		this.member = member;
@@ -134,7 +137,8 @@ public final class MemberSupervisor implements AutoCloseable {
 	/**
 	 * Performs one periodic check: monitors a running member, starts a waiting member
 	 * that has been admitted, or retries a stopped member after its restart delay. An
-	 * exception stops the member until the next retry.
+	 * exception stops the member until the next retry. It is logged once and only
+	 * published as a generic problem, because its message may contain secrets.
 	 */
 	private synchronized void check() {
 		try {
@@ -178,8 +182,10 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the member, with or without a vote, if it is admitted. Otherwise publishes
-	 * the reason for the wait, and logs it if the wait is unusually long.
+	 * Starts the member, with or without a vote, if it is admitted, and withdraws the
+	 * published problem. Otherwise publishes the reason for the wait. If the wait is
+	 * unusually long, also logs the reason once: as an error if an operator must act, and
+	 * as a warning if not.
 	 */
 	private void startIfAdmitted() throws IOException {
 		Admission admission = this.gate.decide();
@@ -206,10 +212,12 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Checks the running member, updates its greeting, and resets the backoff after a
-	 * stable period. Stops the member for a later retry if ZooKeeper has failed, or if
-	 * the disk is full while the member is outside a quorum. Repeats the admission if a
-	 * member without a vote cannot find its leader.
+	 * Checks the running member, and resets the backoff after a stable period. Stops the
+	 * member for a later retry if ZooKeeper has failed.
+	 * <p>
+	 * A member of an ensemble is also stopped if the disk is full while it is outside a
+	 * quorum. Otherwise its greeting is updated, and it is stopped to repeat the
+	 * admission if it has no vote and cannot find its leader in time.
 	 */
 	private void checkRunningMember() throws IOException {
 		if (hasLasted(MAX_RESTART_DELAY)) {
@@ -244,8 +252,9 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the member, sets the delay before the next start, and logs and publishes the
-	 * problem.
+	 * Stops the member and its greetings, sets the delay before the next start, and logs
+	 * and publishes the problem. The delay is one second while the disk is full, and
+	 * otherwise grows exponentially. A failure to open the client port is only logged.
 	 */
 	private void stopAndRetryLater(String problem) {
 		this.gate.withdraw();
@@ -279,6 +288,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		return (doubled.compareTo(MAX_RESTART_DELAY) < 0) ? doubled : MAX_RESTART_DELAY;
 	}
 
+	/**
+	 * Returns whether the data directory has less than 1 MiB of usable space. Returns
+	 * {@code false} if the directory does not exist or the size of its disk is unknown.
+	 */
 	private boolean isDiskFull() {
 		File directory = this.config.storage().dataDir().toFile();
 		// The size is 0 if the directory does not exist yet, or its size is unknown.
@@ -290,6 +303,10 @@ public final class MemberSupervisor implements AutoCloseable {
 				+ "Free some space, but delete none of ZooKeeper's files. The member then starts by itself.";
 	}
 
+	/**
+	 * Returns the message for a member that has stopped and will be restarted. Names the
+	 * write error if there was one, and otherwise refers to the log.
+	 */
 	private String failureMessage() {
 		String cause = "ZooKeeper has failed. Read the log of its machine";
 		Optional<IOException> writeError = this.member.writeError();
@@ -300,6 +317,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		return "This member has stopped, because " + cause + ". Roster tries again.";
 	}
 
+	/**
+	 * Returns a {@link MemberStartException} unchanged, and wraps any other failure in
+	 * one with {@link Reason#REFUSED} and advice on damaged data.
+	 */
 	private MemberStartException toStartException(Exception failure) {
 		if (failure instanceof MemberStartException explained) {
 			return explained;
@@ -321,6 +342,10 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns the member's TLS settings in the form that the notice needs, or
+	 * {@code null} if the member does not use TLS.
+	 */
 	private WaitingNotice.@Nullable Tls noticeTls() {
 		MemberTls tls = this.member.tls();
 		if (tls == null) {
@@ -346,6 +371,9 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Sets the state and records the time of the change.
+	 */
 	private void changeTo(State state) {
 		this.state = state;
 		this.stateChangedAt = this.ticker.getAsLong();

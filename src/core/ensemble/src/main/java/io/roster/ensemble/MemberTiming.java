@@ -22,6 +22,12 @@ public record MemberTiming(Duration tickTime, int initLimit, int syncLimit, Dura
 	 */
 	public static final MemberTiming DEFAULTS = ofTicks(Duration.ofSeconds(2), 10, 5);
 
+	/**
+	 * Validates the values.
+	 * @throws IllegalArgumentException if a duration is not from 1 to
+	 * {@link Integer#MAX_VALUE} milliseconds, a limit is below one tick, or the minimum
+	 * session timeout exceeds the maximum
+	 */
 	public MemberTiming {
 		requirePositive("tickTime", tickTime);
 		requirePositive("minSessionTimeout", minSessionTimeout);
@@ -50,6 +56,10 @@ public record MemberTiming(Duration tickTime, int initLimit, int syncLimit, Dura
 		return new MemberTiming(tickTime, initLimit, syncLimit, tickTime.multipliedBy(2), tickTime.multipliedBy(20));
 	}
 
+	/**
+	 * Throws an {@link IllegalArgumentException} unless the duration is from 1 to
+	 * {@link Integer#MAX_VALUE} milliseconds.
+	 */
 	private static void requirePositive(String name, Duration time) {
 		if (time.toMillis() < 1 || time.toMillis() > Integer.MAX_VALUE) {
 			throw new IllegalArgumentException(

@@ -39,8 +39,10 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 
 	/**
 	 * Registers the SSL contexts and the authentication provider for the whole JVM, and
-	 * returns the member's properties with the TLS settings added. The result is meant
-	 * only for ZooKeeper.
+	 * returns the member's properties with the TLS settings for the mode added. These
+	 * select Netty, request or require client certificates, close the sockets between
+	 * members asynchronously, and disable host name verification of connecting members.
+	 * The result is meant only for ZooKeeper.
 	 */
 	Properties applyTo(MemberConfig config) {
 		MemberSslContext.setContextSupplier(this.contexts);
@@ -84,6 +86,8 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 
 	/**
 	 * Changes the properties so that the client port accepts only TLS connections.
+	 * Replaces the plain client port and address with their secure counterparts, and
+	 * removes the client addresses from the server entries.
 	 */
 	private static void requireTlsOnClientPort(MemberConfig config, Properties properties) {
 		properties.remove("clientPort");

@@ -123,6 +123,10 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
+	/**
+	 * Returns the command line, cut off with an ellipsis after {@link #MAX_COMMAND}
+	 * characters, or an empty string if it is unavailable.
+	 */
 	private static String abbreviateCommandLine(ProcessHandle process) {
 		String command = process.info().commandLine().orElse("");
 		if (command.length() <= MAX_COMMAND) {
@@ -132,7 +136,9 @@ public record PortHolder(long pid, String command) {
 	}
 
 	/**
-	 * Describes the process for use in messages.
+	 * Describes the process for use in messages. The current process is shown as
+	 * {@code (this process)} instead of by its command, and an unknown command is
+	 * omitted.
 	 * @return a description such as {@code pid 4711 (java -jar x.jar)}
 	 */
 	@Override

@@ -35,7 +35,8 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress requiredM
 
 	/**
 	 * Creates a wait that ends when the member's ensemble has a quorum and the member
-	 * itself serves clients.
+	 * itself serves clients. The wait polls the member and all other servers whose
+	 * entries have a client address.
 	 * @param config the member's configuration
 	 * @param self the client address at which to poll the member
 	 * @param tls the SSL context supplier if the member requires TLS, otherwise
@@ -94,6 +95,10 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress requiredM
 			.anyMatch((member) -> member.isServing() && member.address().equals(this.requiredMember));
 	}
 
+	/**
+	 * Formats the duration in seconds if it is a whole number of them, and otherwise in
+	 * milliseconds.
+	 */
 	private static String formatDuration(Duration timeout) {
 		if (timeout.toMillis() % 1000 == 0) {
 			return timeout.toSeconds() + " s";

@@ -56,6 +56,11 @@ final class RunningMember {
 
 	private volatile @Nullable IOException writeError;
 
+	/**
+	 * Prepares an ensemble or standalone run, depending on the configuration, together
+	 * with its thread and purge timer. Does not start ZooKeeper. An ensemble member that
+	 * has lost its data will start without a vote.
+	 */
 	RunningMember(MemberConfig config, QuorumPeerConfig parsed, DataDirectory directory, boolean hasLostData) {
 		this.id = config.id();
 		this.directory = directory;
@@ -71,8 +76,8 @@ final class RunningMember {
 	}
 
 	/**
-	 * Schedules the purges, starts the member's thread, and blocks until ZooKeeper has
-	 * started or failed.
+	 * Registers this member as running, schedules the purges unless they are disabled,
+	 * starts the member's thread, and blocks until ZooKeeper has started or failed.
 	 * @throws java.util.concurrent.CompletionException if ZooKeeper fails to start
 	 */
 	void start() {
@@ -90,8 +95,9 @@ final class RunningMember {
 	}
 
 	/**
-	 * Runs ZooKeeper on the member's thread until it terminates. A failure during startup
-	 * is passed to the caller of {@link #start}, and a later failure is logged.
+	 * Runs ZooKeeper on the member's thread until it terminates, and then unregisters the
+	 * member and signals the end. A failure or exit during startup is passed to the
+	 * caller of {@link #start}, and a later failure or unexpected exit is logged.
 	 */
 	private void runZooKeeper() {
 		try {
@@ -161,8 +167,9 @@ final class RunningMember {
 
 	/**
 	 * Stops ZooKeeper and the purges, waits up to 20 seconds for the run to end, and
-	 * unlocks the data directory. The wait is uninterruptible, because another run may
-	 * use the data as soon as this method returns.
+	 * unlocks the data directory, with a warning if the wait timed out. The wait is
+	 * uninterruptible, because another run may use the data as soon as this method
+	 * returns.
 	 */
 	void stop() {
 		this.stopping = true;

@@ -36,6 +36,11 @@ final class SessionCloser {
 	private SessionCloser() {
 	}
 
+	/**
+	 * Joins the session and closes it.
+	 * @throws IllegalArgumentException if the session is unknown or has expired
+	 * @throws IllegalStateException if the session cannot be joined within ten seconds
+	 */
 	static void close(String connectString, long sessionId) throws InterruptedException {
 		CompletableFuture<KeeperState> connected = new CompletableFuture<>();
 		try (ZooKeeper client = new ZooKeeper(connectString, (int) TIMEOUT.toMillis(),

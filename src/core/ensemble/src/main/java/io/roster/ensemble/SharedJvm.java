@@ -51,7 +51,13 @@ final class SharedJvm {
 	private SharedJvm() {
 	}
 
-	/** Applies the settings. Call this before any class of ZooKeeper reads data. */
+	/**
+	 * Triggers the static initializer, which applies the settings once. It intercepts
+	 * ZooKeeper's exit requests and raises the request size limit. Unless configured
+	 * otherwise, it also keeps unused containers, enforces quotas and selects
+	 * {@link MemberConnections}. Call this method before any class of ZooKeeper reads
+	 * data.
+	 */
 	static void initialize() {
 		// The static initializer does the work.
 	}

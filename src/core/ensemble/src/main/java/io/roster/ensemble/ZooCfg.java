@@ -36,15 +36,22 @@ final class ZooCfg {
 
 	private final Map<String, String> remaining = new TreeMap<>();
 
+	/**
+	 * Copies the properties, stripping whitespace from their names and values.
+	 */
 	ZooCfg(Properties properties) {
 		properties.stringPropertyNames()
 			.forEach((name) -> this.remaining.put(name.strip(), properties.getProperty(name).strip()));
 	}
 
 	/**
-	 * Builds the configuration from the properties.
+	 * Builds the configuration by consuming the properties. Drops
+	 * {@code standaloneEnabled} and {@code peerType}, which follow from the server list,
+	 * and passes on unknown parameters.
 	 * @param id the member's id, or {@code null} to read it from {@code myid} (or to use
 	 * 1 for a standalone member)
+	 * @throws IllegalArgumentException if {@code dynamicConfigFile} is set, or a value is
+	 * missing or invalid
 	 */
 	MemberConfig read(@Nullable Integer id) {
 		if (this.remaining.containsKey("dynamicConfigFile")) {
@@ -71,6 +78,12 @@ final class ZooCfg {
 		return new MemberConfig(memberId, client, storage, timing, servers, this.remaining);
 	}
 
+	/**
+	 * Consumes the directory and purge parameters. {@code dataLogDir} defaults to
+	 * {@code dataDir}, and the purge parameters have Roster's defaults.
+	 * @throws IllegalArgumentException if {@code dataDir} is missing or a value is
+	 * invalid
+	 */
 	private MemberStorage consumeStorage() {
 		String dataDir = this.remaining.remove("dataDir");
 		if (dataDir == null || dataDir.isBlank()) {
@@ -85,6 +98,10 @@ final class ZooCfg {
 				consumeInt("autopurge.purgeInterval", MemberStorage.DEFAULT_PURGE_INTERVAL_HOURS));
 	}
 
+	/**
+	 * Consumes the timing parameters, using defaults for missing ones. The session
+	 * timeouts default to 2 and 20 times the configured tick.
+	 */
 	private MemberTiming consumeTiming() {
 		MemberTiming defaults = MemberTiming.DEFAULTS;
 		Duration tickTime = consumeMillis("tickTime", defaults.tickTime());
@@ -97,6 +114,8 @@ final class ZooCfg {
 
 	/**
 	 * Consumes the {@code server.N} parameters and returns their entries, sorted by id.
+	 * @throws IllegalArgumentException if an id is not from 1 to 255, or an entry is
+	 * malformed
 	 */
 	private List<ServerEntry> consumeServers() {
 		List<ServerEntry> servers = new ArrayList<>();
@@ -153,6 +172,10 @@ final class ZooCfg {
 		return Duration.ofMillis(parseInt(name, value));
 	}
 
+	/**
+	 * Parses a whole number, or throws an {@link IllegalArgumentException} that names the
+	 * parameter.
+	 */
 	static int parseInt(String name, String value) {
 		try {
 			return Integer.parseInt(value);
@@ -162,6 +185,10 @@ final class ZooCfg {
 		}
 	}
 
+	/**
+	 * Reads the id from the directory's {@code myid} file.
+	 * @throws IllegalArgumentException if the file cannot be read or contains no number
+	 */
 	private static int readId(Path dataDir) {
 		Path file = dataDir.resolve(DataDirectory.ID_FILE);
 		try {
@@ -174,8 +201,10 @@ final class ZooCfg {
 	}
 
 	/**
-	 * Converts a configuration to {@code zoo.cfg} properties. By default, these enable
-	 * Roster's four-letter commands and disable ZooKeeper's admin server.
+	 * Converts a configuration to {@code zoo.cfg} properties. Unless its additional
+	 * parameters say otherwise, these enable Roster's and the user's four-letter commands
+	 * and disable ZooKeeper's admin server. {@code standaloneEnabled} and
+	 * {@code peerType} are derived from the server list.
 	 */
 	static Properties write(MemberConfig config) {
 		Properties properties = new Properties();

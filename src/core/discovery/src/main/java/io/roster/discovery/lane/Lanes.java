@@ -23,7 +23,8 @@ public final class Lanes {
 	}
 
 	/**
-	 * Parses a lane name, ignoring case and surrounding whitespace.
+	 * Parses a lane name, ignoring case and surrounding whitespace. A name has 1 to 40
+	 * characters: ASCII letters and digits, with optional hyphens between them.
 	 * @param text the text to parse
 	 * @return the name in lower case, or {@code null} if the text is not a valid lane
 	 * name
@@ -78,7 +79,7 @@ public final class Lanes {
 	/**
 	 * Extracts the service from a registered name.
 	 * @param registeredName a name such as {@code bikes@anna}
-	 * @return the name without its lane
+	 * @return the name without its lane, or the whole name if it has no valid lane
 	 */
 	public static String serviceOf(String registeredName) {
 		if (laneOf(registeredName) == null) {

@@ -30,6 +30,10 @@ final class DesiredData {
 
 	private byte[] bytes;
 
+	/**
+	 * Starts with the application's data and no override. Serializes the data
+	 * immediately, and so rejects data that is too large.
+	 */
 	DesiredData(InstanceWriter writer, InstanceData applicationData) {
 		this.writer = writer;
 		this.applicationData = applicationData;
@@ -75,7 +79,9 @@ final class DesiredData {
 
 	/**
 	 * Merges an external write to a znode into the operator's override. If the override
-	 * changes, recomputes the effective data and notifies the listeners.
+	 * changes, logs any change of its status, recomputes the effective data and notifies
+	 * the listeners. Warns if the write sets {@code UP} although the application's own
+	 * status keeps the instance out of service.
 	 * @param path the path of the znode, for logging
 	 * @param before the data before the write
 	 * @param written the data after the write

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 record InstanceWriter(String service, String registrationId, Instant since, UriSpec uriSpec) {
 
+	/**
+	 * Returns the JSON of a znode with the given data and the details of this
+	 * registration.
+	 * @throws IllegalArgumentException if the result is too large
+	 */
 	byte[] serialize(InstanceData data) {
 		return InstanceFormat.write(this.service, this.registrationId, this.since, data, this.uriSpec);
 	}

@@ -56,6 +56,10 @@ sealed interface NodeLocation {
 	 */
 	Optional<Node> findCreatedNode(long session);
 
+	/**
+	 * Returns whether the node has a stat that names the given session as its ephemeral
+	 * owner.
+	 */
 	private static boolean isOwned(Node node, long session) {
 		return node.stat() != null && node.stat().getEphemeralOwner() == session;
 	}
@@ -88,6 +92,10 @@ sealed interface NodeLocation {
 			return znodes.ensure(this.mirror.root(), ZnodeGrant.SHARED);
 		}
 
+		/**
+		 * Returns the first mirrored child of the root that the session owns, that is
+		 * named after the service, and whose data contains this registration's id.
+		 */
 		@Override
 		public Optional<Node> findCreatedNode(long session) {
 			return this.mirror.snapshot()
@@ -99,6 +107,9 @@ sealed interface NodeLocation {
 				.findFirst();
 		}
 
+		/**
+		 * Returns {@code below <root>}, for log messages.
+		 */
 		@Override
 		public String toString() {
 			return "below " + this.mirror.root();
@@ -131,7 +142,8 @@ sealed interface NodeLocation {
 
 		/**
 		 * Creates the root if necessary, and the znode of the service as a container, as
-		 * Curator does.
+		 * Curator does. If the latter fails because the root's creation was refused, the
+		 * reply contains that refusal.
 		 */
 		@Override
 		public CompletableFuture<Reply> createParent(Znodes znodes) {
@@ -140,11 +152,18 @@ sealed interface NodeLocation {
 				.thenApply((reply) -> reply.orRootCause(root));
 		}
 
+		/**
+		 * Returns the mirrored znode at this location's path if the session owns it. Does
+		 * not check its data.
+		 */
 		@Override
 		public Optional<Node> findCreatedNode(long session) {
 			return this.mirror.snapshot().node(path()).filter((node) -> isOwned(node, session));
 		}
 
+		/**
+		 * Returns {@code as <path>}, for log messages.
+		 */
 		@Override
 		public String toString() {
 			return "as " + path();

@@ -30,6 +30,9 @@ final class OwnPaths {
 		}
 	}
 
+	/**
+	 * Returns a copy of the reconcilers for the path, or an empty list if there are none.
+	 */
 	synchronized List<Reconciler> reconcilers(String path) {
 		return List.copyOf(this.byPath.getOrDefault(path, Set.of()));
 	}

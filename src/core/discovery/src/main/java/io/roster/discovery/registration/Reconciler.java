@@ -149,10 +149,10 @@ final class Reconciler {
 	}
 
 	/**
-	 * Starts to delete the znode and end the registration. {@link #sendNextRequest} sends
-	 * the delete request, and {@link #onDeleteReply} clears the state of the znode.
-	 * {@link ZnodeCalls} then calls {@link #reconcile} again, which calls
-	 * {@link #completeDeregistration}.
+	 * Marks the registration as closing, ends any backoff and reconciles, which starts to
+	 * delete the znode. {@link #sendNextRequest} sends the delete request, and
+	 * {@link #onDeleteReply} clears the state of the znode. {@link ZnodeCalls} then calls
+	 * {@link #reconcile} again, which calls {@link #completeDeregistration}.
 	 */
 	void close() {
 		this.closing = true;
@@ -172,8 +172,9 @@ final class Reconciler {
 	}
 
 	/**
-	 * Reconciles after the mirror has been read again. If the reply to a create request
-	 * was lost, first looks for the created znode in the mirror.
+	 * Reconciles after the mirror has been read again, which resolves a lost reply. If
+	 * that was the reply to a create request, first looks for the created znode in the
+	 * mirror and adopts it. Does nothing if the connection has been lost again.
 	 */
 	void onMirrorSynced() {
 		long session = Znodes.inStepWith(this.mirror).session();
@@ -190,9 +191,10 @@ final class Reconciler {
 	}
 
 	/**
-	 * Takes the next step towards the desired state, or completes the deregistration if
-	 * the registration is closing and has no znode. Sends nothing while a request is
-	 * pending, during a backoff, or while the mirror has no synchronized session.
+	 * Discards the state of earlier sessions and takes the next step towards the desired
+	 * state, or completes the deregistration if the registration is closing and has no
+	 * znode. Sends nothing while a request is pending, during a backoff, while the mirror
+	 * has no synchronized session, or after the registration has ended.
 	 */
 	void reconcile() {
 		if (this.deregistered.isDone()) {
@@ -228,8 +230,11 @@ final class Reconciler {
 	}
 
 	/**
-	 * Sends the request that is needed next, to create, verify, delete or update the
-	 * znode. Completes the waiting futures instead if the znode is up to date.
+	 * Sends the request that is needed next. Creates the znode if there is none, and
+	 * verifies it if the mirror contradicts it. Otherwise merges any external write, and
+	 * then deletes the znode when closing, updates it if it is outdated, or completes the
+	 * waiting futures. A deletion includes the {@link DeregistrationMarker} unless a
+	 * quota rejects that write.
 	 */
 	private void sendNextRequest(Znodes znodes) {
 		OwnNode node = this.ownNode;
@@ -278,8 +283,10 @@ final class Reconciler {
 	}
 
 	/**
-	 * Sends the request to create the znode. If the request fails, creates the missing
-	 * parent, waits for a conflicting znode to disappear, or schedules a retry.
+	 * Sends the request to create the znode, tracking a fixed path beforehand. On
+	 * success, stores the znode's state and gives the mirror time to catch up. If the
+	 * request fails, creates the missing parent, waits for a conflicting znode to
+	 * disappear, or schedules a retry.
 	 */
 	private void create(Znodes znodes) {
 		String path = this.nodeLocation.path();
@@ -348,6 +355,10 @@ final class Reconciler {
 		reconcile();
 	}
 
+	/**
+	 * Sends the request to create the znode's parent. Schedules a retry if the request
+	 * fails, unless the parent already exists.
+	 */
 	private void createParent(Znodes znodes) {
 		this.calls.track(znodes, this.nodeLocation.createParent(znodes), (reply) -> {
 			if (!reply.isDone() && reply.outcome() != RequestOutcome.EXISTS) {
@@ -357,8 +368,9 @@ final class Reconciler {
 	}
 
 	/**
-	 * Writes the desired data to the znode with a version check. Backs off afterwards if
-	 * the write replaced invalid data.
+	 * Writes the desired data to the znode with a version check. On success, stores the
+	 * new version, and backs off if the write replaced invalid data. Passes a failure to
+	 * {@link #onRequestRejected}.
 	 */
 	private void write(Znodes znodes, OwnNode node) {
 		SerializedData data = this.writeTracker.beginWrite();
@@ -378,8 +390,8 @@ final class Reconciler {
 	}
 
 	/**
-	 * Handles the reply to a delete request. A znode that no longer exists counts as
-	 * deleted.
+	 * Clears the state of the znode if the delete request succeeded or the znode no
+	 * longer exists. Passes any other reply to {@link #onRequestRejected}.
 	 */
 	private void onDeleteReply(Znodes znodes, OwnNode node, Reply reply) {
 		if (reply.isDone() || reply.outcome() == RequestOutcome.NO_NODE) {
@@ -404,8 +416,9 @@ final class Reconciler {
 	}
 
 	/**
-	 * Reads the znode directly from ZooKeeper to determine whether it still belongs to
-	 * this registration, or has been deleted or replaced.
+	 * Reads the znode directly from ZooKeeper. Confirms the ownership if it is still the
+	 * same znode, treats a missing or replaced znode as deleted by another client, and
+	 * schedules a retry after any other error.
 	 */
 	private void checkOwnNode(Znodes znodes, OwnNode node) {
 		this.calls.track(znodes, znodes.read(node.path()), (reply) -> {
@@ -422,11 +435,11 @@ final class Reconciler {
 	}
 
 	/**
-	 * Handles the confirmation that the znode still belongs to this registration, and
-	 * backs off if the mirror does not have the given version yet. Data that another
-	 * client has written is read once the mirror has that version. When closing, adopts
-	 * the version without the data, because the version is sufficient to delete the
-	 * znode.
+	 * Stores the state of a znode that still belongs to this registration, gives the
+	 * mirror time to catch up, and backs off if the mirror does not have the given
+	 * version yet. Data that another client has written is read once the mirror has that
+	 * version. When closing, adopts the version without the data, because the version is
+	 * sufficient to delete the znode.
 	 */
 	private void onOwnershipConfirmed(OwnNode node, int version) {
 		OwnNode confirmed = this.closing ? node.withVersion(version, null) : node;
@@ -473,7 +486,8 @@ final class Reconciler {
 
 	/**
 	 * Clears the local state of the znode and the instance id, without deleting the
-	 * znode.
+	 * znode. Also stops tracking a sequential path and cancels the timer for the mirror's
+	 * lag.
 	 */
 	private void clearOwnNode() {
 		untrackSequentialPath();
@@ -522,6 +536,10 @@ final class Reconciler {
 		});
 	}
 
+	/**
+	 * Ends the registration and completes {@link #deregistered()}. Logs the
+	 * deregistration if the instance has ever been registered.
+	 */
 	private void completeDeregistration() {
 		if (this.identity.wasRegistered()) {
 			log.info("deregistered {} {}", this.service, this.nodeLocation);

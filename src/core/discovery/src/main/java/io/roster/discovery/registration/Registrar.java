@@ -75,6 +75,10 @@ public final class Registrar implements AutoCloseable {
 
 	private boolean closed;
 
+	/**
+	 * Creates a registrar, announces to each mirror that this session owns znodes, and
+	 * subscribes to the mirrors' events.
+	 */
 	Registrar(Map<Layout, Mirror> mirrors, Clock clock, Duration confirmationTimeout) {
 		this.mirrors = new EnumMap<>(mirrors);
 		this.clock = clock;
@@ -170,7 +174,8 @@ public final class Registrar implements AutoCloseable {
 
 	/**
 	 * Creates one reconciler per layout, and arranges for all of them to run when an
-	 * operator overrides the data.
+	 * operator overrides the data. Only the first layout counts towards
+	 * {@link #reregistrations()}.
 	 */
 	private List<Reconciler> createReconcilers(InstanceWriter writer, DesiredData desiredData) {
 		List<Reconciler> reconcilers = new ArrayList<>();
@@ -258,7 +263,7 @@ public final class Registrar implements AutoCloseable {
 
 	/**
 	 * Schedules a reconciliation for each reconciler that tracks the path of the changed
-	 * znode.
+	 * znode. A deletion is reported through {@link Reconciler#onNodeDeleted}.
 	 */
 	private void onChange(NodeChange change) {
 		String path = change.node().path();
@@ -287,8 +292,9 @@ public final class Registrar implements AutoCloseable {
 	/**
 	 * Deregisters all instances and stops the registrar. Blocks for up to three seconds
 	 * until ZooKeeper has confirmed the deregistrations, unless ZooKeeper has already
-	 * been unreachable for three seconds. Any remaining znodes are deleted when the
-	 * session ends. Repeated calls have no effect.
+	 * been unreachable for three seconds. The futures of unconfirmed deregistrations then
+	 * fail, and any remaining znodes are deleted when the session ends. Repeated calls
+	 * have no effect.
 	 */
 	@Override
 	public void close() {

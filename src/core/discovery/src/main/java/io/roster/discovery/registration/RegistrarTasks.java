@@ -37,6 +37,9 @@ final class RegistrarTasks implements AutoCloseable {
 	 */
 	private final AtomicInteger unfinished = new AtomicInteger();
 
+	/**
+	 * Creates a runner whose cancelled tasks are removed from the queue immediately.
+	 */
 	RegistrarTasks() {
 		this.executor.setRemoveOnCancelPolicy(true);
 	}
@@ -57,9 +60,10 @@ final class RegistrarTasks implements AutoCloseable {
 	}
 
 	/**
-	 * Runs a task on the calling thread if the registrar's thread is idle, and otherwise
-	 * submits it to that thread. Waking the thread takes longer than sending a request.
-	 * The task must not block, and any tasks that it submits run after it.
+	 * Runs a task on the calling thread if no other task is queued or running, and
+	 * otherwise submits it to the registrar's thread. Waking that thread takes longer
+	 * than sending a request. The task must not block, and any tasks that it submits run
+	 * after it. Does nothing after {@link #close}.
 	 */
 	void runHereIfIdle(Runnable task) {
 		boolean isBusy = this.unfinished.get() > 0 || this.taskLock.isHeldByCurrentThread();
@@ -102,6 +106,10 @@ final class RegistrarTasks implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Interrupts the registrar's thread and discards all queued and scheduled tasks,
+	 * without waiting.
+	 */
 	@Override
 	public void close() {
 		this.executor.shutdownNow();

@@ -17,7 +17,8 @@ final class RegistrationBackoff {
 	private long nextDelayMs = INITIAL_DELAY_MS;
 
 	/**
-	 * Returns the delay before the next attempt, and doubles the following delay.
+	 * Returns the delay before the next attempt, randomly shortened by up to a quarter,
+	 * and doubles the following delay up to the maximum.
 	 */
 	Duration nextDelay() {
 		long pause = this.nextDelayMs;

@@ -81,11 +81,12 @@ final class WriteTracker {
 	}
 
 	/**
-	 * Reads the data of the znode if the mirror has a newer version, and merges any
-	 * changes by other clients into the desired data.
+	 * If the mirror has a newer version of the znode, reads its data, merges any changes
+	 * by other clients into the desired data, and clears the unconfirmed write.
 	 * @param node the last known state of the znode
 	 * @param mirrored the znode in the mirror
-	 * @return the current state of the znode
+	 * @return the new state of the znode, or the given state if the mirror has no stat or
+	 * no newer version
 	 */
 	OwnNode readExternalWrite(OwnNode node, Node mirrored) {
 		Stat stat = mirrored.stat();
@@ -100,9 +101,10 @@ final class WriteTracker {
 
 	/**
 	 * Parses a new version of the znode's data. Unless it matches the unconfirmed write,
-	 * applies it to the desired data as an operator's override.
-	 * @return the parsed data, or {@code null} if it does not belong to this registration
-	 * and must be overwritten
+	 * applies it to the desired data as an operator's override, and records whether this
+	 * version marks a status other than {@code UP} as set by an operator.
+	 * @return the data of that version, or {@code null}, after logging a warning, if it
+	 * is missing or does not belong to this registration and must be overwritten
 	 */
 	private @Nullable InstanceData applyExternalWrite(OwnNode node, byte @Nullable [] mirrored, int version) {
 		SerializedData ownWrite = this.unconfirmedWrite;

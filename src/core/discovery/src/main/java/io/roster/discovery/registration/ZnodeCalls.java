@@ -51,6 +51,10 @@ final class ZnodeCalls {
 		this.afterReply = afterReply;
 	}
 
+	/**
+	 * Returns whether no request is pending. A request whose reply was lost remains
+	 * pending until it is resolved.
+	 */
 	boolean isIdle() {
 		return this.pendingRequest == null;
 	}
@@ -71,8 +75,10 @@ final class ZnodeCalls {
 	}
 
 	/**
-	 * Passes a reply to its handler, or marks it as lost, and then runs
-	 * {@link #afterReply}. Ignores the reply to a request that has been discarded.
+	 * Clears the pending request and passes its reply to the handler, and then runs
+	 * {@link #afterReply}. A lost reply is only marked as such before that callback runs,
+	 * and its request remains pending. Ignores the reply to a request that has been
+	 * discarded.
 	 */
 	private void onReply(CompletableFuture<Reply> request, Reply reply, Consumer<Reply> handler) {
 		if (this.pendingRequest != request) {

@@ -14,7 +14,8 @@ public sealed interface InstanceReport permits ReportOnCalls, ReportOnConfig {
 	 * unknown fields are ignored, invalid fields get defaults, and all texts and lists
 	 * are bounded.
 	 * @param data the data of the znode
-	 * @return the report, or {@code null} if the data is not a JSON object
+	 * @return a {@link ReportOnCalls} for a JSON object with a {@code calls} array, a
+	 * {@link ReportOnConfig} for any other JSON object, or {@code null} for other data
 	 */
 	static @Nullable InstanceReport parse(byte @Nullable [] data) {
 		JsonNode json = ReportJson.parse(data);

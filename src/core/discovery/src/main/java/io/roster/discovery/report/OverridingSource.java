@@ -23,7 +23,8 @@ public final class OverridingSource {
 	}
 
 	/**
-	 * Returns the reason to report for an overridden value.
+	 * Returns the reason to report for an overridden value:
+	 * {@code <source> has priority}, filtered by {@link #withoutCredentials}.
 	 * @param sourceName the name of the property source that has priority
 	 * @return a reason without credentials
 	 */
@@ -32,10 +33,12 @@ public final class OverridingSource {
 	}
 
 	/**
-	 * Removes possible credentials from a reason. Starters up to 0.1.0-preview.4 report
-	 * the whole name of the source.
+	 * Replaces a reason that may contain credentials. If it contains a URL, the
+	 * replacement only names the scheme. If it otherwise contains an at sign, a question
+	 * mark, an equals sign, a semicolon or {@code ://}, the replacement is a generic
+	 * text. Starters up to 0.1.0-preview.4 report the whole name of the source.
 	 * @param reason the reason that an instance reports for an overridden value
-	 * @return a reason without credentials
+	 * @return the replacement, or the given reason if it is harmless
 	 */
 	public static String withoutCredentials(String reason) {
 		Matcher scheme = URL_SCHEME.matcher(reason);

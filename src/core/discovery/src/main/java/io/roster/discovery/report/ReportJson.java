@@ -35,7 +35,8 @@ final class ReportJson {
 	}
 
 	/**
-	 * Returns the elements of a JSON list, up to the given number.
+	 * Returns the elements of a JSON array or the values of an object, up to the given
+	 * number. Returns an empty list for any other node.
 	 */
 	static List<JsonNode> firstElements(JsonNode list, int maxElements) {
 		return StreamSupport.stream(list.spliterator(), false).limit(maxElements).toList();
@@ -62,11 +63,19 @@ final class ReportJson {
 		return text.toString();
 	}
 
+	/**
+	 * Returns the node's value if it is a whole number that fits into an {@code int}, and
+	 * the fallback otherwise.
+	 */
 	static int intValue(JsonNode node, int fallback) {
 		boolean isInt = node.canConvertToExactIntegral() && node.canConvertToInt();
 		return isInt ? node.intValue() : fallback;
 	}
 
+	/**
+	 * Returns the node's value if it is a whole number that fits into a {@code long}, and
+	 * the fallback otherwise.
+	 */
 	static long longValue(JsonNode node, long fallback) {
 		boolean isLong = node.canConvertToExactIntegral() && node.canConvertToLong();
 		return isLong ? node.longValue() : fallback;

@@ -55,8 +55,9 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	}
 
 	/**
-	 * Reads a report. Skips unnamed services and entries beyond {@link #MAX_ENTRIES}, and
-	 * marks the report as truncated in that case.
+	 * Reads a report with at most {@link #MAX_ENTRIES} services, and as many ejected
+	 * instances in total. Skips unnamed services. The result is marked as truncated if
+	 * any of these rules applies, or if the JSON says so.
 	 */
 	static ReportOnCalls read(JsonNode json) {
 		List<Service> calls = new ArrayList<>();
@@ -102,6 +103,10 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	public record Service(String name, int instances, boolean idle, @Nullable Failures failed,
 			List<FaultyInstance> ejected, List<FaultyInstance> failing) {
 
+		/**
+		 * Converts this service to JSON, omitting the share of failed requests if it is
+		 * unknown.
+		 */
 		private JsonNode write() {
 			ObjectNode json = JsonNodeFactory.instance.objectNode();
 			json.put("service", this.name);
@@ -115,6 +120,12 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 			return json;
 		}
 
+		/**
+		 * Reads a service with at most the given number of ejected instances and
+		 * {@link ReportOnCalls#MAX_ENTRIES} failing ones. Skips ejected instances without
+		 * an address. A missing or invalid instance count becomes
+		 * {@link Integer#MAX_VALUE}.
+		 */
 		private static Service read(JsonNode json, int maxEjected) {
 			int instances = ReportJson.intValue(json.path("instances"), Integer.MAX_VALUE);
 			List<FaultyInstance> ejected = ReportJson.firstElements(json.path("ejected"), maxEjected)
@@ -133,7 +144,8 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 		/**
 		 * Reads the share of failed requests. If the report contains none, assumes 100%
 		 * when at least one instance is failing and all others are failing or ejected,
-		 * and otherwise returns {@code null}.
+		 * with the reason and duration of the first failing instance. Otherwise returns
+		 * {@code null}.
 		 */
 		private static @Nullable Failures readFailures(JsonNode json, int instances) {
 			if (json.path("failed").isObject()) {
@@ -161,6 +173,10 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	 */
 	public record Failures(int percent, String reason, long forMs) {
 
+		/**
+		 * Converts these failures to JSON, including the reason and duration only if the
+		 * share is positive.
+		 */
 		private JsonNode write() {
 			ObjectNode json = JsonNodeFactory.instance.objectNode().put("percent", this.percent);
 			if (this.percent > 0) {

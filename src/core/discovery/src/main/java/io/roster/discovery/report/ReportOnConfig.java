@@ -47,6 +47,11 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 				+ "|a (number such as 2.5|duration such as 30s|size such as 10MB))"
 				+ "|it goes with \\S+, which is refused|it cannot be decrypted|the application has no such property");
 
+	/**
+	 * Writes the report as JSON, with the revision as a string. Always sets the flags
+	 * {@code evidence} and {@code publicReasons}, and sets {@code truncated} if the
+	 * report is not complete.
+	 */
 	@Override
 	public String toJson() {
 		ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -108,8 +113,8 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Reads the refused values, skipping incomplete entries. A reason that may contain
-	 * secrets is replaced with a reference to the application's log.
+	 * Reads the refused values, skipping entries without a context or property. A reason
+	 * that may contain secrets is replaced with a reference to the application's log.
 	 */
 	private static List<Refused> readRefused(JsonNode report) {
 		List<Refused> refused = new ArrayList<>();
@@ -126,8 +131,9 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Returns whether a reason is known to contain no secrets, because the report
-	 * declares its reasons public or the reason matches {@link #KNOWN_SAFE_REASONS}.
+	 * Returns whether a reason is known to contain no secrets. This is the case if the
+	 * report declares its reasons public, or if the report has a revision and the reason
+	 * matches {@link #KNOWN_SAFE_REASONS}.
 	 */
 	private static boolean isPublic(@Nullable String reason, JsonNode report) {
 		if (report.path("publicReasons").asBoolean(false)) {
@@ -148,8 +154,8 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Reads the notes, skipping incomplete entries and removing credentials from the
-	 * names of overriding sources.
+	 * Reads the notes, skipping entries without a context or property, and removing
+	 * credentials from the reasons of {@link Kind#OVERRIDDEN} notes.
 	 */
 	private static List<Note> readNotes(JsonNode json) {
 		List<Note> notes = new ArrayList<>();
@@ -174,6 +180,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
+	/**
+	 * Reads up to {@link #MAX_ENTRIES} hidden lists, skipping entries that lack a
+	 * context, a list name or a positive element count.
+	 */
 	private static List<HiddenList> readHiddenLists(JsonNode json) {
 		List<HiddenList> lists = new ArrayList<>();
 		for (JsonNode each : elements(json)) {

@@ -134,8 +134,8 @@ public final class Reserves implements AutoCloseable {
 	}
 
 	/**
-	 * Parses and caches the reserve of a service if its znodes have changed, and then
-	 * completes the pending read and notifies the listeners.
+	 * Parses and caches the reserve of a service, completes the pending read and notifies
+	 * the listeners. Does nothing if the reserve is cached and its znodes are unchanged.
 	 */
 	private void update(String service, Snapshot snapshot) {
 		List<Node> nodes = List.copyOf(snapshot.children(ReserveFormat.ROOT + "/" + service));
@@ -149,7 +149,8 @@ public final class Reserves implements AutoCloseable {
 	}
 
 	/**
-	 * Parses the instances that are stored in the znode of one data centre.
+	 * Parses the instances that are stored in the znode of one data centre. Each has the
+	 * id {@code <centre>/<id>} and the service name {@code <service>@reserve}.
 	 */
 	private static Stream<Instance> parseInstances(String service, Node centre) {
 		return ReserveFormat.read(centre).entrySet().stream().map((each) -> {

@@ -58,7 +58,9 @@ public final class AdmissionRules {
 	}
 
 	/**
-	 * Decides whether the member may start.
+	 * Decides whether the member may start. A member with a new database starts with a
+	 * vote, as does an empty member that the operator has confirmed. In all other cases,
+	 * the rule for the member's kind of data decides, based on the peers.
 	 * @param data a description of the member's data
 	 * @param peers the state that the other members have reported
 	 * @param isConfirmed whether the operator has allowed an empty member to vote
@@ -120,7 +122,8 @@ public final class AdmissionRules {
 
 	/**
 	 * Decides for a member with single-machine data. The member is refused if an ensemble
-	 * already exists. Otherwise it waits until it forms a majority with new members.
+	 * already exists. Otherwise it starts with a vote if it forms a majority together
+	 * with the new members, and waits if not.
 	 */
 	private Admission decideWithSingleMachineData(Peers peers) {
 		List<Integer> established = peers.idsWithEnsembleData();
@@ -138,8 +141,10 @@ public final class AdmissionRules {
 
 	/**
 	 * Decides for a member with ensemble data. The member may vote once a majority is new
-	 * or has data of the same installation. It is refused if another installation has the
-	 * majority, or is present while the peers have a leader. Otherwise it waits.
+	 * or has data of the same installation. Peers with an earlier release count towards
+	 * this majority unless a peer reports another installation. Without such a majority,
+	 * the member is refused if another installation has the majority, or is present while
+	 * the peers have a leader. Otherwise it waits.
 	 */
 	private Admission decideWithEnsembleData(long installation, Peers peers) {
 		List<Integer> matching = new ArrayList<>(peers.idsWithContent(Content.NEW));
@@ -172,6 +177,11 @@ public final class AdmissionRules {
 		return waitFor(explainMissingMajority(foreign, peers));
 	}
 
+	/**
+	 * Returns the reason for waiting for a majority. Names the members with foreign or
+	 * single-machine data, and those without data. Advises starting the silent members
+	 * or, if there are none, following the manual for a lost majority.
+	 */
 	private String explainMissingMajority(List<Integer> foreign, Peers peers) {
 		StringBuilder reason = new StringBuilder("This member waits for a majority with the data of its installation.");
 		List<Integer> withOtherData = new ArrayList<>(foreign);

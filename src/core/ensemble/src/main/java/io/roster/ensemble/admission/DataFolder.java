@@ -62,9 +62,10 @@ public final class DataFolder {
 	}
 
 	/**
-	 * Returns whether the data last ran in an ensemble of several members. Earlier
-	 * releases wrote no member list, so their data is assumed to belong to the configured
-	 * members if it has been through an election.
+	 * Returns whether the data last ran in an ensemble of several members, according to
+	 * the members file. Earlier releases wrote no such file, so without one this is
+	 * assumed if the data has been through an election and several members are
+	 * configured.
 	 * @return {@code true} if the data last ran with other members
 	 * @throws IOException if the member list cannot be read
 	 */
@@ -77,7 +78,9 @@ public final class DataFolder {
 	}
 
 	/**
-	 * Records that the data now runs with the configured members.
+	 * Atomically writes the configured members, or {@code standalone} if there are none,
+	 * to the members file. Creates the folder if necessary, and does nothing if the file
+	 * is up to date.
 	 * @throws IOException if the list cannot be written
 	 */
 	public void recordMembers() throws IOException {
@@ -95,7 +98,8 @@ public final class DataFolder {
 
 	/**
 	 * Loads the data as ZooKeeper would, and classifies it.
-	 * @return a description of the data
+	 * @return a description of the data, or {@link MemberData#NONE} if the folder is
+	 * missing or has no database
 	 * @throws IOException if the data is damaged
 	 */
 	public MemberData read() throws IOException {
@@ -135,8 +139,9 @@ public final class DataFolder {
 	}
 
 	/**
-	 * Classifies the loaded data as single-member data, a new empty database, or ensemble
-	 * data.
+	 * Classifies the loaded data. It is {@link Content#SINGLE} unless it has run with
+	 * other members. If it has, it is {@link Content#NEW} when it is unused and has no
+	 * installation, and {@link Content#ENSEMBLE} otherwise.
 	 */
 	private MemberData describe(DataTree znodes) throws IOException {
 		long installation = this.marks.installationOf(znodes);
@@ -150,7 +155,8 @@ public final class DataFolder {
 	}
 
 	/**
-	 * Renames the folder, so that the member starts without it. Nothing is deleted.
+	 * Renames the folder to the first free name {@code unused-N}, so that the member
+	 * starts without it. Nothing is deleted.
 	 * @return the new folder
 	 * @throws IOException if the folder cannot be moved
 	 */

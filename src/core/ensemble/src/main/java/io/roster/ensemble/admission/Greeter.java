@@ -50,7 +50,8 @@ public final class Greeter implements AutoCloseable {
 	private @Nullable PortListener listener;
 
 	/**
-	 * Creates a greeter, which sends nothing until {@link #announce} is called.
+	 * Creates a greeter and schedules a periodic exchange with each other member on
+	 * daemon threads. Nothing is sent until {@link #announce} is called.
 	 * @param memberId the id of this member
 	 * @param servers all members
 	 * @param ticker nanoseconds of a monotonic clock
@@ -74,8 +75,9 @@ public final class Greeter implements AutoCloseable {
 	}
 
 	/**
-	 * Sets the greeting that this member sends from now on. If the member has just
-	 * started or has just lost its leader, sending begins after a short delay.
+	 * Sets the greeting that this member sends from now on. With a leader, sending begins
+	 * immediately. Without one, it begins after a short delay, which repeated
+	 * announcements do not restart.
 	 * @param greeting the greeting
 	 * @param leaderId the id of this member's leader, or {@code null} if there is none
 	 */
@@ -91,7 +93,10 @@ public final class Greeter implements AutoCloseable {
 		this.announcement = new Announcement(greeting, leaderId, greetsFrom);
 	}
 
-	/** Stops sending and receiving greetings, until {@link #announce} is called again. */
+	/**
+	 * Clears the announcement and closes the listener. Sending resumes with
+	 * {@link #announce}, and receiving with {@link #listen}.
+	 */
 	public synchronized void suspend() {
 		this.announcement = null;
 		stopListening();
@@ -137,7 +142,8 @@ public final class Greeter implements AutoCloseable {
 
 	/**
 	 * Reads an incoming greeting, replies with this member's greeting, and records the
-	 * sender's state.
+	 * sender's state if it is a known member. Does neither if the greeting is invalid or
+	 * nothing is currently announced.
 	 */
 	private void handleIncomingGreeting(Socket socket) throws IOException {
 		Optional<Greeting> greeting = PeerContact.read(socket);
@@ -181,6 +187,9 @@ public final class Greeter implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stops listening and sending, and shuts down the sender threads.
+	 */
 	@Override
 	public void close() {
 		suspend();

@@ -33,6 +33,11 @@ public record Greeting(int memberId, Activity activity, Content content, long in
 				Content.valueOf(words.group(3)), Long.parseLong(words.group(4))));
 	}
 
+	/**
+	 * Formats the greeting as
+	 * {@code roster-member <id> <activity> <content> <installation>}, without a line
+	 * break.
+	 */
 	String toLine() {
 		return "roster-member " + this.memberId + " " + this.activity + " " + this.content + " " + this.installation;
 	}

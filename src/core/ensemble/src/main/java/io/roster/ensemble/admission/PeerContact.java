@@ -120,7 +120,8 @@ final class PeerContact {
 	/**
 	 * Sends a greeting to the peer's quorum port and records the reply. Only a peer that
 	 * waits for admission replies. Does nothing during the delay after an unanswered
-	 * greeting, and ignores connection failures.
+	 * greeting. A failure to connect is not thrown, and only clears the presumption that
+	 * the peer leads.
 	 */
 	void greet(Greeting ownGreeting) {
 		if (this.ticker.getAsLong() - this.nextGreetingAt < 0) {
@@ -137,8 +138,9 @@ final class PeerContact {
 	}
 
 	/**
-	 * Writes the greeting and records the reply. Without a valid reply, presumes that the
-	 * peer is the leader and delays the next greeting.
+	 * Writes the greeting and records the reply if it carries the peer's id. Without such
+	 * a reply, even after an I/O error, presumes that the peer is the leader and delays
+	 * the next greeting.
 	 */
 	private void exchange(Greeting ownGreeting, Socket socket) throws IOException {
 		Optional<Greeting> answer = Optional.empty();
@@ -156,9 +158,9 @@ final class PeerContact {
 	}
 
 	/**
-	 * Checks whether a peer that sends no greetings is running ZooKeeper, and updates the
-	 * count of consecutive successful probes. Does nothing if the next probe is not due
-	 * yet.
+	 * Checks on the election port whether the peer is running ZooKeeper. Counts the probe
+	 * if it is and there is no current greeting, and otherwise resets the count. Does
+	 * nothing for {@link #PROBE_INTERVAL} after a probe that found ZooKeeper.
 	 */
 	void probe() {
 		if (this.ticker.getAsLong() - this.nextProbeAt < 0) {
@@ -209,6 +211,10 @@ final class PeerContact {
 		}
 	}
 
+	/**
+	 * Connects the socket, with {@link PortListener#TIMEOUT_MILLIS} as the timeout for
+	 * both connecting and later reads.
+	 */
 	private static void connect(Socket socket, MemberAddress address) throws IOException {
 		socket.connect(address.resolve(), PortListener.TIMEOUT_MILLIS);
 		socket.setSoTimeout(PortListener.TIMEOUT_MILLIS);
@@ -219,8 +225,8 @@ final class PeerContact {
 	}
 
 	/**
-	 * Reads one line and parses it as a greeting. Returns empty as soon as the input
-	 * cannot be a valid greeting.
+	 * Reads one line and parses it as a greeting. Returns empty at the end of the stream,
+	 * at a control character, and for a line that is too long or malformed.
 	 */
 	static Optional<Greeting> read(Socket socket) throws IOException {
 		InputStream input = socket.getInputStream();

@@ -20,13 +20,20 @@ public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boo
 			.toList();
 	}
 
-	/** Returns the ids of the members that have, or may have, the data of an ensemble. */
+	/**
+	 * Returns the ids of the members that report ensemble data, and of those that run an
+	 * earlier release and so may have such data.
+	 */
 	List<Integer> idsWithEnsembleData() {
 		List<Integer> established = new ArrayList<>(idsWithContent(Content.ENSEMBLE));
 		established.addAll(this.earlierReleases);
 		return established;
 	}
 
+	/**
+	 * Returns whether a greeting reports a leader, or a member with an earlier release
+	 * appears to lead.
+	 */
 	boolean haveLeader() {
 		return this.earlierReleaseLeads
 				|| this.greetings.stream().anyMatch((greeting) -> greeting.activity() == Greeting.Activity.LEADS);

@@ -31,8 +31,9 @@ final class PortListener implements AutoCloseable {
 	private final Handler handler;
 
 	/**
-	 * Opens the port.
+	 * Opens the port and starts to accept connections on a daemon thread.
 	 * @param handler called for each connection, on a thread of its own
+	 * @throws IOException if the address cannot be bound
 	 */
 	PortListener(InetSocketAddress address, Handler handler) throws IOException {
 		this.handler = handler;
@@ -74,7 +75,8 @@ final class PortListener implements AutoCloseable {
 	}
 
 	/**
-	 * Passes the connection to the handler, and then closes it and releases its permit.
+	 * Sets the read timeout and passes the connection to the handler, and then closes it
+	 * and releases its permit. I/O errors are only logged.
 	 */
 	private void answer(Socket socket) {
 		try (socket) {
@@ -95,7 +97,10 @@ final class PortListener implements AutoCloseable {
 		thread.start();
 	}
 
-	/** Closes the port, and blocks until ZooKeeper can open it. */
+	/**
+	 * Closes the port, and waits for the accepting thread to finish so that ZooKeeper can
+	 * open the port. Does not wait for open connections.
+	 */
 	@Override
 	public void close() {
 		try {

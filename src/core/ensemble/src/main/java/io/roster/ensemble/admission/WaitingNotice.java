@@ -53,7 +53,8 @@ public final class WaitingNotice implements AutoCloseable {
 
 	/**
 	 * Handles a connection, switching to TLS if it is configured and the client begins a
-	 * handshake. Unencrypted requests are ignored if TLS is required.
+	 * handshake. The handshake requests a client certificate, or requires one if so
+	 * configured. Unencrypted requests are ignored if TLS is required.
 	 */
 	private void answer(Socket socket) throws IOException {
 		byte[] start = socket.getInputStream().readNBytes(REQUEST.length);
@@ -78,8 +79,8 @@ public final class WaitingNotice implements AutoCloseable {
 	}
 
 	/**
-	 * Writes the "not currently serving" message and the reason if the request is
-	 * {@code srvr}.
+	 * If the request is {@code srvr}, writes the "not currently serving" message and the
+	 * reason, and discards any unread input. Ignores other requests.
 	 */
 	private void answer(byte[] request, Socket socket) throws IOException {
 		if (Arrays.equals(request, REQUEST)) {

@@ -38,7 +38,8 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	 * @param timeout the maximum time to wait
 	 * @param tls supplies the trusted certificates, and a client key if the members
 	 * require one; {@code null} to connect without TLS
-	 * @return the reported settings
+	 * @return the settings of each member, which are empty if it did not report any in
+	 * time
 	 */
 	public static EnsembleSettings of(EnsembleStatus status, Duration timeout, @Nullable Supplier<SSLContext> tls) {
 		long deadline = System.nanoTime() + timeout.toNanos();
@@ -54,8 +55,8 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	}
 
 	/**
-	 * Queries a member with {@code conf}. Returns empty settings if there is no usable
-	 * response.
+	 * Queries a member with {@code conf}, unless its status shows that it does not
+	 * respond. Returns empty settings in that case, and if there is no usable response.
 	 */
 	private static MemberSettings querySettings(MemberStatus member, long deadline,
 			@Nullable Supplier<SSLContext> tls) {
@@ -77,7 +78,9 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	}
 
 	/**
-	 * Parses a {@code conf} response into server entries and other settings.
+	 * Parses a {@code conf} response into server entries and other settings, removing a
+	 * trailing {@code /version-2} from directories. The result counts as reported if it
+	 * has any setting besides the server entries.
 	 */
 	static MemberSettings parse(MemberStatus member, String conf) {
 		Map<String, String> values = new TreeMap<>();

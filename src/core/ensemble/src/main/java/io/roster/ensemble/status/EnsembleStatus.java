@@ -96,7 +96,8 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	 * Combines the given member statuses and determines whether there is a quorum,
 	 * without querying any member. A quorum consists of the leader with the highest epoch
 	 * and enough followers that are not in a later epoch, or of a single standalone
-	 * member.
+	 * member. If there is exactly one leader, the epochs of the serving members are
+	 * raised to its epoch.
 	 * @param members the status of each member
 	 * @param voters the number of voting members
 	 * @return the status of the ensemble
@@ -172,7 +173,7 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 
 	/**
 	 * Describes how many voters respond, how many a quorum needs, and why members are not
-	 * serving.
+	 * serving. Adds a remark if enough voters respond but none of them leads.
 	 * @return a text such as
 	 * {@code 1 of 3 members answers (member 2 at 127.0.0.1:2182 refuses connections, member 3 at 127.0.0.1:2183 refuses connections), 2 are needed}
 	 */

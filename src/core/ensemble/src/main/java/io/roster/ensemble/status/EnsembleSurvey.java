@@ -35,6 +35,7 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 	 * Queries the given members and the observers, and then any further members found in
 	 * their server lists. Fills in missing ids, marks the observers, and returns the
 	 * combined status.
+	 * @throws IllegalArgumentException if no address is given
 	 */
 	EnsembleStatus queryStatus(List<MemberAddress> addresses) {
 		if (addresses.isEmpty()) {
@@ -105,6 +106,7 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 	 * Waits for a reply until just after the deadline, and returns the fallback result
 	 * after a timeout or an interrupt. The deadline is also enforced here because a host
 	 * name lookup cannot be given a timeout.
+	 * @throws IllegalStateException if the query has thrown an exception
 	 */
 	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> fallback) {
 		try {
@@ -142,9 +144,10 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 	}
 
 	/**
-	 * Returns the client addresses of the listed servers that have not been queried yet.
-	 * An entry without a client port is assumed to use the port of the first member.
-	 * Returns no addresses if the id of a serving member is unknown.
+	 * Returns the client addresses of the listed servers whose id and address have not
+	 * been queried yet, omitting wildcards. An entry without a client port is assumed to
+	 * use the port of the first member. Returns no addresses if the id of a serving
+	 * member is unknown.
 	 */
 	private static List<MemberAddress> findUnqueriedAddresses(List<MemberStatus> members,
 			Map<Integer, ServerEntry> servers) {

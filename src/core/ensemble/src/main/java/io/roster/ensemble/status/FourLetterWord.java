@@ -37,8 +37,9 @@ final class FourLetterWord {
 	}
 
 	/**
-	 * Sends a command and blocks until the response has arrived. If the member does not
-	 * appear to support TLS, retries without it.
+	 * Sends a command and blocks until the response has arrived. After an SSL or socket
+	 * error on a TLS connection, retries without TLS, unless the connection could not be
+	 * opened or the certificate was rejected.
 	 * @param address the member's client address
 	 * @param word the four-letter command
 	 * @param deadline the deadline, in terms of {@link System#nanoTime()}
@@ -128,6 +129,11 @@ final class FourLetterWord {
 		return encrypted;
 	}
 
+	/**
+	 * Returns the milliseconds until the deadline, limited to the range of an
+	 * {@code int}.
+	 * @throws SocketTimeoutException if less than one millisecond remains
+	 */
 	private static int remainingMillis(long deadline) throws SocketTimeoutException {
 		long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
 		if (millis < 1) {

@@ -46,11 +46,19 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 		this(id, address, role, voter, epoch, zxid, version, connections, latencyMs, problem, null);
 	}
 
-	/** Creates the status of a member that answers that it does not serve. */
+	/**
+	 * Creates the status of a member that responds but does not serve: a voter without an
+	 * id, with the role {@link Role#UNREACHABLE}, the problem {@link #LOOKING} and the
+	 * given reason.
+	 */
 	public static MemberStatus notServing(MemberAddress address, @Nullable String reason) {
 		return new MemberStatus(null, address, Role.UNREACHABLE, true, null, null, null, null, null, LOOKING, reason);
 	}
 
+	/**
+	 * Creates the status of an unreachable voter with the given problem and without an
+	 * id.
+	 */
 	public static MemberStatus unreachable(MemberAddress address, String problem) {
 		return new MemberStatus(null, address, Role.UNREACHABLE, true, null, null, null, null, null, problem);
 	}
@@ -73,7 +81,8 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 	/**
 	 * Returns whether the member's process responds to queries, even if it does not serve
 	 * clients.
-	 * @return {@code false} if no valid response was received
+	 * @return {@code true} if the member serves, or its problem is {@link #LOOKING} or
+	 * {@link #COMMANDS_DISABLED}
 	 */
 	public boolean answers() {
 		return this.role != Role.UNREACHABLE || LOOKING.equals(this.problem) || COMMANDS_DISABLED.equals(this.problem);
