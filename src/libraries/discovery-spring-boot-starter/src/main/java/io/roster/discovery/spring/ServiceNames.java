@@ -33,6 +33,9 @@ public final class ServiceNames {
 	private final NavigableSet<String> knownNames = new ConcurrentSkipListSet<>(
 			String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder()));
 
+	/**
+	 * Creates a resolver, and subscribes to the directory to track the known names.
+	 */
 	ServiceNames(Directory directory, ZookeeperDependencies dependencies) {
 		this.directory = directory;
 		this.dependencies = dependencies;
@@ -50,9 +53,9 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Adds or removes the name of the event's service, depending on whether the service
-	 * has instances. Using the current list is safe: if it is newer than the event,
-	 * another event follows.
+	 * Adds the name of the event's service if the service has instances or they have not
+	 * been read, and otherwise removes it. Ignores updates of existing instances. Using
+	 * the current list is safe: if it is newer than the event, another event follows.
 	 */
 	private void onEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Updated) {

@@ -15,6 +15,10 @@ final class ServiceWatchRemoval implements BeanDefinitionRegistryPostProcessor {
 
 	private static final String BEAN = "zookeeperServiceWatch";
 
+	/**
+	 * Removes the bean definition only if {@link ZookeeperDiscoveryAutoConfiguration}
+	 * declares it. An application's own bean of the same name is kept.
+	 */
 	@Override
 	public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
 		if (!registry.containsBeanDefinition(BEAN)) {

@@ -43,6 +43,12 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 		this.bootVersion = bootVersion;
 	}
 
+	/**
+	 * Searches the chain of causes for a {@link LinkageError} on Spring Boot 3, or for
+	 * Spring Cloud's incompatibility exception on other versions.
+	 * @return the advice to upgrade Spring Boot or to import the matching Spring Cloud
+	 * BOM, respectively, or {@code null} if there is no such cause
+	 */
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
 		boolean tooOld = UnsupportedBootWarning.isTooOld(this.bootVersion);

@@ -28,6 +28,9 @@ final class UnsupportedBootWarning implements ApplicationContextInitializer<Conf
 		}
 	}
 
+	/**
+	 * Returns whether the major version is exactly 3.
+	 */
 	static boolean isTooOld(String bootVersion) {
 		return bootVersion.startsWith("3.");
 	}

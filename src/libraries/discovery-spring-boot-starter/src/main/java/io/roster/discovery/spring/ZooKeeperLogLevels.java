@@ -33,6 +33,10 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 			Map.entry("org.apache.zookeeper.ClientCnxnSocketNetty", LogLevel.OFF),
 			Map.entry("org.apache.curator.retry.ExponentialBackoffRetry", LogLevel.ERROR));
 
+	/**
+	 * Sets the default level of each logger for which the application has set none,
+	 * directly or through a package. Does nothing if the root logger is {@code OFF}.
+	 */
 	@Override
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
 		LoggingSystem logging = LoggingSystem.get(event.getSpringApplication().getClassLoader());

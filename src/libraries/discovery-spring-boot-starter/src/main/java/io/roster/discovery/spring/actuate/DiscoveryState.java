@@ -28,6 +28,10 @@ record DiscoveryState(Directory directory, Coordination coordination, ObjectProv
 		return null;
 	}
 
+	/**
+	 * Returns this application's registrations, or an empty list if there is no
+	 * registrar.
+	 */
 	List<OwnRegistration> registrations() {
 		return OwnRegistration.of(this.registrar.getIfAvailable());
 	}

@@ -37,6 +37,10 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 	 */
 	private final Map<String, Map<String, Runnable>> removals = new HashMap<>();
 
+	/**
+	 * Creates an instance, and subscribes to the directory to remove the gauges of
+	 * unlisted instances.
+	 */
 	EjectionMeters(ObjectProvider<MeterRegistry> registries, Directory directory) {
 		this.registries = registries;
 		this.directory = directory;
@@ -45,7 +49,7 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 
 	/**
 	 * Increments the service's counter, and adds a gauge if this is the first pause of a
-	 * Roster instance's ejection.
+	 * Roster instance's ejection. Does nothing without a meter registry.
 	 */
 	@Override
 	public void ejected(ServiceInstance instance, Ejection ejection) {
@@ -111,6 +115,9 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 		}
 	}
 
+	/**
+	 * Unsubscribes from the directory. The meters stay registered.
+	 */
 	@Override
 	public void close() {
 		this.subscription.close();

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 public record OwnRegistration(String service, @Nullable String id, InstanceStatus status, State state) {
 
 	/**
-	 * Describes all registrations of the given registrar.
+	 * Describes all registrations of the given registrar. While the registrar is stale,
+	 * registered instances are {@link State#UNCONFIRMED}.
 	 * @param registrar the registrar, or {@code null} if the application registers
-	 * nothing
+	 * nothing, which yields an empty list
 	 */
 	static List<OwnRegistration> of(@Nullable Registrar registrar) {
 		if (registrar == null) {

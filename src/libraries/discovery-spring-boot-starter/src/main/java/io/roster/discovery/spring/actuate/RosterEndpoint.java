@@ -41,6 +41,10 @@ final class RosterEndpoint {
 		this.balancers = balancers;
 	}
 
+	/**
+	 * Returns the state of the lists and the connection, the own registrations, and the
+	 * instance counts of each service, sorted by name. Reads nothing from ZooKeeper.
+	 */
 	@ReadOperation
 	Overview overview() {
 		ServiceCatalog catalog = this.state.directory().services();
@@ -112,6 +116,11 @@ final class RosterEndpoint {
 			@Nullable Instant registeredAt, String layout, @Nullable Long passedOverForMs,
 			@Nullable String ejectedBecause) {
 
+		/**
+		 * Describes an instance. For an ejected instance, adds the reason and the
+		 * remaining pause, which is at least 1 ms, or {@code null} once the pause has
+		 * elapsed.
+		 */
 		static InstanceDescription of(Instance instance, @Nullable Ejection ejection) {
 			Long passedOverForMs = null;
 			if (ejection != null && !ejection.remaining().isZero()) {

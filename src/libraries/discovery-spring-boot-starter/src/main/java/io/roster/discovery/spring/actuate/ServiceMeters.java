@@ -44,8 +44,9 @@ final class ServiceMeters implements ServiceListener {
 
 	/**
 	 * Adds or removes the gauges of the event's service, depending on whether the service
-	 * has instances. Using the current list is safe: if it is newer than the event,
-	 * another event follows.
+	 * has instances. Ignores updates of existing instances, services that have not been
+	 * read, and events after closing. Using the current list is safe: if it is newer than
+	 * the event, another event follows.
 	 */
 	@Override
 	public synchronized void onEvent(ServiceEvent event) {

@@ -32,6 +32,10 @@ public final class CallReportConfiguration {
 		return new CalledServices(System::nanoTime);
 	}
 
+	/**
+	 * Creates the publisher. Each report identifies this application by its first
+	 * registration, or else by {@code spring.application.name} and its lane.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	CallReportPublisher rosterCallReport(CalledServices services, ServiceLookup lookup, ReserveLookup reserves,

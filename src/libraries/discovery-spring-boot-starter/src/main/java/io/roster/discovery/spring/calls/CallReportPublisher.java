@@ -56,6 +56,9 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 		this.node = new ReportNode(coordination.client(), null);
 	}
 
+	/**
+	 * Starts publishing periodically, after an initial delay of one interval.
+	 */
 	@Override
 	public void afterSingletonsInstantiated() {
 		// Delay the first report, because the application's port is not known yet.
@@ -92,7 +95,8 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 
 	/**
 	 * Summarizes the calls to a service, including the faults of its local and reserve
-	 * instances. Suspects and instances that are no longer listed are left out.
+	 * instances. Suspects and instances that are no longer listed are left out. Each
+	 * address counts once and has at most one fault, preferably an ejection.
 	 */
 	private CallSummary summarizeCalls(String name, ServiceStatistics statistics) {
 		List<ServiceInstance> listed = new ArrayList<>(this.lookup.routable(name));
@@ -119,6 +123,9 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 		return first.symptom().ejected() ? first : second;
 	}
 
+	/**
+	 * Stops the publishing thread, without deleting the report.
+	 */
 	@Override
 	public void close() {
 		this.thread.close();

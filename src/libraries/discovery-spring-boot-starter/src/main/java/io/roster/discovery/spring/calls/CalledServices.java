@@ -55,8 +55,9 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Records that a request was sent. A request to a reserve counts towards its service,
-	 * whereas a lane counts as a separate service.
+	 * Counts a sent request, and records its balancer and whether the instance comes from
+	 * another registry. A request to a reserve counts towards its service, whereas a lane
+	 * counts as a separate service.
 	 * @param instance the instance that receives the request
 	 * @param balancer the balancer that tracks the outcome of the request
 	 * @param grpc whether the balancer is for gRPC
@@ -87,7 +88,8 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Returns the statistics of the instance's service, creating them if necessary.
+	 * Returns the statistics of the instance's service, creating them if necessary. A
+	 * reserve shares the statistics of its service.
 	 */
 	private ServiceStatistics statisticsFor(ServiceInstance instance) {
 		String service = instance.getServiceId();
@@ -98,9 +100,10 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Records that a request found no instance, which counts as a failure if the service
-	 * has been called before. An unknown name that exceeds the limits is dropped, and the
-	 * statistics are marked as truncated.
+	 * Records that a request found no instance. If the service has been called before,
+	 * this counts as a failure, and the service no longer counts as being in another
+	 * registry. An unknown name that exceeds the limits is dropped, and the statistics
+	 * are marked as truncated for a minute.
 	 * @param service the name under which instances would register
 	 */
 	public void recordMiss(String service) {

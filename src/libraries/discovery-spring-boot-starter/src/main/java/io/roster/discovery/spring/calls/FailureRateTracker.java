@@ -38,7 +38,8 @@ final class FailureRateTracker {
 	/**
 	 * Updates and returns the reported rate. The rate is reset when there are no recent
 	 * failures. Otherwise, it changes only if the measured rate differs significantly,
-	 * and rises only if the failures are sustained.
+	 * and rises only if there are at least {@link #MIN_FAILURES} failures that are not
+	 * mostly a single burst. Its start time is reset if it more than doubles.
 	 */
 	synchronized ReportedRate current(long now) {
 		Sum sum = this.results.current(now);

@@ -32,6 +32,10 @@ final class RecentResults {
 	 */
 	private final Deque<Bucket> buckets = new ArrayDeque<>();
 
+	/**
+	 * Counts a result in the bucket of the current second. Starting a new bucket discards
+	 * the buckets that have left the window.
+	 */
 	void add(boolean failed, long now) {
 		if (this.buckets.isEmpty() || now - this.buckets.getLast().start >= SECOND) {
 			removeUntil(now - WINDOW);
@@ -44,7 +48,10 @@ final class RecentResults {
 		}
 	}
 
-	/** Removes the outdated results, and returns the sum of the others. */
+	/**
+	 * Removes the results that are older than a minute or precede a significant change of
+	 * the failure rate, and returns the sum of the others.
+	 */
 	Sum current(long now) {
 		removeUntil(now - WINDOW);
 		removeUntilChange(now);

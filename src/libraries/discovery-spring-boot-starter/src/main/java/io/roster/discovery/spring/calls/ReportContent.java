@@ -28,20 +28,25 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 
 	private static final int MAX_FAULTS = 100;
 
+	/**
+	 * Sorts the unhealthy services first, and otherwise keeps the order.
+	 */
 	ReportContent {
 		summaries = summaries.stream().sorted(Comparator.comparing(CallSummary::isHealthy)).toList();
 	}
 
 	/**
-	 * Returns a key for detecting changes. The report is worth rewriting only if this key
-	 * differs from the previous one.
+	 * Returns a key of the caller, the truncation flag and the keys of the summaries. The
+	 * report is worth rewriting only if this key differs from the previous one.
 	 */
 	Object changeKey() {
 		return List.of(this.caller, this.truncated, this.summaries.stream().map(CallSummary::changeKey).toList());
 	}
 
 	/**
-	 * Serializes the report, truncating it if it has too many services or faults.
+	 * Serializes the report. Beyond {@link #MAX_SERVICES} services or a total of
+	 * {@link #MAX_FAULTS} faults, omits the rest and marks the report as truncated. Each
+	 * listed service with faults keeps at least one of them.
 	 */
 	String toJson(long now) {
 		List<Service> calls = new ArrayList<>();
@@ -67,9 +72,9 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 	record CallSummary(String service, int instances, boolean idle, ReportedRate failed, List<Fault> faults) {
 
 		/**
-		 * Creates a summary from the statistics of a service. A service with failures is
-		 * never idle, and a service from another registry counts as having at least one
-		 * instance.
+		 * Creates a summary from the statistics of a service, and updates their reported
+		 * failure rate. A service with faults or failed requests is never idle, and a
+		 * service from another registry counts as having at least one instance.
 		 */
 		static CallSummary of(String service, ServiceStatistics statistics, int listed, List<Fault> faults, long now) {
 			ReportedRate failed = statistics.failureRate.current(now);
@@ -87,9 +92,10 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 		}
 
 		/**
-		 * Returns a key for detecting changes. The key omits the number of instances, so
-		 * that a new instance does not make all callers of its service rewrite their
-		 * reports.
+		 * Returns a key for detecting changes of the service name, the idle state, the
+		 * failure percentage, the faults, and whether all instances are faulty. The key
+		 * omits the number of instances, so that a new instance does not make all callers
+		 * of its service rewrite their reports.
 		 */
 		private Object changeKey() {
 			boolean allInstancesFaulty = this.instances == this.faults.size();
@@ -122,11 +128,19 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 	 */
 	record Fault(String address, Symptom symptom, boolean grpc) {
 
+		/**
+		 * Returns the address, cause and reason of this fault, and its age in
+		 * milliseconds.
+		 */
 		private FaultyInstance toReportEntry(long now) {
 			return new FaultyInstance(this.address, this.symptom.cause().name(), reason(),
 					TimeUnit.NANOSECONDS.toMillis(now - this.symptom.since()));
 		}
 
+		/**
+		 * Returns "gRPC errors" for any gRPC fault. For HTTP, returns "no connection",
+		 * the status code, or "no answer" if there is no status.
+		 */
 		private String reason() {
 			if (this.grpc) {
 				return "gRPC errors";

@@ -33,6 +33,10 @@ public class CachingClientFactory extends LoadBalancerClientFactory {
 		super(properties);
 	}
 
+	/**
+	 * Returns the service's bean of the given type, and caches it if all beans of that
+	 * type are singletons. A {@code null} result is not cached.
+	 */
 	@Override
 	public <T> @Nullable T getInstance(String service, Class<T> type) {
 		Lookup lookup = new Lookup(service, type);
@@ -47,6 +51,10 @@ public class CachingClientFactory extends LoadBalancerClientFactory {
 		return bean;
 	}
 
+	/**
+	 * Returns a new map of the service's beans of the given type. The beans are cached
+	 * only if all are singletons, and none is missing because it is still being created.
+	 */
 	@Override
 	@SuppressWarnings("unchecked") // the key contains the type
 	public <T> @Nullable Map<String, T> getInstances(String service, Class<T> type) {
@@ -78,10 +86,16 @@ public class CachingClientFactory extends LoadBalancerClientFactory {
 		return cacheable;
 	}
 
+	/**
+	 * Returns the names of the matching beans in the service's context and its ancestors.
+	 */
 	private String[] beanNames(Lookup lookup) {
 		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(getContext(lookup.service()), lookup.type());
 	}
 
+	/**
+	 * Closes the contexts of the services, and clears the caches.
+	 */
 	@Override
 	public void destroy() {
 		super.destroy();

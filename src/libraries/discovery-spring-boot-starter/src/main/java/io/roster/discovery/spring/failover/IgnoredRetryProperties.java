@@ -44,7 +44,11 @@ public final class IgnoredRetryProperties {
 	}
 
 	/**
-	 * Logs the properties that are set, and have no effect or only a partial one.
+	 * Logs one warning about the retry properties that are set and have no effect. Logs
+	 * {@code enabled} and {@code max-retries-on-next-service-instance} at INFO level
+	 * instead, because they still apply to retryable status codes. Skips
+	 * {@code retryable-status-codes}, and values that match the behaviour of the
+	 * failover.
 	 * @param environment the application's properties
 	 */
 	public static void warn(Environment environment) {

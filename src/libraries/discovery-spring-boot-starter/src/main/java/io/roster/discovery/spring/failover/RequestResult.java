@@ -48,9 +48,10 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Passes the result of the last attempt to the listener, at most once. Unknown
-	 * outcomes and early cancellations are skipped, because they reveal nothing about the
-	 * service.
+	 * Passes the result of the last attempt to the listener, at most once. Does nothing
+	 * if no attempt has started. Failed attempts, connection failures and cancellations
+	 * after {@link #SHORTEST_TIMEOUT} count as failures. Unknown outcomes and earlier
+	 * cancellations are skipped, because they reveal nothing about the service.
 	 */
 	public synchronized void report() {
 		Destination last = this.destination;
@@ -67,8 +68,8 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Transfers the running attempt to another result. This result is then never
-	 * reported.
+	 * Transfers the running attempt, if any, to another result, where it counts as just
+	 * started. This result is then never reported.
 	 * @param other the result that reports the attempt instead
 	 */
 	public synchronized void moveTo(RequestResult other) {

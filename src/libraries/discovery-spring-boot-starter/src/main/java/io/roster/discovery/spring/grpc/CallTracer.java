@@ -70,9 +70,9 @@ final class CallTracer extends ClientStreamTracer {
 	}
 
 	/**
-	 * Ends the attempt of a streaming call, because an open stream does not count as
-	 * load. Headers carry no status, so the outcome is reported to the load balancer
-	 * later.
+	 * Ends the attempt of a streaming call with status 200, because an open stream does
+	 * not count as load. Headers carry no real status, so the outcome is reported to the
+	 * load balancer later. Does nothing for a unary call.
 	 */
 	@Override
 	public synchronized void inboundHeaders() {
@@ -91,15 +91,22 @@ final class CallTracer extends ClientStreamTracer {
 		reportResponse(200);
 	}
 
+	/**
+	 * Only records that the server has ended the call.
+	 */
 	@Override
 	public synchronized void inboundTrailers(Metadata trailers) {
 		this.endedByServer = true;
 	}
 
 	/**
-	 * Reports the final status, unless a stream has received only headers and was not
-	 * ended by the server. A cancelled stream does not count as a timeout, because many
-	 * servers send no headers before the first event.
+	 * Marks the stream as closed and reports the final status. Reports nothing if the
+	 * attempt never started, or if a stream has received only headers and was not ended
+	 * by the server.
+	 * <p>
+	 * A cancelled unary call ends as {@code CANCELLED}. A cancelled stream ends as
+	 * {@code UNKNOWN} and does not count as a timeout, because many servers send no
+	 * headers before the first event.
 	 */
 	@Override
 	public synchronized void streamClosed(Status status) {

@@ -56,6 +56,10 @@ final class ChannelCall {
 	 */
 	private @Nullable ServiceInstance chosen;
 
+	/**
+	 * Creates the state of a call, and captures the current observation as the parent of
+	 * its attempts.
+	 */
 	ChannelCall(MethodDescriptor<?, ?> method, @Nullable String lane, DiscoveryBeans discovery) {
 		this.method = method;
 		this.lane = lane;
@@ -120,6 +124,10 @@ final class ChannelCall {
 			.orElse(null);
 	}
 
+	/**
+	 * Returns a factory that {@linkplain #startAttempt starts an attempt} to the instance
+	 * whenever gRPC creates a tracer.
+	 */
 	private ClientStreamTracer.Factory createTracerFactory(ServiceInstance instance) {
 		return new ClientStreamTracer.Factory() {
 
@@ -132,8 +140,10 @@ final class ChannelCall {
 	}
 
 	/**
-	 * Records that an attempt is being sent to the instance, adds the lane to the baggage
-	 * header unless it already names one, and returns the tracer for the attempt.
+	 * Records that an attempt is being sent to the instance, and returns its tracer.
+	 * Clears the pending choice and advances the attempts, so that a retry or a hedged
+	 * attempt chooses again. Adds the lane, if any, to the baggage header unless it
+	 * already names one.
 	 */
 	private synchronized CallTracer startAttempt(ServiceInstance instance, Metadata headers) {
 		this.chosen = null;

@@ -31,9 +31,10 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 	private static final Logger logger = LoggerFactory.getLogger(DiscoveryChannels.class);
 
 	/**
-	 * Adds the discovery beans and this interceptor to a channel that Roster resolves,
-	 * and selects Roster's load balancing policy unless another is configured. Logs a
-	 * warning if gRPC health checks are enabled, because Roster's policy ignores them.
+	 * Adds the discovery beans and this interceptor to a channel whose {@code discovery:}
+	 * target Roster resolves, and leaves other channels unchanged. Unless another load
+	 * balancing policy is configured, selects Roster's policy, and logs a warning if gRPC
+	 * health checks are enabled, because that policy ignores them.
 	 */
 	@Override
 	public void customize(String channel, T builder) {

@@ -89,6 +89,10 @@ final class DiscoveryResolver extends NameResolver {
 		return this.service.replaceAll("[^A-Za-z0-9.-]", "-");
 	}
 
+	/**
+	 * Starts the first resolution, and subscribes to resolve again whenever the service's
+	 * local, lane or reserve instances change.
+	 */
 	@Override
 	public void start(Listener2 listener) {
 		this.listener = listener;
@@ -99,7 +103,7 @@ final class DiscoveryResolver extends NameResolver {
 
 	/**
 	 * Starts a resolution on the offload executor. If one is already running, another
-	 * follows when it has finished.
+	 * follows when it has finished. Starts nothing unless the resolver is running.
 	 */
 	@Override
 	public void refresh() {
@@ -117,7 +121,8 @@ final class DiscoveryResolver extends NameResolver {
 
 	/**
 	 * Passes a result to the listener. Then resolves again: immediately if a refresh was
-	 * requested in the meantime, or after one second if a DNS lookup failed.
+	 * requested in the meantime, or after one second if a DNS lookup failed. After a
+	 * shutdown, the result is discarded.
 	 */
 	private void publishResult(ResolutionResult result) {
 		this.resolving = false;
@@ -141,8 +146,11 @@ final class DiscoveryResolver extends NameResolver {
 	}
 
 	/**
-	 * Resolves the addresses of the local, lane and reserve instances, and logs new
-	 * errors. Lanes that contain only suspects are omitted. May block.
+	 * Resolves the addresses of the local, lane and reserve instances, logs new errors,
+	 * and forgets the DNS results of unlisted hosts. Lanes that contain only suspects are
+	 * omitted. May block.
+	 * @return the local addresses, with all groups in the {@link ResolvedInstances}
+	 * attribute
 	 */
 	private ResolutionResult resolve() {
 		Map<String, Exception> previousErrors = this.errors;
@@ -185,8 +193,9 @@ final class DiscoveryResolver extends NameResolver {
 	}
 
 	/**
-	 * Resolves the gRPC endpoints of the given instances. An instance without a usable
-	 * address or port is skipped, and its error is recorded.
+	 * Resolves the gRPC endpoints of the given instances. The gRPC port and the authority
+	 * come from the metadata, and default to the instance's port and host. An instance
+	 * without a usable address or port is skipped, and its error is recorded.
 	 */
 	private List<Endpoint> resolveEndpoints(List<ServiceInstance> instances) {
 		List<Endpoint> endpoints = new ArrayList<>();
@@ -230,6 +239,10 @@ final class DiscoveryResolver extends NameResolver {
 		}
 	}
 
+	/**
+	 * Drops the listener and unsubscribes. A scheduled retry is not cancelled, but has no
+	 * effect.
+	 */
 	@Override
 	public void shutdown() {
 		this.listener = null;
@@ -291,6 +304,12 @@ final class DiscoveryResolver extends NameResolver {
 			return 0;
 		}
 
+		/**
+		 * Creates a resolver for the service in the target's path, or returns
+		 * {@code null} for another scheme.
+		 * @throws IllegalArgumentException if the channel has no {@link DiscoveryBeans},
+		 * or the target does not have the form {@code discovery:///name}
+		 */
 		@Override
 		public @Nullable NameResolver newNameResolver(URI target, Args args) {
 			if (!SCHEME.equals(target.getScheme())) {

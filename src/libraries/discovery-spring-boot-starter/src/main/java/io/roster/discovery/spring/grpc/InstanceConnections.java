@@ -57,6 +57,11 @@ final class InstanceConnections extends LoadBalancer {
 		this.helper = helper;
 	}
 
+	/**
+	 * Stores the resolved instances, forgets the needed groups that no longer exist, and
+	 * updates the connections. If the result does not come from Roster's resolver, fails
+	 * the channel and returns {@code UNAVAILABLE}.
+	 */
 	@Override
 	public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
 		this.lists = resolved.getAttributes().get(ResolvedInstances.KEY);
@@ -70,6 +75,10 @@ final class InstanceConnections extends LoadBalancer {
 		return Status.OK;
 	}
 
+	/**
+	 * Puts the channel into {@code TRANSIENT_FAILURE} with a picker that returns the
+	 * error, even if there are working connections.
+	 */
 	@Override
 	public void handleNameResolutionError(Status error) {
 		this.helper.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE,
@@ -90,8 +99,9 @@ final class InstanceConnections extends LoadBalancer {
 
 	/**
 	 * Opens and closes connections to match the needed groups, and publishes a new picker
-	 * and channel state. An instance that is no longer listed still completes its calls
-	 * in progress.
+	 * and channel state. The picker can request the other non-empty groups on demand. An
+	 * instance that is no longer listed still completes its calls in progress. Does
+	 * nothing without resolved instances, as after a shutdown.
 	 */
 	private void update() {
 		if (this.lists == null) {
@@ -135,7 +145,8 @@ final class InstanceConnections extends LoadBalancer {
 
 	/**
 	 * Ensures that there is a connection to each endpoint, and returns the group for the
-	 * picker.
+	 * picker. The group offers only the instances that are connected, or are connecting
+	 * and still within the connect timeout.
 	 * @param previousLinks the previous connections; those that are reused are removed
 	 * from this map
 	 */
@@ -183,6 +194,9 @@ final class InstanceConnections extends LoadBalancer {
 
 		private SynchronizationContext.ScheduledHandle timer;
 
+		/**
+		 * Creates and starts a subchannel, and immediately begins to connect.
+		 */
 		Link(EquivalentAddressGroup address) {
 			this.subchannel = InstanceConnections.this.helper
 				.createSubchannel(CreateSubchannelArgs.newBuilder().setAddresses(address).build());
@@ -203,8 +217,10 @@ final class InstanceConnections extends LoadBalancer {
 		}
 
 		/**
-		 * Handles a state change of the subchannel and updates the picker. Reconnects if
-		 * the subchannel has become idle, and refreshes name resolution if it has failed.
+		 * Handles a state change of the subchannel, cancels the timer and updates the
+		 * picker. Reconnects if the subchannel has become idle. If it has failed, records
+		 * the failure and refreshes name resolution. Ignores {@code CONNECTING}, and any
+		 * change after closing.
 		 */
 		private void onStateChange(ConnectivityStateInfo stateInfo) {
 			ConnectivityState next = stateInfo.getState();

@@ -40,6 +40,12 @@ final class InstancePicker extends SubchannelPicker {
 		this.failure = failure;
 	}
 
+	/**
+	 * Returns the first pick that one of the call's places yields, or else the
+	 * {@linkplain #pickLastResort last resort}. On reaching a group whose connections
+	 * have not been requested yet, requests them and lets the call wait. Creates a
+	 * {@link ChannelCall} if the call options lack one.
+	 */
 	@Override
 	public PickResult pickSubchannel(PickSubchannelArgs args) {
 		ChannelCall call = args.getCallOptions().getOption(ChannelCall.KEY);

@@ -29,6 +29,11 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 		this.result = result;
 	}
 
+	/**
+	 * Starts the call with a listener that forwards all events, notes the arrival of
+	 * headers, and reports the result when the call closes or a stream receives its first
+	 * message.
+	 */
 	@Override
 	public void start(Listener<A> listener, Metadata requestHeaders) {
 		super.start(new SimpleForwardingClientCallListener<>(listener) {
@@ -58,7 +63,9 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
 	/**
 	 * Converts the status to an outcome and reports it. A stream that is cancelled, or
-	 * that exceeds its deadline after receiving headers, is not counted.
+	 * that exceeds its deadline after receiving headers, is not counted. Any other
+	 * exceeded deadline is a failure without a response, and a cancelled unary call is a
+	 * cancellation. The remaining statuses are judged by their HTTP equivalent.
 	 */
 	private void report(Status status) {
 		boolean isOpenStream = this.streaming && this.hasHeaders;

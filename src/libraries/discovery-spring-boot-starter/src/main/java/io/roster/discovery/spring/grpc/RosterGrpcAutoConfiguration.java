@@ -23,6 +23,10 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 @ConditionalOnBean(ServiceBalancers.class)
 public final class RosterGrpcAutoConfiguration {
 
+	/**
+	 * Creates the customizer for {@code discovery:} channels. Attempts are observed only
+	 * if there is a unique {@link ObservationRegistry}.
+	 */
 	@Bean
 	<T extends ManagedChannelBuilder<T>> DiscoveryChannels<T> rosterDiscoveryChannels(Environment environment,
 			ServiceLookup lookup, ReserveLookup reserves, ServiceBalancers balancers, CurrentLane lane,

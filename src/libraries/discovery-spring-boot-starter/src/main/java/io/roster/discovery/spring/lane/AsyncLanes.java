@@ -21,6 +21,10 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
  */
 final class AsyncLanes implements BeanPostProcessor {
 
+	/**
+	 * Inserts the two advices around each {@code @Async} advisor of an existing proxy,
+	 * and returns the same bean. Frozen proxies and other beans are left unchanged.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof Advised proxy && !proxy.isFrozen()) {

@@ -59,6 +59,10 @@ final class BreakerLanes implements BeanPostProcessor {
 	 */
 	private record LaneAwareBreaker(CircuitBreaker breaker) implements CircuitBreaker {
 
+		/**
+		 * Runs the work through the delegate, in the calling thread's lane if there is
+		 * one. The fallback is passed on unchanged.
+		 */
 		@Override
 		public <T extends @Nullable Object> T run(Supplier<T> work, Function<@Nullable Throwable, T> fallback) {
 			String lane = CurrentLane.getThreadLane();

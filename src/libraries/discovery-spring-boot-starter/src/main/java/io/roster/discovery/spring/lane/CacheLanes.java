@@ -17,6 +17,11 @@ import org.springframework.web.server.ServerWebExchange;
 /** Adds the lane to the keys of the WebFlux gateway's response cache. */
 final class CacheLanes implements BeanPostProcessor {
 
+	/**
+	 * Wraps a {@link CacheKeyGenerator} so that its keys end with the request's lane. A
+	 * custom subclass gets a subclass proxy if possible, and any other generator gets a
+	 * delegating generator. Other beans are returned unchanged.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (!(bean instanceof CacheKeyGenerator generator)) {

@@ -30,7 +30,7 @@ final class GatewayLanes implements GlobalFilter, Ordered, HttpClientCustomizer 
 	/**
 	 * Stores the lane from the baggage header in the Reactor context for the HTTP client.
 	 * If a filter has changed the lane, also marks the response as private to keep it out
-	 * of the response cache.
+	 * of the response cache. A request without a lane passes unchanged.
 	 */
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
@@ -47,6 +47,10 @@ final class GatewayLanes implements GlobalFilter, Ordered, HttpClientCustomizer 
 		});
 	}
 
+	/**
+	 * Makes the client write the lane that {@link #filter} has stored, if any, into the
+	 * baggage header of each request. Other baggage is kept.
+	 */
 	@Override
 	public HttpClient customize(HttpClient client) {
 		return client.doOnRequest((request, connection) -> {

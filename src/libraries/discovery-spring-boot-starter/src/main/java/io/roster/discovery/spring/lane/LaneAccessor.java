@@ -24,6 +24,9 @@ public final class LaneAccessor implements ThreadLocalAccessor<String> {
 		CurrentLane.enter(lane);
 	}
 
+	/**
+	 * Clears the lane of the current thread.
+	 */
 	@Override
 	public void setValue() {
 		CurrentLane.enter(null);

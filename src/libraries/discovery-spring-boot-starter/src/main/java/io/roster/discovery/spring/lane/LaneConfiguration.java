@@ -33,8 +33,9 @@ public final class LaneConfiguration {
 			"org.springframework.cloud.gateway.handler.FilteringWebHandler");
 
 	/**
-	 * Creates the {@link CurrentLane}. If lanes are disabled, rejects properties that
-	 * require them, and logs a warning if the application is a gateway.
+	 * Creates the {@link CurrentLane}, and logs the lane of this instance if it has one.
+	 * If lanes are disabled, rejects properties that require them, and logs a warning if
+	 * the application is a gateway.
 	 */
 	@Bean
 	CurrentLane rosterCurrentLane(LaneProperties properties, ApplicationContext context) {

@@ -59,6 +59,10 @@ final class LaneEntry implements AutoCloseable {
 
 	private volatile Shares shares = Shares.NONE;
 
+	/**
+	 * Validates the configured lanes and, only for a gateway, starts watching the traffic
+	 * shares in ZooKeeper.
+	 */
 	LaneEntry(LaneProperties properties, boolean isGateway, Coordination coordination, Predicate<String> becomesLane) {
 		this.becomesLane = becomesLane;
 		this.ownLane = properties.ownLane();
@@ -84,6 +88,11 @@ final class LaneEntry implements AutoCloseable {
 	/**
 	 * Determines the lane of a request, and the header changes that make the request
 	 * consistent with that lane. Must be called only once per request.
+	 * <p>
+	 * Only the baggage header can request a lane. It is rewritten if the chosen lane
+	 * differs, and at a gateway whenever it is present. The {@link #LANE_HEADER} header
+	 * never selects the lane, but its values that could later move the request into
+	 * another lane are removed.
 	 * @param headers a function that returns the values of a header
 	 * @param cookies a function that returns the value of a cookie
 	 */
@@ -123,7 +132,9 @@ final class LaneEntry implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether a request may ask for the given lane. Only gateways restrict lanes.
+	 * Returns whether a request may ask for the given lane. A gateway requires the lane
+	 * or {@code *} in {@code roster.lanes.allowed}, and other applications allow any
+	 * lane.
 	 */
 	private boolean isAllowed(String lane) {
 		return this.mirror == null || this.allowed.contains(lane) || this.allowed.contains(LaneProperties.Entry.ALL);

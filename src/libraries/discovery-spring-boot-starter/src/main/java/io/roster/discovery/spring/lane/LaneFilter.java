@@ -49,6 +49,10 @@ final class LaneFilter extends OncePerRequestFilter {
 		return false;
 	}
 
+	/**
+	 * Runs the chain in the request's lane, with corrected headers if necessary, and then
+	 * restores the thread's previous lane.
+	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -69,8 +73,8 @@ final class LaneFilter extends OncePerRequestFilter {
 
 	/**
 	 * Returns the lane decision for a request. On the first dispatch, the decision is
-	 * stored as a request attribute, and an interceptor is registered to carry the lane
-	 * into asynchronous processing.
+	 * made and stored as a request attribute. If it has a lane, an interceptor is also
+	 * registered to carry that lane into asynchronous processing.
 	 */
 	private LaneEntry.Decision decide(HttpServletRequest request) {
 		if (request.getAttribute(DECISION) instanceof LaneEntry.Decision stored) {
@@ -102,6 +106,9 @@ final class LaneFilter extends OncePerRequestFilter {
 			CurrentLane.enter(this.lane);
 		}
 
+		/**
+		 * Clears the thread's lane, without restoring an earlier one.
+		 */
 		@Override
 		public <T> void postProcess(NativeWebRequest request, Callable<T> task, @Nullable Object result) {
 			CurrentLane.enter(null);

@@ -11,11 +11,15 @@ import io.grpc.ServerInterceptor;
 
 /**
  * A gRPC server interceptor that runs a call in its lane and corrects the call's lane
- * headers. The lane is bound separately for each event, because events may arrive on
- * different threads.
+ * headers. The lane is bound separately for each message, half-close and ready event,
+ * because events may arrive on different threads.
  */
 record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 
+	/**
+	 * Determines the lane without cookies, and corrects the headers in place. If there is
+	 * a lane, starts the call in that lane and wraps its listener.
+	 */
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
 			ServerCallHandler<Q, A> next) {
@@ -46,8 +50,9 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 	}
 
 	/**
-	 * A listener that binds the lane to the current thread while its delegate handles an
-	 * event.
+	 * A listener that binds the lane to the current thread while its delegate handles a
+	 * message, half-close or ready event. Cancellation and completion are forwarded
+	 * without binding the lane.
 	 */
 	private static final class LaneBindingListener<Q>
 			extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {

@@ -37,6 +37,11 @@ import org.springframework.util.function.SingletonSupplier;
 @Import({ OtherLanes.class, AsyncLanes.class, BreakerLanes.class })
 final class LanePropagationConfiguration {
 
+	/**
+	 * Creates the {@link LaneEntry}. It removes a conflicting value of the {@code lane}
+	 * header if that header is a remote field of tracing, or if this application is a
+	 * gateway and the value names another lane that has instances.
+	 */
 	@Bean
 	LaneEntry rosterLaneEntry(LaneProperties properties, ApplicationContext context, Coordination coordination,
 			OtherLanes others) {

@@ -32,7 +32,11 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 		return requireValidLane("roster.lane", this.lane);
 	}
 
-	/** Rejects the settings that it would be unsafe to ignore when lanes are off. */
+	/**
+	 * Throws an exception if {@code roster.lane} is set, {@code roster.lanes.gateway} is
+	 * {@code true}, or {@code roster.lanes.allowed} is not empty. It would be unsafe to
+	 * ignore these settings when lanes are off.
+	 */
 	void requireNoUseOfLanes() {
 		if (ownLane() != null) {
 			throw lanesDisabledException("roster.lane", this.lane);

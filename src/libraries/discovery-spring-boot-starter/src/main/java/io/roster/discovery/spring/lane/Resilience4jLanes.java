@@ -27,10 +27,13 @@ import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /**
- * Proxies Resilience4j registries so that each lane gets its own copy of every circuit
- * breaker and bulkhead that its threads look up. The copies are not registered, so they
- * affect neither health nor metrics. A lane without instances gets no copies, because all
- * of its calls go to the normal instances.
+ * Proxies Resilience4j registries, where possible, so that a thread in a lane looks up
+ * that lane's own copy of a circuit breaker or bulkhead. The copies are not registered,
+ * so they affect neither health nor metrics.
+ * <p>
+ * A lane without instances gets no copies, because all of its calls go to the normal
+ * instances. The lane of this instance also uses the originals, and all lanes share a
+ * circuit breaker whose state was set manually.
  */
 final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 
@@ -53,6 +56,14 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		this.lanes = lanes;
 	}
 
+	/**
+	 * Wraps a registry of circuit breakers or bulkheads in a subclass proxy. A registry
+	 * that cannot be subclassed gets an interface proxy if it is already a JDK proxy or
+	 * is declared by an interface. Otherwise it is returned unchanged, with a log message
+	 * that all lanes share its entries.
+	 * <p>
+	 * Other beans, and all beans in a native image, are returned unchanged.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (!(bean instanceof Registry) || !hasLookup(bean.getClass()) || NativeDetector.inNativeImage()) {
@@ -80,6 +91,11 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		return LOOKUP_METHODS.stream().anyMatch((lookup) -> ClassUtils.hasMethod(type, lookup, String.class));
 	}
 
+	/**
+	 * Returns whether the return type of the bean's factory method, or else the type of
+	 * its definition, is an interface. Returns {@code false} for a bean without a
+	 * definition.
+	 */
 	private boolean isDeclaredAsInterface(String name) {
 		if (!this.beans.containsBeanDefinition(name)) {
 			return false;
@@ -116,8 +132,9 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	}
 
 	/**
-	 * Returns whether the object is a circuit breaker in a manually set state, which the
-	 * outcome of calls never changes.
+	 * Returns whether the object is a circuit breaker that is forced open, disabled or
+	 * only collecting metrics. These states are set manually, and the outcome of calls
+	 * never changes them.
 	 */
 	private static boolean hasManualState(Object original) {
 		if (!(original instanceof CircuitBreaker breaker)) {
@@ -145,6 +162,9 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		}
 	}
 
+	/**
+	 * Discards all copies, and closes their thread pools.
+	 */
 	@Override
 	public void destroy() throws Exception {
 		retainCopiesOf(Set.of());

@@ -38,10 +38,13 @@ final class ApacheClients {
 	}
 
 	/**
-	 * Adds an interceptor that reports the instance's response to the current
-	 * {@link Attempt}. The blocking client runs this interceptor between redirects. Its
-	 * builder therefore need not be replaced, and Spring Boot's {@code TestRestTemplate}
-	 * can still set options on it.
+	 * Adds an interceptor that marks a request to the instance of the current
+	 * {@link Attempt} as a direct exchange, and reports its response status. Other
+	 * requests pass unchanged.
+	 * <p>
+	 * The blocking client runs this interceptor between redirects. Its builder therefore
+	 * need not be replaced, and Spring Boot's {@code TestRestTemplate} can still set
+	 * options on it.
 	 */
 	static void observe(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.REDIRECT.name(), Attempt.class.getName(),
@@ -112,7 +115,8 @@ final class ApacheClients {
 
 		/**
 		 * Applies {@link Failover#CONNECT_TIMEOUT} to load-balanced connections, unless
-		 * the application has set a connect timeout.
+		 * the application has set a connect timeout. Takes and clears the thread's
+		 * {@link #CONFIG}, and does nothing if there is none.
 		 */
 		private static void setConnectTimeout(PoolingHttpClientConnectionManagerBuilder connections) {
 			ConnectionConfig.Builder config = CONFIG.get();
@@ -172,6 +176,10 @@ final class ApacheClients {
 	 */
 	private static final class NoRetryAfterResponseStrategy extends DefaultHttpRequestRetryStrategy {
 
+		/**
+		 * Returns {@code false} for a load-balanced request, and Apache's default
+		 * decision for any other.
+		 */
 		@Override
 		public boolean retryRequest(HttpResponse response, int count, HttpContext context) {
 			return super.retryRequest(response, count, context) && !isBalanced(context);

@@ -186,7 +186,8 @@ public final class Attempt implements AutoCloseable {
 
 	/**
 	 * Decides whether to retry the request after a connection failure or a retryable
-	 * status, and counts this attempt towards the limit.
+	 * status, and counts this attempt towards the limit. There is no retry if no outcome
+	 * was recorded, or if the attempt is {@link #consumed}.
 	 * @param failure the client's exception, or {@code null} if it returned a response
 	 * @param retry the retry settings of the called service
 	 * @return the next attempt, or {@code null} if this attempt is the last
@@ -234,6 +235,10 @@ public final class Attempt implements AutoCloseable {
 		return currentFor(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
+	/**
+	 * Returns the current thread's attempt if its instance has the given host and port,
+	 * and otherwise {@code null}.
+	 */
 	static @Nullable Attempt currentFor(@Nullable String scheme, @Nullable String host, int port) {
 		Attempt current = CURRENT.get();
 		return (current != null && current.targets(scheme, host, port)) ? current : null;
@@ -241,7 +246,8 @@ public final class Attempt implements AutoCloseable {
 
 	/**
 	 * Runs a blocking call with this attempt bound to the current thread, where the
-	 * client's components can find it through {@link #currentFor}.
+	 * client's components can find it through {@link #currentFor}. Then restores the
+	 * previous binding.
 	 */
 	<T> T runAsCurrent(BlockingCall<T> request) throws IOException {
 		Attempt outer = CURRENT.get();
@@ -302,6 +308,10 @@ public final class Attempt implements AutoCloseable {
 		return targets(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
+	/**
+	 * Returns whether an instance has been chosen and has the given host and port,
+	 * ignoring case and IPv6 brackets. The scheme only supplies the default port.
+	 */
 	private boolean targets(@Nullable String scheme, @Nullable String host, int port) {
 		ServiceInstance chosen = instance();
 		if (chosen == null || host == null) {
@@ -329,6 +339,10 @@ public final class Attempt implements AutoCloseable {
 		return portOrDefault(port, uri.getScheme());
 	}
 
+	/**
+	 * Returns the given port or, if it is negative, 443 for {@code https} and
+	 * {@code wss}, and 80 for any other scheme.
+	 */
 	private static int portOrDefault(int port, @Nullable String scheme) {
 		if (port >= 0) {
 			return port;
@@ -347,7 +361,9 @@ public final class Attempt implements AutoCloseable {
 
 	/**
 	 * Runs the exchange with the instance, and records its status or failure. Rethrows a
-	 * failure, wrapping an unchecked connection failure in an {@link IOException}.
+	 * failure, wrapping an unchecked connection failure in an {@link IOException}. An
+	 * unchecked exception that {@link ConnectionFailure} does not recognize is rethrown
+	 * without being recorded.
 	 */
 	<T> T exchange(BlockingCall<T> exchange, Failover.BlockingFunction<T, Integer> status) throws IOException {
 		try {
@@ -378,8 +394,10 @@ public final class Attempt implements AutoCloseable {
 	 * server failed.
 	 * <p>
 	 * After a refused connection, this method therefore blocks to test whether the
-	 * instance accepts connections. A request that was refused as unprocessed counts as
-	 * dropped, because the instance may have processed it before redirecting.
+	 * instance accepts connections, and records an unknown outcome if it does. A request
+	 * that was refused as unprocessed counts as dropped, because the instance may have
+	 * processed it before redirecting. Other failures, and all failures of a
+	 * {@link #directExchange}, are passed to {@link #recordFailure}.
 	 * @return the outcome that determines whether the request is retried
 	 */
 	AttemptOutcome recordFailureOfUnknownOrigin(Throwable cause) {
@@ -415,7 +433,9 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the attempt because the response headers of the instance have arrived.
+	 * Ends the attempt because the response headers of the instance have arrived. If the
+	 * attempt has already ended, the status still updates the request's result and the
+	 * retry decision, but not the observation or the load balancer.
 	 * @param status the HTTP status code
 	 */
 	public void recordResponse(int status) {
@@ -432,9 +452,10 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Classifies a failure of the exchange, and ends the attempt. A failure after a
-	 * response has another origin, such as a redirect, and does not replace the
-	 * response's outcome.
+	 * Classifies a failure of the exchange with {@link ConnectionFailure}, and ends the
+	 * attempt. A malformed response counts as {@code FAILED} if there is an adapter, and
+	 * a dropped upload as {@code UPLOAD_DROPPED}. A failure after a response has another
+	 * origin, such as a redirect, and does not replace the response's outcome.
 	 * @return the outcome that determines whether the request is retried
 	 */
 	AttemptOutcome recordFailure(Throwable cause) {
@@ -460,7 +481,8 @@ public final class Attempt implements AutoCloseable {
 	/**
 	 * Records a failed exchange and ends the attempt. An interceptor may send the request
 	 * more than once, so the attempt keeps the outcome in which the instance has most
-	 * likely processed the request.
+	 * likely processed the request. While a gateway {@linkplain #awaitsBody awaits the
+	 * body}, only a connection failure counts against the instance.
 	 * @return the outcome that is kept
 	 */
 	private AttemptOutcome recordOutcome(AttemptOutcome failureOutcome, Throwable cause) {
@@ -479,10 +501,12 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the attempt when the client's call completes. The result counts for the
-	 * instance only if there is no adapter: an adapter has already reported the exchange,
-	 * so this result comes from an interceptor. An unwrapped {@link TimeoutException}
-	 * also comes from an interceptor, because HTTP libraries wrap their timeouts.
+	 * Ends the attempt when the client's call completes. Without an adapter, records the
+	 * failure or else the status for the instance.
+	 * <p>
+	 * The outcome is unknown instead if there is an adapter, or the cause is an unwrapped
+	 * {@link TimeoutException}. Such a result comes from an interceptor: an adapter has
+	 * already reported the exchange, and HTTP libraries wrap their timeouts.
 	 */
 	void recordCompletion(int status, @Nullable Throwable cause) {
 		if (this.attempts != null || cause instanceof TimeoutException) {
@@ -518,7 +542,8 @@ public final class Attempt implements AutoCloseable {
 
 	/**
 	 * Records the result, ends the in-flight call and stops the observation. Only the
-	 * first invocation has an effect.
+	 * first invocation has an effect. An attempt that has not begun is only marked as
+	 * ended.
 	 * @param tag the value of the observation's {@code outcome} tag
 	 */
 	private void end(String tag, @Nullable Throwable cause, AttemptOutcome finalOutcome) {

@@ -47,6 +47,9 @@ abstract class ClientPair<C> implements DisposableBean {
 
 	private @Nullable C balanced;
 
+	/**
+	 * Immediately builds the original client, with default settings if none are given.
+	 */
 	ClientPair(Function<HttpClientSettings, C> builder, @Nullable HttpClientSettings settings, boolean customized) {
 		this.builder = builder;
 		this.settings = (settings != null) ? settings : HttpClientSettings.defaults();
@@ -100,7 +103,9 @@ abstract class ClientPair<C> implements DisposableBean {
 
 	/**
 	 * Invokes a method on the original client. Also applies it to the load-balanced
-	 * client if it returns {@code void}.
+	 * client if it returns {@code void}. For {@code stop(callback)}, first applies a
+	 * plain {@code stop()} to the load-balanced client instead, so that the callback runs
+	 * only once.
 	 */
 	private synchronized @Nullable Object applyToBoth(MethodInvocation call) throws Throwable {
 		Method method = call.getMethod();
@@ -149,6 +154,9 @@ abstract class ClientPair<C> implements DisposableBean {
 		return Failover.CONNECT_TIMEOUT;
 	}
 
+	/**
+	 * Destroys or closes each existing client once, if it supports that.
+	 */
 	@Override
 	public synchronized void destroy() throws Exception {
 		for (Object client : Stream.of(this.originalClient, this.balanced).distinct().toList()) {

@@ -84,7 +84,10 @@ public final class ConnectionFailure {
 	}
 
 	/**
-	 * Classifies an exception by its chain of causes.
+	 * Classifies an exception by its chain of causes. The first matching rule applies: a
+	 * failure to connect is {@code REFUSED}, an unprocessed HTTP/2 stream is
+	 * {@code NOT_PROCESSED}, a read timeout is {@code FAILED}, an interrupt is
+	 * {@code CANCELLED}, and any other broken connection is {@code DROPPED}.
 	 * @param failure the exception of an HTTP client, or {@code null}
 	 * @return the outcome, which is {@link AttemptOutcome#UNKNOWN} if the exception is
 	 * not recognized
@@ -109,6 +112,11 @@ public final class ConnectionFailure {
 		return AttemptOutcome.UNKNOWN;
 	}
 
+	/**
+	 * Returns whether an exception is a socket or HTTP timeout, or one of the
+	 * {@link #READ_TIMEOUTS}. Connect timeouts may match too, so the caller must test for
+	 * them first.
+	 */
 	private static boolean isReadTimeout(Throwable cause) {
 		return cause instanceof SocketTimeoutException || cause instanceof HttpTimeoutException
 				|| READ_TIMEOUTS.contains(cause.getClass().getName());
@@ -124,8 +132,9 @@ public final class ConnectionFailure {
 	}
 
 	/**
-	 * Returns whether a failure was caused by a response that is not valid HTTP. Netty's
-	 * decoder reports this with an {@link IllegalArgumentException}.
+	 * Returns whether a failure was caused by a response that is not valid HTTP, as
+	 * indicated by a {@link ProtocolException} or, from Netty's decoder, an
+	 * {@link IllegalArgumentException}.
 	 */
 	static boolean isMalformedResponse(@Nullable Throwable failure) {
 		return isCausedBy(failure,
@@ -133,9 +142,11 @@ public final class ConnectionFailure {
 	}
 
 	/**
-	 * Returns whether a cause shows that the failure is not a broken connection. Clients
-	 * also wrap other problems in an {@code IOException}, such as an exhausted pool. An
-	 * invalid certificate does count as a connection failure.
+	 * Returns whether a cause shows that the failure is not a broken connection, because
+	 * clients also wrap other problems in an {@code IOException}. This applies to the
+	 * {@link #NON_CONNECTION_FAILURES}, a write timeout, the stream limit, and a root
+	 * cause that is neither an I/O failure nor a security exception. An invalid
+	 * certificate therefore does count as a connection failure.
 	 */
 	private static boolean isUnrelatedToConnection(Throwable cause) {
 		if (isInstanceOfAny(cause, NON_CONNECTION_FAILURES) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())

@@ -40,6 +40,10 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 		this.lookup = lookup;
 	}
 
+	/**
+	 * Returns the shared cache, or {@code null} if there is none. Only the cache of
+	 * service instances is wrapped in an {@link InstanceCache}.
+	 */
 	@Override
 	public @Nullable Cache getCache(String name) {
 		Cache cache = this.shared.getCache(name);
@@ -137,6 +141,10 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 			return this.cache.get(key, loader);
 		}
 
+		/**
+		 * Caches the list together with the directory's current list, unless it is
+		 * already outdated.
+		 */
 		@Override
 		public void put(Object service, @Nullable Object value) {
 			store(this.cache, service, value);

@@ -21,6 +21,10 @@ record EjectionLog(
 
 	private static final Logger log = LoggerFactory.getLogger(EjectionLog.class);
 
+	/**
+	 * Logs only the first pause of an ejection, as a warning if failed requests have
+	 * caused it, and otherwise at INFO level. Notifies the listeners of every pause.
+	 */
 	@Override
 	public void ejected(ServiceInstance instance, Ejection ejection) {
 		if (ejection.pauses() == 1) {

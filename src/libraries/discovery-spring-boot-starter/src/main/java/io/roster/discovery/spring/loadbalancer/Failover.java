@@ -44,6 +44,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 
 	/**
 	 * Creates the first attempt of a request.
+	 * @param method the HTTP method, which determines whether the request is idempotent
 	 * @param parent the client's own observation, or {@code null} to use the current
 	 * thread's observation
 	 */
@@ -68,7 +69,8 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	}
 
 	/**
-	 * Runs an attempt and any retries on the current thread. Returns the response, or
+	 * Runs an attempt and any retries, each bound to the current thread and closed
+	 * afterwards. Discards the responses that are retried. Returns the response, or
 	 * throws the exception, of the last attempt.
 	 */
 	private static <T> T sendWithRetries(Attempt attempt, Retry retry, BlockingFunction<Attempt, T> adapter,

@@ -199,6 +199,10 @@ class FailoverConfiguration {
 			return new FailoverGatewayFilter.Exchange();
 		}
 
+		/**
+		 * Creates a customizer that applies {@link ReactorNettyClients#instrument} to the
+		 * gateway's HTTP client.
+		 */
 		@Bean
 		HttpClientCustomizer rosterGatewayHttpClientCustomizer() {
 			return ReactorNettyClients::instrument;

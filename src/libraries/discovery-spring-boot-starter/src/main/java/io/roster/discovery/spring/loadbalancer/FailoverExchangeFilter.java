@@ -45,6 +45,11 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		this.lane = lane;
 	}
 
+	/**
+	 * Sends the request with failover to the service that its host names. Each attempt
+	 * carries the lane in its baggage header, and the body of a retried response is
+	 * released.
+	 */
 	@Override
 	public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
 		return this.failover.sendAsync(request.url().getHost(), request.method(), new Failover.AsyncAdapter<>() {
@@ -66,10 +71,12 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * Returns the request with its lane in the baggage header. A lane that the request
-	 * already names takes precedence over the lane of the reactive chain, unless a tracer
-	 * has written the headers. A tracer uses the thread's baggage, which may belong to
-	 * another request after a shared {@code Mono}.
+	 * Returns the request with its lane in the baggage header, or unchanged if there is
+	 * no lane. A lane that the request already names takes precedence over the lane of
+	 * the reactive chain, unless a {@code traceparent} header shows that a tracer has
+	 * written it. That lane is then replaced, or removed if the chain has none. A tracer
+	 * uses the thread's baggage, which may belong to another request after a shared
+	 * {@code Mono}.
 	 */
 	private static ClientRequest withLane(ClientRequest request, @Nullable String chainLane) {
 		List<String> baggage = request.headers().getOrEmpty(Baggage.HEADER);
@@ -86,8 +93,9 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * Sends one attempt through Spring Cloud's load-balancing filter, and reports the
-	 * response or failure to the attempt.
+	 * Sends one attempt through Spring Cloud's load-balancing filter, with the attempt as
+	 * a request attribute and an {@link ObservedBody}. Reports the instance's response or
+	 * failure to the attempt.
 	 */
 	private Mono<ClientResponse> exchange(ClientRequest request, ExchangeFunction next, Attempt attempt) {
 		Map<String, Object> attributes = new LinkedHashMap<>(request.attributes());
@@ -165,6 +173,9 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 			return this.original.logPrefix();
 		}
 
+		/**
+		 * Writes a copy of this view, with the attempt's body and attributes.
+		 */
 		@Override
 		public Mono<Void> writeTo(ClientHttpRequest request, ExchangeStrategies strategies) {
 			return ClientRequest.from(this).build().writeTo(request, strategies);

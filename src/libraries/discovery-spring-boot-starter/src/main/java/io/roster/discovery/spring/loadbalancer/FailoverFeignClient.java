@@ -55,6 +55,11 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 
 	private final @Nullable FeignClientProperties properties;
 
+	/**
+	 * Creates a load-balancing client that sends each request through {@link #exchange}
+	 * with the given client.
+	 * @param ownTls whether the client may have the application's own TLS settings
+	 */
 	private FailoverFeignClient(Client client, boolean ownTls, BeanFactory beans) {
 		super((request, options) -> exchange(client, ownTls, request, options), beans.getBean(LoadBalancerClient.class),
 				beans.getBean(LoadBalancerClientFactory.class),
@@ -74,6 +79,11 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		return this.client;
 	}
 
+	/**
+	 * Sends the request with failover to the service that its host names. Adds the
+	 * current lane and the default connect timeout, unless the application has set its
+	 * own. Closes the responses that are retried.
+	 */
 	@Override
 	public Response execute(Request request, Request.Options options) throws IOException {
 		Request.Options balanced = withDefaultConnectTimeout(options);
@@ -113,9 +123,9 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * Returns whether the application has set the connect timeout. The options do not
-	 * reveal their origin, so Feign's default value also counts as set if any client's
-	 * properties specify that value.
+	 * Returns whether the application has set the connect timeout, as shown by a value
+	 * other than Feign's default. The options do not reveal their origin, so the default
+	 * value also counts as set if any client's properties specify that value.
 	 */
 	private boolean hasOwnConnectTimeout(Request.Options options) {
 		if (options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS) {
@@ -131,10 +141,16 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * Sends a request to the instance with redirects disabled, reports the outcome to the
-	 * current attempt, and then follows a {@link Redirect} as a separate request. A
-	 * request to another server is sent unchanged.
-	 * @param ownTls whether the client may have the application's own TLS settings
+	 * Sends a request to the instance with redirects disabled, and reports the outcome to
+	 * the current attempt. Then follows a {@link Redirect} as a separate request, unless
+	 * the options disable redirects or it leads from HTTPS to HTTP. A request to another
+	 * server is sent unchanged.
+	 * <p>
+	 * An empty {@code POST} gets an explicit empty body. If the client is Feign's default
+	 * client, an {@link EmptyPostClient} sends that request instead.
+	 * @param ownTls whether the client may have the application's own TLS settings. If
+	 * so, it is not substituted for an HTTPS request, because these settings would be
+	 * lost
 	 */
 	private static Response exchange(Client client, boolean ownTls, Request request, Request.Options options)
 			throws IOException {
@@ -181,9 +197,11 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * Returns a copy of the request with an explicit body of length 0. Feign's default
-	 * client uses {@link HttpURLConnection}, which resends a {@code POST} if the
-	 * connection closes without a response, unless the body has a fixed length.
+	 * Returns a copy of the request with an empty body and {@code Content-Length: 0}.
+	 * Feign's default client uses {@link HttpURLConnection}, which resends a {@code POST}
+	 * if the connection closes without a response, unless the body has a fixed length.
+	 * @param usesUrlConnection whether to also add an empty {@code Content-Type} if the
+	 * request has none, so that {@code HttpURLConnection} does not declare a form
 	 */
 	private static Request withEmptyBody(Request request, boolean usesUrlConnection) {
 		Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -230,12 +248,20 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 */
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
+		/**
+		 * Replaces a {@link RetryableFeignBlockingLoadBalancerClient}, including any
+		 * subclass, and a bean whose class is exactly
+		 * {@link FeignBlockingLoadBalancerClient}. The replacement uses the same
+		 * delegate. Subclasses of the non-retrying client, and all other beans, are
+		 * returned unchanged.
+		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
 			if (bean instanceof RetryableFeignBlockingLoadBalancerClient client) {
 				return createFailoverClient(client.getDelegate(), name);
 			}
-			// A subclass belongs to the application, and is not replaced.
+			// A subclass of the non-retrying client belongs to the application, and is
+			// not replaced.
 			if (bean.getClass() == FeignBlockingLoadBalancerClient.class) {
 				return createFailoverClient(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
 			}

@@ -42,6 +42,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		this.lane = lane;
 	}
 
+	/**
+	 * Sends the request with failover to the service that its host names. Each attempt
+	 * gets a copy of the headers with the current lane, and retried responses are closed.
+	 */
 	@Override
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
@@ -68,11 +72,18 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		return attempt.exchange(() -> execution.execute(request, body), FailoverInterceptor::status);
 	}
 
+	/**
+	 * Composes the chain as a {@link FirstInterceptor}.
+	 */
 	@Override
 	public ClientHttpRequestInterceptor andThen(ClientHttpRequestInterceptor next) {
 		return new FirstInterceptor(this, next);
 	}
 
+	/**
+	 * Returns a chain of this interceptor and the given execution, whose outcome is
+	 * reported to the attempt.
+	 */
 	@Override
 	public ClientHttpRequestExecution apply(ClientHttpRequestExecution execution) {
 		return new FirstInterceptor(this, null).apply(execution);
@@ -124,6 +135,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			return (request, body) -> this.loadBalancer.intercept(request, body, rest);
 		}
 
+		/**
+		 * Runs the load balancer, the later interceptors and the given execution. Unlike
+		 * {@link #apply}, does not wrap the end of the chain for reporting.
+		 */
 		@Override
 		public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 				throws IOException {

@@ -97,8 +97,8 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	/**
-	 * Sends a copy of the request to the URI, and reports the status or failure to the
-	 * attempt.
+	 * Sends a copy of the request, with an observed body, to the URI. Reports the status
+	 * or failure to the attempt, and rethrows a failure.
 	 */
 	private ServerResponse send(Request request, URI uri, Attempt attempt) {
 		RequestBuilder copy = request(withObservedBody(request.getServerRequest(), attempt)).method(request.getMethod())
@@ -192,6 +192,9 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			return this.request.getHeaders();
 		}
 
+		/**
+		 * Returns a new, empty map, and not the attributes of the request.
+		 */
 		@Override
 		public Map<String, Object> getAttributes() {
 			return new HashMap<>();
@@ -205,6 +208,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	 */
 	record Replacement(BeanFactory beans) implements BeanPostProcessor {
 
+		/**
+		 * Decorates a {@link ProxyExchange} with failover, keeping its class where
+		 * possible. Other beans are returned unchanged.
+		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
 			if (!(bean instanceof ProxyExchange exchange)) {

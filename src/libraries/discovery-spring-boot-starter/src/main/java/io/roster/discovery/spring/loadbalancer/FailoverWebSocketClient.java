@@ -43,8 +43,9 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	}
 
 	/**
-	 * Opens the WebSocket. On a load-balanced route, takes over the gateway's attempt,
-	 * and retries a failed connection on another instance.
+	 * Opens the WebSocket. If the URL addresses the chosen instance of a load-balanced
+	 * route, takes over the gateway's attempt, and retries a failed connection on another
+	 * instance. Otherwise only delegates.
 	 */
 	@Override
 	public Mono<Void> execute(URI url, HttpHeaders headers, WebSocketHandler handler) {
@@ -76,8 +77,9 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 	}
 
 	/**
-	 * Chooses another instance by running only the gateway's load balancer filter again,
-	 * and then continues with the given chain.
+	 * Stores the attempt in the exchange and restores its service URL. Then chooses
+	 * another instance by running only the gateway's load balancer filter again, and
+	 * continues with the given chain.
 	 */
 	private Mono<Void> chooseInstance(BalancedExchange balanced, Attempt attempt, GatewayFilterChain then) {
 		balanced.exchange().getAttributes().put(Attempt.ATTRIBUTE, attempt);

@@ -16,6 +16,10 @@ import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
  */
 record GatewayAttempts(Failover failover) implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
+	/**
+	 * Stores a new first attempt in the request's attributes if these contain the
+	 * gateway's original URL. Ignores the requests of other clients.
+	 */
 	@Override
 	public void onStart(Request<Object> request) {
 		RequestData data = ServiceBalancers.requestData(request);

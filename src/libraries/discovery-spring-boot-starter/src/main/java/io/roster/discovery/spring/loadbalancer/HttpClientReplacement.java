@@ -19,16 +19,27 @@ import org.springframework.http.client.reactive.ClientHttpConnector;
  * load-balanced requests through an {@link InstanceRequestFactory} or an
  * {@link InstanceConnector}.
  * <p>
- * A builder that the application defines is not replaced. A builder that the application
- * customizes may handle redirects differently from Spring Boot's settings, so Roster
- * leaves the redirects to its client. Reactor Netty and Apache's blocking client are only
- * observed, because they signal when they follow a redirect.
+ * A builder that the application defines is not decorated in this way. A builder that the
+ * application customizes may handle redirects differently from Spring Boot's settings, so
+ * Roster leaves the redirects to its client. Reactor Netty's reactive client and Apache's
+ * blocking client are only instrumented, because they signal when they follow a redirect.
  * <p>
  * Spring introspects all methods of a bean, so no method signature may refer to a class
  * of an optional library.
  */
 record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
+	/**
+	 * Instruments the builders of Apache's blocking client and of Reactor Netty's
+	 * connector, even if the application defines them. An Apache builder that the
+	 * application defines is also kept from retrying load-balanced, non-idempotent
+	 * requests.
+	 * <p>
+	 * Any other builder that Spring Boot defines is replaced with one that creates an
+	 * {@link InstanceRequestFactory} or an {@link InstanceConnector}, or the plain client
+	 * if it is customized and called without settings. All remaining beans are returned
+	 * unchanged.
+	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof HttpComponentsClientHttpRequestFactoryBuilder builder) {

@@ -68,8 +68,9 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	}
 
 	/**
-	 * Starts the request's attempt on the chosen instance, if there is one. Closes any
-	 * earlier attempt of the same request object.
+	 * Starts the request's attempt on the chosen instance, counts it as in flight, and
+	 * records from the headers whether it is an upload. Closes any earlier attempt of the
+	 * same request object. Does nothing if no instance was chosen.
 	 */
 	@Override
 	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
@@ -114,8 +115,9 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	}
 
 	/**
-	 * Ends the request's attempt. Also reports the final result if the client has no
-	 * failover adapter to do so.
+	 * Ends the request's attempt, if there is one, and passes it the status or exception
+	 * unless the request was discarded. Also reports the final result if the client has
+	 * no failover adapter to do so.
 	 */
 	@Override
 	public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
@@ -160,6 +162,10 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 			this.hash = System.identityHashCode(request);
 		}
 
+		/**
+		 * Returns whether both keys refer to the same request. A cleared key equals only
+		 * itself.
+		 */
 		@Override
 		public boolean equals(@Nullable Object other) {
 			return this == other || (other instanceof WeakIdentityKey key && get() != null && key.refersTo(get()));

@@ -36,11 +36,19 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 		super(builder::build, settings, customized);
 	}
 
+	/**
+	 * Returns {@code true} only for Jetty's connector.
+	 */
 	@Override
 	boolean readTimeoutIncludesConnect() {
 		return this.originalClient instanceof JettyClientHttpConnector;
 	}
 
+	/**
+	 * Sends the request through {@link #exchange} if the subscriber's context has an
+	 * attempt whose instance the URI addresses, and otherwise through the original
+	 * client.
+	 */
 	@Override
 	public Mono<ClientHttpResponse> connect(HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
@@ -54,8 +62,9 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	}
 
 	/**
-	 * Sends a request to the instance and reports the outcome to the attempt. Then
-	 * follows redirects, unless the client is customized and follows them by itself.
+	 * Sends a request to the instance as a direct exchange, reports the response or
+	 * failure to the attempt, and then follows redirects. A customized client follows
+	 * them by itself, and only its final response is reported here, not a failure.
 	 */
 	private Mono<ClientHttpResponse> exchange(Attempt attempt, HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
@@ -75,8 +84,11 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	}
 
 	/**
-	 * Follows redirects up to the given limit, and emits the final response. Uses the
-	 * same client as the first request, because that client may have received a cookie.
+	 * Follows permitted redirects up to the given limit, and emits the last response,
+	 * which may itself be a redirect. Releases the bodies of the earlier responses. A
+	 * redirected request omits the headers and the body that no longer apply, and its
+	 * cookies if it goes to another server. Uses the same client as the first request,
+	 * because that client may have received a cookie.
 	 */
 	private Mono<ClientHttpResponse> followRedirects(ClientHttpResponse response, HttpMethod method, URI uri,
 			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int remainingRedirects) {
@@ -107,9 +119,9 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	}
 
 	/**
-	 * Returns whether the original client would follow the redirect. Apache's client does
-	 * not take credentials to another server, and the JDK's client does not go from HTTPS
-	 * to HTTP.
+	 * Returns whether the original client would follow the redirect. No client does if
+	 * the settings disable redirects. Apache's client does not take credentials to
+	 * another server, and the JDK's client does not go from HTTPS to HTTP.
 	 */
 	private boolean shouldFollow(Redirect redirect, URI from, HttpHeaders headers) {
 		if (isApache() && redirect.exposesCredentials(headers)) {

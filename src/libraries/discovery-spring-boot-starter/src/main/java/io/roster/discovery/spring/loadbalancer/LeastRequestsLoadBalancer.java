@@ -76,6 +76,11 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		this.lanesEnabled = lanesEnabled;
 	}
 
+	/**
+	 * Chooses an instance for the request's current attempt, or emits an empty response
+	 * if there is none. If lanes are enabled and the baggage header names a lane, first
+	 * waits without blocking for the instances in that lane.
+	 */
 	@Override
 	@SuppressWarnings("rawtypes") // the interface declares the raw type
 	public Mono<Response<ServiceInstance>> choose(Request request) {
@@ -133,7 +138,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	/**
 	 * Determines the order in which to search the lane, the home instances and the
-	 * reserve, and chooses an instance.
+	 * reserve, and chooses an instance. The order depends on the earlier attempts, and on
+	 * whether all home instances are suspects. A lane that has only suspects counts as
+	 * empty.
 	 */
 	private Mono<Response<ServiceInstance>> choose(Search search) {
 		boolean inLane = !search.lane().isEmpty() && !this.reserves.areSuspects(search.lane());
@@ -191,10 +198,12 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * Unwraps Spring Cloud's suppliers that narrow the list to preferred instances, so
-	 * that a request can go to another instance if those are ejected. Other filtering
-	 * suppliers are kept: an instance that they exclude, for example for its API version,
-	 * never receives the request.
+	 * Unwraps Spring Cloud's suppliers that narrow the list to preferred instances
+	 * (sticky session, same instance, zone and subset), so that a request can go to
+	 * another instance if those are ejected. A caching or retry-aware supplier is
+	 * unwrapped only if it wraps one of these. Other filtering suppliers are kept: an
+	 * instance that they exclude, for example for its API version, never receives the
+	 * request.
 	 * @return the underlying supplier, or the given supplier if it applies no preferences
 	 */
 	private static ServiceInstanceListSupplier withoutPreferences(ServiceInstanceListSupplier supplier) {

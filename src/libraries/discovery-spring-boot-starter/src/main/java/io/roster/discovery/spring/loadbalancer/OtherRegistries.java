@@ -65,6 +65,11 @@ final class OtherRegistries {
 
 	private volatile @Nullable Merged merged;
 
+	/**
+	 * Prepares the cached query of the given clients without running it. A query that
+	 * fails or times out yields the last result, and only the first of consecutive
+	 * failures is logged.
+	 */
 	OtherRegistries(String service, List<DiscoveryClient> clients) {
 		this.service = service;
 		this.clients = clients;
@@ -120,9 +125,11 @@ final class OtherRegistries {
 	}
 
 	/**
-	 * Combines the routable instances with the other instances that are not in the
-	 * directory, and caches the result. Instances that have recently left the directory
-	 * are included only if the list would otherwise be empty.
+	 * Combines the routable instances with the other instances whose host and port are
+	 * not in the directory, caches the result for a second, and updates
+	 * {@link #lastRegistered}. Instances that have recently left the directory are
+	 * included only if the list would otherwise be empty. Without other instances, only
+	 * returns the routable list.
 	 */
 	private List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all,
 			List<ServiceInstance> others) {
@@ -165,8 +172,9 @@ final class OtherRegistries {
 
 	/**
 	 * Returns the last result without waiting, and triggers a refresh in the background.
-	 * Returns an empty list if the result is old because there were no recent queries,
-	 * since other programs may use these addresses by now.
+	 * Returns an empty list if the result is older than 30 seconds because there were no
+	 * recent queries, since other programs may use these addresses by now. While queries
+	 * are failing, the result is returned regardless of its age.
 	 */
 	private List<ServiceInstance> getLastAndRefresh() {
 		boolean old = !this.failing && System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
