@@ -408,7 +408,7 @@ public final class ReplicaState {
 		this.changeListener.accept(existing);
 		LockQueue remaining = queue.without(node.name(), now());
 		if (existing.isHidden()) {
-			// Its client may have created another hidden node in front of the others.
+			// The client may have created another hidden node in front of the others.
 			remaining = remaining.withNumbering(remaining.numbering().withComplete(false));
 		}
 		replaceAndWakeHolders(remaining);

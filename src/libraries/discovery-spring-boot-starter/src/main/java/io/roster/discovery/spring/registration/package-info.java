@@ -24,7 +24,7 @@
  * {@code Reconciler}. The task runs at once, usually on the thread that stops the
  * application.</li>
  * <li>The {@code Reconciler} has {@code ZnodeCalls} send the delete. The
- * {@code DeregistrationMarker} in the same transaction tells a normal stop from a
+ * {@code DeregistrationMarker} in the same transaction distinguishes a normal stop from a
  * loss.</li>
  * <li>When ZooKeeper has confirmed the delete, {@code completeDeregistration} ends the
  * registration. Now the grace period begins. After it, Spring stops the beans, and Spring
