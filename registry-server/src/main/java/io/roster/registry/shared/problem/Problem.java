@@ -122,7 +122,7 @@ public enum Problem implements ProblemType {
 	 * The change is based on an outdated version of the znode.
 	 */
 	STALE_VERSION(HttpStatus.PRECONDITION_FAILED, "The znode was changed in between",
-			"Read it again and decide anew; nothing was changed."),
+			"Read it again before you retry; nothing was changed."),
 
 	/**
 	 * No property has the given name.
@@ -134,7 +134,7 @@ public enum Problem implements ProblemType {
 	 * The change is based on an outdated version of the property.
 	 */
 	CONFIG_CHANGED(HttpStatus.PRECONDITION_FAILED, "The property was changed in between",
-			"Read it again and decide anew; nothing was changed."),
+			"Read it again before you retry; nothing was changed."),
 
 	/**
 	 * The change affects ZooKeeper's own znodes, or affects a protected znode without

@@ -37,7 +37,8 @@ public final class InvalidRequestException extends RuntimeException {
 			return conversion.get();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidRequestException(field, "Invalid value: " + ex.getMessage() + ".");
+			String reason = "Invalid value: " + ex.getMessage();
+			throw new InvalidRequestException(field, reason.endsWith(".") ? reason : reason + ".");
 		}
 	}
 
