@@ -70,9 +70,9 @@ final class QuickReconnects implements HostProvider {
 	}
 
 	/**
-	 * Returns the next server to try. Shortly after the loss of a stable connection,
-	 * sleeps only briefly and disables the client's own pauses. Later attempts enable
-	 * them again.
+	 * Returns the next server to try. For {@link #QUICK_PERIOD} after the loss of a
+	 * connection that lasted at least as long, sleeps only briefly and disables the
+	 * client's own pauses. The first attempt after that period enables them again.
 	 */
 	@Override
 	public InetSocketAddress next(long spinDelay) {

@@ -80,7 +80,8 @@ class BikeStore {
 
 	/**
 	 * Ends a rental by storing the time at which the bike was returned.
-	 * @return {@code false} if the rental does not exist or has already ended
+	 * @return {@code false} if the bike has no such rental, or the rental has already
+	 * ended
 	 */
 	boolean endRental(String bike, UUID rental, Instant returnedAt) {
 		return this.jdbc.sql("update rental set returned_at = ? where id = ? and bike = ? and returned_at is null")

@@ -48,7 +48,8 @@ class RentalDesk {
 	}
 
 	/**
-	 * Rents a bike. Blocks while another request holds the lock of the bike.
+	 * Rents a bike, in a transaction that checks the fencing token. Blocks for a limited
+	 * time while another request holds the lock of the bike.
 	 * @throws io.roster.http.problem.ProblemException if the bike is already rented
 	 * @throws io.roster.locks.client.LockException if the lock cannot be acquired, or is
 	 * lost
@@ -60,9 +61,11 @@ class RentalDesk {
 	}
 
 	/**
-	 * Rents a bike, using the {@link LockClient} instead of {@link WithLock}. Sleeps for
-	 * the given times before the write, to demonstrate a queue of waiters and a paused
-	 * process. The lock is not renewed if a pause is requested.
+	 * Rents a bike, using the {@link LockClient} instead of {@link WithLock}. Waits for
+	 * the lock, and then sleeps for the hold and pause times before the write, to
+	 * demonstrate a queue of waiters and a paused process. The lock is not renewed if a
+	 * pause is requested.
+	 * @throws io.roster.http.problem.ProblemException if the bike is already rented
 	 * @throws LeaseLostException if the lock is no longer held after the hold time
 	 * @throws io.roster.fencing.StaleTokenException if the lock was lost just before the
 	 * write, and another request has rented the bike since then

@@ -33,8 +33,9 @@ class BikesvcClient {
 	}
 
 	/**
-	 * Calls {@code GET /bikes}, and counts a success or failure for the instance that
-	 * responded. Returns the response body, or a {@link MissingNode} if there is none.
+	 * Calls {@code GET /bikes}, and counts a success or failure for the instance that the
+	 * response names, or else for {@code "unknown"}. Returns the response body, or a
+	 * {@link MissingNode} if there is none.
 	 * @throws ProblemException with status 503 if the call fails
 	 */
 	JsonNode bikes() {

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 record ServersView(String revision, boolean stale, long ageMs, @Nullable Instant staleSince,
 		List<InstanceView> instances) {
 
+	/**
+	 * Creates a view of the list. If the list is loaded but stale, {@code staleSince} is
+	 * the current time minus the age of the list.
+	 */
 	static ServersView of(ServiceList list) {
 		Instant staleSince = null;
 		if (list.loaded() && list.stale()) {

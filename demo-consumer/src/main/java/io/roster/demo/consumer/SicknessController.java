@@ -65,8 +65,8 @@ class SicknessController {
 
 	/**
 	 * Sends a request to the given instance and returns the response body.
-	 * @throws ProblemException with status 404 if the instance is unknown, or 502 if the
-	 * call fails
+	 * @throws ProblemException with status 404 if the instance is unknown or has no
+	 * address, or 502 if the call fails
 	 */
 	private SicknessView call(String id, Function<URI, RestClient.RequestHeadersSpec<?>> request) {
 		try {

@@ -54,16 +54,16 @@ class AsyncAnswers {
 	}
 
 	/**
-	 * Responds with the result of a lease call. The call is interrupted if the client
-	 * disconnects.
+	 * Responds with the result of a lease call. An acquire call is interrupted if the
+	 * client disconnects, whereas a renewal or release continues.
 	 */
 	Object respond(LeaseCallHandler.PendingCall pending) {
 		return respond(pending, Function.identity());
 	}
 
 	/**
-	 * Responds with the result of a lease call, transformed by the given function. The
-	 * call is interrupted if the client disconnects.
+	 * Responds with the result of a lease call, transformed by the given function. An
+	 * acquire call is interrupted if the client disconnects.
 	 */
 	Object respond(LeaseCallHandler.PendingCall pending,
 			Function<ResponseEntity<Object>, ResponseEntity<Object>> adapt) {

@@ -110,8 +110,9 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	private final StringBuilder incomingMessage = new StringBuilder();
 
 	/**
-	 * Registers the connection and starts to receive messages, or closes the session if
-	 * too many connections are open.
+	 * Registers the connection, sets its idle timeout, and starts to receive messages.
+	 * Closes the session instead if the principal or this replica has too many open
+	 * connections.
 	 */
 	@Override
 	public void onOpen(Session opened, EndpointConfig config) {

@@ -64,6 +64,12 @@ class LeaseCallFilter extends HttpFilter {
 
 	private final transient JsonMapper json;
 
+	/**
+	 * Serves an authorized lease call that qualifies for the fast path: reads its body,
+	 * starts the call, responds asynchronously, and records the call in the metrics and
+	 * the audit log. Passes any other request along the chain, with the semicolons in its
+	 * lock name encoded.
+	 */
 	@Override
 	protected void doFilter(HttpServletRequest received, HttpServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
@@ -140,6 +146,11 @@ class LeaseCallFilter extends HttpFilter {
 				&& acceptsJson(request);
 	}
 
+	/**
+	 * Returns whether the request has no {@code Transfer-Encoding} header, and either
+	 * declares a content length or uses HTTP/1, where a missing length means that there
+	 * is no body.
+	 */
 	private static boolean hasKnownLength(HttpServletRequest request) {
 		if (request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null) {
 			return false;
@@ -160,6 +171,10 @@ class LeaseCallFilter extends HttpFilter {
 		return JSON.matcher(contentType).matches();
 	}
 
+	/**
+	 * Returns whether the {@code Accept} header is absent, or contains
+	 * {@code application/json} or the wildcard for all types.
+	 */
 	private static boolean acceptsJson(HttpServletRequest request) {
 		String accept = request.getHeader(HttpHeaders.ACCEPT);
 		return accept == null || accept.contains(MediaType.APPLICATION_JSON_VALUE)
@@ -198,6 +213,10 @@ class LeaseCallFilter extends HttpFilter {
 		 */
 		private boolean ended;
 
+		/**
+		 * Puts the request into asynchronous mode, and starts to monitor its connection
+		 * so that a disconnect interrupts the call.
+		 */
 		Exchange(HttpServletRequest request, LeaseCallHandler.PendingCall pending, IntConsumer report) {
 			this.asyncContext = request.startAsync();
 			this.response = (HttpServletResponse) this.asyncContext.getResponse();
@@ -282,6 +301,9 @@ class LeaseCallFilter extends HttpFilter {
 			this.asyncContext.complete();
 		}
 
+		/**
+		 * Does nothing, because the container's timeout is disabled.
+		 */
 		@Override
 		public void onTimeout(AsyncEvent event) {
 		}

@@ -53,8 +53,9 @@ class LeaseController implements LeaseApi {
 	}
 
 	/**
-	 * Acquires the lock with a generated lease id, and returns the URL of the lease in
-	 * the {@code Location} header.
+	 * Acquires the lock with a generated lease id. Responds with 201 if the lease holds
+	 * the lock, or 202 if it is still waiting, and in both cases with the URL of the
+	 * lease in the {@code Location} header.
 	 */
 	@Override
 	@PostMapping

@@ -40,7 +40,8 @@ class LockProblems {
 	 * and a {@link ProblemException} have their own problem types. Any other failure is
 	 * logged and results in 500.
 	 * <p>
-	 * Spring MVC also calls this method for exceptions that a controller throws.
+	 * Spring MVC also calls this method if a controller throws one of the exceptions that
+	 * the annotation lists.
 	 */
 	@ExceptionHandler({ InvalidRequestException.class, InvalidLockRequestException.class,
 			LocksUnavailableException.class })

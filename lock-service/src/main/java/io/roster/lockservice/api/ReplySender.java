@@ -168,9 +168,10 @@ final class ReplySender {
 	}
 
 	/**
-	 * Sends the answers as one or more JSON arrays, as long as the session is open. Each
-	 * answer is serialized while it is sent, so at most one part of one message is
-	 * buffered for a slow client.
+	 * Sends the answers as one or more JSON arrays, blocking while they are written.
+	 * Discards the remaining answers if the session is missing or closed. Each answer is
+	 * serialized while it is sent, so at most one part of one message is buffered for a
+	 * slow client.
 	 */
 	private void send(List<QueuedAnswer> batch) throws IOException {
 		Session session = this.session;

@@ -93,6 +93,12 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 			return true;
 		}
 
+		/**
+		 * Returns whether the request accepts {@code application/json} or an application
+		 * type with the suffix {@code +json}. A missing {@code Accept} header accepts all
+		 * types.
+		 * @throws HttpMediaTypeNotAcceptableException if the header is malformed
+		 */
 		private static boolean acceptsJson(HttpServletRequest request) throws HttpMediaTypeNotAcceptableException {
 			List<MediaType> acceptedTypes = new HeaderContentNegotiationStrategy()
 				.resolveMediaTypes(new ServletWebRequest(request));

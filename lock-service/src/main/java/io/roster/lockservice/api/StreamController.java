@@ -113,7 +113,9 @@ class StreamController {
 
 	/**
 	 * Opens an event stream for the given lock, or for all locks if the name is
-	 * {@code null}.
+	 * {@code null}. The stream conceals the details that the current caller may not see.
+	 * @return the emitter, or {@code null} if the stream has taken over the connection or
+	 * the client has already disconnected
 	 */
 	private @Nullable SseEmitter open(@Nullable String lock, @Nullable String lastEventId) {
 		return this.streams.open(new QueueStream(this.locks, lock, lastEventId, Requester.of(this.http)));

@@ -130,9 +130,10 @@ class ConfigController {
 	}
 
 	/**
-	 * Waits briefly for this replica to catch up with ZooKeeper, and then responds with
-	 * the view that the function creates. During an outage, the response contains the
-	 * last known state and is marked as stale.
+	 * Returns a future response with the view that the function creates on a writer
+	 * thread, once this replica has caught up with ZooKeeper or at most two seconds have
+	 * passed. Does not block. During an outage, the response contains the last known
+	 * state and is marked as stale.
 	 * @param view a function that receives {@code true} if catching up has failed or
 	 * timed out. It needs this flag because the mirrors take longer to detect an
 	 * unresponsive ensemble

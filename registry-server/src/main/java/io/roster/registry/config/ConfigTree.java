@@ -63,7 +63,8 @@ public class ConfigTree {
 
 	/**
 	 * Registers a listener for changes of the configuration, including those that other
-	 * programs make.
+	 * programs make. The existing configuration is reported as a change only if it has
+	 * not been loaded yet.
 	 * @param listener receives the name of each application whose properties have
 	 * changed, once per transaction. It runs on ZooKeeper's event thread and must not
 	 * block
@@ -104,8 +105,8 @@ public class ConfigTree {
 	/**
 	 * Returns a future that completes once the mirrors include all earlier writes of any
 	 * replica. A sync makes the connected ZooKeeper member catch up, and that member
-	 * delivers its watch events before any later reply on the same handle. If the
-	 * ensemble is unreachable, the mirrors keep their last known content.
+	 * delivers its watch events before any later reply on the same handle. If the sync
+	 * fails, so does the future, and the mirrors keep their last known content.
 	 */
 	CompletableFuture<Void> catchUp() {
 		return Znodes.inStepWith(this.values, this.records).sync().thenCompose((synced) -> {
@@ -124,9 +125,10 @@ public class ConfigTree {
 
 	/**
 	 * Returns the versions of a property, newest first. Throws a "no such property"
-	 * problem if there are none.
-	 * @param isBehind whether catching up has failed, so that the view must be marked as
-	 * stale
+	 * problem if there are none, and another exception if the mirrors have not been
+	 * loaded yet.
+	 * @param isBehind whether catching up has failed. The view is marked as stale in that
+	 * case, and also if the mirrored values are stale
 	 */
 	VersionsView versions(PropertyKey key, boolean isBehind) {
 		List<PropertyVersion> versions = versions(key, getProperties(key.application()).get(key.key()));
@@ -191,7 +193,9 @@ public class ConfigTree {
 	}
 
 	/**
-	 * Adds a change to the list for each version that was written after the given time.
+	 * Adds a change to the list for each version, stopping at the first one that was not
+	 * written after the given time. The previous value is that of the next older version,
+	 * if there is one.
 	 * @param versions the versions of the property, newest first
 	 */
 	private static void addChanges(PropertyKey key, List<PropertyVersion> versions, Instant since,
@@ -293,7 +297,8 @@ public class ConfigTree {
 
 	/**
 	 * Returns the version that the znodes currently store. The author and reason are
-	 * taken from the matching recorded version, if there is one.
+	 * taken from the matching recorded version if there is one with an author, and are
+	 * otherwise {@code null}.
 	 */
 	private static PropertyVersion toCurrentVersion(PropertyNodes nodes, List<PropertyVersion> recorded) {
 		Instant writtenAt = Instant.ofEpochMilli(nodes.lastModifiedMillis());
@@ -333,7 +338,8 @@ public class ConfigTree {
 
 	/**
 	 * Parses a history record, or returns {@code null} if the znode does not contain a
-	 * valid record.
+	 * valid record. The version and the time default to the czxid and the creation time
+	 * of the znode. The result is never marked as current.
 	 */
 	private @Nullable PropertyVersion parse(Node node) {
 		byte[] data = node.data();

@@ -95,8 +95,9 @@ public class ConfigViews {
 	}
 
 	/**
-	 * Returns the usage of deleted properties, by name. Includes the properties whose old
-	 * value an instance still keeps, and those that were deleted through Roster.
+	 * Returns the usage of deleted properties, by name. Includes up to
+	 * {@link #MAX_KEPT_KEYS} properties whose old value an instance still keeps, and all
+	 * whose history ends with a deletion through Roster.
 	 */
 	private SortedMap<String, UsageView> findDeletedProperties(String application, Set<String> stored,
 			ContextUsage contextUsage) {

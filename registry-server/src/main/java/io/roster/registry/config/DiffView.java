@@ -99,7 +99,8 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	/**
-	 * Converts the changes to edits without preconditions.
+	 * Converts the changes to edits without preconditions, rejecting an invalid name of a
+	 * property, application or profile.
 	 */
 	List<Edit> toEdits(String application) {
 		return this.changes.stream()

@@ -131,7 +131,8 @@ final class Transaction {
 
 	/**
 	 * Adds the operations that create the change log entry and the history record of an
-	 * edit, preceded by a record of the previous value if that value has none.
+	 * edit, preceded by a record of the previous value if that value has none. Also
+	 * arranges for missing parent znodes of the history to be created.
 	 */
 	private void addRecords(Edit edit, String path, @Nullable PropertyNodes before) {
 		PropertyKey key = edit.key();
@@ -153,8 +154,8 @@ final class Transaction {
 	}
 
 	/**
-	 * Sends the transaction to ZooKeeper. The last znode in the reply is a history record
-	 * of the new version.
+	 * Sends the {@link #operations} to ZooKeeper, creating missing parent znodes. The
+	 * last znode in the reply is a history record of the new version.
 	 */
 	CompletableFuture<Reply> commit() {
 		return this.znodes.commit(operations(), this.parents);

@@ -23,7 +23,8 @@ import org.apache.zookeeper.Op;
 /**
  * Builds the ZooKeeper operations that write and remove property values. A parent znode
  * without a value is deleted together with its last child, because an empty leaf would
- * count as a property. Each operation fails if its znode has changed since the snapshot.
+ * count as a property. Each write or deletion fails if its znode has changed since the
+ * snapshot.
  */
 @RequiredArgsConstructor
 final class ValueOperations {
@@ -68,7 +69,10 @@ final class ValueOperations {
 	}
 
 	/**
-	 * Returns the operations for all registered changes, with removals before writes.
+	 * Returns the operations for all registered changes, with removals before writes. A
+	 * znode that keeps or receives a value is not removed.
+	 * @throws InvalidRequestException if an empty value is written to a znode that keeps
+	 * children
 	 */
 	List<Op> operations() {
 		List<Op> operations = new ArrayList<>();

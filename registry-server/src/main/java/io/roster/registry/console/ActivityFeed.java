@@ -88,7 +88,8 @@ class ActivityFeed implements ConsoleFeed {
 
 	/**
 	 * Converts an event of the instance history, adding the principal and reason from the
-	 * matching change log entry, if any.
+	 * matching change log entry, if any. For an update, the new status takes the place of
+	 * the cause.
 	 */
 	private static ActivityEvent toActivityEvent(HistoryEvent event, @Nullable ChangeView change) {
 		boolean updated = event.change() == HistoryEvent.Change.UPDATED;

@@ -91,8 +91,8 @@ public final class ActivityFold {
 		}
 
 		/**
-		 * Adds an event as the oldest so far, and updates the counts in total, per place
-		 * and per minute.
+		 * Adds an event as the oldest so far, and updates the counts in total and per
+		 * place. Only the events of the line's last hour are also counted per minute.
 		 */
 		void add(ActivityEvent event) {
 			this.oldest = event;

@@ -52,8 +52,8 @@ class ServicesFeed implements ConsoleFeed {
 	}
 
 	/**
-	 * Creates a {@code state} event with the revision, staleness and age of the
-	 * directory.
+	 * Creates a {@code state} event that reads the revision, staleness and age of the
+	 * directory when it is sent.
 	 */
 	StreamEvent createStateEvent() {
 		return new StreamEvent("state", null, () -> new StateView(this.directory.revision(), this.directory.stale(),

@@ -199,13 +199,17 @@ final class BackupCommand extends Subcommand implements Runnable {
 		return Files.exists(target) ? target.toRealPath() : target;
 	}
 
+	/**
+	 * Returns whether the path exists, even as a dangling link, and is neither a regular
+	 * file nor a link to one.
+	 */
 	private static boolean existsButIsNotRegularFile(Path path) {
 		return Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(path);
 	}
 
 	/**
-	 * Moves the temporary file to the target atomically, or copies it to standard output
-	 * if the target is {@code null}.
+	 * Moves the temporary file to the target atomically. If the target is {@code null},
+	 * copies the file to standard output instead, and closes standard output.
 	 */
 	private static void move(Path partFile, @Nullable Path target) throws IOException {
 		if (target != null) {

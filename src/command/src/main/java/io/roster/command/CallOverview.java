@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Formats the server's report on calls between services: the callers of each service, the
- * failing services, and the instances that callers have ejected.
+ * failing services, and the instances that callers have ejected (temporarily stopped
+ * using).
  *
  * @param json the server's response, or an empty object if the request failed
  * @param failure the reason why the request failed, or {@code null} if it succeeded
@@ -192,8 +193,8 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 
 	/**
 	 * Describes why, since when and by how many callers the given instance is ejected. If
-	 * no ejection is listed, returns "not ejected", or "unknown" if the report is
-	 * truncated.
+	 * no ejection is listed, returns "unknown" for a truncated report, and otherwise "not
+	 * ejected", even if the report could not be fetched.
 	 */
 	String describeEjection(String service, String address) {
 		for (JsonObject ejection : entriesWhere("ejections", "service", service).toList()) {

@@ -167,8 +167,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Warns about each excluded file of the application, because {@code --prune} deletes
-	 * the values that only this file defines.
+	 * Warns about each excluded file whose name begins with the application's name and a
+	 * dot or a hyphen, because {@code --prune} deletes the values that only this file
+	 * defines.
 	 */
 	private void warnOfExcludedFiles(ConfigDiff diff) {
 		for (String name : this.excluded) {
@@ -199,9 +200,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Prints the JSON output, and names the applications whose stored values differ from
-	 * the files on standard error. Returns {@link #DRIFT} if there are any, and otherwise
-	 * 0.
+	 * Prints the differences if {@code --json} is set, and names the applications whose
+	 * stored values differ from the files on standard error. Returns {@link #DRIFT} if
+	 * there are any, and otherwise 0.
 	 */
 	private int reportDrift(List<ConfigDiff> diffs) {
 		printJson(diffs);

@@ -208,8 +208,8 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Fetches the history of a property, and returns the response regardless of its
-	 * status.
+	 * Fetches the application's properties to select a server, and then the history of
+	 * the property. Returns the response with the history regardless of its status.
 	 * @throws Failure if the status is 404 but the server has no current data, so that
 	 * the property may exist after all
 	 */
@@ -226,9 +226,9 @@ final class ConfigCommand extends Subcommand {
 
 	/**
 	 * Prints the change to a property, writes it, and waits for the running instances to
-	 * report whether they use it. A concurrent modification makes the write fail. An
-	 * unchanged value is not written, but its usage is still reported. A dry run neither
-	 * writes nor waits.
+	 * report whether they use it, if the server supports such reports. A concurrent
+	 * modification makes the write fail. An unchanged value is not written, but its usage
+	 * is still reported. A dry run neither writes nor waits.
 	 * @param value the new value, or {@code null} to delete the property
 	 * @return 0 for a dry run, and otherwise the exit code of {@link UsageWait#report}
 	 */

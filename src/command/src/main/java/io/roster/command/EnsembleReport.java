@@ -151,7 +151,8 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	}
 
 	/**
-	 * Returns the member's state or, if the member is serving, its more informative role.
+	 * Returns the member's state, or its more informative role if the member is serving
+	 * or has no state.
 	 */
 	private static String stateOrRole(JsonObject member) {
 		String state = member.getString("state", "serving");

@@ -49,9 +49,8 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints the events within {@code --since} of the server's time, oldest first,
-	 * optionally only those for the given name. If there are none and the data is
-	 * current, the text output says so, or the command fails if the name is entirely
-	 * unknown.
+	 * optionally only those for the given name. If there are none, the data is current
+	 * and {@code --json} is not set, says so, or fails if the name is entirely unknown.
 	 * @return 0, or 69 if the server's data is stale
 	 */
 	@Override
@@ -148,8 +147,9 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Converts an entry of the change log to an event. The text has the old and new value
-	 * of a property or a share, the action on a znode, or the new status of an instance,
-	 * followed by the author and any reason.
+	 * of a property or a share, the action on a znode, or the new status of an instance
+	 * (the action, if no status was set), followed by the author and any reason. An entry
+	 * without a name is listed under its path.
 	 */
 	private static Event toChangeEvent(JsonObject change) {
 		String detail = change.getString("detail", "");

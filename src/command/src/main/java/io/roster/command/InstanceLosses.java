@@ -100,7 +100,8 @@ record InstanceLosses(List<InstanceEvent> events) {
 
 	/**
 	 * Returns an instance's current series of losses, newest first. The series goes back
-	 * to the last period of {@link #RESET_PERIOD} without a loss.
+	 * to the last period of {@link #RESET_PERIOD} without a loss, so it is empty if the
+	 * latest loss is that long ago.
 	 */
 	private static List<InstanceEvent> latestLosses(List<InstanceEvent> events, Instant now) {
 		List<InstanceEvent> losses = new ArrayList<>();
@@ -116,8 +117,8 @@ record InstanceLosses(List<InstanceEvent> events) {
 
 	/**
 	 * Returns whether an instance has stopped flapping: it is registered, and the time
-	 * since its last event exceeds both {@link #MIN_STABLE_TIME} and a multiple of the
-	 * usual time between its losses.
+	 * since its last event exceeds both {@link #MIN_STABLE_TIME} and three times the
+	 * usual time between its losses, which is their time span divided by their number.
 	 */
 	private static boolean isStable(InstanceEvent last, List<InstanceEvent> losses, Instant now) {
 		Duration usual = Duration.between(losses.get(losses.size() - 1).at(), losses.get(0).at())

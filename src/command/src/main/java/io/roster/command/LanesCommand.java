@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The {@code roster lanes} command, which lists the lanes and sets their shares of the
- * requests.
+ * requests. A lane is a named group of instances, such as a canary, that receives only
+ * the requests assigned to it.
  */
 @Command(name = "lanes", synopsisSubcommandLabel = "[COMMAND]",
 		description = "Show the lanes, with their instances. Send a share of the requests into a lane.")

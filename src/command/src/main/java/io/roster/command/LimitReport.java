@@ -15,8 +15,8 @@ import io.roster.command.terminal.Failure;
 record LimitReport(List<String> warnings, List<String> unknown) {
 
 	/**
-	 * Fetches the report. An error is recorded in {@link #unknown()} instead of being
-	 * thrown.
+	 * Fetches the report, and appends a reference to the manual to each warning. An error
+	 * is recorded in {@link #unknown()} instead of being thrown.
 	 */
 	static LimitReport read(Api api) {
 		try {

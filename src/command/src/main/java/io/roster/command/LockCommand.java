@@ -237,7 +237,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Runs the job to its end, releases the lock subject to {@code --keep}, and returns
-	 * the job's exit code.
+	 * the job's exit code, or that of the signal if the job was stopped.
+	 * @throws Failure if the job cannot be started, or if the lock is lost
 	 */
 	private int runJob(HeldLock held) throws IOException, InterruptedException {
 		if (this.keep != null) {

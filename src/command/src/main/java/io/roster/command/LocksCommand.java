@@ -85,7 +85,8 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Prints a scheduled task and the claims on its due times.
+	 * Prints a scheduled task, followed by a table of the claims on its due times and of
+	 * any waiters.
 	 */
 	private void printClaims(JsonObject queue) {
 		terminal().print(Terminal.escape("Scheduled task " + TaskReport.Task.of(queue).line()));

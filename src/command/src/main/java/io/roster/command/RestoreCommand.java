@@ -109,8 +109,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints what a restore would change. Then asks for confirmation and restores the
-	 * backup, unless this is a dry run or there is nothing to do.
+	 * backup, unless this is a dry run or the plan neither writes znodes nor raises the
+	 * fencing tokens.
 	 * @return the result of the restore, or the plan if nothing was restored
+	 * @throws Failure if the user does not confirm
 	 */
 	private JsonObject previewAndRestore(Api api, Path backup) {
 		JsonObject plan = upload(api, backup, true);
@@ -231,8 +233,9 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints the number and the paths of the znodes in a category, if there are any. The
-	 * list is limited to 20 paths, except in a dry run and for refused znodes, which are
-	 * shown with their reasons.
+	 * list is limited to 20 paths, except with {@code --dry-run} and for refused znodes,
+	 * which are shown with their reasons. An incomplete list ends with a hint to use
+	 * {@code --dry-run}.
 	 */
 	private void printZnodes(JsonObject result, String category, String description) {
 		int count = count(result, category);

@@ -184,9 +184,9 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Returns an instance's status for display, or "SUSPECT" in its place for a suspect
-	 * instance. Appends the operator who set the status and the data centre of a reserve
-	 * instance, where applicable.
+	 * Returns an instance's status for display, or "SUSPECT" in its place for an instance
+	 * that is still listed although its znode is gone. Appends the operator who set the
+	 * status and the data centre of a reserve instance, where applicable.
 	 */
 	static String formatStatus(JsonObject instance) {
 		JsonObject setting = instance.getObject("statusSetting");

@@ -392,7 +392,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	 * Adds critical findings for deadlocks, and warnings for the holders of other locks
 	 * with a wait of a minute or more, and stores the scheduled tasks. An unavailable
 	 * lock service causes a warning.
-	 * @return the summary line with the numbers of holders and waiters, or "unknown" if
+	 * @return the summary line with the server's totals of holders and waiters or,
+	 * without totals, their numbers in the listed locks other than tasks; "unknown" if
 	 * the lock service is unavailable
 	 */
 	private String checkLocks(Api api) {

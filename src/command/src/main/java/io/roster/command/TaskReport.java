@@ -47,7 +47,10 @@ record TaskReport(List<Task> tasks, int count) {
 		return rows;
 	}
 
-	/** Returns a line for each of the first tasks, and a line that counts the others. */
+	/**
+	 * Returns a line for each of the first tasks up to the limit, and a line that counts
+	 * the others, if there are any.
+	 */
 	List<String> lines(int limit) {
 		List<String> lines = new ArrayList<>(this.tasks.stream().limit(limit).map(Task::line).toList());
 		if (this.count > lines.size()) {

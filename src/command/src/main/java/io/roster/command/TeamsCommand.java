@@ -114,7 +114,8 @@ final class TeamsCommand extends Subcommand implements Runnable {
 
 	/**
 	 * Deletes a team with all its data, after asking for confirmation unless
-	 * {@code --yes} is set.
+	 * {@code --yes} is set. Without {@code --force}, the server refuses while the team's
+	 * processes run.
 	 * @throws Failure if the user does not confirm, or if the team does not exist or is
 	 * defined in the server's properties
 	 */

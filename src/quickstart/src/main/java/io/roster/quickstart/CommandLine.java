@@ -139,6 +139,10 @@ final class CommandLine {
 		}
 	}
 
+	/**
+	 * Parses an integer within the given inclusive bounds, or throws a
+	 * {@link UsageException}.
+	 */
 	private static int parseNumberInRange(String name, String value, int lowest, int highest) {
 		try {
 			int number = Integer.parseInt(value);

@@ -78,8 +78,8 @@ final class DemoProcesses {
 	}
 
 	/**
-	 * Asks all processes of a stage to terminate, kills those that exceed the grace
-	 * period, and prints each outcome.
+	 * Asks the running processes of a stage to terminate. Then waits for each in turn for
+	 * up to the grace period, kills it if it has not exited, and prints the outcome.
 	 */
 	private void stop(List<DemoProcess> stage) throws InterruptedException {
 		List<DemoProcess> alive = stage.stream().filter(DemoProcess::isAlive).toList();

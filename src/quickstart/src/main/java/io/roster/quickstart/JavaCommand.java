@@ -46,8 +46,9 @@ final class JavaCommand {
 	}
 
 	/**
-	 * Returns the command that runs an application on loopback, connected to the given
-	 * ensemble.
+	 * Returns the command that runs an unpacked application on loopback, connected to the
+	 * given ensemble, with a 256 MB heap and the {@linkplain #archiveOptions class
+	 * archive options}.
 	 */
 	static List<String> application(DemoFolder folder, LaunchedApplication application, String connectString) {
 		List<String> command = java("256m");

@@ -25,7 +25,9 @@ record LaunchedApplication(ShutdownStage shutdownStage, String name, String modu
 			+ ";AUTO_SERVER=TRUE;WRITE_DELAY=0";
 
 	/**
-	 * Returns all applications of the demo, in start order.
+	 * Returns all applications of the demo, in start order: the registry server, the lock
+	 * service, one bikesvc instance for each of its ports, and the consumer. Only the
+	 * first bikesvc instance creates the database tables.
 	 */
 	static List<LaunchedApplication> all(Ports ports) {
 		List<LaunchedApplication> all = new ArrayList<>();

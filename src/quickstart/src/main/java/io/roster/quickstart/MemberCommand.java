@@ -126,8 +126,8 @@ final class MemberCommand {
 	}
 
 	/**
-	 * Runs the member in the current process until the process is terminated. SIGINT and
-	 * SIGHUP are ignored.
+	 * Runs the member in the current process, from its existing configuration file, until
+	 * the process is terminated. SIGINT and SIGHUP are ignored.
 	 * @return the exit code
 	 */
 	int run() throws IOException, InterruptedException {

@@ -31,8 +31,8 @@ final class Readiness {
 	 * processes.
 	 * @param processes the processes that must stay alive during the wait
 	 * @param timeout the timeout, measured from the creation of this object
-	 * @throws DemoException if a process exits or the timeout elapses; the message
-	 * describes what is missing
+	 * @throws DemoException if a check fails and a process has exited or the timeout has
+	 * elapsed; the message describes what is missing
 	 */
 	void await(List<Check> checks, List<DemoProcess> processes, Duration timeout) throws InterruptedException {
 		for (Check check : checks) {
@@ -61,6 +61,9 @@ final class Readiness {
 		return String.join("; ", missing);
 	}
 
+	/**
+	 * Returns the time since this object was created.
+	 */
 	Duration elapsed() {
 		return Duration.ofNanos(this.ticker.getAsLong() - this.startedAt);
 	}

@@ -88,8 +88,9 @@ final class UnpackedJar {
 	}
 
 	/**
-	 * Extracts the libraries, copies the programs' own jars, and writes the argument
-	 * files that start each program through {@link DemoTether}.
+	 * Extracts the libraries, copies the programs' own jars, and writes the tether jar,
+	 * the argument file of the shared class path, and the argument files that start each
+	 * program through {@link DemoTether}.
 	 */
 	private void unpack(Map<String, Path> jars) throws IOException {
 		Map<String, Set<String>> libraries = new LinkedHashMap<>();

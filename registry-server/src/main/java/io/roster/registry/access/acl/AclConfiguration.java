@@ -79,7 +79,7 @@ class AclConfiguration {
 	/**
 	 * Returns a copy of the plan in which the team's user owns the team's znode.
 	 * @throws InvalidConfigurationPropertyValueException if the team's settings are
-	 * invalid, or its path overlaps a reserved path
+	 * invalid, or its path is {@code /} or overlaps a reserved path
 	 */
 	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, ReservedPaths reserved) {
 		String path = team.strippedPath();

@@ -14,7 +14,8 @@ import io.roster.registry.shared.ZnodeRoots;
 public record ReservedPaths(List<String> roots) {
 
 	/**
-	 * Returns the paths used by ZooKeeper, by Roster and by its applications.
+	 * Returns the paths used by ZooKeeper, by Roster and by its applications, including
+	 * the shared roots. The paths of the configured teams are not included.
 	 */
 	public static ReservedPaths of(ZnodeRoots roots, AclProperties properties) {
 		Stream<String> own = Stream.of("/zookeeper", ZnodeRoots.ROSTER, roots.config(), roots.instances(),

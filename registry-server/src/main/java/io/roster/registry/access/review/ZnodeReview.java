@@ -31,7 +31,8 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 
 	/**
 	 * Reads the ACLs without blocking, and completes with the findings on ZooKeeper's
-	 * event thread. There are no findings if this server has no ZooKeeper credentials.
+	 * event thread. If this server has no ZooKeeper credentials, reads nothing and
+	 * completes immediately with no findings.
 	 */
 	CompletableFuture<List<Finding>> findings() {
 		if (!this.coordination.access().closed()) {

@@ -82,9 +82,10 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	}
 
 	/**
-	 * Returns a warning if this installation uses a chroot and a certificate with a
-	 * default subject. ZooKeeper treats the subject as an additional user of the session,
-	 * so teams with the same subject are not isolated.
+	 * Returns a warning if this installation uses a chroot, and the certificate of this
+	 * server or of its applications has a default subject. ZooKeeper treats the subject
+	 * as an additional user of the session, so teams with the same subject are not
+	 * isolated.
 	 */
 	private Optional<Finding> checkSharedCertificate() {
 		boolean hasChroot = connectString().matches(".*/.+");

@@ -31,9 +31,9 @@ final class ClientRegistrationLoader {
 
 	/**
 	 * Returns the first configured client registration, with the scopes {@code openid},
-	 * {@code profile} and {@code email} added. Blocks while the issuer's metadata is
-	 * fetched, with the issuer's SSL bundle if there is one, and otherwise by Spring
-	 * Boot.
+	 * {@code profile} and {@code email} added. If the provider has an issuer URI, blocks
+	 * while the issuer's metadata is fetched, with the issuer's SSL bundle if there is
+	 * one, and otherwise by Spring Boot.
 	 * @throws IllegalStateException or {@link IllegalArgumentException} if the issuer
 	 * provides no valid metadata
 	 */
@@ -85,8 +85,9 @@ final class ClientRegistrationLoader {
 	}
 
 	/**
-	 * Applies the client and provider properties that are set, and builds the
-	 * registration.
+	 * Builds the registration, applying those of the following properties that are set:
+	 * the client's id, secret, authentication method, name and scope, and the provider's
+	 * endpoint URIs. Other properties are ignored.
 	 */
 	private static ClientRegistration applyProperties(ClientRegistration.Builder builder,
 			OAuth2ClientProperties.Registration client, OAuth2ClientProperties.Provider provider) {

@@ -30,8 +30,9 @@ final class FailureLog {
 	}
 
 	/**
-	 * Logs a warning unless the limit for the current minute has been reached. The reason
-	 * is truncated, and its control characters are replaced with spaces.
+	 * Logs a warning unless the limit for the current minute has been reached. The last
+	 * warning within the limit says that further ones are suppressed. The reason is
+	 * truncated, and its control characters are replaced with spaces.
 	 */
 	synchronized void write(String reason) {
 		long now = this.ticker.getAsLong();

@@ -78,7 +78,8 @@ final class SignIn {
 
 	/**
 	 * Starts a sign-in. Returns the issuer's authorization URL and the values that the
-	 * browser must keep to complete the sign-in.
+	 * browser must keep to complete the sign-in. Fetches the issuer's metadata on first
+	 * use, and fails with {@link Problem#ISSUER_AWAY} if it cannot be read.
 	 * @param page the URL to which the issuer redirects the browser afterwards. The
 	 * issuer validates this URL
 	 */
@@ -205,8 +206,9 @@ final class SignIn {
 	}
 
 	/**
-	 * Runs a call to the issuer. A failure is logged and translated into
-	 * {@link Problem#ISSUER_AWAY} for a network or server error, and otherwise into
+	 * Runs a call to the issuer. An authentication, authorization or JWT failure is
+	 * logged, subject to a rate limit, and translated into {@link Problem#ISSUER_AWAY} if
+	 * a network or server error caused it, and otherwise into
 	 * {@link Problem#SIGN_IN_REFUSED}.
 	 */
 	private IssuerUserClient.TokenResult callIssuer(Supplier<IssuerUserClient.TokenResult> call) {

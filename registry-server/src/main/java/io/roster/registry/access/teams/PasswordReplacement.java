@@ -44,10 +44,11 @@ final class PasswordReplacement {
 	private final Supplier<Op> change;
 
 	/**
-	 * Generates and stores new passwords with a change log entry, and adds the new owner
-	 * to the ACL of the team's znode, while holding the {@link TeamLock}. Repeated calls
-	 * return the same credentials until {@link #finish} is called, so a lost response is
-	 * harmless.
+	 * Returns the team's new credentials, and resets the ACL of the team's znode to this
+	 * server's users and the old and new owner, while holding the {@link TeamLock}.
+	 * Passwords are generated and stored, with a change log entry, only if the record has
+	 * no new ones that can be decrypted. Repeated calls therefore return the same
+	 * credentials until {@link #finish} is called, so a lost response is harmless.
 	 */
 	TeamUsers begin() throws KeeperException, InterruptedException {
 		try (SeparateSession session = openSession()) {
@@ -162,7 +163,7 @@ final class PasswordReplacement {
 
 	/**
 	 * Returns whether the ACL entry names a user of the team with a password other than
-	 * the new one.
+	 * the new one. The ids of this server never count as old.
 	 */
 	private boolean isOld(ACL entry, TeamUsers users) {
 		return !replacementId(entry.getId(), users).equals(entry.getId());

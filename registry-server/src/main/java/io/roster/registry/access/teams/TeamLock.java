@@ -33,12 +33,13 @@ final class TeamLock {
 	}
 
 	/**
-	 * Acquires the lock and holds it until the session ends. Blocks while another session
-	 * holds the lock, and rejects the request if the lock is still taken after that wait.
+	 * Acquires the lock and holds it until the session ends. If another session holds the
+	 * lock, waits up to 40 seconds for its release and tries once more. Rejects the
+	 * request if the lock is then still taken.
 	 * @param session a session dedicated to this change, which must be used for all its
 	 * writes
-	 * @param team the team's record. The request is rejected if the record has changed
-	 * since it was read
+	 * @param team the team's record. The request is rejected if the record has been
+	 * changed or deleted since it was read
 	 * @return a store that uses the given session
 	 */
 	static TeamStore acquire(Znodes session, StoredTeam team) throws KeeperException, InterruptedException {

@@ -66,9 +66,11 @@ final class TeamRemoval {
 	}
 
 	/**
-	 * Rejects the removal, before anything is changed, if the znode does not belong to
-	 * the team or this server lacks permission. Also rejects it if the team has ephemeral
-	 * znodes, unless the removal is forced or has already begun.
+	 * Rejects the removal, before anything is changed, if this server lacks permission or
+	 * the znode does not belong to the team. The znode belongs to the team if its ACL
+	 * names the owner, or an earlier attempt has recorded its czxid. Also rejects the
+	 * removal if the team has ephemeral znodes, unless the removal is forced or has
+	 * already begun.
 	 * @return the czxid of the team's znode, or 0 if the znode does not exist
 	 */
 	private long checkRemovable(SubtreeRemoval removal, boolean force)

@@ -26,8 +26,9 @@ public final class TeamRoots {
 	}
 
 	/**
-	 * Returns the roots listed in a team's znode, the default roots if it lists none, or
-	 * {@code null} if a listed root is not a valid path.
+	 * Returns the roots listed in a team's znode, or {@code null} if one of them is not a
+	 * valid path. Returns the default roots if the znode is missing, or its data does not
+	 * begin with the header line and four roots.
 	 */
 	public static @Nullable ZnodeRoots of(@Nullable Node teamNode) {
 		List<String> lines = dataAsText(teamNode).lines().toList();

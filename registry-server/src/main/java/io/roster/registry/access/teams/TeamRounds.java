@@ -34,8 +34,8 @@ import org.springframework.stereotype.Component;
  * <p>
  * For teams added over HTTP, the ACLs of their znodes and quotas and the encryption of
  * their passwords are kept in sync with the ZooKeeper users of this server. Teams in the
- * configuration properties receive the fencing token floor. A team's own server publishes
- * its {@link TeamRoots}.
+ * configuration properties receive the fencing token floor, the offset that keeps tokens
+ * increasing after a loss of data. A team's own server publishes its {@link TeamRoots}.
  */
 @Slf4j
 @Component
@@ -161,8 +161,8 @@ class TeamRounds {
 
 	/**
 	 * Returns the required ACL, by path, for each of the team's top-level and quota
-	 * znodes whose current ACL is different. Skips the top-level znode if its ACL does
-	 * not name the team's owner.
+	 * znodes whose current ACL is different. Skips znodes that are missing or whose ACL
+	 * may not be read, and the top-level znode if its ACL does not name the team's owner.
 	 */
 	private Map<String, List<ACL>> findAclCorrections(StoredTeam team) throws Exception {
 		ZnodeAccess access = this.coordination.access();

@@ -82,8 +82,10 @@ record TeamStore(Znodes znodes) {
 	}
 
 	/**
-	 * Returns the base of the fencing token floor under the given lock root, counting
-	 * only floor znodes that were created before the given transaction.
+	 * Returns the fencing token floor (the offset that is added to each token) under the
+	 * given lock root, with its base but without its epoch. Only floor znodes that were
+	 * created before the given transaction count. Returns {@link FencingFloor#NONE} if
+	 * there are none.
 	 */
 	FencingFloor readFencingFloor(String locks, long zxid) throws KeeperException, InterruptedException {
 		FencingFloor floor = FencingFloor.NONE;

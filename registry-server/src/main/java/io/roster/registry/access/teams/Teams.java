@@ -163,8 +163,9 @@ class Teams {
 	}
 
 	/**
-	 * Returns the operations that copy the ensemble's fencing token floor to a new team,
-	 * or an empty list if there is no floor.
+	 * Reads the ensemble's fencing token floor, the offset that is added to each token.
+	 * Returns the operations that create a new team's default lock root and copy the
+	 * floor to it, or an empty list if there is no floor.
 	 * <p>
 	 * The team's tokens must start at that floor, because the team may be one that was
 	 * lost with the ensemble, is in no backup, and is now being added again.
@@ -264,8 +265,9 @@ class Teams {
 	}
 
 	/**
-	 * Revokes the old passwords of a team.
-	 * @param force whether to proceed even if processes still use them
+	 * Replaces the old passwords of a team with its new ones. Rejects the request if the
+	 * team has no new passwords.
+	 * @param force whether to proceed even if processes still use the old passwords
 	 */
 	void removeOldPasswords(TeamName name, boolean force, Author author) throws KeeperException, InterruptedException {
 		prepareReplacement(name, author).finish(force);
@@ -288,7 +290,8 @@ class Teams {
 	}
 
 	/**
-	 * Removes a team, or completes an interrupted removal.
+	 * Removes a team that was added over HTTP, with all its znodes, or completes an
+	 * interrupted removal. Rejects the request for a configured or unknown team.
 	 * @param id the id that the team must have, or {@code null} to remove any team of
 	 * this name
 	 * @param force whether to remove the team even if its processes are still running

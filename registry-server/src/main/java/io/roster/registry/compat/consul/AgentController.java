@@ -35,7 +35,8 @@ import org.springframework.web.bind.annotation.RestController;
 /**
  * Implements Consul's agent API. A real agent runs on the same machine as its clients.
  * This controller therefore simulates one agent per client address: a client sees and
- * changes the services that were registered from its own address.
+ * changes the services that were registered from its own address. With
+ * {@code roster.consul.unique-ids}, a service can be changed from any address.
  */
 @Slf4j
 @Hidden
@@ -134,8 +135,8 @@ class AgentController extends ConsulErrors {
 	}
 
 	/**
-	 * Returns the registration key for the service id in the path, in the scope of the
-	 * caller's address.
+	 * Returns the registration key for the service id in the path. The key is scoped to
+	 * the caller's address, unless ids are unique in the whole registry.
 	 */
 	private RegistrationKey key(String path, HttpServletRequest request) {
 		return ConsulRegistration.key(this.properties.scope(request.getRemoteAddr()), stripLeadingSlash(path));

@@ -144,9 +144,9 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * Returns a filter for the instances that have all requested tags, ignoring case. The
-	 * tags are read directly from the request, because Spring would split a tag at its
-	 * commas.
+	 * Returns a filter for the instances that have all requested tags, ignoring case.
+	 * Empty tags are ignored. The tags are read directly from the request, because Spring
+	 * would split a tag at its commas.
 	 */
 	private static Predicate<Entry> createTagFilter(HttpServletRequest request) {
 		String[] tags = request.getParameterValues("tag");

@@ -55,8 +55,9 @@ class ConsulAnswers {
 	private final Semaphore serializationPermits = new Semaphore(Runtime.getRuntime().availableProcessors());
 
 	/**
-	 * Returns the response body for a query, using the cached entries if they are recent
-	 * enough.
+	 * Returns a response body with the entries that pass the query's filter. Uses the
+	 * cached entries if they are at least as recent as both indexes. Otherwise serializes
+	 * and caches all items first, which may block.
 	 * @param service the queried service
 	 * @param query the query
 	 * @param changed the index of the service's last change

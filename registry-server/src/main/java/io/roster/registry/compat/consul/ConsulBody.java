@@ -44,6 +44,10 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		throw new InvalidRequestException("body", "The body is not a JSON object.");
 	}
 
+	/**
+	 * Creates a body from the non-null fields of a JSON object, normalizing their names.
+	 * Any other node results in an empty body.
+	 */
 	static ConsulBody of(JsonNode object) {
 		Map<String, JsonNode> fields = new HashMap<>();
 		for (Map.Entry<String, JsonNode> entry : object.properties()) {

@@ -101,12 +101,13 @@ final class ConsulCheck {
 	}
 
 	/**
-	 * Creates the probe for an HTTP check. The probe always connects to the instance's
-	 * address. The host of the URL, which is often {@code localhost}, is only used for
-	 * the {@code Host} header, and its credentials become an {@code Authorization}
-	 * header. The check's own headers override both.
-	 * @throws InvalidRequestException if the URL is not a valid HTTP or HTTPS URL, or the
-	 * method is neither {@code GET} nor {@code HEAD}
+	 * Creates the probe for an HTTP check, with the scheme, port, path and query of its
+	 * URL. The probe always connects to the instance's address. The host of the URL,
+	 * which is often {@code localhost}, is only used for the {@code Host} header, and its
+	 * credentials become an {@code Authorization} header. The check's own headers
+	 * override both.
+	 * @throws InvalidRequestException if the URL is not a valid HTTP or HTTPS URL, the
+	 * method is neither {@code GET} nor {@code HEAD}, or the interval is missing
 	 */
 	private static Probe createHttpProbe(ConsulBody check, String address) {
 		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);

@@ -140,7 +140,7 @@ class ConsulClients implements ClientStates.Listener {
 	/**
 	 * Returns the keys under which a registration is indexed: its agent, and each check
 	 * id paired with that agent and with {@link #ANY_AGENT}. An imported registration is
-	 * only indexed under {@link #PEER}.
+	 * only indexed under {@link #PEER}, and a {@code null} state has no keys.
 	 */
 	private static List<List<String>> indexKeys(@Nullable ClientState state) {
 		if (state == null) {
@@ -188,7 +188,8 @@ class ConsulClients implements ClientStates.Listener {
 	}
 
 	/**
-	 * Returns the registrations that were made from the given address.
+	 * Returns the registrations that clients have made from the given address, or the
+	 * imported registrations for {@link #PEER}.
 	 */
 	Stream<ClientState> findByAgent(String agent) {
 		return this.ids.get(List.of(agent)).map(this.states::get).filter(Objects::nonNull);
@@ -213,12 +214,13 @@ class ConsulClients implements ClientStates.Listener {
 
 	/**
 	 * Finds the id of the registration that owns a check with a client-defined id.
+	 * Searches the registrations made from the caller's address, and those of other
+	 * addresses only if none matches and the scope is empty.
 	 * @param scope the scope in which ids are unique, or an empty string for the whole
 	 * registry
 	 * @param check the id of the check
-	 * @param caller the address of the client. If several services have such a check, the
-	 * service registered from this address takes precedence
-	 * @throws InvalidRequestException if the check id is ambiguous
+	 * @param caller the address of the client
+	 * @throws InvalidRequestException if the search finds several registrations
 	 */
 	Optional<String> findByCheck(String scope, String check, String caller) {
 		List<String> found = this.ids.get(List.of(caller, check)).limit(2).toList();

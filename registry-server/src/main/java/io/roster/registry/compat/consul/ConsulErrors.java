@@ -27,7 +27,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 abstract class ConsulErrors {
 
 	/**
-	 * Responds with 400 and the reason for the rejection.
+	 * Responds with 400 and the reason for the rejection, which is also logged unless the
+	 * request is a {@code GET}.
 	 */
 	@ExceptionHandler
 	ResponseEntity<String> onInvalidRequest(InvalidRequestException ex, HttpServletRequest request) {
@@ -87,6 +88,9 @@ abstract class ConsulErrors {
 		return textResponse(HttpStatus.INTERNAL_SERVER_ERROR, "ZooKeeper cannot be reached: " + ex.getMessage());
 	}
 
+	/**
+	 * Creates a plain text response that consists of the text and a line break.
+	 */
 	static ResponseEntity<String> textResponse(HttpStatusCode status, String text) {
 		return ResponseEntity.status(status).contentType(MediaType.TEXT_PLAIN).body(text + "\n");
 	}

@@ -94,8 +94,10 @@ class ConsulIndex {
 	}
 
 	/**
-	 * Assigns a new index to a changed service, and notifies the listeners for that
-	 * service and for {@link #ALL}.
+	 * Assigns a new index to a changed service and to {@link #ALL}, calls
+	 * {@link #updateName}, and then notifies the listeners of both. If the service has no
+	 * instances left, its own index is dropped, and the index that all such services
+	 * share is advanced instead.
 	 */
 	private void onServiceChanged(String name) {
 		String service = name.toLowerCase(Locale.ROOT);
@@ -117,7 +119,8 @@ class ConsulIndex {
 	}
 
 	/**
-	 * Adds a service to {@link #changedServices}. Also adds it to or removes it from the
+	 * Adds a service to {@link #changedServices}, which becomes {@code null} (all
+	 * services) if it grows too large. Also adds the service to or removes it from the
 	 * case-insensitive name lookup, depending on whether it has instances.
 	 */
 	private synchronized void updateName(String name) {
@@ -147,7 +150,8 @@ class ConsulIndex {
 	}
 
 	/**
-	 * Returns the sorted names of the services that match the given name, ignoring case.
+	 * Returns the sorted names of the services that have instances and match the given
+	 * name, ignoring case. Initializes the name lookup if necessary.
 	 */
 	synchronized List<String> findNamesIgnoringCase(String name) {
 		ensureInitialIndex();
@@ -179,7 +183,8 @@ class ConsulIndex {
 	}
 
 	/**
-	 * Returns the highest index that this replica knows.
+	 * Returns the highest index that this replica knows: that of the latest change, or
+	 * the revision of the mirrored instances if it is greater.
 	 */
 	synchronized long newest() {
 		ensureInitialIndex();

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * An index of the nodes and the checks of all services outside lanes. A query reads only
- * the services that have changed since the last query. Thread-safe.
+ * An index of the nodes and the checks of all services except lanes, which are variants
+ * of a service named {@code service@lane}. A query reads only the services that have
+ * changed since the last query. Thread-safe.
  */
 @Component
 @RequiredArgsConstructor
@@ -46,15 +47,19 @@ class ConsulOverview {
 	 */
 	private final Map<String, List<Instance>> instancesWithChecks = new TreeMap<>();
 
-	/** Returns the names of all nodes, sorted. */
+	/**
+	 * Brings the index up to date, and returns the sorted names of the nodes that have an
+	 * instance.
+	 */
 	synchronized List<String> nodes() {
 		update();
 		return List.copyOf(this.instancesPerNode.keySet());
 	}
 
 	/**
-	 * Returns the instances that have a check in a state. The entries are not cached,
-	 * because a new output of a check does not count as a change.
+	 * Brings the index up to date, and returns the instances that have a check in a
+	 * state. The entries are not cached, because a new output of a check does not count
+	 * as a change.
 	 * @param state the state, or {@code null} for any state
 	 */
 	synchronized List<Entry> findByCheckState(HealthCheck.@Nullable State state) {

@@ -32,7 +32,8 @@ final class ConsulPeer {
 
 	/**
 	 * Creates a client for an agent.
-	 * @param url the URL of the agent, whose password is used as the ACL token
+	 * @param url the URL of the agent. Its password is used as the ACL token, or its user
+	 * name if it has no password
 	 */
 	ConsulPeer(URI url) {
 		String user = url.getUserInfo();

@@ -157,10 +157,12 @@ class ConsulPeerSync implements AutoCloseable {
 	}
 
 	/**
-	 * Runs one round of renewing, exporting and importing instances. Only the responsible
-	 * replica imports, whereas the previous one keeps exporting until the handover is
-	 * certain. After the handover, and until the local data is loaded, a round just
-	 * clears the cached state. Logs the first of a series of failures, and the recovery.
+	 * Runs one round of exporting and importing instances. The copies are renewed every
+	 * ten seconds, and the exported ones also after an incomplete exchange. Only the
+	 * responsible replica imports, whereas the previous one keeps exporting until the
+	 * handover is certain. On other replicas, and until the local data is loaded, a round
+	 * just clears the cached state. Logs the first of a series of failed exchanges, and
+	 * the recovery.
 	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
@@ -261,9 +263,10 @@ class ConsulPeerSync implements AutoCloseable {
 
 	/**
 	 * Registers an instance with the agent if it is new or has changed, and passes its
-	 * TTL check. An unchanged or previously rejected instance is only handled in a
-	 * renewal round. Nothing is registered while the directory is stale. Records whether
-	 * the agent accepted the instance, and logs its first rejection.
+	 * TTL check. An instance that the agent has already accepted or rejected in its
+	 * current form is only handled in a renewal round. A new or changed instance is
+	 * skipped while the directory is stale. Records whether the agent accepted the
+	 * instance, and logs its first rejection.
 	 */
 	private void exportInstance(ConsulPeer agent, String id, ConsulViews.Entry entry, boolean renew)
 			throws IOException {

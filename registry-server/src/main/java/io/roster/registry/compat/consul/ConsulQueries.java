@@ -59,9 +59,9 @@ class ConsulQueries {
 	private final ConsulAnswers answers;
 
 	/**
-	 * Answers a query. If the request has an {@code index} and the service has not
-	 * changed since, the response is deferred until a change or the timeout. A client
-	 * whose index is ahead of this replica waits for at most one second.
+	 * Answers a query. If the request has an {@code index} other than 0 and the service
+	 * has not changed since, the response is deferred until a change or the timeout. A
+	 * client whose index is ahead of this replica waits for at most one second.
 	 * @param name the name of the service, ignoring case, or {@link ConsulIndex#ALL}
 	 * @param query the query
 	 * @param request the HTTP request

@@ -58,7 +58,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	/**
 	 * Parses a service definition. The id defaults to the name, and the address to the
-	 * caller's address. Wildcard addresses and service mesh fields are rejected.
+	 * caller's address. The instance is secure if its metadata has {@code secure=true},
+	 * and the registration has a practically unlimited TTL. Wildcard addresses and
+	 * service mesh fields are rejected.
 	 * @param body the request body
 	 * @param caller the address of the client
 	 * @param properties the settings that determine the scope of ids
@@ -113,8 +115,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Builds the instance's metadata from {@code Meta}, {@code Tags} and {@code Weights}.
-	 * Rejects the reserved status key.
+	 * Builds the instance's metadata from {@code Meta}, any {@code Tags}, and
+	 * {@code Weights.Passing}. That weight is added only if it is not 1 and {@code Meta}
+	 * has no weight. Rejects the reserved status key.
 	 */
 	private static Map<String, String> readMetadata(ConsulBody body) {
 		Map<String, String> metadata = new LinkedHashMap<>(body.map("Meta"));
@@ -150,8 +153,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Parses the {@code Check} and {@code Checks} fields. The default check id is
-	 * {@code service:<id>}, followed by a number if there are several checks.
+	 * Parses the {@code Check} and {@code Checks} fields, ignoring an empty
+	 * {@code Check}. The default check id is {@code service:<id>}, followed by a number
+	 * if there are several checks.
 	 */
 	private static List<HealthCheck> readChecks(ConsulBody body, String id, String name, String address) {
 		List<ConsulBody> definitions = new ArrayList<>();
@@ -190,8 +194,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Parses the status of a check.
-	 * @param text a Consul status, such as {@code passing}
+	 * Parses the status of a check, ignoring case.
+	 * @param text {@code passing}, {@code warning} or {@code critical}, or the
+	 * corresponding {@code pass}, {@code warn} or {@code fail}
 	 * @return the state, or {@code null} if the status is unknown
 	 */
 	static HealthCheck.@Nullable State parseState(String text) {

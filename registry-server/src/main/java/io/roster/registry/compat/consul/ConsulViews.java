@@ -72,9 +72,9 @@ class ConsulViews {
 	}
 
 	/**
-	 * Returns the names of the services that are not lanes. Lanes are left out of
-	 * listings because a lane has the tags of its service, so a proxy would route normal
-	 * requests to it.
+	 * Returns the names of the services that are not lanes, which are variants of a
+	 * service named {@code service@lane}. Lanes are left out of listings because a lane
+	 * has the tags of its service, so a proxy would route normal requests to it.
 	 */
 	private Stream<String> servicesOutsideLanes() {
 		return serviceNames().filter((name) -> Lanes.laneOf(name) == null);
@@ -87,6 +87,9 @@ class ConsulViews {
 		return entries(this.index.findNamesIgnoringCase(service).stream());
 	}
 
+	/**
+	 * Returns the {@linkplain #entries entries} of all services, including lanes.
+	 */
 	List<Entry> allEntries() {
 		return entries(serviceNames());
 	}
@@ -137,8 +140,9 @@ class ConsulViews {
 	}
 
 	/**
-	 * Returns the checks of an instance. Adds a critical maintenance check if the
-	 * instance is not {@code UP} for a reason other than its checks.
+	 * Returns the checks of the registration, if there is one. Adds a critical
+	 * maintenance check if the registration has a status override other than {@code UP},
+	 * or if the instance is not {@code UP} although no check fails.
 	 */
 	private static List<HealthCheck> effectiveChecks(Instance instance, @Nullable ClientState state) {
 		List<HealthCheck> checks = new ArrayList<>();
@@ -190,6 +194,8 @@ class ConsulViews {
 
 	/**
 	 * Returns an instance in the format in which an agent lists its services.
+	 * {@code Meta} omits the entry for the tags, and has {@code secure=true} if the
+	 * instance uses TLS. A missing port becomes 0.
 	 */
 	ObjectNode toServiceJson(Entry entry) {
 		ObjectNode service = JSON.objectNode();

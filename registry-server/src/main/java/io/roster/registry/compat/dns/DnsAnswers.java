@@ -183,9 +183,9 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Adds the question, the records, the response code and the EDNS record to an empty
-	 * response, and returns that response. An unsupported EDNS version results in
-	 * BADVERS.
+	 * Adds the question, the records and the response code to an empty response, and
+	 * returns that response. Adds an EDNS record only if the query has one. An
+	 * unsupported EDNS version results in BADVERS, without answers.
 	 */
 	private Message completeResponse(Message response, Message query) {
 		Record question = query.getQuestion();
@@ -283,10 +283,11 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Returns a CNAME record for the first instance with a host name, as Consul does. In
-	 * a resolver's cache, a CNAME record hides all other records of the same name. The
-	 * result is therefore empty if any instance has an IP address, or if the name is
-	 * meant for SRV queries.
+	 * Returns a CNAME record for the first instance with a valid host name other than the
+	 * queried name, if there is one. Consul also answers with such a record. In a
+	 * resolver's cache, a CNAME record hides all other records of the same name. The
+	 * result is therefore empty if any instance has an IP address, or if the name begins
+	 * with an underscore and is thus meant for SRV queries.
 	 */
 	private Optional<Record> createCnameRecord(Name name, List<Instance> instances) {
 		boolean hasIpAddress = instances.stream()
@@ -304,8 +305,8 @@ final class DnsAnswers {
 	}
 
 	/**
-	 * Adds the SRV record of an instance, and an additional address record if the target
-	 * is in this zone. Skips an instance without a target or port.
+	 * Adds the SRV record of an instance, and an additional address record if the
+	 * instance has an IP address. Skips an instance without a target or port.
 	 */
 	private void addSrvRecord(Message response, Name name, Instance instance) {
 		Name target = targetName(instance);

@@ -60,9 +60,10 @@ final class DnsNameResolver {
 	}
 
 	/**
-	 * Returns whether other names exist below the given name. If so, the name itself
-	 * exists even without records (<a href="https://www.rfc-editor.org/rfc/rfc8020">RFC
-	 * 8020</a>).
+	 * Returns whether the name counts as a parent of other names: the zone itself, the
+	 * part of a service name after a dot, or {@code _tcp} or {@code _udp} directly below
+	 * the zone or a service. Such a name exists even without records
+	 * (<a href="https://www.rfc-editor.org/rfc/rfc8020">RFC 8020</a>).
 	 */
 	private boolean hasDescendants(List<String> labels) {
 		if (labels.isEmpty() || currentNameIndex().parents().contains(String.join(".", labels))) {
@@ -73,8 +74,8 @@ final class DnsNameResolver {
 	}
 
 	/**
-	 * Resolves the labels as a service name, in SRV or plain form, or else as the name of
-	 * an instance.
+	 * Resolves labels in SRV form as a service only. Resolves other labels as a service
+	 * or, if there is no such service, as an instance.
 	 */
 	private Optional<Resolution> findServiceOrInstance(List<String> labels) {
 		boolean isSrvName = labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1));
@@ -107,8 +108,8 @@ final class DnsNameResolver {
 
 	/**
 	 * Returns the first label of an instance's DNS name, which is its id in lower case.
-	 * If the id is too long for a label, the service name is removed from its start,
-	 * since the following labels repeat that name.
+	 * If the id is too long for a label and begins with the service name, that prefix is
+	 * removed, since the following labels repeat it.
 	 */
 	static String label(Instance instance) {
 		String id = instance.id().toLowerCase(Locale.ROOT);

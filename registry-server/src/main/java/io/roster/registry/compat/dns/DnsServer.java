@@ -66,7 +66,8 @@ final class DnsServer implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the server on the same port for UDP and TCP. Does nothing if the port is -1.
+	 * Starts the server on the same port for UDP and TCP. Does nothing if the port is
+	 * negative.
 	 * @throws IllegalStateException if the port cannot be bound
 	 */
 	@PostConstruct
@@ -125,8 +126,9 @@ final class DnsServer implements AutoCloseable {
 	}
 
 	/**
-	 * Accepts TCP connections until the server is closed, evicting a connection whenever
-	 * the limit is reached.
+	 * Accepts TCP connections until the server is closed, and serves each on its own
+	 * thread. Evicts another connection first if the limit is reached. A failure is
+	 * logged, and does not end the loop.
 	 */
 	private void accept(ServerSocket listening) {
 		while (!this.closed) {

@@ -162,8 +162,9 @@ final class DnsUdpListener implements AutoCloseable {
 	}
 
 	/**
-	 * Receives and answers one datagram. A datagram on the wildcard socket may indicate a
-	 * new local address, so it also triggers a rate-limited scan of the addresses.
+	 * Receives one datagram, if there is any, and answers it unless it has no DNS header
+	 * or is itself a response. A datagram on the wildcard socket may indicate a new local
+	 * address, so it also triggers a rate-limited scan of the addresses.
 	 */
 	private void answer(DatagramChannel channel) throws IOException {
 		SocketAddress client = channel.receive(this.buffer.clear());

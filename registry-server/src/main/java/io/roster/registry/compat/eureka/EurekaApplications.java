@@ -122,9 +122,10 @@ class EurekaApplications {
 	}
 
 	/**
-	 * Returns the services whose registration records were created or changed since the
-	 * last call. Deleted records are ignored, because their instances are either removed
-	 * or kept as suspects.
+	 * Returns the listed services whose registration records were created or changed
+	 * since the last call. Deleted records are ignored, because their instances are
+	 * either removed or kept as suspects, which remain listed because they may still be
+	 * running.
 	 */
 	private Set<String> takeServicesWithNewRecords() {
 		long since = this.listedChanges;
@@ -250,8 +251,9 @@ class EurekaApplications {
 	}
 
 	/**
-	 * Returns the time of an instance's last stored heartbeat. Returns {@link #asOf()}
-	 * for an instance with its own ZooKeeper session, which needs no heartbeats.
+	 * Returns the time of an instance's last stored heartbeat, or {@link #asOf()} if it
+	 * has no registration record. An instance with its own ZooKeeper session, for
+	 * example, needs no heartbeats and has no record.
 	 */
 	private long renewedAt(Instance instance) {
 		ClientState state = this.states.state(instance);

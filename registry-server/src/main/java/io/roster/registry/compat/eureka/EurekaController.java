@@ -156,8 +156,9 @@ class EurekaController {
 
 	/**
 	 * Writes a document to the response, or responds with 404 if the document is
-	 * {@code null}. Uses XML unless the client accepts JSON, and gzip if the client
-	 * accepts it. The document provides its bytes, so no message converter is needed.
+	 * {@code null}. Uses JSON if the {@code Accept} header contains {@code json}, and
+	 * otherwise XML, even for a wildcard. Uses gzip if {@code Accept-Encoding} names it.
+	 * The document provides its bytes, so no message converter is needed.
 	 */
 	private static void writeDocument(@Nullable EurekaDocument document, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
@@ -200,7 +201,8 @@ class EurekaController {
 	 * Renews the lease of an instance. Responds with 404, so that the client registers
 	 * again, if the instance is unknown or was only replicated from a Eureka server. The
 	 * same applies if {@code lastDirtyTimestamp} is newer than the stored one, which
-	 * means that a registration was lost.
+	 * means that a registration was lost. Blocks for up to 50 ms.
+	 * @return {@code null} if the renewal succeeded within that time, or else its future
 	 */
 	@PutMapping("/apps/{app}/{id}")
 	@ResponseStatus(HttpStatus.OK)

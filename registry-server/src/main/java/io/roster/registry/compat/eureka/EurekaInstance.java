@@ -109,8 +109,11 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	}
 
 	/**
-	 * Creates the JSON for clients from a copy of the registered fields, adding the
-	 * effective status, the timestamps and the current metadata.
+	 * Creates the JSON for clients from a copy of the registered fields without the
+	 * replication marker. Adds the effective status, which is also reported as an
+	 * override if it differs from the client's own, and the current metadata, except for
+	 * keys that clients cannot parse. The times of the last renewal and update are set to
+	 * the registration time.
 	 */
 	private static ObjectNode createJson(Instance instance, ObjectNode fields, @Nullable String overrideText) {
 		ObjectNode json = fields.deepCopy();

@@ -196,8 +196,9 @@ final class EurekaList {
 	}
 
 	/**
-	 * Returns the document that is cached for the given pages, or creates it from the
-	 * entries that match the filter.
+	 * Returns the document that is cached for the given pages, or creates and caches it
+	 * from the entries that match the filter. Its hash code counts all listed instances,
+	 * regardless of the filter.
 	 */
 	private EurekaDocument document(EurekaPages pages, Predicate<Entry> filter) {
 		return this.documentCache.computeIfAbsent(pages, (key) -> pages.createDocument(this.updatedAt,
@@ -240,7 +241,8 @@ final class EurekaList {
 	}
 
 	/**
-	 * Returns the document with the instances that have a virtual address.
+	 * Returns the document with the instances that have a virtual address. Its hash code
+	 * counts only these instances. The document is cached unless it is empty.
 	 * @param field the name of the address field, whose value may be a comma-separated
 	 * list
 	 * @param address the address, which must match exactly, as in Eureka

@@ -79,9 +79,10 @@ final class EurekaPeer {
 	}
 
 	/**
-	 * Sends the registrations and cancellations since the last call, and heartbeats if
-	 * they are due. Stops at the first batch that fails, in which case the next call
-	 * registers all instances again.
+	 * Registers the instances that the server has not yet accepted in their current form,
+	 * cancels those that are gone, and sends heartbeats for the others if they are due.
+	 * Blocks while the batches are sent. Stops at the first batch that fails, in which
+	 * case the next call registers all instances again.
 	 * @param instances all instances to export, by name
 	 * @param importedNames the names of the instances that were replicated from a Eureka
 	 * server, which are never cancelled

@@ -78,7 +78,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Parses and validates an instance.
+	 * Parses and validates an instance, applying defaults for missing fields. The
+	 * instance is registered with its secure port if that is enabled, and otherwise with
+	 * its plain port. A missing status becomes {@code UP}, and an unsupported one
+	 * {@code UNKNOWN}. The TTL is the lease duration, clamped to the configured range.
 	 * @param app the name of the application
 	 * @param instance the instance as sent by the client
 	 * @param properties the settings that limit the TTL
@@ -166,8 +169,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Returns whether this registration has a {@code lastDirtyTimestamp} that is older
-	 * than the stored one. In that case, Eureka's
+	 * Returns whether this registration has a positive {@code lastDirtyTimestamp} that is
+	 * older than the stored one. In that case, Eureka's
 	 * {@code AbstractInstanceRegistry.register} keeps the stored instance.
 	 * @param fields the fields of the stored registration
 	 */
@@ -257,7 +260,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	/**
 	 * Normalizes a port to the form {@code {"$":8080,"@enabled":"true"}}. Clients send
-	 * either this form or a plain number. A missing port is disabled.
+	 * either this form or a plain number. A port that is missing or not positive becomes
+	 * 0, and is disabled.
 	 */
 	private static ObjectNode port(JsonNode node, boolean enabledByDefault) {
 		JsonNode value = node.isObject() ? node.path("$") : node;
@@ -279,9 +283,9 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Normalizes {@code dataCenterInfo} to either Amazon, with its metadata, or the
-	 * default data center. Clients reject the whole list if it names a class that they do
-	 * not know.
+	 * Normalizes {@code dataCenterInfo} to Amazon, with its metadata, if it names Amazon
+	 * and has metadata, and otherwise to the default data center. Clients reject the
+	 * whole list if it names a class that they do not know.
 	 */
 	static ObjectNode normalizeDataCenter(JsonNode node) {
 		ObjectNode info = JsonNodeFactory.instance.objectNode();

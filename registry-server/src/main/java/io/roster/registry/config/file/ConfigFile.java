@@ -155,7 +155,8 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	/**
 	 * Returns whether the overriding names include the normalized name itself, or a list
-	 * that contains the property.
+	 * that contains the property. A name that this file writes as a YAML map does not
+	 * count as a list.
 	 */
 	private boolean isOverridden(String name, Set<String> overridingNames) {
 		if (overridingNames.contains(name)) {
@@ -216,9 +217,10 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	/**
-	 * Merges a document into the profiles that it applies to, and removes the earlier
-	 * values that it overrides. A document without a profile also overrides earlier
-	 * documents that have one.
+	 * Merges a document into the profiles that it applies to, removes the earlier values
+	 * that it overrides, and records the names that it spells differently. A document
+	 * without a profile also overrides earlier documents that have one. The profile
+	 * condition is removed from the given map, and is not stored.
 	 */
 	private void addDocument(Map<String, String> document, String fileProfile) {
 		List<String> active = resolveProfiles(fileProfile, extractProfiles(document));
@@ -253,8 +255,8 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	/**
 	 * Returns the profiles that a document applies to: the profile in the file name if
 	 * there is one, and otherwise the document's own profiles.
-	 * @throws InvalidRequestException if the document's profiles exclude the profile of
-	 * the file
+	 * @throws InvalidRequestException if the profile of the file is not a plain name, or
+	 * the document's profiles exclude it
 	 */
 	private static List<String> resolveProfiles(String fileProfile, List<String> documentProfiles) {
 		if (fileProfile.equals(NO_PROFILE)) {
@@ -270,8 +272,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	/**
 	 * Removes {@code spring.config.activate.on-profile} from the document, and returns
-	 * the profiles that it lists.
-	 * @throws InvalidRequestException if the document has any other activation condition
+	 * the profiles that it lists, separated by commas or {@code |}.
+	 * @throws InvalidRequestException if a profile is not a plain name, or the document
+	 * has any other activation condition, including {@code spring.profiles}
 	 */
 	private static List<String> extractProfiles(Map<String, String> document) {
 		List<String> profiles = new ArrayList<>();

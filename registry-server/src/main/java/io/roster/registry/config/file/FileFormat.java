@@ -126,8 +126,8 @@ public enum FileFormat {
 
 	/**
 	 * Returns the property name of a map entry, by appending its key to the name of the
-	 * map. Returns the name of the map unchanged for a merge key, a key that is not a
-	 * scalar, or a name that would be too long.
+	 * map, in brackets if the key is not a string. Returns the name of the map unchanged
+	 * for a merge key, a key that is not a scalar, or a name that would be too long.
 	 */
 	private static String appendKey(String name, Node key) {
 		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)) {

@@ -64,7 +64,10 @@ final class PatternOrder {
 			.toList();
 	}
 
-	/** Returns the first element of a path that begins with a dot or a bracket. */
+	/**
+	 * Returns the first element of a path that begins with a dot or a bracket, without
+	 * the dot or the brackets.
+	 */
 	private static String firstElement(String path) {
 		String end = path.startsWith("[") ? "]" : "[.\\[]";
 		return path.substring(1).split(end, 2)[0];

@@ -35,11 +35,12 @@ public final class RepositoryFiles {
 	private final List<Source> sharedFiles = new ArrayList<>();
 
 	/**
-	 * Classifies the files by name as the application's own files or as shared files.
+	 * Classifies the files by name as the application's own files or as shared files,
+	 * without parsing them.
 	 * @param application the name of the application, without a profile
 	 * @param texts the content of each file, by file name
-	 * @throws InvalidRequestException if a file belongs to another application, or if the
-	 * application has no file
+	 * @throws InvalidRequestException if a file has an unknown extension or belongs to
+	 * another application, or if the application has no file
 	 */
 	public RepositoryFiles(String application, Map<String, String> texts) {
 		this.application = application;
@@ -120,9 +121,10 @@ public final class RepositoryFiles {
 
 	/**
 	 * Returns a warning for each property for which Roster and Config Server choose
-	 * differently between the shared value and the application's own value. Config Server
-	 * gives a profile-specific document the priority of the file that contains it,
-	 * whereas Roster gives it the priority of the profile's file.
+	 * differently between the shared value and the application's own value, unless the
+	 * two values are equal. Config Server gives a profile-specific document the priority
+	 * of the file that contains it, whereas Roster gives it the priority of the profile's
+	 * file.
 	 */
 	private List<String> priorityWarnings(ConfigFile values) {
 		ConfigFile ownProfileFiles = merge(this.ownFiles.stream().filter(Source::hasProfile).toList());

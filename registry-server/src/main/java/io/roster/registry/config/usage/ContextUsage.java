@@ -62,6 +62,8 @@ public final class ContextUsage {
 	/**
 	 * Returns how many instances refuse a value, with up to ten distinct reasons. Ignores
 	 * the refusal of an importing instance whose report is older than the given version.
+	 * The total number of instances is omitted if it is lower than the number of
+	 * refusals.
 	 * @param key the name of the property
 	 * @param version the zxid of the value
 	 * @return the summary, or {@code null} if no instance refuses the value

@@ -31,7 +31,8 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 
 	/**
 	 * Converts the content of a report znode, or returns {@code null} if the znode
-	 * contains no configuration report.
+	 * contains no configuration report. Keeps only the worst state of each value, and
+	 * uses the znode's mzxid if the report has no revision.
 	 */
 	static @Nullable Report of(ReportData data) {
 		if (!(data.report() instanceof ReportOnConfig report)) {
@@ -52,8 +53,8 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 	}
 
 	/**
-	 * Puts the entry into the map, unless the same property already has an entry with an
-	 * equal or worse state.
+	 * Puts the entry into the map, unless the same property of the same context already
+	 * has an entry with an equal or worse state.
 	 */
 	private static void keepWorst(Map<List<String>, Entry> entries, Entry entry) {
 		List<String> key = List.of(entry.context(), entry.property());

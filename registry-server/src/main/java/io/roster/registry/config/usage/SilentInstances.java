@@ -20,9 +20,10 @@ record SilentInstances(int count, List<String> names) {
 
 	/**
 	 * Finds the instances of the given services that have no report. The address in a
-	 * report may differ from the registered address, so the count is the number of
-	 * registrations minus the number of reports. Instances are only named if matching by
-	 * address yields the same count.
+	 * report may differ from the registered address, so each service contributes the
+	 * number by which its registrations exceed its reports. Its instances are only named
+	 * if matching by address yields the same number, and fewer than ten names have been
+	 * collected.
 	 */
 	static SilentInstances of(Collection<String> services, Directory directory, ReportIndex reports) {
 		int count = 0;

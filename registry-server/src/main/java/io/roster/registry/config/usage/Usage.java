@@ -69,7 +69,7 @@ public class Usage {
 	 * Finds the registered service or reported context whose name is most similar to the
 	 * given name.
 	 * @param context the name of a context that no instance imports
-	 * @return the similar name, or {@code null} if there is none
+	 * @return the similar name, or {@code null} if no name is close enough
 	 */
 	public @Nullable String findSimilarName(String context) {
 		Set<String> names = getServiceNames();

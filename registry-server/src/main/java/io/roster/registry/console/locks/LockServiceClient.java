@@ -55,7 +55,8 @@ class LockServiceClient {
 	 * @param body the JSON body, if any
 	 * @param authorization the caller's {@code Authorization} header, if any
 	 * @return the response, regardless of its status
-	 * @throws LockServiceException if no complete response is received
+	 * @throws LockServiceException if no lock service is configured, no complete response
+	 * is received in time, or the response is too large
 	 */
 	HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body, @Nullable String authorization) {
 		HttpRequest.Builder request = prepareRequest(path, authorization);
@@ -92,9 +93,11 @@ class LockServiceClient {
 
 	/**
 	 * Opens the event stream of all lock queues, without blocking.
-	 * @param chunks receives the chunks of the stream
+	 * @param chunks receives the chunks of the response body, regardless of the status
 	 * @param authorization the caller's {@code Authorization} header, if any
-	 * @return a future that closes the stream when cancelled
+	 * @return a future that completes when the stream ends, and closes the stream when
+	 * cancelled
+	 * @throws LockServiceException if no lock service is configured
 	 */
 	CompletableFuture<HttpResponse<Void>> stream(Consumer<byte[]> chunks, @Nullable String authorization) {
 		// The parameter selects the lock stream if one process runs both the registry and

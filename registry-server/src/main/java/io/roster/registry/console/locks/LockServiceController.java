@@ -28,8 +28,8 @@ import org.springframework.web.util.UriUtils;
 
 /**
  * Forwards the console's requests to the lock service with the caller's own credentials,
- * because a browser only calls the server that served the page. Responses are returned
- * unchanged. Hidden from OpenAPI, because the lock service documents its own API.
+ * because a browser only calls the server that served the page. A JSON response keeps its
+ * status and body. Hidden from OpenAPI, because the lock service documents its own API.
  */
 @Hidden
 @RestController

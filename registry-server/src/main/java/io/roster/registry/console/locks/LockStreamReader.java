@@ -61,11 +61,10 @@ final class LockStreamReader {
 	}
 
 	/**
-	 * Blocks until a lock has changed, the maximum time has passed, or this reader is
-	 * closed.
+	 * Blocks until a lock changes, the maximum time has passed, or this reader is closed.
+	 * A change that was recorded before this call does not shorten the wait.
 	 * @param maxMillis the maximum time to wait, in milliseconds
-	 * @param minMillis the minimum time to wait even if a lock has changed, in
-	 * milliseconds
+	 * @param minMillis the minimum time to wait even if a lock changes, in milliseconds
 	 */
 	synchronized void await(long maxMillis, long minMillis) throws InterruptedException {
 		long startNanos = System.nanoTime();
@@ -114,9 +113,9 @@ final class LockStreamReader {
 	}
 
 	/**
-	 * Marks the lock that a {@code data} line names as changed, and ignores other lines.
-	 * Only the name is parsed, because the line may be truncated. Malformed JSON closes
-	 * the stream.
+	 * Marks a lock as changed if the line is a {@code data} line whose first JSON field
+	 * is {@code lock}, and ignores other lines. Only the name is parsed, because the line
+	 * may be truncated. A name that cannot be parsed closes the stream.
 	 */
 	private void processLine(String line) {
 		if (!line.startsWith("data:")) {

@@ -131,7 +131,9 @@ final class LocksWatch {
 	/**
 	 * Runs one round: reopens the stream if necessary, fetches the locks and the audit
 	 * trail if they may have changed, fetches the deadlocks, and publishes the
-	 * differences. A failure is published as unavailability.
+	 * differences. Publishes all locks in the first round, and after reconnecting or
+	 * recovering. A failed request is published as unavailability, except a request for
+	 * the audit trail or an error response about the deadlocks.
 	 */
 	private void poll() {
 		try {

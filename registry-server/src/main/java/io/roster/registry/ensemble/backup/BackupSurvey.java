@@ -32,7 +32,8 @@ final class BackupSurvey {
 	final Map<String, byte[]> teams = new HashMap<>();
 
 	/**
-	 * The fencing token floors in the backup, keyed by the root path of their locks.
+	 * The fencing token floors in the backup, keyed by the root path of their locks. A
+	 * floor is the stored lower bound for new tokens.
 	 */
 	final Map<String, FencingFloor> floors = new HashMap<>();
 

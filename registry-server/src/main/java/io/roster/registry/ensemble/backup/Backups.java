@@ -144,7 +144,7 @@ final class Backups {
 
 	/**
 	 * Creates the exception for an interrupted restore, which states the cause and the
-	 * number of znodes already written.
+	 * number of znodes already created or changed.
 	 */
 	private static ProblemException restoreInterrupted(RestoreWrites writes, KeeperException failure) {
 		int writtenCount = writes.created.count() + writes.changed.count();
@@ -155,8 +155,9 @@ final class Backups {
 	}
 
 	/**
-	 * Raises the fencing tokens of this installation and of all teams without a backup.
-	 * Fails with the list of causes if any of the tokens cannot be raised.
+	 * Writes the change log record, and then raises the fencing tokens of this
+	 * installation and of all teams without using a backup. Fails with the list of causes
+	 * if any of the tokens cannot be raised, but still raises the others.
 	 * @param changeRecord the operation that creates the change log record
 	 */
 	void raiseTokens(Op changeRecord) throws KeeperException, InterruptedException {

@@ -67,10 +67,12 @@ final class EnsembleReader {
 	private final Set<String> teams = new HashSet<>();
 
 	/**
-	 * Reads all znodes into the snapshot, blocking until done.
+	 * Syncs with the leader and reads all non-ephemeral znodes into the snapshot,
+	 * blocking until done.
 	 * @param configured the teams that are defined in the configuration properties
 	 * @return the znodes that were skipped, along with their descendants, because they
-	 * are too large or this process may not read them
+	 * are too large or this process may not read them. Unreadable znodes of teams and of
+	 * running applications are not listed
 	 */
 	PathList readAll(List<Team> configured) throws KeeperException, IOException, InterruptedException {
 		configured.forEach((team) -> this.teams.add(team.strippedPath()));
@@ -92,7 +94,8 @@ final class EnsembleReader {
 
 	/**
 	 * Waits for the given stats and copies their znodes into the snapshot, in batches of
-	 * limited size. Deleted and unreadable znodes are skipped, and oversized znodes are
+	 * limited size, queuing their children. Deleted and ephemeral znodes are skipped,
+	 * unreadable ones are passed to {@link #handleUnreadable}, and oversized ones are
 	 * reported as missing.
 	 */
 	private void copyZnodes(List<PendingStat> stats) throws KeeperException, IOException, InterruptedException {
@@ -120,8 +123,8 @@ final class EnsembleReader {
 	}
 
 	/**
-	 * Sends the requests for the ACL, the children and the data of a znode, without
-	 * waiting for the replies.
+	 * Sends the requests for the ACL and the data of a znode, and for its children if the
+	 * given stat shows any, without waiting for the replies.
 	 * <p>
 	 * The data is requested after the children, because its stat must count all listed
 	 * children. Otherwise ZooKeeper would reuse their sequence numbers after a restore.
@@ -151,8 +154,9 @@ final class EnsembleReader {
 
 	/**
 	 * Waits for the replies for one znode, writes the znode to the snapshot and queues
-	 * its children. Skips a znode that is ephemeral, deleted or unreadable, which
-	 * includes an ACL with a masked digest. Fails the backup if a reply is incomplete or
+	 * its children. Skips an ephemeral or deleted znode, and passes an unreadable one to
+	 * {@link #handleUnreadable}. A masked digest in the ACL counts as unreadable, except
+	 * on {@code /} and {@code /zookeeper}. Fails the backup if a reply is incomplete or
 	 * the connection is lost.
 	 */
 	private void completeRead(PendingRead reading) throws KeeperException, IOException, InterruptedException {

@@ -31,6 +31,9 @@ final class PathList {
 		return true;
 	}
 
+	/**
+	 * Returns the number of added paths, including those that were not retained.
+	 */
 	int count() {
 		return this.count;
 	}

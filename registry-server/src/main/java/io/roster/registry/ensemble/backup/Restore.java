@@ -142,7 +142,8 @@ final class Restore {
 	/**
 	 * Recreates the selected instances with health checks, because no client registers
 	 * them again, and records each as created or refused. Skips an instance if its record
-	 * still exists, or if its service now has an instance at the same address and port.
+	 * still exists, or if its service now has an instance at the same address and port. A
+	 * dry run only validates the writes.
 	 */
 	private void restoreInstances() throws KeeperException, InterruptedException {
 		List<CheckedInstances.SavedRegistration> saved = this.survey.instances.registrations()

@@ -119,7 +119,7 @@ final class RestoreScope {
 
 	/**
 	 * Returns the sorted paths of the other installations in the selected part of the
-	 * backup. The restore leaves them unchanged.
+	 * backup, except the selected team. The restore leaves them unchanged.
 	 */
 	List<String> installations() {
 		return this.installations.stream()
@@ -129,7 +129,8 @@ final class RestoreScope {
 	}
 
 	/**
-	 * Checks that the selected path, if any, exists in the backup and can be restored.
+	 * Checks that the selected path, if any, exists in the backup and can be restored. A
+	 * path that belongs to a team only has to exist.
 	 * @throws InvalidRequestException if the path is missing or out of scope
 	 */
 	void validateSelection() {
@@ -166,8 +167,8 @@ final class RestoreScope {
 	/**
 	 * Returns whether the given znode is of a kind that is never restored: the root, an
 	 * ephemeral znode, internal data of Roster or ZooKeeper, data of another
-	 * installation, an instance or the state of a lock. Team records, lane shares, quotas
-	 * and lock declarations are not excluded.
+	 * installation, an instance or the state of a lock. Configuration, the records and
+	 * root znodes of teams, lane shares, quotas and lock declarations are not excluded.
 	 */
 	private boolean isExcluded(StoredZnode znode) {
 		String path = znode.path();
@@ -239,9 +240,10 @@ final class RestoreScope {
 
 	/**
 	 * Returns whether the given znode keeps its current data if it already exists. This
-	 * applies to ZooKeeper's quota statistics, to znodes that hold a team's current
-	 * passwords or roots, and to znodes outside the selected subtree, such as its
-	 * ancestors.
+	 * applies to ZooKeeper's quota statistics, and to znodes outside the selected
+	 * subtree, such as its ancestors. It also applies to team records and to a team's
+	 * root znode that is empty in the backup, because these hold the team's current
+	 * passwords or roots.
 	 */
 	boolean keepsData(StoredZnode znode) {
 		String path = znode.path();

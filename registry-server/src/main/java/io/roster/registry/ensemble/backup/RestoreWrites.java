@@ -60,7 +60,8 @@ final class RestoreWrites {
 
 	/**
 	 * Returns an instance that writes through a team's session and records its results in
-	 * the same lists. New znodes inherit the ACLs of the team's roots, because the team
+	 * the same lists. Blocks while it reads the ACLs of the team's lock and configuration
+	 * roots. New znodes inherit those that {@link #inheritAcl} accepts, because the team
 	 * may have users that are unknown to this server.
 	 */
 	RestoreWrites forTeam(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
@@ -131,8 +132,8 @@ final class RestoreWrites {
 	}
 
 	/**
-	 * Adds the path to the given list if the write succeeded, and records it as refused
-	 * otherwise.
+	 * Adds the path, prefixed with the team's path if any, to the given list if the write
+	 * succeeded, and records it as refused otherwise.
 	 */
 	void recordResult(PathList done, String path, Reply reply) {
 		if (reply.isDone()) {

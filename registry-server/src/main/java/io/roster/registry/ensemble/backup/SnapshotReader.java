@@ -101,7 +101,8 @@ final class SnapshotReader {
 	}
 
 	/**
-	 * Reads the snapshot's table of ACLs, keyed by the numbers that the znodes refer to.
+	 * Reads the snapshot's table of ACLs, keyed by the numbers that the znodes refer to,
+	 * and adds the open ACL, which the table omits.
 	 */
 	private static Map<Long, List<ACL>> readAcls(InputArchive archive) throws IOException {
 		Map<Long, List<ACL>> acls = new HashMap<>();
@@ -121,7 +122,8 @@ final class SnapshotReader {
 
 	/**
 	 * Reads the data, ACL and stat of the znode whose path has just been read, and
-	 * validates the path. An empty name denotes the root.
+	 * validates the path. An empty name denotes the root, and an unknown ACL number
+	 * yields the open ACL.
 	 */
 	private static StoredZnode readZnode(@Nullable String name, InputArchive archive, Map<Long, List<ACL>> acls)
 			throws IOException {

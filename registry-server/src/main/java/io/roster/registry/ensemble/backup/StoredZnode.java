@@ -30,7 +30,8 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	private static final long WITH_TTL = 0xff0000;
 
 	/**
-	 * Creates the stored form of a znode that was read from a running ensemble.
+	 * Creates the stored form of a znode that was read from a running ensemble, in which
+	 * {@code cversion} is the {@link #countCreatedChildren number of created children}.
 	 */
 	static StoredZnode of(String path, byte @Nullable [] data, List<ACL> acl, Stat current) {
 		return new StoredZnode(path, data, acl,

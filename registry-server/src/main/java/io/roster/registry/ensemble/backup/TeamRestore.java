@@ -40,8 +40,9 @@ final class TeamRestore {
 	 * <p>
 	 * On an empty ensemble, a team's process may have created its chroot with an ACL for
 	 * its own users only. In that case, the given session additionally logs in as the
-	 * team and corrects the ACLs of that znode and its unreadable parents. Records a
-	 * refusal if an ACL may not be changed. A dry run only logs in.
+	 * team and corrects the ACLs of that znode and its unreadable parents, skipping those
+	 * that remain unreadable. Records a refusal if an ACL may not be changed. A dry run
+	 * only logs in.
 	 */
 	void regainAccess(SeparateSession session, String team) throws KeeperException, InterruptedException {
 		ZnodeAccess teamAccess = Objects.requireNonNull(this.teams.get(team));
@@ -94,6 +95,8 @@ final class TeamRestore {
 
 	/**
 	 * Restores the given path if it belongs to a team, and does nothing otherwise.
+	 * Rejects a path that cannot be restored within the team. Except in a dry run, also
+	 * creates the team's {@code /roster} if it is missing.
 	 * @return whether fencing tokens were raised, which happens only when a whole team is
 	 * restored
 	 */

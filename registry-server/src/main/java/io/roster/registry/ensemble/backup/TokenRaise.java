@@ -16,8 +16,8 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 
 /**
- * An operation that raises the floor of the fencing tokens, for this installation and for
- * its teams.
+ * An operation that raises the floor, the stored lower bound for new fencing tokens, for
+ * this installation and for its teams.
  *
  * @param now the current time on this server
  * @param lastWriteTime the latest timestamp of a znode, in the ensemble or in the backup
@@ -36,8 +36,10 @@ record TokenRaise(Instant now, Instant lastWriteTime, long zxid, String ownLockR
 	private static final int SKEW_SECONDS = 60;
 
 	/**
-	 * Raises the floor below the given lock root. Records a refusal if a write fails, if
-	 * higher tokens would overflow, or if this server's clock is behind the data.
+	 * Raises the floor of the given lock root above both its current value and that in
+	 * the backup. Records a refusal if a write fails, if higher tokens would overflow, or
+	 * if this server's clock is more than a minute behind the data. In the last two
+	 * cases, the floor is still written. A dry run only validates the writes.
 	 * @param chroot the path of the team whose session is used, or empty for this
 	 * installation
 	 * @return whether the floor was raised without a refusal
@@ -87,8 +89,9 @@ record TokenRaise(Instant now, Instant lastWriteTime, long zxid, String ownLockR
 	}
 
 	/**
-	 * Creates a persistent znode and any missing parents. An existing znode counts as
-	 * success.
+	 * Creates a persistent znode and any missing parents with the {@code SHARED} ACL, and
+	 * waits for the reply. An existing znode counts as success. A dry run creates
+	 * nothing.
 	 */
 	private static Reply create(RestoreWrites writes, String path, byte[] data)
 			throws KeeperException, InterruptedException {

@@ -53,8 +53,8 @@ final class ZnodeRestore {
 	private long pendingBytes;
 
 	/**
-	 * Starts restoring the given znode. Blocks if too many requests or bytes are in
-	 * flight.
+	 * Starts restoring the given znode. Blocks in {@link #awaitAll} if too many requests
+	 * or bytes are in flight.
 	 */
 	void restore(StoredZnode znode) throws KeeperException, InterruptedException {
 		this.pending.add(this.session.stat(znode.path()).thenCompose((current) -> createOrUpdate(znode, current)));
@@ -175,8 +175,10 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Returns whether the given znode holds a lock declaration, including one from a
-	 * lock-service with a different root.
+	 * Returns whether the given znode holds a lock declaration. Outside this
+	 * installation's shared roots, the data must be exactly what a lock-service with a
+	 * different root would write. Configuration, and data of more than 100 bytes, never
+	 * qualify.
 	 */
 	private boolean isLock(StoredZnode znode) {
 		if (znode.size() == 0 || znode.size() > 100 || this.scope.isConfiguration(znode.path())) {

@@ -38,8 +38,9 @@ record MemberList(EmbeddedProperties properties) {
 	}
 
 	/**
-	 * Returns the configured members, numbered from 1. A plain host name gets the ports
-	 * 2888 and 3888 and the configured client port.
+	 * Returns the configured members, numbered from 1. An entry without a semicolon is
+	 * taken as a host name, and gets the ports 2888 and 3888 and the configured client
+	 * port.
 	 */
 	List<ServerEntry> servers() {
 		List<ServerEntry> servers = new ArrayList<>();

@@ -55,8 +55,8 @@ final class MemberLogin extends Configuration {
 	}
 
 	/**
-	 * Returns the JAAS options with the passwords that this member accepts, under each
-	 * user's name and alias.
+	 * Returns the JAAS options with the passwords that this member accepts: each password
+	 * under its alias, and the first password of each user also under the user's name.
 	 */
 	private Map<String, String> acceptedLogins() {
 		Map<String, String> passwords = new HashMap<>();

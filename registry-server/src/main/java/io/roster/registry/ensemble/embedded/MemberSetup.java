@@ -22,9 +22,10 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 	 * Returns the configuration of a standalone server if no members are listed, and
 	 * otherwise of an ensemble member whose quorum ports listen on all addresses.
 	 * <p>
-	 * Members need a ZooKeeper user and must authenticate to each other, either with a
-	 * password, for which this method installs {@link MemberLogin}, or with mandatory TLS
-	 * from the shared secret. Any other setup is rejected.
+	 * Members need a ZooKeeper user and must authenticate to each other. If all of
+	 * Roster's own users have passwords, this method installs {@link MemberLogin} as the
+	 * JVM-wide JAAS configuration. If any uses a certificate, TLS must be mandatory and
+	 * come from the shared secret. Any other setup is rejected.
 	 */
 	MemberConfig toConfig() {
 		if (this.properties.members().isEmpty()) {

@@ -37,8 +37,8 @@ record PermittedNames(List<String> domains) {
 	}
 
 	/**
-	 * Returns the X.509 name constraints. The result does not depend on the order of the
-	 * domains.
+	 * Returns the X.509 name constraints, which permit only the configured domains and
+	 * the loopback names. The result does not depend on the order of the domains.
 	 */
 	NameConstraints constraints() {
 		return new NameConstraints(subtrees(), null);

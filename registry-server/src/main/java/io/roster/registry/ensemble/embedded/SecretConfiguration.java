@@ -27,9 +27,9 @@ import org.springframework.core.env.Environment;
 class SecretConfiguration {
 
 	/**
-	 * Creates the SSL bundle, with a certificate for this member's host names, the server
-	 * address, the additionally configured names and the loopback addresses. Fails if
-	 * this process has no embedded member.
+	 * Creates the SSL bundle, with a certificate for this member's host names and the
+	 * server address (except wildcard addresses), the additionally configured names and
+	 * the loopback addresses. Fails if this process has no embedded member.
 	 */
 	@Bean
 	SecretBundle secretBundle(SecretProperties secret, EmbeddedProperties member, Environment environment)
@@ -50,8 +50,8 @@ class SecretConfiguration {
 	}
 
 	/**
-	 * Writes {@code ca.crt} to the data directory, after the member has started and
-	 * locked that directory.
+	 * Returns a bean that writes {@code ca.crt} to the member's data directory at
+	 * startup, and logs the path. The directory must exist by then.
 	 */
 	@Bean
 	InitializingBean issuersFile(SecretBundle bundle, EmbeddedMember member) {

@@ -176,6 +176,10 @@ final class SecretIssuer {
 		return new GeneralName(GeneralName.dNSName, host);
 	}
 
+	/**
+	 * Starts a certificate from this issuer that is valid from the year 2000 and never
+	 * expires.
+	 */
 	private X509v3CertificateBuilder newCertificateBuilder(BigInteger serial, X500Name subject,
 			SubjectPublicKeyInfo publicKey) {
 		// Use the root locale, because some locales have different digits or calendars.

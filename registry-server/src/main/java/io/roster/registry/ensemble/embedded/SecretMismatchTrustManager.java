@@ -19,8 +19,8 @@ import org.springframework.boot.ssl.SslManagerBundle;
 
 /**
  * A trust manager that logs a warning if a server presents a certificate issued from a
- * different shared secret. All trust decisions are delegated to the JVM's trust manager.
- * Client certificates are not logged, because anyone can connect.
+ * different shared secret. All trust decisions are delegated to the first trust manager
+ * of the given bundle. Client certificates are not logged, because anyone can connect.
  */
 @Slf4j
 final class SecretMismatchTrustManager extends X509ExtendedTrustManager {

@@ -116,9 +116,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * Returns the likely reason why a member is still looking for a leader. If enough
-	 * members are running for a quorum, the member is unable to log in or to join.
-	 * Otherwise it is waiting for a majority.
+	 * Returns the likely reason why a member is still looking for a leader. If a majority
+	 * is known to be running, the member is unable to log in or, where the members use no
+	 * login, to join. Otherwise it is waiting for a majority.
 	 */
 	private FindingType explainLooking(@Nullable Boolean quorum) {
 		long running = countVoters(EnumSet.of(MemberState.SERVING, MemberState.LOOKING));
@@ -186,9 +186,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * Returns whether the given status is for an address that does not serve, while all
-	 * voters are known under other addresses. Such an address must not be counted as an
-	 * additional member.
+	 * Returns whether the given status is for a presumed voter that has no id and does
+	 * not serve, while all voters are known under other addresses. Such an address must
+	 * not be counted as an additional member.
 	 */
 	private boolean isUnlisted(MemberStatus member) {
 		long identified = this.status.members().stream().filter((each) -> each.voter() && each.id() != null).count();
@@ -200,6 +200,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return (member.id() != null) ? this.reports.get(member.id()) : null;
 	}
 
+	/**
+	 * Returns the highest epoch in the members' responses, or 0 if there is none.
+	 */
 	private long newestEpoch() {
 		return this.status.members()
 			.stream()

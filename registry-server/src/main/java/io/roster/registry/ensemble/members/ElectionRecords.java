@@ -69,6 +69,7 @@ final class ElectionRecords implements AutoCloseable {
 
 	/**
 	 * Queues the given election to be stored by the next call to {@link #flush()}.
+	 * {@link #all()} includes it immediately.
 	 */
 	void add(ElectionView election) {
 		this.pending.put(election.epoch(), election);

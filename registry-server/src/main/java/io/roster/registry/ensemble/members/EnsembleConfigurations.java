@@ -73,9 +73,10 @@ class EnsembleConfigurations {
 	}
 
 	/**
-	 * Reads the entries of {@code /zookeeper/config}. Returns an empty map if a chroot,
-	 * an ACL or an outage prevents this, in which case the members may still report the
-	 * list of servers themselves.
+	 * Reads the entries of {@code /zookeeper/config}, blocking for at most
+	 * {@link MemberSurvey#TIMEOUT}. Returns an empty map if a chroot, an ACL or an outage
+	 * prevents this, in which case the members may still report the list of servers
+	 * themselves.
 	 */
 	private Map<String, String> readConfigZnode() {
 		if (this.coordination.sessionId().isEmpty()) {

@@ -24,6 +24,10 @@ class EnsembleController {
 
 	private final EnsembleConfigurations configurations;
 
+	/**
+	 * Returns the state of the ensemble. Blocks while the members are queried, unless the
+	 * last result is still fresh.
+	 */
 	@Operation(summary = "Get the status of the ZooKeeper members",
 			description = "Returns the state of each member, and findings with the cause and the remedy of each "
 					+ "problem. The field quorum is true if a majority reports a leader, or if the session of this "

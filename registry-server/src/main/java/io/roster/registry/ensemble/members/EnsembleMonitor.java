@@ -38,7 +38,8 @@ import org.springframework.stereotype.Component;
 /**
  * Monitors the ensemble for other components of this process. Periodically surveys all
  * members, that is, requests their status, and notifies listeners of changes and
- * elections. Listeners are called one at a time and must not block.
+ * elections. Listeners of the same kind are called one at a time, and no listener may
+ * block.
  */
 @Slf4j
 @Component
@@ -211,8 +212,9 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Diagnoses the ensemble from the given status and the reports of the embedded
-	 * members.
+	 * Diagnoses the ensemble from the given status and the stored reports of the embedded
+	 * members. The report on this process's own member is created afresh, which measures
+	 * its disk.
 	 */
 	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.ServerState server) {
 		Map<Integer, MemberReport> known = new HashMap<>();
@@ -294,8 +296,9 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Runs the periodic survey. Then stores the embedded member's report, unless it is
-	 * the only member, and the pending elections and availability changes.
+	 * Runs a survey unless the cached one is fresh. Then starts to store the embedded
+	 * member's report, unless it is the only member, and the pending elections and
+	 * availability changes.
 	 */
 	private void survey() {
 		EnsembleStatus status = status();

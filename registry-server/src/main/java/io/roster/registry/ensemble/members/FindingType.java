@@ -129,6 +129,9 @@ enum FindingType {
 			return valueOf(finding.severity().toUpperCase(Locale.ROOT));
 		}
 
+		/**
+		 * Returns the name in lower case.
+		 */
 		String text() {
 			return name().toLowerCase(Locale.ROOT);
 		}

@@ -100,8 +100,9 @@ final class MemberChanges {
 	}
 
 	/**
-	 * Adds an unconfirmed change for each member, and for the quorum, whose availability
-	 * differs from the last survey. Then remembers the new state.
+	 * Adds an unconfirmed change for each member with a known id, and for the quorum,
+	 * whose availability differs from the last survey. Before its first survey, each
+	 * counts as unavailable. Then remembers the new state.
 	 */
 	private void detectChanges(EnsembleStatus status, Instant now) {
 		Map<Integer, Boolean> answers = new TreeMap<>(this.lastAvailability);

@@ -55,8 +55,9 @@ final class MemberReports {
 	}
 
 	/**
-	 * Replaces the member's report if it has changed or its znode belongs to another
-	 * session. Does nothing while the mirror is stale. Neither blocks nor retries.
+	 * Stores the member's report in a new ephemeral znode, which replaces any existing
+	 * one. Does nothing if this session has already stored the same report, or while the
+	 * mirror is stale. Neither blocks nor retries.
 	 */
 	void write(int member, MemberReport report) {
 		if (this.mirror.stale()) {

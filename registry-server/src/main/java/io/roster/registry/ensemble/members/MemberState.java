@@ -48,6 +48,9 @@ enum MemberState {
 		return MemberStatus.REFUSING.equals(member.problem()) ? DOWN : UNKNOWN;
 	}
 
+	/**
+	 * Returns the name in lower case.
+	 */
 	String text() {
 		return name().toLowerCase(Locale.ROOT);
 	}

@@ -67,7 +67,7 @@ final class MemberSurvey {
 
 	/**
 	 * Registers a configured server as a voter or an observer, with its id and display
-	 * address.
+	 * address. The embedded member itself is registered under its local address.
 	 */
 	private void addConfigured(ServerEntry server, EmbeddedMember embedded) {
 		MemberAddress name = server.reachableClient(embedded.config().client().port());
@@ -126,9 +126,9 @@ final class MemberSurvey {
 	}
 
 	/**
-	 * Returns whether the given status is known to list all voters. A single address is
-	 * not enough unless the server is known to be standalone, because it may belong to
-	 * one of several members or to a load balancer.
+	 * Returns whether the given status is assumed to list all voters, which is the case
+	 * if it has several voters or the server is known to be standalone. Any other single
+	 * address may belong to one of several members or to a load balancer.
 	 */
 	boolean listsAllVoters(EnsembleStatus status) {
 		return this.isStandalone || status.voters() > 1;

@@ -114,7 +114,8 @@ class ZnodeRequests {
 	}
 
 	/**
-	 * Commits the given operation and its change log record in one transaction.
+	 * Commits the given operation and its change log record in one transaction, and
+	 * completes with the znode of the operation.
 	 */
 	private CompletableFuture<Node> commit(Op operation, ChangeLogEntry change) {
 		return Tasks.withTimeout(Znodes.of(this.coordination)

@@ -47,12 +47,15 @@ class ZnodeSearch {
 	private final WriterThreads threads;
 
 	/**
-	 * Searches the descendants of the given znode. The result is empty and marked as
-	 * incomplete if other searches keep this one from starting within two seconds.
+	 * Searches the descendants of the given znode asynchronously. The result is empty and
+	 * marked as incomplete if other searches keep this one from starting within two
+	 * seconds.
 	 * @param root the znode to search below, which must exist
-	 * @param text the text to find in the paths, ignoring case
+	 * @param text the text to find in the paths, ignoring case. A match must reach into
+	 * the last segment of a path
 	 * @param limit the maximum number of paths to return
-	 * @param visible a predicate that matches the paths that the caller may see
+	 * @param visible a predicate that matches the paths that the caller may see. Other
+	 * znodes are skipped with their descendants
 	 */
 	CompletableFuture<FoundZnodes> find(String root, String text, int limit, Predicate<String> visible) {
 		CompletableFuture<Boolean> permit = CompletableFuture.supplyAsync(this::acquirePermit, this.threads::execute);

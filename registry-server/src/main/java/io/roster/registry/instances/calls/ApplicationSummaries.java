@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains a summary of each application that has registered instances or call reports.
+ * Suspect instances, which are still listed although their znodes are gone, do not count.
  * A summary is recomputed only if the application has changed.
  * <p>
  * Only {@link #markChanged(String)} is thread-safe.
@@ -146,9 +147,10 @@ final class ApplicationSummaries {
 	}
 
 	/**
-	 * Returns the applications that report trouble or call a service with an ejected
-	 * instance, as of the last {@link #refreshAndGetAll()}. These applications are
-	 * sufficient to determine which services are failing and which instances are sick.
+	 * Returns the applications that report ejections or failed requests, or call a
+	 * service with an ejected instance, as of the last {@link #refreshAndGetAll()}. These
+	 * applications are sufficient to determine which services are failing and which
+	 * instances are sick, that is, ejected by most callers.
 	 */
 	Set<ApplicationSummary> findAffectedByTrouble() {
 		Set<ApplicationSummary> affected = new HashSet<>(this.reportingTrouble);

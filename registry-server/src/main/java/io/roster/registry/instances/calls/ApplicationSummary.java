@@ -38,7 +38,8 @@ final class ApplicationSummary {
 	final boolean truncated;
 
 	/**
-	 * The registered instances of the application, excluding suspect instances.
+	 * The registered instances of the application, excluding suspect instances, which are
+	 * still listed although their znodes are gone.
 	 */
 	final List<Instance> instances;
 
@@ -83,7 +84,10 @@ final class ApplicationSummary {
 			.count();
 	}
 
-	/** Returns whether an instance reports an ejection or failed requests. */
+	/**
+	 * Returns whether an instance reports an ejection, or the combined calls to any
+	 * service have a failure percentage above 0.
+	 */
 	boolean reportsTrouble() {
 		return !this.reportsWithEjections.isEmpty()
 				|| this.calls.values().stream().anyMatch((sum) -> sum.failed().percent() > 0);

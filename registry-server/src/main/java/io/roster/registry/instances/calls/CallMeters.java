@@ -15,8 +15,8 @@ import io.roster.registry.instances.calls.CallsView.EjectionView;
 import io.roster.registry.instances.calls.CallsView.FailureView;
 
 /**
- * Publishes two gauges for each service: the number of sick instances, and the share of
- * failed requests.
+ * Publishes two gauges for each service: the number of sick instances, which most callers
+ * have ejected, and the share of failed requests.
  */
 final class CallMeters {
 
@@ -40,8 +40,9 @@ final class CallMeters {
 	}
 
 	/**
-	 * Updates the gauge values from the given view. Registers the gauges again if the set
-	 * of registered or failing services has changed.
+	 * Updates the gauge values from the given view, using only its first
+	 * {@link CallsView#MAX_FAILURES} failing services. Registers the gauges again if the
+	 * set of registered or failing services has changed.
 	 */
 	void update(CallsView view, Set<String> registered) {
 		Set<String> failingBefore = this.failureRatios.keySet();

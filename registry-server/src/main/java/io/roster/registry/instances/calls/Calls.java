@@ -89,7 +89,8 @@ public class Calls {
 
 	/**
 	 * Registers a listener that is invoked as soon as the calls are loaded, and after
-	 * each change. The listener must not block.
+	 * each change. If they are already loaded, the first invocation happens within this
+	 * method. The listener must not block.
 	 */
 	public Subscription subscribe(Runnable listener) {
 		this.listeners.add(listener);

@@ -28,7 +28,8 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 
 	/**
 	 * Returns a copy that contains only the calls from and to the given service, its
-	 * failures and ejections, and the cut-off callers that take part in these calls.
+	 * failures and ejections, and the cut-off instances of the applications that make
+	 * these calls. The number of instances without a report still covers all services.
 	 */
 	CallsView filterByService(String service) {
 		List<CallView> related = this.calls.stream()

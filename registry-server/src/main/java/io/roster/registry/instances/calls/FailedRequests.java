@@ -44,7 +44,8 @@ record FailedRequests(int instances, int sumOfPercents, ReportedFailure worst) {
 	}
 
 	/**
-	 * Returns the average percentage of failed requests, or 0 if no instance reports.
+	 * Returns the average percentage of failed requests, rounded down, or 0 if no
+	 * instance reports.
 	 */
 	int percent() {
 		return (this.instances > 0) ? this.sumOfPercents / this.instances : 0;

@@ -21,7 +21,8 @@ record CatalogView(String revision, boolean stale, long ageMs, List<Entry> servi
 	 *
 	 * @param name the name of the service
 	 * @param instances the total number of instances
-	 * @param up the number of instances that receive requests
+	 * @param up the number of instances with the status {@code UP}, except those whose
+	 * znodes are gone
 	 */
 	record Entry(String name, int instances, int up) {
 	}

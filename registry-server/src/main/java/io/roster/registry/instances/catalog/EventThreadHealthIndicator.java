@@ -18,6 +18,11 @@ class EventThreadHealthIndicator implements HealthIndicator {
 
 	private final Coordination coordination;
 
+	/**
+	 * Returns {@code DOWN} if the event thread has been blocked for two minutes, and logs
+	 * its stack trace once. Returns {@code UP} otherwise, even without a connection to
+	 * ZooKeeper.
+	 */
 	@Override
 	public Health health() {
 		if (this.coordination.checkEventThread()) {

@@ -49,15 +49,16 @@ public class LongPolls extends GracefulLifecycle {
 	private final Set<Runnable> openPolls = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Responds to a request when a change occurs or the wait times out. Rejects the
-	 * request if too many requests are open.
+	 * Responds to a request when a change occurs or the wait times out, or without
+	 * waiting if the server is stopping. Rejects the request if too many requests are
+	 * open.
 	 * @param <T> the type of the response
 	 * @param request the current request
 	 * @param wait the maximum time to wait
 	 * @param subscribe subscribes a callback to the change. The callback must also be
 	 * invoked if the change has already occurred. The subscription is closed when the
 	 * wait ends
-	 * @param responseSupplier creates the response after the wait
+	 * @param responseSupplier creates the response after the wait, on a background thread
 	 * @return the deferred response
 	 */
 	public <T> DeferredResult<T> respondOnChange(HttpServletRequest request, Duration wait,

@@ -87,8 +87,9 @@ class ServiceStream implements StreamSource {
 	}
 
 	/**
-	 * Creates a heartbeat event. The stream of all services first checks whether every
-	 * service has been sent, and is reported as stale and incomplete until then.
+	 * Creates a heartbeat event with the staleness and age of the directory. The stream
+	 * of all services is reported as stale and incomplete until a call finds the
+	 * directory up to date and every service sent. From then on, it stays complete.
 	 */
 	@Override
 	public StreamEvent heartbeat() {

@@ -30,10 +30,14 @@ class ServiceViewCache {
 	private final ServiceCache<Instances> serializedInstances;
 
 	/**
-	 * The number of instances of each service that receive requests.
+	 * The number of instances of each service that are up and not suspect. A suspect
+	 * instance is still listed although its znode is gone.
 	 */
 	private final ServiceCache<Long> upCounts;
 
+	/**
+	 * Creates the caches, which subscribe to the directory to evict outdated entries.
+	 */
 	ServiceViewCache(JsonMapper json, Directory directory) {
 		this.json = json;
 		this.directory = directory;

@@ -52,7 +52,8 @@ final class CheckRounds implements SmartLifecycle {
 	private static final Duration SLOW_CALL_THRESHOLD = Duration.ofSeconds(1);
 
 	/**
-	 * The period after registration in which a failing instance is called more often.
+	 * The period after a check is first scheduled in which a failing instance is called
+	 * more often.
 	 */
 	private static final Duration STARTUP_PERIOD = Duration.ofMinutes(1);
 
@@ -328,8 +329,9 @@ final class CheckRounds implements SmartLifecycle {
 
 		/**
 		 * Starts a call if this replica is responsible for the registration. Otherwise,
-		 * discards the latest result and tries again after the interval. The call is
-		 * limited to a second, unless the previous call was slow.
+		 * discards the latest result, removes the check from the mass failure detection,
+		 * and tries again after the interval. The call is limited to a second, unless the
+		 * previous call was slow.
 		 */
 		private void run() {
 			if (!CheckRounds.this.replicas.isResponsibleFor(this.registrationId)) {
@@ -375,9 +377,10 @@ final class CheckRounds implements SmartLifecycle {
 		/**
 		 * Processes the result of a call, unless the check is cancelled. A call that
 		 * exceeded a shortened timeout is repeated in the slow pool. Otherwise, counts
-		 * the result, notes whether the call was slow, and schedules the next run. Stores
-		 * the result if it is new, has occurred often enough in a row, and is not part of
-		 * a mass failure.
+		 * the result, notes whether the call was slow, reports a change to the mass
+		 * failure detection, and schedules the next run. Stores the result if it is the
+		 * first or differs from the stored state, provided that it has occurred often
+		 * enough in a row and is not part of a mass failure.
 		 */
 		private void handleResult(ProbeResult result, Duration callDuration, Duration timeout, long runStartNanos) {
 			if (this.cancelled) {
@@ -408,9 +411,10 @@ final class CheckRounds implements SmartLifecycle {
 
 		/**
 		 * Schedules the run that follows a completed call, one interval after this run
-		 * began, but with a pause at least as long as the call. A failing instance is
-		 * called every second during the first minute of this check. Later, it is called
-		 * less often if it is also slow.
+		 * began, but with a pause at least as long as the call. If the call failed and
+		 * the check is already stored as failing, the interval is one second during the
+		 * first minute of this check. Later, such an instance is called less often if it
+		 * is also slow.
 		 */
 		private void scheduleNextRun(boolean critical, Duration callDuration, long runStartNanos) {
 			boolean stillFailing = critical && this.check.fails();

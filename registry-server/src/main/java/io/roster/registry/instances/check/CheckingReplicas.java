@@ -77,8 +77,9 @@ public final class CheckingReplicas implements AutoCloseable {
 	}
 
 	/**
-	 * Handles an event of the replicas' mirror. Joins again if the session is new, or if
-	 * the znode of this replica was deleted.
+	 * Handles an event of the replicas' mirror. Forgets the name of a deleted znode of
+	 * this process. Joins again if the session is new, the last attempt failed, or the
+	 * current znode of this replica was deleted.
 	 */
 	private void onMirrorEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted) {

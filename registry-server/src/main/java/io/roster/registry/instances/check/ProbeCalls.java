@@ -142,8 +142,9 @@ final class ProbeCalls {
 	}
 
 	/**
-	 * Builds the text of the HTTP/1.1 request. The probe's headers override the defaults
-	 * for {@code Host}, {@code User-Agent} and {@code Accept}.
+	 * Builds the text of the HTTP/1.1 request, with {@code Connection: close} and the
+	 * probe's headers. Unless they are blank, these override the defaults for
+	 * {@code Host}, {@code User-Agent} and {@code Accept}.
 	 */
 	private static String buildRequest(Probe probe) {
 		StringBuilder request = new StringBuilder(probe.method() + " " + probe.path() + " HTTP/1.1\r\n");

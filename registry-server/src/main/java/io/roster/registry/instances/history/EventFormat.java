@@ -30,9 +30,10 @@ final class EventFormat {
 	}
 
 	/**
-	 * Reads the events in a znode. An event without a zxid, which no replica observed
-	 * directly, gets the zxid that created the znode. That zxid is later than all
-	 * previously published events, and is the same on all replicas.
+	 * Reads the events in a znode, or none if its data is missing or malformed. An event
+	 * without a zxid, which no replica observed directly, gets the zxid that created the
+	 * znode. That zxid is later than all previously published events, and is the same on
+	 * all replicas.
 	 */
 	static List<EventRecord> readEvents(Node node) {
 		return Arrays.stream(read(node, EventRecord[].class, new EventRecord[0]))
@@ -52,7 +53,8 @@ final class EventFormat {
 	}
 
 	/**
-	 * Reads the instances that were registered when the given state znode was written.
+	 * Reads the instances that were registered when the given state znode was written, or
+	 * none if its data is missing or malformed.
 	 */
 	static List<KnownInstance> readInstances(Node node) {
 		return List.of(read(node, KnownInstance[].class, new KnownInstance[0]));

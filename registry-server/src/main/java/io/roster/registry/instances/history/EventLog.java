@@ -86,7 +86,8 @@ final class EventLog {
 	}
 
 	/**
-	 * Removes events from the start of the log while they are older than the given time.
+	 * Removes events from the start of the log while they are older than the given time,
+	 * and records them as discarded.
 	 */
 	synchronized void evictBefore(Instant oldest) {
 		while (!this.ordered.isEmpty() && this.ordered.first().at().isBefore(oldest)) {

@@ -123,6 +123,9 @@ final class EventStore {
 	 */
 	private long maxStateInstances = Long.MAX_VALUE;
 
+	/**
+	 * Creates the store, and starts mirroring the history's znodes.
+	 */
 	EventStore(Coordination coordination, HistoryProperties properties, Executor thread) {
 		this.thread = thread;
 		this.properties = properties;
@@ -245,8 +248,9 @@ final class EventStore {
 	}
 
 	/**
-	 * Writes one batch of pending events, and removes them from the queue on success.
-	 * Events without a zxid are included only if they are due.
+	 * Writes up to {@link #BATCH_SIZE} pending events asynchronously as one batch, and
+	 * removes them from the queue on success. Events with a zxid are included even if
+	 * they are not due yet, and the others only if they are.
 	 */
 	private void writePendingEvents(Znodes znodes, long now) {
 		List<EventRecord> batch = this.pending.values()
@@ -275,8 +279,8 @@ final class EventStore {
 	}
 
 	/**
-	 * Returns the paths of the oldest batches that exceed the retention period or the
-	 * maximum number of events, up to {@link #BATCHES_PER_CLEANUP} batches.
+	 * Returns the paths of the oldest batches whose events are all beyond the retention
+	 * period or the maximum number of events, up to {@link #BATCHES_PER_CLEANUP} batches.
 	 */
 	private List<String> findExpiredBatches() {
 		int total = this.batches.values().stream().mapToInt(Batch::events).sum();
@@ -311,8 +315,9 @@ final class EventStore {
 	}
 
 	/**
-	 * Replaces small batches, oldest first, with a single batch in one transaction. Does
-	 * nothing unless at least {@link #BATCHES_PER_CLEANUP} batches fit.
+	 * Replaces small batches, oldest first, with a single batch of up to
+	 * {@link #BATCH_SIZE} events, in one asynchronous transaction. Does nothing unless at
+	 * least {@link #BATCHES_PER_CLEANUP} batches fit.
 	 */
 	private void mergeSmallBatches(Znodes znodes) {
 		List<Node> merged = new ArrayList<>();

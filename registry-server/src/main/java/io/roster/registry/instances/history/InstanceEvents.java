@@ -52,7 +52,8 @@ final class InstanceEvents {
 	private final Map<Long, Integer> instancesPerSession = new HashMap<>();
 
 	/**
-	 * Returns the instances that are registered according to the events processed so far.
+	 * Returns a live view of the instances that are registered according to the events
+	 * processed so far.
 	 */
 	Collection<KnownInstance> getKnownInstances() {
 		return this.knownInstances.values();
@@ -118,8 +119,9 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Removes the known instances below the root that are missing from the snapshot, and
-	 * adds an {@code UNSEEN} departure to the list for each.
+	 * Removes the known instances below the root whose znodes are missing from the
+	 * snapshot or have been recreated, and adds an {@code UNSEEN} departure to the list
+	 * for each.
 	 */
 	private void removeMissing(String root, Snapshot snapshot, Instant now, List<Observation> observations) {
 		List<KnownInstance> gone = this.knownInstances.values()
@@ -182,9 +184,9 @@ final class InstanceEvents {
 
 	/**
 	 * Determines why an instance left without a deregistration marker. Returns
-	 * {@code EXPIRED} if its session owns no other instance, or if it was registered over
-	 * HTTP and its record is gone. Returns {@code REMOVED} otherwise. Called a second
-	 * after the departure.
+	 * {@code EXPIRED} for an ephemeral instance whose session owns no other instance, and
+	 * for a persistent one that was registered over HTTP and whose record is gone.
+	 * Returns {@code REMOVED} otherwise. Called a second after the departure.
 	 * @see Cause
 	 */
 	Cause determineCause(KnownInstance gone) {
@@ -200,8 +202,8 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Parses the instance in a znode. Returns {@code null} if the znode is not an
-	 * instance, or is a copy from the reserve of another data centre.
+	 * Parses the instance in a znode. Returns {@code null} if the znode has no stat, is
+	 * not an instance, or is a copy from the reserve of another data centre.
 	 */
 	private @Nullable KnownInstance parseInstance(Node node) {
 		Stat stat = node.stat();

@@ -100,7 +100,8 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * Starts loading the stored history, and invalidates all earlier subscriptions.
+	 * Starts loading the stored history, marks all instance mirrors as not yet synced,
+	 * and invalidates all earlier subscriptions.
 	 */
 	private void start() {
 		this.unsyncedMirrors.addAll(this.instanceMirrors);
@@ -260,8 +261,9 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * Publishes the queued events that are due, evicts expired events, and lets the store
-	 * do its periodic work. Does nothing while any mirror is disconnected.
+	 * Publishes the queued events in order, up to the first that is not due yet. Then
+	 * evicts expired events, and lets the store do its periodic work. Does nothing while
+	 * any mirror is disconnected.
 	 */
 	private void tick() {
 		if (mirrors().anyMatch((mirror) -> mirror.handle() == null)) {
@@ -279,9 +281,9 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * Determines the final cause of an observed event and, unless the event is already
-	 * known, queues it for storage. An event with a zxid is also added to the log and
-	 * passed to the listeners immediately.
+	 * Queues an observed event for storage, unless it is already known. The cause of an
+	 * unexplained departure is determined first. A new event with a zxid is also added to
+	 * the log and passed to the listeners immediately.
 	 */
 	private void publish(Observation observation) {
 		EventRecord eventRecord = observation.eventRecord();

@@ -99,6 +99,7 @@ final class ImportBatch {
 
 	/**
 	 * Writes the last batch, and publishes which instances were rejected in this round.
+	 * Blocks until the writes have ended.
 	 */
 	void endRound() {
 		this.instances.reconcileAndEndRound(this.registrations, this.removals);

@@ -39,9 +39,9 @@ import tools.jackson.databind.node.ObjectNode;
  * imported by one replica. While the remote registry is unreachable, its last known
  * instances stay registered.
  * <p>
- * If the remote registry is a reserve, its instances are kept in the
- * {@link ReserveStore}. They are registered, as <em>copies</em>, only while a service has
- * no usable local instance.
+ * If the remote registry is a reserve (a fallback data centre), its instances are kept in
+ * the {@link ReserveStore}. They are registered, as <em>copies</em>, only while a service
+ * has no usable local instance.
  */
 @Slf4j
 final class ImportedRegistry implements AutoCloseable {
@@ -341,8 +341,10 @@ final class ImportedRegistry implements AutoCloseable {
 
 	/**
 	 * Returns the services that cannot be read, registered or completely stored as a
-	 * reserve, each with a reason. Exception messages are replaced with a reference to
-	 * the log, because viewers can read the result and a message may contain the token.
+	 * reserve, with one reason each. An incomplete reserve is reported only by the
+	 * responsible replica. Exception messages other than Roster's own, such as "it
+	 * answers 503", are replaced with a reference to the log, because viewers can read
+	 * the result and a message may contain the token.
 	 */
 	Stream<FailingImport> failures() {
 		Map<String, String> reasons = new TreeMap<>();

@@ -32,8 +32,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Imports the instances of all configured remote registries, and reports the state of the
- * reserves. Each registry has its own thread, so that a slow registry does not delay the
- * others.
+ * reserves, which are other data centres that serve as a fallback. Each registry has its
+ * own thread, so that a slow registry does not delay the others.
  */
 @Component
 public class ImportedServices implements ClientStates.Listener, AutoCloseable {
@@ -124,6 +124,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Marks the registrations as loaded, which is one of the conditions for the imports
+	 * to run.
+	 */
 	@Override
 	public void loaded() {
 		this.loaded = true;
@@ -213,6 +217,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Creates a gauge row, tagged with the service, that reports 1 while its reserve is
+	 * in use and 0 otherwise.
+	 */
 	private MultiGauge.Row<?> createGaugeRow(String service) {
 		return MultiGauge.Row.of(Tags.of("service", service), () -> this.reserveUsage.getOrDefault(service, 0));
 	}

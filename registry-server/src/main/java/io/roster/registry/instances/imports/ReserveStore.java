@@ -51,6 +51,9 @@ final class ReserveStore implements AutoCloseable {
 
 	private final AtomicBoolean failing = new AtomicBoolean();
 
+	/**
+	 * Starts mirroring the reserve znodes in the background.
+	 */
 	ReserveStore(Coordination coordination) {
 		this.mirror = coordination.mirror(ReserveFormat.ROOT, MirrorOptions.withData());
 	}
@@ -107,9 +110,9 @@ final class ReserveStore implements AutoCloseable {
 	}
 
 	/**
-	 * Writes those of the given reserves that have changed, and blocks until the writes
-	 * have ended. A failure is logged rather than thrown, and the next call retries the
-	 * write.
+	 * Writes those of the given reserves that have changed, deletes those without
+	 * instances, and blocks until the writes have ended. Failures are not thrown, and
+	 * only the first of consecutive failures is logged. The next call retries the write.
 	 */
 	void write(String centre, Map<String, Map<String, InstanceData>> services) {
 		ImportedInstances.writeAll(services.entrySet(), (each) -> write(each.getKey(), centre, each.getValue()),
@@ -122,8 +125,9 @@ final class ReserveStore implements AutoCloseable {
 
 	/**
 	 * Writes the reserve of one service if it differs from the znode, or deletes the
-	 * znode if there are no instances to store. The future completes when the mirror
-	 * shows the change.
+	 * znode if there are no instances to store. The serialized form is cached for as long
+	 * as the same map is passed. The future completes when the mirror shows the change,
+	 * or fails after a timeout. A successful write lets the next failure be logged again.
 	 */
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private CompletableFuture<?> write(String service, String centre, Map<String, InstanceData> instances) {
@@ -195,7 +199,8 @@ final class ReserveStore implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes the reserves of all data centres except the given ones.
+	 * Deletes the reserves of all data centres except the given ones, and blocks until
+	 * the deletions have ended.
 	 * @return whether the store is loaded and no other reserves remain
 	 */
 	boolean keepOnly(Set<String> centres) {

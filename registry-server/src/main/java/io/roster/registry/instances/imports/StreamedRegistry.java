@@ -57,8 +57,9 @@ final class StreamedRegistry implements RemoteRegistry {
 	private @Nullable String problem;
 
 	/**
-	 * Returns the names of the services received on the current connection. First closes
-	 * a connection that has been silent for too long, and opens a connection if there is
+	 * Returns the names of the imported services received on the current connection, or
+	 * an empty set without a connection. First closes a connection that has been silent
+	 * for too long, which marks the lists as stale, and opens a connection if there is
 	 * none, at most once a second.
 	 */
 	@Override
@@ -244,9 +245,9 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 
 		/**
-		 * Processes one line of the stream, and fails the connection if the line is
-		 * malformed. A data line is handled immediately, because Roster writes the data
-		 * of an event on a single line.
+		 * Processes one line of the stream. Any line resets the idle timeout, and data
+		 * that cannot be parsed fails the connection. A data line is handled immediately,
+		 * because Roster writes the data of an event on a single line.
 		 */
 		@Override
 		public void onNext(String line) {

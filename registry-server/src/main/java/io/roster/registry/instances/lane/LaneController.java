@@ -33,7 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * REST controller that lists the lanes with their instances, and sets their shares of the
- * traffic.
+ * traffic. A lane is a named group of instances, such as a canary, that receives only the
+ * requests assigned to it.
  */
 @Tag(name = "Lanes", description = "Instances that get only the requests of their lane.")
 @RestController

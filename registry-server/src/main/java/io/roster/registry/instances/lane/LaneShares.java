@@ -39,6 +39,9 @@ public class LaneShares {
 
 	private final Mirror mirror;
 
+	/**
+	 * Starts mirroring the znode of the shares in the background.
+	 */
 	LaneShares(Coordination coordination, ChangeLog changeLog) {
 		this.coordination = coordination;
 		this.changeLog = changeLog;
@@ -54,7 +57,8 @@ public class LaneShares {
 	}
 
 	/**
-	 * Registers a listener for changes of the shares.
+	 * Registers a listener that runs at every event of the mirror of the shares, so it
+	 * may also run without a change.
 	 * @param listener the listener, which runs on ZooKeeper's event thread and must not
 	 * block
 	 * @return the subscription, which removes the listener when it is closed

@@ -47,7 +47,8 @@ public final class CheckedInstances {
 	/**
 	 * Examines a persistent znode of the backup. Keeps the znode if it is a record with
 	 * health checks or an instance that was registered over HTTP, and ignores it
-	 * otherwise.
+	 * otherwise. Of several instances with the same registration id, only the newest is
+	 * kept.
 	 * @param path the path of the znode
 	 * @param data the data of the znode
 	 * @param czxid the id of the transaction that created the znode

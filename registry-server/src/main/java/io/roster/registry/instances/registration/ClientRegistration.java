@@ -72,8 +72,9 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	}
 
 	/**
-	 * Returns a copy with the given values. All copies are created here, so that a new
-	 * component has to be added in only one place.
+	 * Returns a copy with the given values, which is out of service if any check is
+	 * failing. All copies are created here, so that a new component has to be added in
+	 * only one place.
 	 * @param data the instance data that is visible to all consumers
 	 * @param ttl how long the instance stays registered without a heartbeat
 	 * @param checks the health checks

@@ -192,7 +192,8 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Subscribes to changes of client states, including the results of health checks.
+	 * Subscribes to changes of client states, including the results of health checks and
+	 * the heartbeats that write a record.
 	 * @param listener the listener, which first receives all existing registrations, and
 	 * then every change on ZooKeeper's event thread
 	 * @return a handle that ends the subscription when it is closed

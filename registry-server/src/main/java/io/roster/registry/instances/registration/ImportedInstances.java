@@ -57,8 +57,8 @@ public final class ImportedInstances {
 	private volatile Set<RegistrationKey> refused = Set.of();
 
 	/**
-	 * Returns the instances that the last completed round could not register. May be
-	 * called from any thread.
+	 * Returns the instances that were rejected in the last completed round, excluding
+	 * other failures such as a lost connection. May be called from any thread.
 	 */
 	public Set<RegistrationKey> refused() {
 		return this.refused;
@@ -78,8 +78,9 @@ public final class ImportedInstances {
 
 	/**
 	 * Registers the new and changed instances of some services, and removes those that
-	 * the other registry no longer has, without ending the round. Removals come last, so
-	 * that no service is temporarily empty.
+	 * the other registry no longer has, without ending the round. An instance that this
+	 * replica has not written itself counts as changed. Removals come last, so that no
+	 * service is temporarily empty. Failed writes are logged rather than thrown.
 	 * @param remote the instances of these services in the other registry
 	 * @param local the instances of these services that any replica has already imported
 	 */
@@ -136,8 +137,8 @@ public final class ImportedInstances {
 
 	/**
 	 * Logs a failed write and drops the cached registration, so that the next round
-	 * retries. A rejection is reported through {@link #warnOnce}, and other failures at
-	 * debug level.
+	 * retries. An API problem or oversized data marks the instance as rejected through
+	 * {@link #warnOnce}. Other failures are logged at debug level.
 	 */
 	private void handleFailure(RegistrationKey key, Throwable failure) {
 		this.imported.remove(key);

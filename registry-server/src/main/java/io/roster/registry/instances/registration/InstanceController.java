@@ -59,10 +59,11 @@ class InstanceController {
 	private final ChangeLog changeLog;
 
 	/**
-	 * Changes the status or the metadata of an instance, records this in the change log,
+	 * Changes the status or the metadata of an instance, adds an entry to the change log,
 	 * and returns the changed instance. Responds with 400 for an empty, invalid or
-	 * oversized patch, 404 for a missing or suspect instance, 409 for a format that
-	 * cannot be edited, and 503 if the data has not been loaded yet.
+	 * oversized patch, 404 for an instance that is missing or suspect (still listed
+	 * although its znode is gone), 409 for a format that cannot be edited, and 503 if the
+	 * data has not been loaded yet.
 	 */
 	@Operation(summary = "Change the status or the metadata of an instance",
 			description = "Callers send new requests only to instances with the status UP. The status stays "
@@ -111,7 +112,10 @@ class InstanceController {
 	}
 
 	/**
-	 * Returns the operation that adds the edit to the change log, without executing it.
+	 * Returns the operation that adds a change log entry, without executing it. The entry
+	 * records the instance with its endpoint and registration, the requested status if
+	 * any, and the author. Changes of the metadata are not recorded. If the root znode of
+	 * the log is missing, also sends a request to create it.
 	 */
 	private Op changeLogOp(Instance instance, InstancePatch body, Author author) {
 		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
@@ -120,10 +124,12 @@ class InstanceController {
 	}
 
 	/**
-	 * Translates the failure of an edit into the API's exception. A deleted znode or any
-	 * {@link ProblemException} means that the instance does not exist, oversized data is
+	 * Translates the failure of an edit into the API's exception. A
+	 * {@code NoNodeException} for the instance's own path, or any
+	 * {@link ProblemException}, means that the instance does not exist. Oversized data is
 	 * an invalid request, and an {@link IllegalArgumentException} means that the format
-	 * cannot be edited. Wraps any other failure in a {@link CompletionException}.
+	 * cannot be edited. Wraps any other failure, including a missing znode at another
+	 * path, in a {@link CompletionException}.
 	 */
 	private static RuntimeException toProblem(Instance instance, Throwable cause) {
 		boolean isInstanceDeleted = cause instanceof KeeperException.NoNodeException missing

@@ -92,8 +92,9 @@ final class OwnApiRegistrations {
 	}
 
 	/**
-	 * Reads the new instance back to obtain its stat, and returns it once the mirrors
-	 * have caught up. Falls back to the planned znode if the read fails.
+	 * Reads the new instance back to obtain its stat, and returns it with its remaining
+	 * TTL once the mirrors have caught up. Falls back to the planned znode if the read
+	 * fails.
 	 */
 	private CompletableFuture<InstanceWithTtl> readInstanceWithTtl(Znodes znodes, ClientRegistration requested,
 			WriteResult written) {

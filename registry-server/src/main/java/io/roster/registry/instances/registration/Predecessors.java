@@ -68,8 +68,9 @@ record Predecessors(List<StoredRegistration> all, List<StoredRegistration> repla
 	}
 
 	/**
-	 * Returns the given checks with the results of the replaced checks carried over, so
-	 * that consumers keep using an instance that is registered again.
+	 * Returns the given checks, each with the result of a replaced check that has the
+	 * same probe, if there is one. Consumers thus keep using an instance that is
+	 * registered again.
 	 */
 	List<HealthCheck> withPreviousResults(List<HealthCheck> checks) {
 		return checks.stream().map(this::withPreviousResult).toList();

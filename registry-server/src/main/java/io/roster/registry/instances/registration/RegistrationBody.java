@@ -72,8 +72,8 @@ record RegistrationBody(
 
 	/**
 	 * Returns a validated copy of the metadata, or an empty map if there is none. Rejects
-	 * {@code null} values, invalid characters, and the key that is reserved for the
-	 * status.
+	 * values that are {@code null} or not valid Unicode, and the key that is reserved for
+	 * the status.
 	 */
 	private Map<String, String> validatedMetadata() {
 		if (this.metadata == null) {
@@ -93,7 +93,8 @@ record RegistrationBody(
 	}
 
 	/**
-	 * Returns a list with the requested health check, or an empty list if there is none.
+	 * Returns a list with the requested health check, after validating the check and the
+	 * instance data, or an empty list if no check was requested.
 	 * @param ttl how long the check may fail before the instance is removed
 	 */
 	List<HealthCheck> checks(Duration ttl) {

@@ -177,7 +177,8 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Rebuilds all deadlines. TTLs restart, and the removal timers of failed checks
+	 * Rebuilds all deadlines, on the executor. TTLs restart, except for the records of
+	 * instances that have already expired, and the removal timers of failed checks
 	 * resume.
 	 */
 	@Override
@@ -373,7 +374,8 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	/**
 	 * Handles the reply to an expiry. On success, logs the expiry and cancels the
 	 * record's deadlines. On a version conflict, restarts the TTL of a record without
-	 * checks. Logs a warning for unexpected failures.
+	 * checks, unless its deadline has been replaced or cancelled in the meantime. Ignores
+	 * a missing znode and a lost reply, and logs a warning for other failures.
 	 */
 	private void handleExpiryReply(Deadline due, StoredRegistration found, Reply reply) {
 		if (reply.isDone()) {

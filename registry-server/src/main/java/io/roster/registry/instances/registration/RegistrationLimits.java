@@ -159,7 +159,7 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 
 	/**
 	 * Returns whether the current data usage is within both the total limit and the limit
-	 * of the principal, if there is one.
+	 * of the principal, if there is one. The limits on names are not checked.
 	 * @param copy whether to check the total of the reserve copies instead of the local
 	 * registrations
 	 */

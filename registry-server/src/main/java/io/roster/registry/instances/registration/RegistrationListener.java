@@ -55,7 +55,7 @@ interface RegistrationListener {
 	}
 
 	/**
-	 * The change of one row.
+	 * The change of one row, which is the table's summary of a registration.
 	 *
 	 * @param recordPath the key of the row
 	 * @param before the previous row, or {@link RegistrationRow#ABSENT}

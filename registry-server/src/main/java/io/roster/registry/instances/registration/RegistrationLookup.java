@@ -53,7 +53,8 @@ record RegistrationLookup(RegistrationTable table, String path) {
 
 	/**
 	 * Reads the registration from ZooKeeper after a sync, so that the result reflects all
-	 * earlier writes.
+	 * earlier writes. A lookup by record path still takes the path of the instance from
+	 * the mirror, and waits a limited time for the mirror to catch up.
 	 */
 	CompletableFuture<StoredRegistration> fetch(Znodes znodes) {
 		return znodes.sync()

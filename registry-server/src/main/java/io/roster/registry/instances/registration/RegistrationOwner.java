@@ -99,7 +99,8 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 
 	/**
 	 * Returns whether the record has this caller's principal and, if it stores a
-	 * credential type, also this caller's type.
+	 * credential type, also this caller's type. A record without a principal matches a
+	 * caller without one.
 	 */
 	boolean owns(RegistrationRecord record) {
 		return Objects.equals(record.principal(), this.name)

@@ -20,6 +20,9 @@ import org.apache.zookeeper.Op;
  */
 record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, StoredRegistration result) {
 
+	/**
+	 * Creates a plan without fallback operations for a rejection by a quota.
+	 */
 	RegistrationPlan(Kind kind, List<Op> ops, StoredRegistration result) {
 		this(kind, ops, List.of(), result);
 	}

@@ -99,8 +99,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
-	 * Returns a copy that belongs to the owner from before the expiry, or this record if
-	 * it has no former owner.
+	 * Returns a copy that belongs to the owner from before the expiry and has no
+	 * {@link #former()} data, or this record if it has no such data.
 	 */
 	RegistrationRecord withFormerOwner() {
 		if (this.former == null) {
@@ -110,7 +110,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
-	 * Returns a copy with the given values, for an instance that has not expired.
+	 * Returns a copy with the given values and without {@link #former()} data, for an
+	 * instance that has not expired.
 	 */
 	RegistrationRecord with(Duration ttl, RegistrationOwner owner, ClientData client) {
 		return copy(ttl.toMillis(), owner.name(), owner.type(), client, null);
@@ -204,7 +205,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	/**
 	 * Returns the record that retains the operators' edits for 30 days after the instance
 	 * has expired. That record has no owner and no checks, but stores the former owner
-	 * and address. An override of {@code UP} is not retained.
+	 * and address. An override of {@code UP} is not retained. For a record without client
+	 * data, only the status and its {@link StatusSetting} count as edits.
 	 * @param published the data in the instance znode, which may contain direct edits, or
 	 * {@code null} if the znode is gone
 	 * @param address the last address of the instance, or {@code null} if it is unknown

@@ -51,8 +51,10 @@ final class RegistrationRepair {
 	private final Map<String, PendingRepair> pendingRepairs = new HashMap<>();
 
 	/**
-	 * Schedules an examination of the registration if the change has deleted one of its
-	 * znodes, or has created a znode while several instances refer to the record.
+	 * Schedules an examination of the registration in two seconds if the change has
+	 * deleted one of its znodes, or has created a znode while several instances refer to
+	 * the record. A deletion replaces any pending repair, and the deleted znode is kept
+	 * so that it can be recreated. A creation leaves a pending repair unchanged.
 	 * @param now the current ticker time
 	 */
 	void changed(RowChange change, long now) {
@@ -118,9 +120,10 @@ final class RegistrationRepair {
 
 	/**
 	 * Sends the transaction that repairs a registration, if it is still broken. Recreates
-	 * the missing znode if its data is known. Otherwise deletes the orphaned instances,
-	 * and the record if it has no instance. The transaction fails if the record has
-	 * changed since it was read.
+	 * the deleted znode if its data is known, it is the part that the registration lacks,
+	 * and the registration has no instance other than orphans. Otherwise deletes the
+	 * orphaned instances, and the record if it has no instance. The transaction fails if
+	 * the record has changed since it was read. Only a success is logged.
 	 * @param missing the last known state of the deleted znode, or {@code null} if it is
 	 * unknown
 	 */

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This replica's view of all {@linkplain StoredRegistration registrations}. Subscribes to
- * the mirrors of the instances and of the records, keeps one {@link RegistrationRow} for
- * each registration, and reports each change to its {@linkplain RegistrationListener
- * listeners}. See the package documentation for the consequences of the lag between the
- * mirrors.
+ * the mirrors of the instances and of the records, keeps a summary (a
+ * {@link RegistrationRow}) of each registration, and reports each change to its
+ * {@linkplain RegistrationListener listeners}. See the package documentation for the
+ * consequences of the lag between the mirrors.
  * <p>
  * The data of an instance refers to its record. A record usually has one instance, but
  * can have more if only the record was deleted and the client has registered again.
@@ -251,6 +251,8 @@ final class RegistrationTable implements AutoCloseable {
 	/**
 	 * Applies an event of the record mirror to the rows, and notifies the listeners of
 	 * row changes, record writes and the connection state. A heartbeat changes no row.
+	 * After a full load, the listeners receive all records instead of individual writes
+	 * and deletions.
 	 */
 	private synchronized void onRecordEvent(MirrorEvent event) {
 		List<RowChange> changes = new ArrayList<>();
@@ -418,6 +420,10 @@ final class RegistrationTable implements AutoCloseable {
 		return List.copyOf(this.rows.keySet());
 	}
 
+	/**
+	 * Returns the paths of the instances that refer to the record, or an empty list if
+	 * there are none.
+	 */
 	List<String> instancePaths(String recordPath) {
 		return this.rows.getOrDefault(recordPath, RegistrationRow.ABSENT).instancePaths();
 	}
@@ -436,7 +442,9 @@ final class RegistrationTable implements AutoCloseable {
 
 	/**
 	 * Returns up to {@link #MAX_PER_ADDRESS} mirrored registrations at an address, newest
-	 * first. The list is empty if the address is {@code null}.
+	 * record first. Includes expired registrations that were last at the address, and
+	 * omits those without a record znode. The list is empty if the address is
+	 * {@code null}.
 	 */
 	List<StoredRegistration> findByAddress(@Nullable ServiceAddress address) {
 		Snapshot snapshot = this.records.snapshot();

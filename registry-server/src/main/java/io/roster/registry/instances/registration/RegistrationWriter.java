@@ -43,21 +43,24 @@ final class RegistrationWriter {
 
 	/**
 	 * Plans and commits a write, with up to {@link #MAX_ATTEMPTS} attempts in case of
-	 * conflicts.
+	 * conflicts. Sends nothing for an empty plan or an early heartbeat. If the planner or
+	 * a limit rejects the first attempt, the exception is thrown directly.
 	 * @param write the write to perform
 	 * @param found the registration on which the first attempt is based
 	 * @return a future with the last attempt, which may have ended in a conflict. It
-	 * fails if the planner, a limit or ZooKeeper rejects the write, or if the reply is
-	 * lost
+	 * fails if ZooKeeper rejects the write, if the planner or a limit rejects a retry, or
+	 * if the reply is lost
 	 */
 	CompletableFuture<WriteResult> write(WriteRequest write, StoredRegistration found) {
 		return attempt(write, found, 1);
 	}
 
 	/**
-	 * Plans and commits one attempt, and starts the next one after a retryable conflict.
-	 * Sends nothing for an empty plan or an early heartbeat. Keeps the time of the
-	 * record's last write up to date.
+	 * Plans and commits one attempt, and starts the next one after a retryable conflict,
+	 * unless this was the last. Sends nothing for an empty plan or an early heartbeat.
+	 * Stores the time of a successful write that leaves the registration complete, and
+	 * discards that time after any attempted removal or a heartbeat that ends in a
+	 * conflict.
 	 * @param number the number of the attempt, starting at 1
 	 */
 	private CompletableFuture<WriteResult> attempt(WriteRequest write, StoredRegistration found, int number) {

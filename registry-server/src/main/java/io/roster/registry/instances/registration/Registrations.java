@@ -165,8 +165,9 @@ public final class Registrations {
 
 	/**
 	 * Returns a planner that checks the caller's permission and then registers the
-	 * instance, or only renews it if the stored fields are newer. A new registration
-	 * inherits from its {@link Predecessors}.
+	 * instance. The planner only renews the registration if the stored fields are newer
+	 * and both znodes exist and were created together. A registration without stored
+	 * client data inherits from its {@link Predecessors}.
 	 */
 	private Planner registrationPlanner(RegistrationKey key, ClientRegistration requested,
 			Predicate<JsonNode> isStoredNewer, UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
@@ -225,6 +226,9 @@ public final class Registrations {
 		return this.table.caughtUp().thenApply((done) -> found);
 	}
 
+	/**
+	 * Creates a lookup for the record with the given id, without reading anything.
+	 */
 	private RegistrationLookup lookup(String registrationId) {
 		return new RegistrationLookup(this.table, RegistrationRecord.path(registrationId));
 	}
@@ -315,12 +319,12 @@ public final class Registrations {
 	}
 
 	/**
-	 * Overrides the status that the client reports, as an operator does. The override is
-	 * preserved when the client registers again.
+	 * Overrides the status that the client reports, as an operator does, and removes any
+	 * {@link StatusSetting}. The override is preserved when the client registers again.
 	 * @param key the client's key for the instance
 	 * @param status the status, or {@code null} to remove the override. An override of
 	 * {@code UP} ends when the client's own status changes
-	 * @param caller the sender of the request
+	 * @param caller the sender of the request, which must be the owner or an operator
 	 * @return a future that completes when ZooKeeper has committed the change
 	 */
 	public CompletableFuture<Void> overrideStatus(RegistrationKey key, @Nullable InstanceStatus status,
@@ -398,7 +402,8 @@ public final class Registrations {
 	}
 
 	/**
-	 * Renews an instance for another TTL.
+	 * Renews an instance for another TTL. Skips the write if this replica wrote the
+	 * record less than a third of the TTL ago.
 	 * @param id the name of the instance znode
 	 * @param caller the sender of the request
 	 * @return a future with the renewed instance
@@ -410,7 +415,9 @@ public final class Registrations {
 	}
 
 	/**
-	 * Renews an instance for another TTL.
+	 * Renews an instance for another TTL. Skips the write if this replica wrote the
+	 * record less than a third of the TTL ago. A registration counts as missing if it has
+	 * no client data, or if its two znodes were not created together.
 	 * @param key the client's key for the instance
 	 * @param expected tests whether the stored fields are those that the client expects.
 	 * If not, the heartbeat fails as if the registration did not exist
@@ -442,9 +449,10 @@ public final class Registrations {
 	}
 
 	/**
-	 * Deregisters an instance gracefully, so that consumers drop it immediately.
+	 * Deregisters an instance gracefully, so that consumers drop it immediately. Also
+	 * discards the operators' edits, even if the instance has already expired.
 	 * @param key the client's key for the instance
-	 * @param caller the sender of the request
+	 * @param caller the sender of the request, which must be the owner or an operator
 	 * @return a future that completes after the removal, with whether the instance
 	 * existed
 	 */

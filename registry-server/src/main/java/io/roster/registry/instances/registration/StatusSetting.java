@@ -35,6 +35,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 
 	/**
 	 * Returns the metadata of an instance without the entries of the status setting.
+	 * Metadata that lacks the entry for the author is returned unchanged.
 	 * @param instance the instance
 	 * @return the metadata to show to clients
 	 */

@@ -114,6 +114,10 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return (this.record != null) ? this.record.client() : null;
 	}
 
+	/**
+	 * Returns the health checks in the record, or an empty list if there is no client
+	 * data.
+	 */
 	List<HealthCheck> checks() {
 		ClientData client = client();
 		return (client != null) ? client.checks() : List.of();
@@ -187,6 +191,7 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 	 * that has client data and was created together with its record is updated in place,
 	 * and keeps its owner if it has one. Otherwise, both znodes are created with the
 	 * caller as the owner, and any old ones are deleted. Operators' edits are preserved.
+	 * A new record of Roster's own API without checks stores no client data.
 	 * @param requested the data that the client has submitted
 	 * @param inherited the operators' edits of the {@link Predecessors}, used only if
 	 * there is no record with client data yet
@@ -485,9 +490,10 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 	}
 
 	/**
-	 * Plans the removal of an expired registration. If there are operators' edits to
-	 * retain, the record keeps them until the client registers the instance again.
-	 * Otherwise the record is deleted, too.
+	 * Plans the removal of an expired registration, without a
+	 * {@link DeregistrationMarker}. If there are operators' edits and no successor has
+	 * inherited them, the record keeps them for 30 days, or until the client registers
+	 * the instance again. Otherwise the record is deleted, too.
 	 * @param version the version of the record that has expired
 	 * @param neighbours the registrations at the same address
 	 */

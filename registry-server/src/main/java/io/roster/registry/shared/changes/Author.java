@@ -17,9 +17,11 @@ public record Author(String by, @Nullable String reason) {
 	private static final int MAX_REASON_CHARS = 200;
 
 	/**
-	 * Creates the author from the caller of the given request.
+	 * Creates the author from the caller of the given request, or an anonymous author if
+	 * the request has no caller.
 	 * @param request the request
-	 * @param reason the reason given in the request. A blank reason counts as none
+	 * @param reason the reason given in the request, which is trimmed. A blank reason
+	 * counts as none
 	 * @return the author
 	 * @throws InvalidRequestException if the reason is too long or contains control
 	 * characters

@@ -48,7 +48,8 @@ public class ChangeLog {
 
 	/**
 	 * Returns the operation that records the given change. The caller must add it to the
-	 * transaction that makes the change.
+	 * transaction that makes the change. If the root znode of the log is missing, this
+	 * method also sends a request to create it.
 	 * @param change the change to record
 	 * @return the operation
 	 */
@@ -77,8 +78,8 @@ public class ChangeLog {
 	 * Subscribes to new changes. Both callbacks run on ZooKeeper's event thread and must
 	 * not block.
 	 * @param onLoaded called once the log has been loaded, or immediately if it already
-	 * is
-	 * @param listener called for each subsequent change
+	 * is. Called again if the ensemble loses its data
+	 * @param listener called for each subsequent change, except for invalid records
 	 * @return a subscription that stops the notifications when closed
 	 */
 	public Subscription subscribe(Runnable onLoaded, Consumer<ChangeView> listener) {
@@ -106,7 +107,7 @@ public class ChangeLog {
 	}
 
 	/**
-	 * Deletes all but the latest 1,000 records.
+	 * Deletes all but the latest 1,000 records, without waiting for the results.
 	 */
 	@Scheduled(fixedDelay = 60_000)
 	void deleteOldest() {

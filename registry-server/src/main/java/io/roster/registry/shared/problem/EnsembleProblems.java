@@ -56,8 +56,8 @@ class EnsembleProblems {
 
 	/**
 	 * Creates the error for an unreachable ensemble, which asks the client to retry after
-	 * one second. For a write request, the message adds that the result of the change is
-	 * unknown.
+	 * one second. The message adds that nothing was read for GET and HEAD, and that the
+	 * result of the change is unknown for all other methods.
 	 */
 	private static ProblemException unreachable(String fact, HttpMethod method) {
 		boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);

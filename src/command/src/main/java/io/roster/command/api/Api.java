@@ -143,11 +143,12 @@ public final class Api {
 	}
 
 	/**
-	 * Sends a GET request and returns the best available response, even if no server has
-	 * current data.
+	 * Sends a GET request to one server after another, and returns the best available
+	 * response, even if no server has current data. The server of that response is tried
+	 * first from then on.
 	 * @return in order of preference: a current response or a rejection, the least stale
 	 * response, or a server error
-	 * @throws Failure if no server responds
+	 * @throws Failure if no Roster server responds
 	 */
 	public Response read(String path) {
 		Map<URI, Response> rejected = new LinkedHashMap<>();
@@ -190,6 +191,8 @@ public final class Api {
 
 	/**
 	 * Sends a modifying request once and returns the response regardless of its status.
+	 * If there are several servers, first probes them to select one.
+	 * @throws Failure if no response arrives
 	 */
 	public Response call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
 		if (method.equals("PATCH")) {
@@ -219,7 +222,8 @@ public final class Api {
 	/**
 	 * Tries each server in turn and returns the first result. The successful server is
 	 * tried first from then on. A server whose attempt fails with
-	 * {@link Failure#UNAVAILABLE} is recorded as impaired.
+	 * {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error
+	 * is only skipped.
 	 * @throws Failure if a server rejects the request, or all servers are unavailable
 	 */
 	private <T> T executeWithFailover(Attempt<URI, T> attempt) {
@@ -357,8 +361,10 @@ public final class Api {
 	}
 
 	/**
-	 * Sends a PATCH request with {@link HttpClient}, because {@link HttpURLConnection}
-	 * does not support this method.
+	 * Sends a PATCH request with a new {@link HttpClient}, because
+	 * {@link HttpURLConnection} does not support this method. Returns the response
+	 * regardless of its status, without the server's date.
+	 * @throws IOException if the request fails or the thread is interrupted
 	 */
 	private Response patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(url)
@@ -509,8 +515,10 @@ public final class Api {
 		}
 
 		/**
-		 * Returns whether the server has lost contact with ZooKeeper and has sent its
-		 * last known data.
+		 * Returns whether the response has the status 200 and is marked as stale, which
+		 * means that the server has lost contact with ZooKeeper and has sent its last
+		 * known data.
+		 * @throws Failure if the status is 200 but the body is not JSON
 		 */
 		public boolean isStale() {
 			return this.status == HttpURLConnection.HTTP_OK && parseBody().getBoolean("stale");

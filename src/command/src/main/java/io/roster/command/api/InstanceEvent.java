@@ -19,7 +19,8 @@ import com.grack.nanojson.JsonObject;
 public record InstanceEvent(Instant at, String service, String address, String change, String cause) {
 
 	/**
-	 * Fetches the history, oldest event first.
+	 * Fetches the whole history, and returns the events since the given time, oldest
+	 * first.
 	 * @param since the earliest time to include
 	 * @throws io.roster.command.terminal.Failure if the server rejects the request, or no
 	 * server responds

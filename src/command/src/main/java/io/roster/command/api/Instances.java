@@ -29,7 +29,7 @@ public final class Instances {
 
 	/**
 	 * Returns whether an instance is registered and receives requests: its status is UP
-	 * and it is not suspect.
+	 * and it is not suspect (still listed although its znode is gone).
 	 */
 	public static boolean isUp(JsonObject instance) {
 		return "UP".equals(instance.getString("status")) && !instance.getBoolean("suspect");

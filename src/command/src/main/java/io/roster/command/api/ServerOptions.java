@@ -94,7 +94,7 @@ public final class ServerOptions {
 
 	/**
 	 * Parses a server address and removes trailing slashes. An address without a scheme
-	 * defaults to HTTP and port 8760.
+	 * defaults to HTTP, and to port 8760 if it has no port either.
 	 * @throws Failure with {@link Failure#USAGE} unless the result is an HTTP or HTTPS
 	 * URL with a host
 	 */

@@ -70,8 +70,9 @@ public final class ConfigRepository {
 	}
 
 	/**
-	 * Returns the configuration files directly inside the folders, except hidden and
-	 * excluded ones, and records the skipped subfolders.
+	 * Returns the configuration files directly inside the folders, sorted by name.
+	 * Records as skipped the subfolders that are not among the given folders. Hidden and
+	 * excluded entries are ignored.
 	 * @throws Failure if there are no such files, or two have the same name
 	 */
 	private List<Path> listFiles(List<Path> folders, Collection<String> excluded) {

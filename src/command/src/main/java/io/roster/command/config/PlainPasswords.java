@@ -30,7 +30,8 @@ public final class PlainPasswords {
 	}
 
 	/**
-	 * Prints a warning if the edit sets a value that looks like a password in plain text.
+	 * Prints a warning if the edit's key suggests a secret and its new value looks like
+	 * plain text.
 	 */
 	public static void warn(ConfigEdit edit, Terminal terminal) {
 		String value = edit.value();
@@ -52,7 +53,8 @@ public final class PlainPasswords {
 
 	/**
 	 * Returns whether a value could be a secret in plain text, because it is not empty, a
-	 * boolean, encrypted or a file location. For a placeholder, checks its default value.
+	 * boolean, encrypted or a file location. If the value begins with a placeholder,
+	 * checks only the default values and the text outside of placeholders.
 	 */
 	private static boolean isPlain(String value) {
 		String literal = value.startsWith("${") ? PLACEHOLDER.matcher(value).replaceAll("") : value;

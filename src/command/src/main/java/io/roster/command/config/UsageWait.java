@@ -62,8 +62,10 @@ public final class UsageWait {
 	}
 
 	/**
-	 * Polls the server until the instances have responded to the edits or {@code --wait}
-	 * has elapsed. A failed request ends the wait and is recorded for {@link #report}.
+	 * Polls the server, at least once for each edited application, until the instances
+	 * have responded to the edits or {@code --wait} has elapsed. Waits only 1.5 seconds
+	 * for instances whose usage is unknown. A failed request ends the wait, discards the
+	 * results, and is recorded for {@link #report}. An interrupt also ends the wait.
 	 */
 	public void await(List<ConfigEdit> edits) {
 		long began = System.nanoTime();
@@ -143,8 +145,10 @@ public final class UsageWait {
 	}
 
 	/**
-	 * Prints the usage of the first few properties, problems first. Prints a single line
-	 * if all properties have the same usage and no problems.
+	 * Prints the usage of up to ten properties, problems first, and a hint if there are
+	 * more. Prints a single line instead if all properties have the same summary, no
+	 * instance is listed with a problem, and no reason for an unknown usage has been
+	 * recorded.
 	 */
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
@@ -197,8 +201,9 @@ public final class UsageWait {
 	}
 
 	/**
-	 * Warns about applications whose configuration no running instance imports.
-	 * Applications for which the server suggests no similar name share one line.
+	 * Warns about applications whose configuration no running instance imports. If
+	 * several applications were edited, those for which the server suggests no similar
+	 * name share one line.
 	 */
 	private void warnOfUnusedApplications() {
 		List<String> idle = new ArrayList<>();

@@ -71,7 +71,9 @@ public record ValueUsage(JsonObject json) {
 	}
 
 	/**
-	 * Returns a line for each state and reason, with the names of the instances.
+	 * Returns a line for each state and reason, with the instances that the server names
+	 * as examples. If it names only some, a further line counts the rest. A state without
+	 * examples is omitted.
 	 * @param includeInUse whether to include the instances that use the value
 	 */
 	public List<String> details(boolean includeInUse) {

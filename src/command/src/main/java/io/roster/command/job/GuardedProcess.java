@@ -289,8 +289,8 @@ public final class GuardedProcess {
 	}
 
 	/**
-	 * Sends the named signal to the processes. Uses a shell, because Java can send only
-	 * SIGTERM and SIGKILL.
+	 * Sends the named signal to the processes, ignoring those that cannot be signalled.
+	 * Runs a shell and waits for it, because Java can send only SIGTERM and SIGKILL.
 	 */
 	private static void sendSignal(String signal, List<Stat> job) throws IOException, InterruptedException {
 		new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + pids(job))

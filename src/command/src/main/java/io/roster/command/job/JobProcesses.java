@@ -87,8 +87,9 @@ final class JobProcesses {
 	}
 
 	/**
-	 * Scans all processes on the machine, and returns and remembers those that belong to
-	 * the job: the known ones that still run, the marked ones, and their descendants.
+	 * Scans all processes that are not older than this one, and returns and remembers
+	 * those that belong to the job: the known ones that still run, the marked ones, and
+	 * their descendants.
 	 */
 	List<Stat> search() {
 		Map<Long, Stat> job = new HashMap<>();

@@ -207,7 +207,8 @@ public final class Terminal {
 	}
 
 	/**
-	 * Formats an instant in the local time zone, omitting the date if it is today.
+	 * Formats an instant in the local time zone: as {@code HH:mm:ss} if it is today, and
+	 * otherwise as {@code yyyy-MM-dd HH:mm}.
 	 */
 	public static String formatTime(Instant instant) {
 		var at = instant.atZone(ZoneId.systemDefault());
@@ -238,8 +239,9 @@ public final class Terminal {
 	}
 
 	/**
-	 * Asks for confirmation, and fails unless the first line of input is "yes". The
-	 * prompt goes to standard error, because standard output may contain JSON.
+	 * Asks for confirmation, and fails with {@link Failure#REFUSED} unless the first line
+	 * of input is "yes", ignoring case and surrounding whitespace. The prompt goes to
+	 * standard error, because standard output may contain JSON.
 	 */
 	public void requireYes(String question, InputStream keyboard) {
 		this.err.println(escape(question) + " Type yes:");

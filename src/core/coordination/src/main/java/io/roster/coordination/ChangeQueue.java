@@ -80,8 +80,9 @@ final class ChangeQueue {
 
 	/**
 	 * Queues a watch event, starts any read that the event requires, and publishes the
-	 * changes that are ready. A deletion releases the node's queued changes from waiting
-	 * for their reads. If the event has no zxid, it is read from the server.
+	 * changes that are ready. A deletion releases those queued changes of the node that
+	 * have a zxid from waiting for their reads. If the event has no zxid, the zxid is
+	 * read from the server.
 	 */
 	void onEvent(EventType type, String path, long zxid) {
 		boolean readsData = this.watch.readsDataOf(path);
@@ -131,8 +132,8 @@ final class ChangeQueue {
 
 	/**
 	 * Handles the loss of the connection. Runs the steps that wait for queued changes,
-	 * and marks the nodes being read as suspects, because an oversized response may have
-	 * caused the loss.
+	 * without clearing the queue. Marks the nodes being read as suspects (possibly too
+	 * large to read), because an oversized response may have caused the loss.
 	 */
 	void onConnectionLost() {
 		this.waiting.forEach((change) -> change.followUpSteps.forEach(Runnable::run));
@@ -226,9 +227,10 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * Removes all changes up to the first one that still waits for its read. If the watch
-	 * is in sync, publishes them in one snapshot and reports the publication delay. Then
-	 * runs the steps that waited for those changes.
+	 * Removes all changes before the first one that still waits for its read, and records
+	 * their zxids. If the watch is in sync, publishes them in one snapshot and, if a node
+	 * changed, reports the publication delay. Then runs the steps that waited for those
+	 * changes.
 	 */
 	private void publishResolved() {
 		List<NodeChange> changes = new ArrayList<>();
@@ -281,11 +283,12 @@ final class ChangeQueue {
 	/**
 	 * Returns the snapshot with the given change applied, and adds the resulting
 	 * notifications for listeners to {@code changes}. A recreated node is reported as
-	 * deleted and created.
+	 * deleted and created, and an unchanged node is not reported.
 	 * <p>
-	 * A creation or write is skipped if the node has since been deleted, if its part has
-	 * since been requested, or if access to a known node was denied. A write just before
-	 * a deletion is remembered in {@link #finalWrites}.
+	 * A creation or write is skipped if the node has since been deleted, if its part of
+	 * the tree has since been requested, or if access to a known node was denied. The
+	 * last case causes a warning about outdated data. A write to a known node just before
+	 * its deletion is remembered in {@link #finalWrites}.
 	 */
 	private TreeSnapshot apply(PendingChange change, TreeSnapshot tree, List<NodeChange> changes) {
 		Node known = tree.find(change.path);
@@ -346,7 +349,9 @@ final class ChangeQueue {
 	/**
 	 * Looks up the zxid that is missing from an old server's event, without delaying the
 	 * publication of the change. Reads the stat of the node, or of its parent after a
-	 * deletion, and then publishes the updated node and revision.
+	 * deletion, and then publishes the new revision. After a creation or write, the node
+	 * is also published as updated with that stat, provided that it is still in the
+	 * snapshot and is mirrored without data.
 	 */
 	private void lookUpMissingZxid(PendingChange change) {
 		this.pendingZxidLookups++;
@@ -408,6 +413,9 @@ final class ChangeQueue {
 
 		private @Nullable Node node;
 
+		/**
+		 * Creates an unresolved change. A missing zxid is stored as 0.
+		 */
 		PendingChange(EventType type, String path, long zxid, boolean readsData, long receivedAt) {
 			this.readsData = readsData;
 			this.receivedAt = receivedAt;

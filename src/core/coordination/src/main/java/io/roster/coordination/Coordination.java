@@ -87,6 +87,9 @@ public final class Coordination implements AutoCloseable {
 
 	private volatile boolean closed;
 
+	/**
+	 * Creates an instance that is inactive until {@link #start} is called.
+	 */
 	private Coordination(CuratorFramework client, boolean ownsClient, CoordinationOptions options) {
 		this.client = client;
 		this.ownsClient = ownsClient;
@@ -331,9 +334,9 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a node and its parents if they are missing. New nodes are persistent, empty
-	 * and {@link ZnodeGrant#SHARED}, and existing nodes are not changed. Does not block.
-	 * While disconnected, retries according to the client's retry policy.
+	 * Creates a node and its parents if they are missing. New nodes are persistent and
+	 * empty and have a {@link ZnodeGrant#SHARED} ACL. Existing nodes are not changed.
+	 * Does not block. While disconnected, retries according to the client's retry policy.
 	 * @param path an absolute path, to which the client's namespace is not applied
 	 * @return a future that completes when the node exists, or fails if the node could
 	 * not be created. It completes on a client thread, which must not be blocked
@@ -364,8 +367,8 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Closes the mirrors, and also the client if this instance created it. Further calls
-	 * have no effect.
+	 * Closes the mirrors and stops the background thread. Also closes the client if this
+	 * instance created it. Further calls have no effect.
 	 */
 	@Override
 	public void close() {

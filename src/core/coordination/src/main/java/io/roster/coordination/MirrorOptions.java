@@ -21,7 +21,8 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 		boolean watchesParts, int maxDataBytes) {
 
 	/**
-	 * Creates options for a mirror that reads everything up front, rather than on demand.
+	 * Creates options for a mirror that reads everything up front, rather than on demand,
+	 * without a limit on the size of the data.
 	 * @param data whether to read the data and stat of every node
 	 * @param ownSessionOnly whether to keep only the nodes of this process's session
 	 */

@@ -90,10 +90,12 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Lists the session's ephemeral nodes below the root, and reads them unless the
-	 * snapshot is up to date. Unlike other requests, {@code getEphemerals} ignores the
-	 * chroot, so this method adds the chroot to the request and strips it from the
-	 * results.
+	 * Asynchronously lists the session's ephemeral nodes below the root, and reads those
+	 * that are new or changed unless the snapshot is up to date. Marks all announcements
+	 * so far as handled, and records the response for the detection of elections.
+	 * <p>
+	 * Unlike other requests, {@code getEphemerals} ignores the chroot, so this method
+	 * adds the chroot to the request and strips it from the results.
 	 */
 	@Override
 	void readAll() {
@@ -128,8 +130,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Sets a watch on each new node, and starts reading the nodes that may be missing or
-	 * outdated in the snapshot. The other nodes are reused from the snapshot.
+	 * Sets a watch on each node that has none yet, and starts reading those nodes and the
+	 * ones that are missing from the snapshot, lack a stat or have had an event. The
+	 * other nodes are reused from the snapshot. Clears {@link #changed}.
 	 */
 	private void readChanged(List<String> ownPaths, TreeSnapshot known) {
 		List<String> outdated = new ArrayList<>();
@@ -185,7 +188,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Marks the event's node as changed and triggers a new listing.
+	 * Marks the event's node as changed, and starts a new listing unless a listing or
+	 * read is in progress.
 	 */
 	@Override
 	void onNodeEvent(WatchedEvent event) {
@@ -229,8 +233,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Handles the result of one probe read, and lists the session's nodes again if a
-	 * known node is missing.
+	 * Handles the result of one probe read, and records the response for the detection of
+	 * elections. Lists the session's nodes again if a known node is missing. Denied
+	 * access is tolerated, and any other error ends this watch.
 	 */
 	@Override
 	void onProbeResult(OpResult result) {

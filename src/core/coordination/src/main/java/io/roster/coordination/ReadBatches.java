@@ -56,14 +56,16 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	}
 
 	/**
-	 * Estimates the size in bytes of the response to a listing of the node's children.
+	 * Estimates the total size in bytes of the names of the node's children, at
+	 * {@link #ESTIMATED_NAME_BYTES} each. The overhead of the response is not included.
 	 */
 	static int sizeOfList(Stat stat) {
 		return stat.getNumChildren() * ESTIMATED_NAME_BYTES;
 	}
 
 	/**
-	 * Returns the approximate serialized size of the names in bytes.
+	 * Returns the approximate serialized size of the names in bytes: one byte per
+	 * character and four per name, without the overhead of the response.
 	 */
 	static int sizeOfNames(List<String> names) {
 		return names.stream().mapToInt((name) -> name.length() + 4).sum();
@@ -99,8 +101,13 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 
 		/**
 		 * Returns the next batch from the start of the waiting paths, without removing
-		 * them. A batch has at least one path and is sized to fill at most half of the
-		 * buffer. A suspect is always alone in its batch.
+		 * them. A batch always has the first path, and takes further paths while it fills
+		 * at most half of the buffer. A path of unknown size counts with the mean size so
+		 * far.
+		 * <p>
+		 * A batch is limited to {@link #INITIAL_BATCH_SIZE} paths until that many have
+		 * been read, and to {@link #MAX_BATCH_SIZE} afterwards. A suspect is always alone
+		 * in its batch.
 		 * @param waiting the paths to read, which must not be empty
 		 * @param known a function that returns a path's response size in bytes, or a
 		 * negative number if it is unknown
@@ -133,6 +140,9 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 			this.bytes += bytes;
 		}
 
+		/**
+		 * Returns the mean response size per path, or 0 if nothing has been read yet.
+		 */
 		private long meanBytesPerPath() {
 			return (this.pathsRead > 0) ? this.bytes / this.pathsRead : 0;
 		}

@@ -75,7 +75,8 @@ final class ReadRetry {
 	}
 
 	/**
-	 * Resets the backoff and clears any refusal after the subtree has been read.
+	 * Resets the backoff after the subtree has been read. If access had been denied,
+	 * clears the refusal and logs the recovery.
 	 */
 	void recordSuccess() {
 		this.failures = 0;
@@ -88,9 +89,9 @@ final class ReadRetry {
 	}
 
 	/**
-	 * Records that the connection was lost during a read. The first
-	 * {@link #QUICK_ATTEMPTS} retries start right after reconnecting, because smaller
-	 * reads may solve the problem. Later retries are delayed.
+	 * Records that the connection was lost during a read. Up to {@link #QUICK_ATTEMPTS}
+	 * failures since the last success, including error responses, this adds no delay,
+	 * because smaller reads may solve the problem. Later retries are delayed.
 	 */
 	void recordConnectionLoss() {
 		this.failures++;
@@ -116,7 +117,7 @@ final class ReadRetry {
 
 	/**
 	 * Delays the next attempt after access to the root was denied. Stores and logs the
-	 * reason the first time.
+	 * reason if this is the first refusal since the last success.
 	 */
 	private void recordRefusal() {
 		backOff(MAX_DOUBLINGS_AFTER_REFUSAL);
@@ -155,8 +156,9 @@ final class ReadRetry {
 	}
 
 	/**
-	 * Delays the next attempt because a node has too many children to list, and logs an
-	 * error the first time. Without intervention, the next attempt would fail as well.
+	 * Delays the next attempt because a node has too many children to list. Logs an error
+	 * only if this is the first delay, for any cause, since the last success. Without
+	 * intervention, the next attempt would fail as well.
 	 */
 	void recordTooManyChildren(String path, int children, int maxAnswerBytes) {
 		if (backOff(MAX_DOUBLINGS)) {

@@ -28,9 +28,9 @@ public final class ReadableNames {
 	}
 
 	/**
-	 * Checks that a name has no invisible characters and no leading or trailing space.
-	 * The name must also be in Unicode normalization form C, so that each accented letter
-	 * has only one spelling.
+	 * Checks that a name has no invisible characters other than plain spaces, and no
+	 * leading or trailing space. The name must also be in Unicode normalization form C,
+	 * so that each accented letter has only one spelling. An empty name is accepted.
 	 * @param what a description of the name, used as the subject of the error message
 	 * @param name the name to check
 	 * @throws IllegalArgumentException if the name is invalid. The message identifies the

@@ -281,9 +281,9 @@ final class SubtreeMirror implements Mirror {
 
 	/**
 	 * Starts watching on the given handle, provided that it is connected, the mirror is
-	 * open and no retry delay is pending. Drops any watch on a previous handle. If the
-	 * mirror already watches on this handle, only reads newly requested parts. Finally,
-	 * delivers any pending initial events.
+	 * open and no retry delay is pending. In any case, first ends a watch on a previous
+	 * handle with {@link #restart}. If the mirror already watches on this handle, only
+	 * reads newly requested parts. Finally, delivers any pending initial events.
 	 * <p>
 	 * Called after connecting, after each {@link #read}, and periodically in case an
 	 * attempt has failed.
@@ -406,9 +406,10 @@ final class SubtreeMirror implements Mirror {
 
 	/**
 	 * Replaces the snapshot after a full read, resets the retry backoff, marks the watch
-	 * as in sync, notifies the listeners, and completes {@link #firstSnapshot()}. The
-	 * given zxid is passed on for the detection of elections. If it is lower than the
-	 * newest one seen before, the ensemble is reported as rebuilt.
+	 * as in sync, notifies the listeners of the sync and of any new parts, and completes
+	 * {@link #firstSnapshot()}. The given zxid replaces the newest known one and is
+	 * passed on for the detection of elections. If it is lower than the newest one seen
+	 * before, the ensemble is reported as rebuilt.
 	 */
 	void publishSynced(SubtreeWatch source, Collection<Node> nodes, long newest, Set<String> loadedParts) {
 		TreeSnapshot before = this.snapshot;
@@ -430,9 +431,10 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Updates the snapshot with the nodes of newly read parts, and notifies the
-	 * listeners. Children of the root that belong to these parts but are not among the
-	 * given nodes are removed.
+	 * Updates the snapshot with the nodes of newly read parts. Children of the root that
+	 * belong to these parts but are not among the given nodes are removed. Listeners
+	 * receive only a {@link MirrorEvent.PartsRead}, and only for parts that have not been
+	 * reported before.
 	 */
 	void publishParts(Collection<Node> nodes, Set<String> loadedParts) {
 		TreeSnapshot after = this.snapshot;
@@ -546,8 +548,10 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Ends the watch, which makes the mirror stale. Called before a refusal is recorded,
-	 * so that a thread that sees the refusal also sees a stale mirror.
+	 * Ends the watch as if its connection had been lost, which makes the mirror stale.
+	 * Neither removes the watch from the server nor notifies the listeners. Called before
+	 * a refusal is recorded, so that a thread that sees the refusal also sees a stale
+	 * mirror.
 	 * @return whether the watch was in sync
 	 */
 	private boolean dropWatch(SubtreeWatch ended) {

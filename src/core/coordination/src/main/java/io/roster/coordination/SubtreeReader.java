@@ -114,8 +114,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Handles a watch event that arrives during the read. Discards a deleted node, and
-	 * passes any other node to {@link #includeNode(String)}.
+	 * Handles a watch event that arrives during the read, and records its zxid. Removes a
+	 * deleted node from the result and the queues and remembers the deletion. Passes any
+	 * other node to {@link #includeNode(String)}.
 	 */
 	void onEvent(EventType type, String path, long zxid) {
 		recordZxid(zxid);
@@ -133,9 +134,10 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Handles the loss of the connection by marking the paths in flight as suspects,
-	 * because an oversized response may have caused the loss. If a suspect was being
-	 * listed alone, records that it has too many children.
+	 * Handles the loss of the connection by marking the paths in flight as suspects
+	 * (possibly too large), because an oversized response may have caused the loss. If a
+	 * suspect was being listed alone, records that it has too many children, which delays
+	 * the next attempt.
 	 */
 	void onConnectionLost() {
 		if (this.inFlight.isEmpty()) {
@@ -186,8 +188,8 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Queues the node for reading, or for a size check first if it may be too large for a
-	 * response.
+	 * Queues the node for reading. Queues it for a size check instead if it was too large
+	 * for a response when last seen, or was being read when the connection was lost.
 	 */
 	private void queueRead(String path) {
 		if (this.batches.nodes().isSuspect(path) || knownSize(path) > this.watch.maxResponseBytes()) {
@@ -236,9 +238,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Reads a single node, adds it to the result, and then proceeds, unless an error
-	 * aborts the attempt (see {@link #handleReadError}). Uses a plain request to avoid
-	 * the few bytes that a {@code multi} adds to the response.
+	 * Reads a single node, records its size, adds it to the result, and then proceeds,
+	 * unless an error aborts the attempt (see {@link #handleReadError}). Uses a plain
+	 * request to avoid the few bytes that a {@code multi} adds to the response.
 	 */
 	private void readAlone(String path) {
 		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.handleResponse(rc, () -> {
@@ -285,9 +287,10 @@ final class SubtreeReader {
 
 	/**
 	 * Lists the children of the given nodes in one request, includes them in the read,
-	 * and then proceeds. Aborts the attempt instead if the listing is known to be too
-	 * large or is denied for the root. Any other node whose listing is denied keeps its
-	 * previously known children.
+	 * records the response size, and then proceeds. Aborts the attempt instead if the
+	 * first node's listing is known to be too large, or if the root's listing is denied.
+	 * Any other node whose listing is denied keeps its previously known children. Other
+	 * errors for single nodes are ignored.
 	 */
 	private void list(List<String> batch) {
 		String first = batch.get(0);
@@ -330,8 +333,8 @@ final class SubtreeReader {
 
 	/**
 	 * Reads the pzxid of the nearest existing ancestor and then proceeds. A missing root
-	 * has no stat, so only that pzxid shows when the root was deleted. If access is
-	 * denied, uses the mirror's newest zxid.
+	 * has no stat, so only that pzxid shows when the root was deleted. Uses the mirror's
+	 * newest zxid if access is denied, and 0 if no ancestor exists.
 	 */
 	private void readAncestor(String path) {
 		String parent = Paths.parent(path);
@@ -355,9 +358,9 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Adds a node to the result unless it has since been deleted, and queues the listing
-	 * of its children if the scope includes them. Drops any data that the mirror does not
-	 * keep.
+	 * Records the zxids in a node's stat, and adds the node to the result unless it has
+	 * since been deleted. If the node has children and the scope includes them, queues
+	 * their listing once. Drops any data that the mirror does not keep.
 	 */
 	private void addToResult(Node node) {
 		String path = node.path();
@@ -397,8 +400,8 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Returns the estimated response size in bytes for listing the node's children, or -1
-	 * if it is unknown.
+	 * Returns the estimated total size in bytes of the names of the node's children,
+	 * based on the stat from this read, or -1 if there is no such stat.
 	 */
 	private int listSize(String path) {
 		Stat stat = Node.statOf(this.nodes.get(path));
@@ -437,9 +440,10 @@ final class SubtreeReader {
 
 	/**
 	 * Copies an unreadable node and its descendants from the previous snapshot, because
-	 * denied access does not mean that they have changed. An unknown node is added with
-	 * only its path. Skips nodes that were already read or deleted during this read. A
-	 * mirror with data warns of the first known and the first unknown such node.
+	 * denied access does not mean that they have changed. Copying a node also raises this
+	 * read's zxid to the mirror's newest zxid. An unknown node is added with only its
+	 * path. Skips nodes that were already read or deleted during this read. A mirror with
+	 * data warns of the first known and the first unknown such node.
 	 */
 	private void keepPreviousState(String path) {
 		if (this.nodes.containsKey(path) || this.deleted.containsKey(path)) {

@@ -141,8 +141,9 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Sets the watches, then syncs and reads the subtree asynchronously. The watches are
-	 * set again for each connection (see {@link HandleWatcher}).
+	 * Sets the watches, then syncs and reads the subtree asynchronously, including the
+	 * parts requested so far. The root's watch is recursive unless each part has its own.
+	 * The watches are set again for each connection (see {@link HandleWatcher}).
 	 */
 	void start() {
 		this.parts = this.mirror.parts();
@@ -264,8 +265,9 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Passes a node event to {@link #onNodeEvent}, or ends this watch if the event
-	 * reports a lost connection.
+	 * Resets the mirror's age for a node event and passes the event to
+	 * {@link #onNodeEvent}. Ends this watch if the event reports a lost connection or
+	 * failed authentication, and ignores other connection events.
 	 */
 	private void onEvent(WatchedEvent event) {
 		if (event.getType() != EventType.None) {
@@ -344,10 +346,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Requests the root's stat to check that the server responds and that no event was
-	 * missed. A server that denies access to the root sends no events. Only the root's
-	 * own zxids are compared, not those of its descendants. Does nothing while a check is
-	 * in flight.
+	 * Requests the root's stat to check that the server responds, and restarts the mirror
+	 * if an event was missed. A server that denies access to the root sends no events.
+	 * Only the root's own zxids are compared, not those of its descendants. Does nothing
+	 * while a check is in flight.
 	 */
 	void checkServer() {
 		if (this.checking) {
@@ -375,8 +377,9 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Handles the result of one {@link #probe} read by passing the root's stat to
-	 * {@link #onRootChecked}.
+	 * Handles the result of one {@link #probe} read by passing the root's stat, or
+	 * {@code null} for a missing root, to {@link #onRootChecked}. Any other error ends
+	 * this watch.
 	 */
 	void onProbeResult(OpResult result) {
 		Stat stat = (result instanceof OpResult.GetDataResult read) ? read.getStat() : null;
@@ -405,9 +408,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Returns whether the root's stat shows a change that the mirror has not seen. An
-	 * event always precedes a response that reflects it, so that event was missed.
-	 * Returns {@code false} while changes are still being processed.
+	 * Returns whether the root's stat shows a change that the mirror has not seen, or the
+	 * root is missing but still in the snapshot. An event always precedes a response that
+	 * reflects it, so that event was missed. Returns {@code false} before the first read
+	 * has finished and while changes are still being processed.
 	 */
 	private boolean hasMissedEvent(@Nullable Stat stat) {
 		if (this.queue == null || !this.queue.isIdle() || this.listing) {
@@ -529,6 +533,9 @@ class SubtreeWatch {
 		}
 	}
 
+	/**
+	 * Creates a watcher that equals all others for this mirror and handle.
+	 */
 	Watcher watcher() {
 		return new HandleWatcher(this.mirror, this.handle);
 	}

@@ -160,6 +160,7 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 
 	/**
 	 * Returns whether this snapshot has a node with the same path and a matching czxid.
+	 * An unknown czxid matches any czxid.
 	 */
 	private boolean containsSameNode(Node node) {
 		Node current = find(node.path());

@@ -60,10 +60,10 @@ public record Endpoint(String address, int port) {
 
 	/**
 	 * Creates an endpoint if the given address and port are valid.
-	 * @param address the host name or IP address; brackets around an IPv6 address are
-	 * removed
+	 * @param address the host name or IP address; any enclosing brackets are removed
 	 * @param port the port number
-	 * @return the endpoint, or empty if the address or the port is invalid
+	 * @return the endpoint, or empty if the address is {@code null} or invalid, or the
+	 * port is invalid
 	 */
 	static Optional<Endpoint> of(@Nullable String address, int port) {
 		if (address == null) {
@@ -78,8 +78,9 @@ public record Endpoint(String address, int port) {
 	}
 
 	/**
-	 * Returns whether the text is a valid host name, IPv4 address or IPv6 address without
-	 * brackets.
+	 * Returns whether the text looks like a host name, an IPv4 address or an IPv6 address
+	 * without brackets, and has at most 253 characters. The check is lenient, and does
+	 * not resolve the name.
 	 */
 	static boolean isValidHost(String text) {
 		return text.length() <= MAX_HOST_LENGTH && (HOST_NAME.matcher(text).matches() || IPV6.matcher(text).matches());

@@ -192,7 +192,8 @@ public final class InstanceFormat {
 	}
 
 	/**
-	 * Returns the registration id, or {@code null} if it is missing or blank.
+	 * Returns the registration id, or {@code null} if it is missing, blank or not a
+	 * string.
 	 */
 	private static @Nullable String readId(JsonNode root) {
 		String id = root.path("id").textValue();

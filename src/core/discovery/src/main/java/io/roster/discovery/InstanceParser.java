@@ -65,7 +65,9 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 
 	/**
 	 * Determines the layout, service and sequence number of an instance from its path
-	 * alone.
+	 * alone. A direct child of the sequential root belongs to the sequential layout. A
+	 * deeper descendant of that root can belong to Curator's layout only if Curator's
+	 * root is at or below the sequential root.
 	 * @param path an absolute path
 	 * @return the parsed path, or {@code null} if no instance can be stored at this path
 	 */
@@ -92,7 +94,8 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	 * Returns the service to which a direct child of a root belongs. Such a child is an
 	 * instance in the sequential layout, and the folder of a service in Curator's layout.
 	 * @param path an absolute path
-	 * @return the name of the service, or {@code null} for any other znode
+	 * @return the name of the service, or {@code null} for any other znode, and for a
+	 * child that is itself a root or the ancestor of a root
 	 */
 	public @Nullable String service(String path) {
 		if (isRootOrAncestorOfRoot(path)) {

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * ZooKeeper formats its signed 32-bit counter as {@code %010d}
  * ({@code PrepRequestProcessor}), so the suffix has ten digits. After 2^31 creations, the
- * counter overflows to {@code -2147483648}. A minus sign is therefore part of the number
- * if the ten digits after it do not start with a zero: {@code bike-0000000001} is number
- * 1 of {@code bike-}, whereas {@code bike-2147483648} is number -2147483648 of
- * {@code bike}.
+ * counter overflows to {@code -2147483648}. A minus sign that follows a name is therefore
+ * part of the number if the ten digits after it start with 1 or 2:
+ * {@code bike-0000000001} is number 1 of {@code bike-}, whereas {@code bike-2147483648}
+ * is number -2147483648 of {@code bike}.
  *
  * @param service the name of the service, which is the whole znode name if there is no
  * such suffix

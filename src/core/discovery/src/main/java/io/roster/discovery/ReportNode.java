@@ -96,7 +96,8 @@ public final class ReportNode {
 	}
 
 	/**
-	 * Writes the report in the background if the state or the session has changed.
+	 * Stores the state, and writes the report in the background if the state or the
+	 * session has changed, or an earlier write is still pending.
 	 * @param now the current state, which is compared with the previous state using
 	 * {@code equals}
 	 * @param text the supplier of the report, called for each write and possibly on

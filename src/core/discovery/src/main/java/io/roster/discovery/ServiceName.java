@@ -15,12 +15,12 @@ public final class ServiceName {
 	}
 
 	/**
-	 * Validates the name of a service. A valid name contains no slashes, control
-	 * characters or invisible characters, has an unambiguous spelling (see
-	 * {@link ReadableNames}), and is not {@code .} or {@code ..}. These rules extend
-	 * ZooKeeper's rules for znode names ({@link PathUtils#validatePath(String)}). In
-	 * addition, a name must not end with a minus sign, because the sequence number that
-	 * follows it can become negative.
+	 * Validates the name of a service. A valid name is not blank, has at most 200
+	 * characters, contains no slashes, control characters or invisible characters, has an
+	 * unambiguous spelling (see {@link ReadableNames}), and is not {@code .} or
+	 * {@code ..}. These rules extend ZooKeeper's rules for znode names
+	 * ({@link PathUtils#validatePath(String)}). In addition, a name must not end with a
+	 * minus sign, because the sequence number that follows it can become negative.
 	 * @param name the name to validate
 	 * @return the given name
 	 * @throws InvalidServiceNameException if the name is invalid; the message contains
@@ -63,10 +63,12 @@ public final class ServiceName {
 
 	/**
 	 * Validates a name against ZooKeeper's rules only. Other programs may have registered
-	 * a service under a name that {@link #requireValid} rejects.
+	 * a service under a name that {@link #requireValid} rejects. An empty name is not
+	 * rejected.
 	 * @param what a description of the name, used as the subject of the error message
 	 * @param name the name to validate
-	 * @throws IllegalArgumentException if the name is not a valid znode name
+	 * @throws IllegalArgumentException if the name contains a slash or is otherwise not a
+	 * valid znode name
 	 */
 	public static void requirePossible(String what, String name) {
 		if (name.indexOf('/') >= 0) {

@@ -30,7 +30,8 @@ public record UriSpec(List<Part> parts) {
 	}
 
 	/**
-	 * Parses a template.
+	 * Parses a template. Omits empty parts, and strips the whitespace around variable
+	 * names.
 	 * @param text the template, such as {@link #DEFAULT}
 	 * @return the parsed template
 	 * @throws IllegalArgumentException if the braces are unbalanced or nested

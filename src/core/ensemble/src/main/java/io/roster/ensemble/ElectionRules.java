@@ -31,8 +31,8 @@ public final class ElectionRules {
 	 * @param members the number of voting members in the ensemble, at least 1
 	 * @param candidates the members that take part
 	 * @return the winner, if any, with an explanation
-	 * @throws IllegalArgumentException if there are more candidates than members, or if
-	 * two candidates have the same id
+	 * @throws IllegalArgumentException if there is no member, if there are more
+	 * candidates than members, or if two candidates have the same id
 	 */
 	public static Result decide(int members, List<Candidate> candidates) {
 		validateCandidates(members, candidates);

@@ -136,7 +136,9 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the properties to start ZooKeeper with, after applying any TLS settings.
+	 * Returns the properties to start ZooKeeper with. With TLS, this also changes
+	 * JVM-wide state, because {@link MemberTls#applyTo} installs the TLS settings for all
+	 * members in this JVM.
 	 */
 	private Properties zooKeeperProperties() {
 		if (this.tls == null) {

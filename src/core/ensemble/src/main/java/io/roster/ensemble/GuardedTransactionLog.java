@@ -12,7 +12,8 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ZooKeeper transaction log that rejects all writes after the first write error.
+ * A ZooKeeper transaction log that rejects all writes to the log after the first write
+ * error. Snapshots can still be saved.
  * <p>
  * A write error, for example on a full disk, leaves a partial record in the file. A
  * member of an ensemble would normally rejoin and append to the same file. ZooKeeper

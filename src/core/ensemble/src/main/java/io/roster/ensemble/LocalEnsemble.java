@@ -62,8 +62,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts an ensemble in a new temporary folder that is deleted on close, and waits
-	 * until all members serve clients.
+	 * Starts an ensemble with the {@link #FAST} timing and without TLS in a new temporary
+	 * folder that is deleted on close, and waits until all members serve clients.
 	 * @param members the number of members; a single member runs standalone
 	 * @return the running ensemble
 	 * @throws MemberStartException if a member cannot start
@@ -85,8 +85,9 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts an ensemble on new ports in the given directory, which may contain the data
-	 * of an earlier run and is kept on close.
+	 * Starts an ensemble without TLS on new ports in the given directory, and waits until
+	 * all members serve clients. The directory may contain the data of an earlier run,
+	 * and is kept on close.
 	 * @param members the number of members, which must match any earlier run
 	 * @param directory the parent of the members' data directories
 	 * @param timing the timing settings
@@ -98,7 +99,7 @@ public final class LocalEnsemble implements AutoCloseable {
 
 	/**
 	 * Starts an ensemble with optional TLS in a new temporary folder that is deleted on
-	 * close.
+	 * close, and waits until all members serve clients.
 	 * @param members the number of members
 	 * @param timing the timing settings
 	 * @param tls the TLS settings, or {@code null} for no TLS. The certificates must be
@@ -115,8 +116,9 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Starts an ensemble, and closes it again if that fails. Retries a few times with new
-	 * ports if a port turns out to be in use. A temporary directory is deleted on close.
+	 * Starts an ensemble and waits until all members serve clients, closing it again if
+	 * that fails. Retries a few times with new ports if a port turns out to be in use. A
+	 * temporary directory is deleted on close.
 	 * @throws IllegalArgumentException if fewer than one member is requested
 	 */
 	private static LocalEnsemble start(int members, Path directory, boolean temporary, MemberTiming timing,
@@ -204,8 +206,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Creates an observer without TLS with the next free id, and adds it to the members
-	 * without starting it.
+	 * Creates an observer without TLS, with the next free id and newly reserved ports,
+	 * and adds it to the members without starting it.
 	 * @throws IllegalStateException if the ensemble consists of a standalone member
 	 */
 	private synchronized EmbeddedMember newObserver() {
@@ -283,10 +285,12 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	/**
-	 * Waits until a majority of the members serve clients and one of them is the leader.
+	 * Waits until a majority of the voting members serve clients and one of them is the
+	 * leader.
 	 * @param timeout the maximum time to wait
 	 * @throws QuorumTimeoutException if the wait times out; the message describes what is
 	 * missing
+	 * @throws IllegalStateException if the thread is interrupted
 	 */
 	public void awaitQuorum(Duration timeout) {
 		await(new QuorumWait(voterAddresses(), null, statusTls()), timeout);
@@ -432,6 +436,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Deletes the directory and its contents, if it exists.
+	 * @throws UncheckedIOException if a file cannot be deleted
+	 */
 	private static void deleteRecursively(Path directory) {
 		if (!Files.exists(directory)) {
 			return;

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Coordinates the admission of a member to its ensemble: inspects the data directory,
- * applies the {@link AdmissionRules}, and keeps the {@link Greeting} for the other
- * members up to date. If no other members are configured, the member is admitted
- * immediately. This class is not thread-safe.
+ * applies the {@link AdmissionRules}, and updates the {@link Greeting}, the message that
+ * describes this member's data and activity to the other members. If no other members are
+ * configured, the member is admitted immediately. This class is not thread-safe.
  */
 final class MemberGate implements AutoCloseable {
 
@@ -60,11 +60,13 @@ final class MemberGate implements AutoCloseable {
 	}
 
 	/**
-	 * Locks and inspects the data directory, verifies or writes {@code myid}, and begins
-	 * to exchange greetings with the other members, without waiting for them. If no other
-	 * members are configured, sends no greetings, and rejects data from an ensemble of
-	 * several members.
-	 * @throws MemberStartException if the data does not match the configuration
+	 * Locks the data directory, inspects it with {@link #inspectData}, which may move
+	 * unused data aside, verifies or writes {@code myid}, and begins to exchange
+	 * greetings with the other members, without waiting for them. If no other members are
+	 * configured, skips the inspection and the greetings, and rejects data from an
+	 * ensemble of several members.
+	 * @throws MemberStartException if the directory cannot be locked, or the data does
+	 * not match the configuration
 	 * @throws IOException if the data cannot be read, or the quorum port cannot be opened
 	 */
 	void beginAdmission() throws IOException {
@@ -173,7 +175,8 @@ final class MemberGate implements AutoCloseable {
 	/**
 	 * Reclassifies the data of the admitted member and announces that the member is
 	 * running. Single-member data becomes ensemble data. An empty member that may vote
-	 * becomes a new member, and any files left from an earlier run are moved aside.
+	 * becomes a new member, and its data folder is moved aside if an earlier run has
+	 * recorded the members there.
 	 */
 	private void admitData(Admission admission) throws IOException {
 		if (this.data.content() == Content.SINGLE) {

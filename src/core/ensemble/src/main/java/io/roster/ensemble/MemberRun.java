@@ -112,6 +112,11 @@ interface MemberRun extends AutoCloseable {
 			};
 		}
 
+		/**
+		 * Opens a {@link GuardedTransactionLog} through {@link SharedJvm#openLog}, so
+		 * that a member that has lost its data starts without a vote.
+		 * @throws UncheckedIOException if the log cannot be opened
+		 */
 		private FileTxnSnapLog openGuardedLog() {
 			try {
 				return SharedJvm.openLog(this.config, this.hasLostData, this.onWriteError);

@@ -105,7 +105,7 @@ public final class MemberSupervisor implements AutoCloseable {
 	/**
 	 * Starts the supervision. If no other members are configured, the member is running
 	 * when this method returns, unless its disk is full. Otherwise the member starts once
-	 * it is admitted.
+	 * it is admitted. Further checks run periodically on a background thread.
 	 * @throws MemberStartException if the configuration, the ports or the data prevent
 	 * the start, in which case the supervisor is closed
 	 * @throws IllegalStateException if the supervisor has already been started or closed
@@ -127,8 +127,9 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Returns why the member does not run ZooKeeper.
-	 * @return the cause and the remedy, or nothing while the member runs
+	 * Returns the last published reason why the member does not run ZooKeeper.
+	 * @return the cause and the remedy, or nothing before the supervision starts and
+	 * while the member runs
 	 */
 	public Optional<String> problem() {
 		return Optional.ofNullable(this.problem);

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerSslContext extends SSLContext {
 
+	/**
+	 * Creates a context that delegates to the given supplier, which is also called
+	 * immediately to obtain the security provider.
+	 */
 	PeerSslContext(Supplier<SSLContext> newest) {
 		super(new DelegatingSpi(newest), newest.get().getProvider(), "TLS");
 	}
@@ -100,8 +104,8 @@ final class PeerSslContext extends SSLContext {
 
 			/**
 			 * Creates an unconnected socket with host name verification. ZooKeeper uses
-			 * this method for outgoing connections to other members, and the other
-			 * overloads only for accepted connections.
+			 * this method for outgoing connections to other members. It uses the other
+			 * overloads, which add no such verification, only for accepted connections.
 			 */
 			@Override
 			public Socket createSocket() throws IOException {

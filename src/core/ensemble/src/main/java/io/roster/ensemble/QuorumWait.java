@@ -75,6 +75,10 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress requiredM
 		}
 	}
 
+	/**
+	 * Queries the members once, blocking for up to {@link #POLL_TIMEOUT}, or
+	 * {@link #TLS_POLL_TIMEOUT} with TLS.
+	 */
 	private EnsembleStatus pollStatus() {
 		Duration pollTimeout = (this.tls != null) ? TLS_POLL_TIMEOUT : POLL_TIMEOUT;
 		return EnsembleStatus.of(this.members, List.of(), pollTimeout, this.tls);

@@ -97,7 +97,8 @@ final class RunningMember {
 	/**
 	 * Runs ZooKeeper on the member's thread until it terminates, and then unregisters the
 	 * member and signals the end. A failure or exit during startup is passed to the
-	 * caller of {@link #start}, and a later failure or unexpected exit is logged.
+	 * caller of {@link #start}. A later failure is logged, as is an exit that follows
+	 * neither a stop nor a write error.
 	 */
 	private void runZooKeeper() {
 		try {

@@ -88,8 +88,9 @@ final class SharedJvm {
 	}
 
 	/**
-	 * Parses a configuration with ZooKeeper's own parser. Synchronized because the parser
-	 * passes {@code standaloneEnabled} through a static field.
+	 * Parses a configuration with ZooKeeper's own parser, which also stores unknown
+	 * parameters as JVM-wide system properties. Synchronized because the parser passes
+	 * {@code standaloneEnabled} through a static field.
 	 * @param properties the content of a {@code zoo.cfg}
 	 * @return the parsed configuration
 	 */

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision identifies this state of all locks; must only be compared for equality
  * @param locks the locks, ordered by name; may be a {@link LazyList}
- * @param all the totals for all locks in use if the list is partial, in which case the
- * locks with the longest waits come first; absent if the list is complete
+ * @param all the totals for all matching locks in use if the list is partial, in which
+ * case the locks with the longest waits come first; absent if the list is complete
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockList(String revision, List<LockSummary> locks, @Nullable LockCounts all) {

@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * No method blocks. Each operation returns a future and occupies no thread while it
  * waits. Callbacks on these futures must not block, because they run on a thread that is
- * shared by all calls. Cancelling the future of {@link #acquire} ends the call. The place
- * in the queue is then kept until its TTL has elapsed, unless the request is repeated.
+ * shared by all calls. Cancelling the future of {@link #acquire} ends the call. If the
+ * request allowed waiting, its place in the queue is then kept until its TTL has elapsed,
+ * unless the request is repeated.
  * <p>
  * A lease belongs to the principal that acquired it. Calls by other principals change
  * nothing, and their result indicates that the lease is not theirs. Any caller may use a
  * lease that was acquired without a principal.
  * <p>
- * A request that exceeds a limit immediately throws an
- * {@link InvalidLockRequestException} and changes nothing.
+ * A request with an invalid value, such as a TTL that is too long, immediately throws an
+ * {@link InvalidLockRequestException} and changes nothing. The limits for the numbers of
+ * locks and waiters are reported in the {@link AcquireResult}.
  */
 public interface Locks extends AutoCloseable {
 

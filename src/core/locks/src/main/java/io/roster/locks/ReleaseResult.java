@@ -11,7 +11,8 @@ public enum ReleaseResult {
 	RELEASED,
 
 	/**
-	 * The lease had already expired, or had already been released or revoked.
+	 * The lease did not exist, for example because it had already expired, or had been
+	 * released or removed.
 	 */
 	GONE,
 

@@ -121,8 +121,9 @@ public final class FencingGuard {
 	}
 
 	/**
-	 * Checks the token of a writer, and raises the token of the resource. Call this
-	 * method in the transaction that writes, before the write.
+	 * Checks the token of a writer, and raises the token of the resource. Inserts the row
+	 * of the resource if it is missing. Call this method in the transaction that writes,
+	 * before the write.
 	 * <p>
 	 * Blocks while another transaction has checked the same resource and has not ended,
 	 * or until the lock timeout of the database.
@@ -134,8 +135,8 @@ public final class FencingGuard {
 	 * valid tokens
 	 * @param token the fencing token of the writer. A token equal to the last one is
 	 * accepted, so a holder can write several times
-	 * @throws StaleTokenException if the resource has accepted a greater token. Roll back
-	 * the transaction
+	 * @throws StaleTokenException if the resource has accepted a greater token, or if
+	 * {@link #removeBelow} was called with a greater token. Roll back the transaction
 	 * @throws IllegalStateException if the connection is in auto-commit mode, because the
 	 * check would then end before the write
 	 * @throws IllegalArgumentException if the token is negative
@@ -184,7 +185,8 @@ public final class FencingGuard {
 	/**
 	 * Checks that the current transaction sees the changes committed by the last writer
 	 * of a resource. Call this method before {@link #check} if the transaction began
-	 * before the lock was acquired. Blocks in the same way as {@code check}.
+	 * before the lock was acquired. Locks the row of the resource, and blocks in the same
+	 * way as {@code check}. A missing row is inserted with the token 0.
 	 * <p>
 	 * This method has an effect only on MySQL and MariaDB. On PostgreSQL, {@code check}
 	 * itself fails if the snapshot is outdated.
@@ -254,7 +256,8 @@ public final class FencingGuard {
 	 * only: to protect a write, call {@link #check}.
 	 * @param connection any connection
 	 * @param resource the name of the protected resource
-	 * @return the token, or empty if no token was checked for this resource
+	 * @return the token, or empty if the resource has no row, because it was never
+	 * checked or {@link #removeBelow} has deleted the row
 	 * @throws SQLException if the database reports an error
 	 */
 	public OptionalLong lastToken(Connection connection, String resource) throws SQLException {

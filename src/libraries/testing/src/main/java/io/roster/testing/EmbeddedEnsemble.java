@@ -28,7 +28,8 @@ final class EmbeddedEnsemble {
 	}
 
 	/**
-	 * Starts the ensemble and registers a shutdown handler that closes it.
+	 * Starts the ensemble with its fast timing, and registers a shutdown handler that
+	 * closes it.
 	 */
 	private static LocalEnsemble start() {
 		LocalEnsemble started = LocalEnsemble.start(1);

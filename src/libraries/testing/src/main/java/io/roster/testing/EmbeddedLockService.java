@@ -27,7 +27,8 @@ final class EmbeddedLockService {
 	}
 
 	/**
-	 * Starts a lock service that runs until the JVM shuts down.
+	 * Starts a lock service on a free loopback port, and blocks until it is ready. The
+	 * service runs until the JVM shuts down.
 	 * @param connectString the connect string of the ensemble that stores the locks
 	 * @return the base URL of the service
 	 */

@@ -124,8 +124,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 	}
 
 	/**
-	 * Acquires all locks named in the request body under one lease. Returns an error
-	 * response if the body is missing.
+	 * Acquires all locks named in the request body under one lease, and waits for the
+	 * result. The TTL defaults to 30 seconds. Returns an error response if the body is
+	 * missing. An {@link InvalidLockRequestException} is rethrown with the field name of
+	 * the multi-lock request.
 	 */
 	private LockApiResponse acquireSeveral(JsonNode body) {
 		if (isMissing(body)) {
@@ -139,10 +141,17 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		}
 	}
 
+	/**
+	 * Requests the locks, blocks until there is a result, and maps it to a response.
+	 */
 	private LockApiResponse acquire(AcquireRequest request) {
 		return LeaseResultMapper.forAcquire(this.locks.acquire(request).join(), UnaryOperator.identity());
 	}
 
+	/**
+	 * Renews the lease with the optional fencing token and {@code endAfter}, blocks until
+	 * there is a result, and maps it to a response.
+	 */
 	private LockApiResponse renew(Claim claim, RenewFields fields) {
 		return LeaseResultMapper
 			.forRenew(this.locks.renew(claim, fields.fencingToken(), fields.parseEndAfter()).join());

@@ -38,8 +38,8 @@ final class AclLog {
 	}
 
 	/**
-	 * Warns that access to a znode is denied, once per path and for at most
-	 * {@link #MAX_REFUSED_PATHS} paths.
+	 * Warns that access to a znode is denied, unless the path has already caused a
+	 * warning of either kind, or {@link #MAX_REFUSED_PATHS} paths have.
 	 */
 	void warnRefused(String path) {
 		if (this.warnedPaths.size() < MAX_REFUSED_PATHS && this.warnedPaths.add(path)) {
@@ -49,8 +49,8 @@ final class AclLog {
 	}
 
 	/**
-	 * Warns, once per path, that a znode's children are skipped because there are too
-	 * many to list.
+	 * Warns that a znode's children are skipped because there are too many to list,
+	 * unless the path has already caused a warning of either kind.
 	 */
 	void warnTooManyChildren(String path, int children) {
 		if (this.warnedPaths.add(path)) {
@@ -66,7 +66,10 @@ final class AclLog {
 		return acl.stream().map(AclLog::formatEntry).collect(Collectors.joining(", "));
 	}
 
-	/** Formats an entry as {@code scheme:user:permissions}. */
+	/**
+	 * Formats an entry as {@code scheme:user:permissions}. The id is cut at its first
+	 * colon, which removes a password hash.
+	 */
 	private static String formatEntry(ACL entry) {
 		String idWithoutHash = entry.getId().getId().replaceAll(":.*", "");
 		return entry.getId().getScheme() + ":" + idWithoutHash + ":" + ZKUtil.getPermString(entry.getPerms());

@@ -57,24 +57,25 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Returns a plan that also covers the given root and its descendants. The root is
-	 * created if it is missing.
+	 * Returns a plan that also covers the given root and its descendants. When the plan
+	 * is applied, the root is created if it is missing.
 	 * @param root an absolute path
 	 * @param grant the permissions of applications
 	 * @param exactDepth the number of levels below the root that must have exactly the
 	 * planned ACL. Deeper znodes belong to their creator
-	 * @return the extended plan
+	 * @return the extended plan, or this plan if the process has no credentials
 	 */
 	public AclPlan withTree(String root, ZnodeGrant grant, int exactDepth) {
 		return with(new Rule(root, grant, exactDepth, true, null));
 	}
 
 	/**
-	 * Returns a plan that also gives another user all permissions on a znode. The znode
-	 * is created if it is missing. Its descendants belong to that user alone.
+	 * Returns a plan that also gives another user all permissions on a znode. When the
+	 * plan is applied, the znode is created if it is missing. The rule does not cover the
+	 * descendants, which belong to that user alone.
 	 * @param path an absolute path
 	 * @param owner the other user
-	 * @return the extended plan
+	 * @return the extended plan, or this plan if the process has no credentials
 	 */
 	public AclPlan withOwner(String path, DigestCredentials owner) {
 		return with(new Rule(path, ZnodeGrant.PRIVATE, 0, false, owner.id()));
@@ -85,7 +86,7 @@ public final class AclPlan {
 	 * descendants.
 	 * @param path an absolute path
 	 * @param grant the permissions of applications
-	 * @return the extended plan
+	 * @return the extended plan, or this plan if the process has no credentials
 	 */
 	public AclPlan withNode(String path, ZnodeGrant grant) {
 		return with(new Rule(path, grant, 0, false, null));
@@ -120,7 +121,8 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Returns whether the plan also covers the children of the given path.
+	 * Returns whether the most specific rule for the given path is for a tree, and so
+	 * also covers the path's children.
 	 */
 	boolean coversChildren(String path) {
 		return findRule(path).filter(Rule::tree).isPresent();
@@ -194,9 +196,13 @@ public final class AclPlan {
 	/**
 	 * Returns the desired ACL for a znode that belongs to its creator, which is inferred
 	 * from the current ACL. A znode that is more open to everyone than planned gets the
-	 * planned ACL. One created by Roster gets the {@link ZnodeGrant#SHARED} ACL if
-	 * applications may write to it, and otherwise the {@link ZnodeGrant#READABLE} ACL.
-	 * Any other keeps its ACL, extended by {@link #withAllClients}.
+	 * planned ACL.
+	 * <p>
+	 * A znode counts as created by Roster if its ACL names a user of this process and
+	 * gives no application user the admin permission. It gets the
+	 * {@link ZnodeGrant#SHARED} ACL if applications may write to it, and otherwise the
+	 * {@link ZnodeGrant#READABLE} ACL. Any other znode keeps its ACL, extended by
+	 * {@link #withAllClients}.
 	 */
 	private List<ACL> aclByCreator(List<ACL> current, List<ACL> planned) {
 		if (isMoreOpenThan(current, planned)) {
@@ -218,9 +224,10 @@ public final class AclPlan {
 	}
 
 	/**
-	 * Returns whether the entry grants write access to an application. The configured
-	 * additional entries do not count. Neither does an entry with the admin permission,
-	 * which belongs to a current or former user of Roster.
+	 * Returns whether the entry grants write access to an application. Any identity
+	 * counts as an application, configured or not, except those in
+	 * {@link ZnodeAccess#others()}. An entry with the admin permission does not count,
+	 * because it belongs to a current or former user of Roster.
 	 */
 	private boolean letsApplicationWrite(ACL entry) {
 		boolean mayWrite = (entry.getPerms() & Perms.WRITE) != 0;

@@ -77,8 +77,8 @@ final class AclScan {
 	}
 
 	/**
-	 * Starts checking waiting znodes up to the concurrency limit, and completes the scan
-	 * when no work remains.
+	 * Starts checking waiting znodes up to the concurrency limit, unless the scan has
+	 * failed. Completes the scan when no work remains.
 	 */
 	private void proceed() {
 		boolean finished;
@@ -149,7 +149,8 @@ final class AclScan {
 	/**
 	 * Creates the given path, which is a planned root or one of its ancestors, logs and
 	 * counts the creation, and then checks the root again. An existing znode is not an
-	 * error. If the path's parent is missing, creates the parent first. Passes any other
+	 * error. If the path's parent is missing and is not {@code /}, creates the parent
+	 * instead, and the next check of the root continues from there. Passes any other
 	 * error to {@link #finish}.
 	 */
 	private void create(String root, String path) {
@@ -199,8 +200,9 @@ final class AclScan {
 	}
 
 	/**
-	 * Lists a znode's children and queues them for checking. Skips them with a warning if
-	 * the response might exceed the client's buffer, which would break the connection.
+	 * Lists a znode's children asynchronously, queues them for checking, and passes the
+	 * result code to {@link #finish}. Instead warns and releases the znode's slot if the
+	 * response might exceed the client's buffer, which would break the connection.
 	 */
 	private void list(String path, Stat stat) {
 		if (stat.getNumChildren() * ESTIMATED_NAME_BYTES > this.maxResponseBytes) {

@@ -152,7 +152,8 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Returns all znodes of a subtree, parents before their children. Optionally locks
+	 * Returns all znodes of a subtree, parents before their children. A missing root, or
+	 * a znode that has just disappeared, is included without children. Optionally locks
 	 * the owners out of each znode before listing it.
 	 */
 	private List<ListedZnode> walk(String root, boolean lockOutOwners)

@@ -55,8 +55,9 @@ public final class ConnectionLog {
 	}
 
 	/**
-	 * Updates the counters for a new connection state, and logs if the client has become
-	 * connected or disconnected.
+	 * Records a new connection state, and logs if the client has become connected or
+	 * disconnected. Counts every {@code LOST} as a lost session, and every restored
+	 * connection, but not the first connection, as a reconnect.
 	 */
 	public synchronized void onStateChanged(ConnectionState state) {
 		if (state == ConnectionState.LOST) {

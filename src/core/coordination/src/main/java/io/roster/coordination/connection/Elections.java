@@ -60,8 +60,9 @@ public final class Elections {
 	}
 
 	/**
-	 * Records the zxid of an event or stat, and detects an election if the zxid has a
-	 * higher epoch.
+	 * Advances the epoch if the zxid of an event or stat has a higher one, which counts
+	 * as an election unless it is the first epoch seen. Ignores a zxid that is not
+	 * positive.
 	 */
 	public void recordZxid(long zxid) {
 		if (zxid > 0 && epochOf(zxid) > this.epoch) {
@@ -90,9 +91,10 @@ public final class Elections {
 	}
 
 	/**
-	 * Resets the epoch and logs a warning because, after a sync, the ensemble is at a
-	 * lower zxid than before. Every mirror detects this separately, so only the first
-	 * call per session has an effect. Once per session is enough, because a server
+	 * Resets the epoch to that of {@code newest} or of the handle's last response,
+	 * whichever is higher, and logs a warning. Called when, after a sync, the ensemble is
+	 * at a lower zxid than before. Every mirror detects this separately, so only the
+	 * first call per session has an effect. Once per session is enough, because a server
 	 * rejects a session that has seen a newer zxid than its own.
 	 */
 	public synchronized void recordRebuild(ZooKeeper handle, long newest, long before) {

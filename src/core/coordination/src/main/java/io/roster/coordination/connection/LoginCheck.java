@@ -28,9 +28,10 @@ public final class LoginCheck {
 	}
 
 	/**
-	 * Inspects the handle, if any. Warns about a skipped login on the first inspection,
-	 * records and logs a failed login once, and clears the failure when it no longer
-	 * applies. Must always be called on the same thread.
+	 * Inspects the handle, if any. Warns about a skipped login on the first inspection.
+	 * Records and logs a failed authentication once, but only if SASL is enabled and a
+	 * JAAS login is configured. Clears the failure when the handle is in any other state.
+	 * Must always be called on the same thread.
 	 */
 	public void check(@Nullable ZooKeeper handle) {
 		if (handle == null) {

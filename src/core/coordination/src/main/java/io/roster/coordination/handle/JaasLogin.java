@@ -105,7 +105,8 @@ public final class JaasLogin {
 
 	/**
 	 * Returns whether the client is in FIPS mode, in which it cannot log in with a
-	 * password.
+	 * password. Returns {@code false} for older clients, which accept passwords in every
+	 * mode.
 	 */
 	private static boolean refusesPasswords(ZKClientConfig config) {
 		try {

@@ -27,8 +27,8 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 	private static final String CUSTOMIZER = "org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer";
 
 	/**
-	 * Registers the Curator customizer if Spring Cloud ZooKeeper is on the classpath, and
-	 * does nothing otherwise.
+	 * Registers the Curator customizer if Spring Cloud ZooKeeper is on the classpath and
+	 * the registry has no customizer yet.
 	 */
 	@Override
 	public void initialize(BootstrapRegistry registry) {
@@ -51,8 +51,9 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 		}
 
 		/**
-		 * Binds the credentials and any TLS settings, adds them to the registry, and
-		 * returns a customizer that applies them.
+		 * Binds the credentials and adds them to the registry unless it already has some.
+		 * If an SSL bundle is named, also creates and registers the TLS settings. Returns
+		 * a customizer that applies the bound settings.
 		 */
 		private static CuratorFrameworkCustomizer create(BootstrapContext context, BootstrapRegistry registry) {
 			Binder binder = Objects.requireNonNull(context.get(Binder.class));

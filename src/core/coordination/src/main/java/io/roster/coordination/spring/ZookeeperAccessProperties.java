@@ -110,7 +110,7 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	}
 
 	/**
-	 * Returns a description that omits all passwords.
+	 * Returns a description with only the user names, without passwords or ACL entries.
 	 */
 	@Override
 	public String toString() {

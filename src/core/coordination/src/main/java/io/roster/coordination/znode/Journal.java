@@ -42,6 +42,10 @@ public final class Journal implements AutoCloseable {
 		this(coordination.mirror(root, MirrorOptions.withData()));
 	}
 
+	/**
+	 * Creates a journal that writes through the mirror's current handle. Requests fail
+	 * while the mirror is not in sync.
+	 */
 	private Journal(Mirror mirror) {
 		this(mirror, () -> Znodes.inStepWith(mirror));
 	}
@@ -128,10 +132,11 @@ public final class Journal implements AutoCloseable {
 	}
 
 	/**
-	 * Subscribes to the journal. Both callbacks run on ZooKeeper's event thread and must
-	 * not block.
-	 * @param onLoaded the callback to run once all records have been read, or immediately
-	 * if they already have been. Runs again if the ensemble loses its data
+	 * Subscribes to the journal. Both callbacks normally run on ZooKeeper's event thread
+	 * and must not block.
+	 * @param onLoaded the callback to run once all records have been read. If they
+	 * already have been, it runs immediately, usually on the calling thread. Runs again
+	 * if the ensemble loses its data
 	 * @param onAdded the callback that receives each record added afterwards
 	 * @return a subscription that removes the callbacks when closed
 	 */

@@ -43,7 +43,9 @@ public enum RequestOutcome {
 	REFUSED;
 
 	/**
-	 * Maps a ZooKeeper result code to an outcome.
+	 * Maps a ZooKeeper result code to an outcome. A lost connection, an expired or moved
+	 * session and a timeout are {@link #LOST}. Any error without an outcome of its own is
+	 * {@link #REFUSED}.
 	 * @param code the result code
 	 * @return the outcome
 	 */

@@ -41,8 +41,9 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Opens a session that is authenticated as this process and as the given users.
-	 * Blocks for up to 30 seconds.
+	 * Opens a session that is authenticated as this process's own users, without its
+	 * application users, and as the given users. Znodes created through {@link #znodes()}
+	 * get this process's usual ACLs. Blocks for up to 30 seconds.
 	 * @param coordination the source of the ensemble's address and this process's users.
 	 * It remains open
 	 * @param others additional users whose permissions the session gets
@@ -74,8 +75,10 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the client and waits for it to connect. On a failure or timeout, closes the
-	 * client and throws an exception.
+	 * Starts the client and waits up to 30 seconds for it to connect. Closes the client
+	 * on any failure, including an interrupt.
+	 * @throws KeeperException with {@code ConnectionLoss} if the wait times out
+	 * @throws IllegalStateException if the client fails for another reason
 	 */
 	private static SeparateSession start(CuratorFramework client, ZnodeAccess access)
 			throws KeeperException, InterruptedException {

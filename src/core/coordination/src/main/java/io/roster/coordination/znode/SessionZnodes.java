@@ -274,7 +274,8 @@ final class SessionZnodes implements Znodes {
 	/**
 	 * Sends a request and returns a future for its result. If there is no handle or
 	 * sending throws an exception, the future completes normally with the value that the
-	 * given function creates for the failure.
+	 * given function creates for the failure, which is {@code ConnectionLoss} or
+	 * {@code BadArguments} respectively.
 	 */
 	private <T> CompletableFuture<T> execute(Request<T> request, Function<KeeperException, T> failed) {
 		CompletableFuture<T> reply = new CompletableFuture<>();

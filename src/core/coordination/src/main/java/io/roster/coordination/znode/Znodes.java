@@ -171,7 +171,8 @@ public interface Znodes {
 	 * @param changes the operations
 	 * @param parents the paths of the parents, each with the permissions of applications
 	 * on that parent and its missing ancestors
-	 * @return the reply to the last attempt
+	 * @return the reply to the last attempt. If a znode is still missing and the creation
+	 * of a parent was refused, that refusal is returned instead
 	 */
 	default CompletableFuture<Reply> commit(List<Op> changes, Map<String, ZnodeGrant> parents) {
 		return commit(changes).thenCompose((reply) -> {
@@ -209,7 +210,8 @@ public interface Znodes {
 	 * @param path the path of the znode
 	 * @param grant the permissions of applications on the created znodes
 	 * @return the reply for the znode itself, which is also successful if the znode
-	 * already existed. A refusal to create an ancestor that already exists is ignored
+	 * already existed. If the znode's parent is still missing, the first refusal to
+	 * create an ancestor is returned instead. Otherwise, such refusals are ignored
 	 */
 	default CompletableFuture<Reply> ensure(String path, ZnodeGrant grant) {
 		return ensure(path, new byte[0], grant);

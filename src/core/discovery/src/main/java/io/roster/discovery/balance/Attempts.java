@@ -83,6 +83,9 @@ public final class Attempts {
 		return places;
 	}
 
+	/**
+	 * Returns whether at least two counted attempts have failed in the place.
+	 */
 	private boolean hasFailedRepeatedlyIn(Place place) {
 		return countFailures((target) -> target.place() == place) >= COMMON_CAUSE_THRESHOLD;
 	}
@@ -109,8 +112,9 @@ public final class Attempts {
 	}
 
 	/**
-	 * Counts a dropped upload, and returns whether to retry. Only an idempotent request
-	 * is retried, and only once.
+	 * Returns whether to retry after a dropped upload, which is the case only for the
+	 * first such drop of an idempotent request. Counts the drop only for an idempotent
+	 * request.
 	 */
 	private boolean retryAfterDroppedUpload() {
 		if (!this.idempotent) {
@@ -134,9 +138,10 @@ public final class Attempts {
 	}
 
 	/**
-	 * Records the current target as tried, and counts the attempt towards the limit. If
-	 * retries are enabled, a limited number of immediately refused connections are not
-	 * counted, unless the target was a last resort.
+	 * Records the current target, if any, as tried and clears it, and counts the attempt
+	 * towards the limit. If retries are enabled, up to {@link #MAX_UNCOUNTED_REFUSALS}
+	 * connections that were refused within a second are not counted, unless the target is
+	 * unknown or was a last resort.
 	 */
 	private void recordFailure(AttemptOutcome outcome, long nanos) {
 		boolean refusedImmediately = outcome == AttemptOutcome.REFUSED && nanos < EjectionState.MIN_PAUSE;
@@ -164,8 +169,9 @@ public final class Attempts {
 	}
 
 	/**
-	 * Returns whether the request may probe an ejected instance in the given place. A
-	 * request spends at most one attempt per place on a failed probe.
+	 * Returns whether the request may probe an ejected instance in the given place, which
+	 * is the case until a probe has failed there. A refused connection that did not count
+	 * as an attempt is disregarded.
 	 */
 	boolean mayProbe(@Nullable Place place) {
 		return this.failed.isEmpty() || countFailures((each) -> each.probe() && each.place() == place) == 0;
@@ -179,6 +185,9 @@ public final class Attempts {
 		return contains(this.failed, instance) || contains(this.refused, instance);
 	}
 
+	/**
+	 * Returns whether one of the targets has the same identity as the instance.
+	 */
 	private static boolean contains(List<Target> targets, Candidate instance) {
 		for (Target target : targets) {
 			if (target.instance().identity().equals(instance.identity())) {
@@ -188,7 +197,10 @@ public final class Attempts {
 		return false;
 	}
 
-	/** Returns whether several attempts have failed in the zone of an instance. */
+	/**
+	 * Returns whether at least two counted attempts have failed in the zone of an
+	 * instance. Returns {@code false} for an instance without a zone.
+	 */
 	boolean avoidsZoneOf(Candidate instance) {
 		return !this.failed.isEmpty()
 				&& countFailures((each) -> each.instance().isInZone(instance.zone())) >= COMMON_CAUSE_THRESHOLD;

@@ -80,8 +80,9 @@ final class EjectionState {
 	}
 
 	/**
-	 * Cuts the current pause short so that a probe is due, and resets the backoff in case
-	 * the probe fails. The instance remains ejected.
+	 * Cuts the current pause short, and resets the backoff in case the next probe fails.
+	 * That probe is then due, unless a chosen or running request still delays it. The
+	 * instance remains ejected.
 	 */
 	void expirePause(long now) {
 		this.endsAt = now;
@@ -99,7 +100,10 @@ final class EjectionState {
 		this.cause = null;
 	}
 
-	/** Returns whether the instance has just returned from an ejection for failures. */
+	/**
+	 * Returns whether the instance returned from an ejection for failures less than
+	 * {@link #MAX_PAUSE} ago.
+	 */
 	boolean isOnProbation(long now) {
 		return this.probationEndsAt - now > 0;
 	}

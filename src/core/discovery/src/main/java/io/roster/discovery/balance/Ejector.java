@@ -70,9 +70,10 @@ final class Ejector<T> {
 	 * unknown, an early cancellation, or a dropped connection of a repeated request to an
 	 * instance in use.
 	 * <p>
-	 * A failure extends the failure streak. Unless the instance is paused, the failure
-	 * then either ejects it as unreachable or may count as a failed request. If failures
-	 * are ignored, {@link AttemptOutcome#FAILED} counts as a success.
+	 * A failure extends the failure streak and, if it has an HTTP status, marks the
+	 * instance as reached. Unless the instance is paused, the failure then either ejects
+	 * it as unreachable or may count as a failed request. If failures are ignored,
+	 * {@link AttemptOutcome#FAILED} counts as a success.
 	 */
 	void recordOutcome(Exchange<T> exchange, AttemptOutcome outcome, int status, long now) {
 		InstanceLoad load = exchange.load();
@@ -183,13 +184,14 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Records a failed request to a reachable instance. Tries to eject the instance if it
-	 * is already ejected for failures, fails significantly more often than the others, or
-	 * fails most requests while there are healthy alternatives. Sticky requests are left
-	 * out of the last two checks.
+	 * Records a failed request to a reachable instance. If the instance is already
+	 * ejected for failures, only tries to eject it again.
 	 * <p>
-	 * Also ends an ejection for connection failures. After ten consecutive failures
-	 * across the service, readmits the instances that were ejected for failures.
+	 * Otherwise ends any ejection for connection failures. On the tenth consecutive
+	 * failure across the service, readmits the instances that were ejected for failures.
+	 * Then, unless the request is sticky, adds it to the failure rate, and tries to eject
+	 * the instance if it fails significantly more often than the others, or fails most
+	 * requests while there are healthy alternatives.
 	 */
 	private void recordFailure(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
@@ -302,7 +304,8 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ends the ejection of the instance, and queues a notification for the listener.
+	 * Ends the ejection of the instance, and queues a notification for the listener. An
+	 * instance that was ejected for failed requests is put on probation.
 	 */
 	private void readmit(T instance, InstanceLoad load, String reason, long now) {
 		load.ejectionState().readmit(now);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A list of instances, grouped by preference. Instances with a positive weight in the
  * caller's zone come first, followed by those in any zone, instances with weight 0, and
- * finally suspects.
+ * finally suspects, which are still listed although their znodes have disappeared.
  *
  * @param <T> the type of an instance
  */
@@ -80,8 +80,8 @@ final class InstanceGroups<T> {
 	}
 
 	/**
-	 * Chooses the next instance from the first group that has an eligible instance.
-	 * Returns {@code null} if no instance is eligible.
+	 * Chooses the next instance from the first group that has an eligible instance, and
+	 * advances that group's rotation. Returns {@code null} if no instance is eligible.
 	 */
 	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
 		for (Rotation<T> group : this.groups) {

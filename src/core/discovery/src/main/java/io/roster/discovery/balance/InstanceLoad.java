@@ -86,8 +86,8 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Updates the warm-up period and the weight from the current instance list.
-	 * Reschedules the next turn if the weight has changed.
+	 * Updates the warm-up period from the candidate, limited to one day, and sets the
+	 * given weight. Reschedules the next turn if the weight has changed.
 	 */
 	void updateSettings(Candidate candidate, int listedWeight) {
 		this.warmUp = boundedNanos(candidate.warmUp());
@@ -98,9 +98,10 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Returns whether the instance may take its current turn. During the warm-up, each
-	 * call earns a fraction of a turn that grows with the age of the instance, and only a
-	 * whole turn can be taken.
+	 * Returns whether the instance may take its current turn, which it always may after
+	 * the warm-up. During the warm-up, each call earns a fraction of a turn that grows
+	 * with the age of the instance and is at least a tenth. Once a whole turn has been
+	 * earned, the call spends it and returns {@code true}.
 	 */
 	boolean advanceWarmUp(long now) {
 		long age = now - this.registeredAt;
@@ -152,8 +153,8 @@ final class InstanceLoad {
 
 	/**
 	 * Returns whether the load of this instance is a valid baseline for others: the
-	 * instance is neither ejected nor stalled, and its last request succeeded. Fast
-	 * errors would make an instance look idle.
+	 * instance is neither ejected nor stalled, and its last known outcome, if any, was
+	 * {@link AttemptOutcome#ANSWERED}. Fast errors would make an instance look idle.
 	 */
 	boolean hasComparableLoad(long now) {
 		return !isEjected() && this.lastOutcome == AttemptOutcome.ANSWERED && !isStalled(now);
@@ -173,7 +174,7 @@ final class InstanceLoad {
 
 	/**
 	 * Returns whether the instance has responded to an attempt that began after the given
-	 * time.
+	 * time. The creation of this state counts as such an attempt.
 	 */
 	boolean wasReachedAfter(long time) {
 		return this.reachedAt - time > 0;
@@ -218,7 +219,9 @@ final class InstanceLoad {
 		return this.weight;
 	}
 
-	/** Returns the weight, or 1 if the weight is 0. */
+	/**
+	 * Returns the weight, but at least 1.
+	 */
 	int turnsPerRound() {
 		return Math.max(this.weight, 1);
 	}

@@ -235,8 +235,8 @@ public final class LeastRequests<T> {
 
 	/**
 	 * Discards the state of instances that are no longer listed, at most once a minute.
-	 * The current list may have been filtered, so an instance is only discarded if it has
-	 * also been idle for a minute.
+	 * The current list may have been filtered, so an instance is only discarded if it
+	 * also has no request in flight and has not been chosen for a minute.
 	 */
 	private void evictUnlistedInstances(long now) {
 		if (this.loads.size() <= this.groups.entries().size() || now - this.sweptAt < EVICT_AFTER) {
@@ -249,11 +249,12 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Counts a request as in flight.
+	 * Counts a request as in flight, which also delays further probes of the instance.
 	 * @param instance an instance that this balancer has chosen; requests to unknown
 	 * instances are not counted
 	 * @param routing the reason why the request is sent to this instance
-	 * @return the handle with which to report the end of the request
+	 * @return the handle with which to report the end of the request. Only the first
+	 * report counts, and it may eject or readmit instances and notify the listener
 	 */
 	public synchronized Call begin(T instance, Routing routing) {
 		InstanceLoad load = loadOf(instance);
@@ -273,8 +274,8 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Records the outcome of an attempt, and returns the listener notifications to run
-	 * outside of the lock.
+	 * Records the end and outcome of an attempt, which may eject or readmit instances.
+	 * Returns the listener notifications to run outside of the lock.
 	 */
 	private synchronized List<Runnable> finish(Exchange<T> exchange, AttemptOutcome outcome, int status) {
 		exchange.load().recordRequestEnd(exchange.begunAt(), outcome);
@@ -308,8 +309,8 @@ public final class LeastRequests<T> {
 	/**
 	 * Returns a description of the recent failures of an instance.
 	 * @param instance the instance
-	 * @return the symptom, or empty if the instance responds normally or has received no
-	 * request for a minute
+	 * @return the symptom, or empty if the instance is unknown or responds normally, or
+	 * if its failures are too few, too brief or too old to report
 	 */
 	public synchronized Optional<Symptom> symptom(T instance) {
 		InstanceLoad load = loadOf(instance);

@@ -85,9 +85,11 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Returns whether an instance is stalled, or has more than twice the weighted load of
-	 * a sample of healthy instances. Returns {@code false} if the instance has no recent
-	 * requests in flight, or if the sample is empty.
+	 * Returns whether an instance is stalled, or its recent requests in flight exceed
+	 * twice the weighted load of a sample by a margin of at least one request. The sample
+	 * consists of the eligible, healthy instances among the next {@link #SAMPLE_SIZE} in
+	 * the list. Returns {@code false} if the instance has no recent requests in flight,
+	 * or if the sample is empty.
 	 */
 	private boolean isBusy(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();

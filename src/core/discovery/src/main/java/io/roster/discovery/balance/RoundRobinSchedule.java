@@ -63,8 +63,9 @@ final class RoundRobinSchedule {
 		}
 
 		/**
-		 * Uses this turn for a request: advances the virtual clock, adds to the skip
-		 * budget and schedules the next turn.
+		 * Uses this turn for a request: advances the virtual clock to the turn unless it
+		 * is already past it, adds to the skip budget up to its limit, and schedules the
+		 * next turn.
 		 */
 		void take() {
 			RoundRobinSchedule.this.round = Math.max(RoundRobinSchedule.this.round, this.due);

@@ -185,7 +185,8 @@ public final class Directory implements AutoCloseable {
 	 * Loads the instances of a service and keeps watching the service, even if it has no
 	 * instances yet.
 	 * @param service the name of the service, which need not exist
-	 * @return a future that completes when the list has been loaded. It completes on
+	 * @return a future that is already complete if the service {@linkplain #isLoaded is
+	 * loaded}. Otherwise it completes once the list has been loaded, normally on
 	 * ZooKeeper's event thread or on the directory's thread, and never while ZooKeeper is
 	 * unreachable
 	 */
@@ -198,10 +199,11 @@ public final class Directory implements AutoCloseable {
 
 	/**
 	 * Returns whether the directory has loaded the instances of a service, or knows that
-	 * there are none.
+	 * there are none. The lists of the snapshot file count only if the mirrors do not
+	 * read on demand.
 	 * @param service the name of the service, which need not exist
-	 * @return {@code false} if ZooKeeper has not been read yet, or if the instances have
-	 * not been requested yet
+	 * @return {@code false} if the names of the services are not known yet, or if the
+	 * service exists and its instances have not been read yet
 	 */
 	public boolean isLoaded(String service) {
 		ServiceIndex currentIndex = this.index;
@@ -391,8 +393,9 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the reason why ZooKeeper denies this process access to the instances. While
-	 * access is denied, the last known lists are retained and marked as stale.
+	 * Returns the reason why ZooKeeper denies this process access to the instances, which
+	 * may also be a TLS or login problem. While access is denied, the last known lists
+	 * are retained and marked as stale.
 	 * @return a human-readable explanation that contains no password, or {@code null} if
 	 * access is not denied
 	 */
@@ -424,8 +427,8 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Submits the current index for writing to the snapshot file, if a file is configured
-	 * and the index was read from ZooKeeper.
+	 * Submits the current index for writing to the snapshot file when a write is due, if
+	 * a file is configured and the index was read from ZooKeeper.
 	 */
 	private void saveSnapshot() {
 		if (this.snapshotKeeper != null && this.fromEnsemble) {

@@ -111,8 +111,9 @@ final class IndexBuilder {
 
 	/**
 	 * Applies the creation, update or deletion of a single znode, and records the effect
-	 * in the given changes. Also updates the znode count of a service that is only known
-	 * by name.
+	 * in the given changes. A creation or update is only applied if the service is listed
+	 * and the root's mirror has read it. Also updates the znode count of a service that
+	 * is only known by name.
 	 */
 	private void applyNodeChange(MirroredRoot root, NodeChange change, Changes changes) {
 		this.onDemandServices.countNodes(change);
@@ -133,9 +134,9 @@ final class IndexBuilder {
 	}
 
 	/**
-	 * Parses a znode and adds or updates its instance, or removes the instance if the
-	 * znode no longer describes one. Skips unchanged znodes and services that do not
-	 * match the filter.
+	 * Parses a znode and adds or updates its instance, or removes the known instance if
+	 * the znode no longer describes one. Skips unchanged znodes, paths that cannot hold
+	 * an instance in the root's layouts, and services that do not match the filter.
 	 */
 	private void readNode(MirroredRoot root, Node node, Predicate<String> services, Changes changes) {
 		InstanceParser.Place place = this.instanceParser.place(node.path());
@@ -189,10 +190,14 @@ final class IndexBuilder {
 
 	/**
 	 * Reconciles the index with a mirror that has been read completely, and marks its
-	 * root as loaded. Instances that are missing from the mirror's snapshot are treated
-	 * as deleted. A repeated read, or one that follows a restored snapshot file, starts
-	 * the recovery period of {@link SelfPreservation}. Once all roots are loaded, the
-	 * lists count as read from the ensemble.
+	 * root as loaded. In the listed services that the mirror has read, instances that are
+	 * missing from its snapshot are treated as deleted. For unlisted services, only the
+	 * znode counts are updated.
+	 * <p>
+	 * A repeated read, or one that follows a restored snapshot file, starts the recovery
+	 * period of {@link SelfPreservation}. Once all roots are loaded, the lists count as
+	 * read from the ensemble. Until then, each call restarts the wait for the remaining
+	 * root.
 	 */
 	private Update onSynced(MirroredRoot root, MirrorEvent.Synced event) {
 		boolean firstReading = !root.isLoaded();

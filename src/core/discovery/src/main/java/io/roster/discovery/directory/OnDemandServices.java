@@ -76,8 +76,9 @@ final class OnDemandServices {
 	}
 
 	/**
-	 * Records that a mirror has read the given services. To avoid incomplete lists, a
-	 * service is only listed once all mirrors have read it.
+	 * Records that a mirror has read the given services, and starts or restarts their
+	 * wait for the other mirrors. To avoid incomplete lists, a service is only listed
+	 * once all mirrors have read it.
 	 * @param services the names of the services
 	 * @param fromEnsemble whether the initial load has finished, after which roots that
 	 * have never been read are no longer awaited
@@ -92,8 +93,9 @@ final class OnDemandServices {
 	}
 
 	/**
-	 * Returns the partly read services whose wait for the remaining mirrors has timed
-	 * out. Must only be called after the initial load.
+	 * Returns the partly read services that no longer wait for any mirror, because each
+	 * remaining one has timed out or has never been read. Must only be called after the
+	 * initial load.
 	 */
 	Set<String> findOverdueServices(long now) {
 		return this.partlyRead.entrySet()

@@ -70,8 +70,8 @@ final class RegisteredNodes {
 	}
 
 	/**
-	 * Returns whether the service has a routable instance at the endpoint of the given
-	 * instance.
+	 * Returns whether the service has a routable znode, listed or hidden, at the endpoint
+	 * of the given instance. The instance's own znode counts if it still exists.
 	 */
 	boolean isEndpointServed(InstanceVersion instance) {
 		return findAtSameEndpoint(instance).stream().anyMatch(InstanceVersion::routable);
@@ -322,8 +322,8 @@ final class RegisteredNodes {
 		}
 
 		/**
-		 * Returns the new versions of the instances that remain listed and whose znode
-		 * has changed.
+		 * Returns the new versions of the instances that were unlisted and then listed
+		 * again with the same path and czxid, as happens when a znode is written.
 		 */
 		List<InstanceVersion> updated() {
 			return this.listed.values().stream().filter(this::wasRemovedOrUpdated).toList();

@@ -282,8 +282,9 @@ final class SelfPreservation {
 
 		/**
 		 * Removes the losses that have the same endpoint or registration id as the given
-		 * instance, and have therefore returned under a new name. Also removes a loss
-		 * with the same name, so that no list contains a name twice.
+		 * instance, and have therefore returned under a new name. A registration id that
+		 * several losses share does not match. Also removes a loss with the same name, so
+		 * that no list contains a name twice.
 		 * @param arrived an added or updated instance
 		 * @return the removed losses that were suspects
 		 */

@@ -54,6 +54,9 @@ final class SnapshotKeeper implements AutoCloseable {
 
 	private volatile Instant lastContactAt = Instant.EPOCH;
 
+	/**
+	 * Creates a keeper and starts its thread. The first write is due immediately.
+	 */
 	SnapshotKeeper(SnapshotFile file, LongSupplier ticker, Clock clock) {
 		this.file = file;
 		this.ticker = ticker;
@@ -93,8 +96,8 @@ final class SnapshotKeeper implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the revision of the index differs from the revision that was last
-	 * written.
+	 * Returns whether nothing has been written yet, or the revision of the index differs
+	 * from the revision that was last written.
 	 */
 	private boolean hasUnsavedChanges(ServiceIndex index) {
 		Long savedRevision = this.writtenRevision;

@@ -37,9 +37,14 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	}
 
 	/**
-	 * Queues the events of an update that concern this subscriber. For a service that has
-	 * just been loaded, or whose name has appeared or disappeared, queues a snapshot
-	 * instead of individual events.
+	 * Queues the events of an update that concern this subscriber. If the subscribed
+	 * service, or for a subscriber to all services the index, was not loaded before, only
+	 * calls {@link #enqueueInitialSnapshots}.
+	 * <p>
+	 * Otherwise, a subscriber to one service receives only that service's individual
+	 * events. A subscriber to all services receives a snapshot instead of individual
+	 * events for each service that has just been loaded, or whose name-only entry has
+	 * appeared or disappeared.
 	 * @param before the index before the update
 	 * @param update the new index and its events
 	 * @param snapshotFactory the function that creates the snapshot event of a service

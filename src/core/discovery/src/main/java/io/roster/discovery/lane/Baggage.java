@@ -35,7 +35,7 @@ public final class Baggage {
 	/**
 	 * Finds the lane of a request.
 	 * @param lines all lines of the header
-	 * @return the first valid lane, or {@code null}
+	 * @return the first valid lane, in lower case, or {@code null}
 	 */
 	public static @Nullable String lane(Collection<String> lines) {
 		if (lines.isEmpty()) {
@@ -65,8 +65,9 @@ public final class Baggage {
 	}
 
 	/**
-	 * Returns the header with the caller's lane added, unless the header already
-	 * specifies a valid lane.
+	 * Returns the header with exactly one lane, as its first member: the header's first
+	 * valid lane in lower case, or the caller's lane if there is none. Members other than
+	 * lanes are preserved.
 	 * @param lines all lines of the header
 	 * @param lane the lane of the caller
 	 * @return the header to send, as a single line

@@ -51,9 +51,10 @@ public final class Shares {
 	}
 
 	/**
-	 * Parses the data of the znode.
+	 * Parses the data of the znode. A share that is not a JSON number counts as 0.
 	 * @param data the JSON data
-	 * @return the shares, or {@link #NONE} if the data is empty or invalid
+	 * @return the shares, or {@link #NONE} if the data is missing, empty or malformed, or
+	 * if {@link #with} rejects any entry
 	 */
 	public static Shares parse(byte @Nullable [] data) {
 		try {

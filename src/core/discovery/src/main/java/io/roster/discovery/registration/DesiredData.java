@@ -42,7 +42,8 @@ final class DesiredData {
 	}
 
 	/**
-	 * Adds a listener that is called whenever the operator's override changes.
+	 * Adds a listener that is called whenever an external write changes the operator's
+	 * override.
 	 */
 	void addOverrideListener(Runnable listener) {
 		this.overrideListeners.add(listener);
@@ -70,7 +71,9 @@ final class DesiredData {
 	}
 
 	/**
-	 * Replaces the application's own data, and recomputes the effective data.
+	 * Replaces the application's own data, and recomputes the effective data. Drops the
+	 * operator's metadata if the combined data is too large. Does not notify the
+	 * listeners.
 	 */
 	void setApplicationData(InstanceData data) {
 		this.applicationData = data;
@@ -114,8 +117,8 @@ final class DesiredData {
 
 	/**
 	 * Recomputes the effective data and its serialized form. Drops the operator's
-	 * metadata if the combined data cannot be serialized, for example because it is too
-	 * large.
+	 * metadata with a warning if the combined data cannot be serialized, for example
+	 * because it is too large. A failure to serialize the remaining data is thrown.
 	 */
 	private void recompute() {
 		InstanceData data = this.override.applyTo(this.applicationData);

@@ -46,8 +46,9 @@ record OperatorOverride(@Nullable InstanceStatus status, Map<String, Optional<St
 	}
 
 	/**
-	 * Returns this override combined with the changes of an external write. The write
-	 * sets the status if it changes the status or marks it as explicitly set.
+	 * Returns this override combined with the status and metadata changes of an external
+	 * write. The write sets the status if it changes the status or marks it as explicitly
+	 * set. Setting {@code UP} clears the overridden status.
 	 * @param before the data before the write
 	 * @param written the data after the write
 	 * @param statusSet whether the written data marks the status as explicitly set

@@ -53,7 +53,7 @@ record OwnNode(String path, long czxid, long session, int version, @Nullable Ins
 
 	/**
 	 * Returns whether the given node is this znode and has at least the given data
-	 * version.
+	 * version. Returns {@code false} if the node has no stat.
 	 */
 	boolean hasReachedVersion(Node node, int version) {
 		return isSameZnode(node) && node.stat() != null && node.stat().getVersion() >= version;

@@ -162,7 +162,8 @@ final class Reconciler {
 
 	/**
 	 * Reconciles after the registration's znode, or a conflicting znode at its path, may
-	 * have been deleted. In the latter case, ends the current backoff early.
+	 * have been deleted. Ends the current backoff early if the registration has no znode
+	 * and the given path is its fixed path.
 	 */
 	void onNodeDeleted(String path) {
 		if (this.ownNode == null && path.equals(this.nodeLocation.path())) {
@@ -549,8 +550,10 @@ final class Reconciler {
 	}
 
 	/**
-	 * Ends the registration without deleting the znode, and fails all incomplete futures.
-	 * May be called by any thread after the registrar's thread has stopped.
+	 * Ends the registration without deleting the znode, stops tracking its fixed path,
+	 * and fails {@link #deregistered()}, {@link #failureAtEnd()} and the future of the
+	 * first id unless they are complete. May be called by any thread after the
+	 * registrar's thread has stopped.
 	 */
 	void abandon() {
 		endRegistration();
@@ -559,8 +562,9 @@ final class Reconciler {
 	}
 
 	/**
-	 * Fails the futures that are waiting for a write or for the first id, and stops
-	 * tracking the fixed path of the znode, if any.
+	 * Fails {@link #failureAtEnd()}, and with it the pending updates, as well as the
+	 * future of the first id if it is incomplete. The first call also stops tracking the
+	 * fixed path of the znode, if any.
 	 */
 	private void endRegistration() {
 		IllegalStateException cause = new IllegalStateException("the registration of " + this.service + " has ended");

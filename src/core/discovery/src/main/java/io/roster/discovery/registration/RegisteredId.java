@@ -56,7 +56,8 @@ final class RegisteredId {
 
 	/**
 	 * Sets the id to the name of the given znode. If the id is new, logs the registration
-	 * and, unless it is the first registration, runs {@link #reregistrationCallback}.
+	 * and notifies the listeners. The first registration also completes
+	 * {@link #firstId()}, and later ones run {@link #reregistrationCallback}.
 	 */
 	void markRegistered(OwnNode node) {
 		boolean isNewId = !this.current.equals(Optional.of(node.id()));
@@ -70,7 +71,8 @@ final class RegisteredId {
 	}
 
 	/**
-	 * Clears the id because the znode no longer exists.
+	 * Clears the id because the znode no longer exists, and notifies the listeners if
+	 * there was an id.
 	 */
 	void markUnregistered() {
 		set(Optional.empty());

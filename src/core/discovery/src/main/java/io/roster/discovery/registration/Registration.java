@@ -205,8 +205,8 @@ public final class Registration implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a future that completes when the reconciler has written the desired data,
-	 * or fails if the registration ends first.
+	 * Schedules a reconciliation, and returns a future that completes when the reconciler
+	 * has written the desired data, or fails if the registration ends first.
 	 */
 	private CompletableFuture<Void> whenWritten(Reconciler reconciler) {
 		CompletableFuture<Void> written = new CompletableFuture<>();
@@ -247,7 +247,8 @@ public final class Registration implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the registration, as {@link #deregister()} does, without a future.
+	 * Starts to deregister the instance, as {@link #deregister()} does, and returns
+	 * without waiting for ZooKeeper.
 	 */
 	@Override
 	public void close() {

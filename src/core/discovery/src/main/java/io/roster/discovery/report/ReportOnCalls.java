@@ -185,6 +185,10 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 			return json;
 		}
 
+		/**
+		 * Reads the failures with a bounded reason and duration. Missing or invalid
+		 * fields become zero or an empty string.
+		 */
 		private static Failures read(JsonNode json) {
 			return new Failures(ReportJson.intValue(json.path("percent"), 0), readText(json, "reason"),
 					readDurationMillis(json));
@@ -219,6 +223,10 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 				.put("forMs", this.forMs);
 		}
 
+		/**
+		 * Reads an instance with bounded strings and a bounded duration. Missing or
+		 * invalid fields become zero or an empty string.
+		 */
 		private static FaultyInstance read(JsonNode json) {
 			return new FaultyInstance(readText(json, "address"), readText(json, "cause"), readText(json, "reason"),
 					readDurationMillis(json));

@@ -70,9 +70,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Reads a report of any version. The report only counts as complete if it is based on
-	 * evidence, is not truncated, and its revision, refused values and notes could all be
-	 * read.
+	 * Reads a report of any version, with up to {@link #MAX_ENTRIES} entries per list.
+	 * The report only counts as complete if its {@code evidence} flag is set, its
+	 * {@code truncated} flag is not, and its revision, refused values and notes could all
+	 * be read.
 	 */
 	static ReportOnConfig read(JsonNode json) {
 		long revision = readRevision(json.path("revision"));
@@ -113,8 +114,9 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Reads the refused values, skipping entries without a context or property. A reason
-	 * that may contain secrets is replaced with a reference to the application's log.
+	 * Reads up to {@link #MAX_ENTRIES} refused values, skipping entries without a context
+	 * or property. A reason that may contain secrets is replaced with a reference to the
+	 * application's log.
 	 */
 	private static List<Refused> readRefused(JsonNode report) {
 		List<Refused> refused = new ArrayList<>();
@@ -154,8 +156,9 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Reads the notes, skipping entries without a context or property, and removing
-	 * credentials from the reasons of {@link Kind#OVERRIDDEN} notes.
+	 * Reads up to {@link #MAX_ENTRIES} notes, skipping entries without a context or
+	 * property, and removing credentials from the reasons of {@link Kind#OVERRIDDEN}
+	 * notes.
 	 */
 	private static List<Note> readNotes(JsonNode json) {
 		List<Note> notes = new ArrayList<>();
@@ -197,7 +200,10 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		return List.copyOf(lists);
 	}
 
-	/** Returns whether the JSON is a list of this size. An absent list is empty. */
+	/**
+	 * Returns whether the JSON is an array of this size. A missing or null node counts as
+	 * an empty array.
+	 */
 	private static boolean hasSize(JsonNode list, int size) {
 		return (list.isArray() || list.isMissingNode() || list.isNull()) && list.size() == size;
 	}

@@ -42,10 +42,13 @@ public final class ReserveFormat {
 	}
 
 	/**
-	 * Serializes the instances of one service in one data centre. Equal input produces
-	 * equal bytes.
-	 * @param instances the instances by id; instances that are not routable are omitted
-	 * @return the data of the znode, and the number of instances that did not fit
+	 * Serializes the instances of one service in one data centre in the order of their
+	 * ids, omitting those that would exceed the size limit. Equal input produces equal
+	 * bytes.
+	 * @param instances the instances by id; only routable ones, which are {@code UP} and
+	 * have an address, are written
+	 * @return the data of the znode, and the number of routable instances that did not
+	 * fit
 	 */
 	public static SerializedReserve write(Map<String, InstanceData> instances) {
 		ObjectNode result = JSON.createObjectNode();

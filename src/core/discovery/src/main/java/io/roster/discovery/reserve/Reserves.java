@@ -61,8 +61,8 @@ public final class Reserves implements AutoCloseable {
 	 * listeners are notified when its reserve appears.
 	 * @param service the name of the service, which need not have a reserve
 	 * @return a future that completes on ZooKeeper's event thread when the reserve has
-	 * been loaded, and never while ZooKeeper is unreachable. It is already complete for a
-	 * service that is not watched
+	 * been loaded, and waits while ZooKeeper is unreachable. It is already complete if
+	 * the reserve is cached or the service is not watched
 	 */
 	public CompletableFuture<Void> read(String service) {
 		if (isBeyondLimit(service)
@@ -160,6 +160,10 @@ public final class Reserves implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Closes the mirror, if one has been created. Cached reserves remain readable, and
+	 * pending reads are not completed.
+	 */
 	@Override
 	public synchronized void close() {
 		if (this.mirror != null) {

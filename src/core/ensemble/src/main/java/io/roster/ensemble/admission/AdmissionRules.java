@@ -83,8 +83,8 @@ public final class AdmissionRules {
 	/**
 	 * Decides for an empty member. The member joins without a vote if there is a leader,
 	 * and waits if there is ensemble data but no leader. If a peer has single-machine
-	 * data, {@link #decideDuringExpansion} applies. Otherwise the member may vote once
-	 * all other voters have responded.
+	 * data, {@link #decideDuringExpansion} applies. Otherwise the member waits until all
+	 * other voters have sent a {@link Greeting}, and then starts with a vote.
 	 */
 	private Admission decideWithoutData(Peers peers) {
 		if (peers.haveLeader()) {

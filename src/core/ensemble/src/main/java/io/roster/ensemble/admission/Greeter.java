@@ -75,9 +75,9 @@ public final class Greeter implements AutoCloseable {
 	}
 
 	/**
-	 * Sets the greeting that this member sends from now on. With a leader, sending begins
-	 * immediately. Without one, it begins after a short delay, which repeated
-	 * announcements do not restart.
+	 * Sets the greeting that the periodic exchanges send from now on. With a leader,
+	 * sending begins with the next exchange. Without one, it begins after a short delay,
+	 * which repeated announcements do not restart.
 	 * @param greeting the greeting
 	 * @param leaderId the id of this member's leader, or {@code null} if there is none
 	 */

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The exchange of greetings with one other member. The methods that open a connection
- * block, and are called by one thread at a time. The other methods are thread-safe.
+ * The exchange of {@linkplain Greeting greetings} (short status messages) with one other
+ * member. The methods that open a connection block, and are called by one thread at a
+ * time. The other methods are thread-safe.
  */
 final class PeerContact {
 
@@ -72,8 +73,9 @@ final class PeerContact {
 	}
 
 	/**
-	 * Discards the known state of the peer. Called when the local member begins to wait
-	 * for admission.
+	 * Discards the peer's greeting, the probe count and the presumption that it leads,
+	 * but keeps the delays before the next greeting and probe. Called when the local
+	 * member begins to wait for admission.
 	 */
 	synchronized void reset() {
 		this.greeting = null;
@@ -197,8 +199,9 @@ final class PeerContact {
 	}
 
 	/**
-	 * Shuts down the socket's output, and returns whether the peer closes or resets the
-	 * connection before the read times out.
+	 * Shuts down the socket's output and discards the input. Returns {@code false} only
+	 * if the read times out, and {@code true} if the peer closes the connection or sends
+	 * {@link #MAX_LINE_LENGTH} bytes, or after any other I/O error.
 	 */
 	private static boolean isClosedByPeer(Socket socket) {
 		try {

@@ -91,6 +91,9 @@ final class PortListener implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Runs the work on a new daemon thread that is named after the port.
+	 */
 	private void startThread(Runnable work) {
 		Thread thread = new Thread(work, "zookeeper-waiting-" + this.port.getLocalPort());
 		thread.setDaemon(true);

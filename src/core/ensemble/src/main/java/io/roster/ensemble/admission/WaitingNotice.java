@@ -35,7 +35,7 @@ public final class WaitingNotice implements AutoCloseable {
 	private final PortListener listener;
 
 	/**
-	 * Opens the client port.
+	 * Opens the client port and starts to answer requests in the background.
 	 * @param address the client address of the member
 	 * @param tls how the port is encrypted, or {@code null}
 	 * @param reason returns the current reason
@@ -91,6 +91,9 @@ public final class WaitingNotice implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Closes the client port, and waits until ZooKeeper can open it.
+	 */
 	@Override
 	public void close() {
 		this.listener.close();

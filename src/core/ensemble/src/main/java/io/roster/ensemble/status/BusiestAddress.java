@@ -28,13 +28,13 @@ public record BusiestAddress(String address, long connections) {
 	private static final Pattern CLIENT = Pattern.compile("/(\\S+):\\d+\\[\\d+]\\(.*sent=[1-9]");
 
 	/**
-	 * Queries a member for its busiest client address, blocking until the member
-	 * responds.
+	 * Queries a member for its busiest client address, blocking until the member responds
+	 * or the timeout elapses.
 	 * @param member the member's client address
 	 * @param timeout the maximum time to wait
 	 * @param tls the SSL context supplier, or {@code null} to connect without TLS
-	 * @return the address, or empty if the member has no clients or does not return the
-	 * complete list
+	 * @return the address, or empty if the query fails, or the member has no clients or
+	 * does not return the complete list
 	 */
 	public static Optional<BusiestAddress> of(MemberAddress member, Duration timeout,
 			@Nullable Supplier<SSLContext> tls) {

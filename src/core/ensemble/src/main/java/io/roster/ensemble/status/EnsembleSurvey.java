@@ -81,11 +81,13 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 	}
 
 	/**
-	 * Runs the query for each member on a separate thread, and returns the results in the
-	 * order of the members.
+	 * Runs the query for each member on a separate daemon thread, and blocks until all
+	 * have finished or the deadline has passed. Returns one result per distinct member,
+	 * in the order of the members.
 	 * @param deadline the deadline, in terms of {@link System#nanoTime()}
 	 * @param fallback creates a substitute result from the member and a description of
 	 * the problem, after a timeout or an interrupt
+	 * @throws IllegalStateException if a query has thrown an exception
 	 */
 	static <M, T> List<T> queryAll(List<M> members, long deadline, Function<M, T> query,
 			BiFunction<M, String, T> fallback) {
@@ -166,6 +168,9 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 			.toList();
 	}
 
+	/**
+	 * Returns the ids of the members, omitting those that are unknown.
+	 */
 	private static List<Integer> ids(List<MemberStatus> members) {
 		return members.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
 	}

@@ -22,6 +22,10 @@ public record MemberAddress(String host, int port) {
 	 */
 	public static final int DEFAULT_CLIENT_PORT = 2181;
 
+	/**
+	 * Creates an address, rejecting a blank host and a port outside the range of 1 to
+	 * 65535.
+	 */
 	public MemberAddress {
 		if (host.isBlank()) {
 			throw new IllegalArgumentException("An address needs a host, such as 127.0.0.1, but it is blank");
@@ -95,6 +99,11 @@ public record MemberAddress(String host, int port) {
 		}
 	}
 
+	/**
+	 * Parses a port number without checking its range.
+	 * @param source the origin of the text, for the error message
+	 * @throws IllegalArgumentException if the text is not an integer
+	 */
 	static int parsePort(String source, String text) {
 		try {
 			return Integer.parseInt(text.strip());

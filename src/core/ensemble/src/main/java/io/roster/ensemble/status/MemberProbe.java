@@ -83,13 +83,17 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return FourLetterWord.send(this.address, word, this.deadline, this.tls);
 	}
 
+	/**
+	 * Creates a reply for an unreachable member, with the sanitized problem and no server
+	 * list.
+	 */
 	private Reply unreachable(String problem) {
 		return new Reply(MemberStatus.unreachable(this.address, sanitize(problem)), List.of());
 	}
 
 	/**
-	 * Returns the text of the {@code Reason:} line that a Roster member adds to
-	 * ZooKeeper's usual response, or {@code null} if there is none.
+	 * Returns the sanitized text of the {@code Reason:} line that a Roster member adds to
+	 * ZooKeeper's usual response, or {@code null} if it is missing or blank.
 	 */
 	private static @Nullable String extractReason(CommandResponse srvr) {
 		String reason = sanitize(parseFields(srvr.text(), ':').getOrDefault("Reason", ""));
@@ -97,8 +101,9 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	}
 
 	/**
-	 * Replaces control characters in text from the network with spaces, and truncates the
-	 * text if it is too long.
+	 * Replaces each run of non-printable characters in text from the network with a
+	 * space, strips the result, and cuts it off with an ellipsis after {@link #MAX_TEXT}
+	 * code points.
 	 */
 	private static String sanitize(String text) {
 		String line = NOT_PRINTABLE.matcher(text).replaceAll(" ").strip();
@@ -133,6 +138,11 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return "cannot be reached (" + message + ")";
 	}
 
+	/**
+	 * Creates a status from the fields of a {@code srvr} response, using the average
+	 * latency. Missing numbers default to zero.
+	 * @throws IllegalArgumentException if a number or the latency is malformed
+	 */
 	private MemberStatus fromSrvr(Map<String, String> fields) {
 		String latency = fields.getOrDefault("Latency min/avg/max", "0/0/0");
 		String[] latencies = latency.split("/", -1);
@@ -212,6 +222,11 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		}
 	}
 
+	/**
+	 * Parses the {@code server.N} fields, keeping only the first address of a server that
+	 * has several.
+	 * @throws IllegalArgumentException if an id or an entry is malformed
+	 */
 	private static List<ServerEntry> parseServers(Map<String, String> fields) {
 		List<ServerEntry> servers = new ArrayList<>();
 		fields.forEach((name, value) -> {

@@ -43,7 +43,8 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 	}
 
 	/**
-	 * Reads the value of a {@code server.N} line.
+	 * Reads the value of a {@code server.N} line, converting host names to lower case. A
+	 * client port without a host gets the wildcard address.
 	 * @param id the N
 	 * @param value
 	 * {@code host:quorumPort:electionPort[:participant|observer][;[host:]clientPort]}

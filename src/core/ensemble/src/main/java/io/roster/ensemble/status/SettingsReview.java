@@ -247,6 +247,10 @@ public final class SettingsReview {
 		return members.stream().map(MemberSettings::id).filter(Objects::nonNull).toList();
 	}
 
+	/**
+	 * Parses an unsigned number of up to 18 digits, and returns {@code null} for anything
+	 * else.
+	 */
 	private static @Nullable Long parseLongOrNull(@Nullable String text) {
 		if (text == null || !text.matches("\\d{1,18}")) {
 			return null;

@@ -128,7 +128,8 @@ public final class AccessAutoConfiguration {
 	/**
 	 * Requires authentication if API keys, a JWT decoder or sessions are configured.
 	 * Otherwise the service is open, and fails to start unless it listens on loopback
-	 * only.
+	 * only. An invalid API key also fails the startup. Logs a warning if there is a JWT
+	 * decoder but no audience is configured.
 	 */
 	@Bean
 	AccessMode accessMode(AccessProperties properties, ObjectProvider<JwtDecoder> decoder,

@@ -69,9 +69,10 @@ public final class AccessCheck {
 
 	/**
 	 * Checks the path, the credentials, the role and the body length of a request. A
-	 * request is admitted only if the firewall accepts it, its declared body length is
-	 * small, and its caller is authenticated and authorized. A failed check throws no
-	 * exception.
+	 * request is admitted only if the firewall accepts it, its body length is small or
+	 * undeclared, and its caller is authenticated and authorized. In an open service, the
+	 * check of the {@link ForeignSiteFilter} replaces authentication. A failed check
+	 * throws no exception.
 	 * @param request a request whose body has not been read yet
 	 * @return the caller, or {@code null} if the request must go through the filter chain
 	 */

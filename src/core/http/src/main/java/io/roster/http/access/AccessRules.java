@@ -47,7 +47,8 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Appends the rules of another API in the same process.
+	 * Returns a copy to which the rules, renewals and body size exemptions of another API
+	 * in the same process are appended.
 	 * @param other the rules for other paths
 	 * @return the combined rules
 	 */
@@ -186,8 +187,8 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Returns the minimum role for an endpoint. Individual requests may require a higher
-	 * role.
+	 * Returns the minimum role for an endpoint, ignoring {@code permitAll} rules.
+	 * Individual requests may require a higher role.
 	 * @param method the HTTP method
 	 * @param path the path pattern, exactly as it was passed to {@code require}
 	 * @return the lowest role among the endpoint's rules, or the default role for the

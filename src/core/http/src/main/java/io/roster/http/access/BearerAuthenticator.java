@@ -69,9 +69,11 @@ final class BearerAuthenticator implements AuthenticationManager {
 	}
 
 	/**
-	 * Returns the caller of a JSON Web Token, or rejects the token if no issuer is
-	 * configured. Logs once when the issuer becomes unreachable and once when it
-	 * recovers.
+	 * Returns the caller of a JSON Web Token. Logs once when the issuer becomes
+	 * unreachable, and once when a token is accepted again.
+	 * @throws InvalidBearerTokenException if the token is invalid or no issuer is
+	 * configured
+	 * @throws IssuerUnreachableException if the issuer's keys cannot be fetched
 	 */
 	private Caller authenticateJwt(String token) {
 		if (this.tokens == null) {

@@ -52,7 +52,8 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 	/**
 	 * Denies an event whose message or stack trace contains credentials, and logs a
 	 * masked copy instead. Tomcat's TRACE output is denied without a replacement. Is
-	 * neutral for all other events, and does not examine audit lines or disabled levels.
+	 * neutral for all other events, and does not examine audit lines, disabled levels or
+	 * events without a message.
 	 */
 	@Override
 	public FilterReply decide(@Nullable Marker marker, Logger logger, Level level, @Nullable String format,

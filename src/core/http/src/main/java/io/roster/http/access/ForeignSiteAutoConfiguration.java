@@ -25,6 +25,9 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(AccessProperties.class)
 public final class ForeignSiteAutoConfiguration {
 
+	/**
+	 * Registers a filter for the configured allowed hosts, with the highest precedence.
+	 */
 	@Bean
 	FilterRegistrationBean<ForeignSiteFilter> foreignSiteFilter(AccessProperties properties, Environment environment,
 			JsonMapper json) {

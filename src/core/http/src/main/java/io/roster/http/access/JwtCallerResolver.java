@@ -60,8 +60,10 @@ final class JwtCallerResolver {
 	 * check is not sufficient, because the console's client may have the same name as the
 	 * API's audience.
 	 * <p>
-	 * Keycloak and Cognito state the kind of token in a claim. For other issuers, an ID
-	 * token is one that has a nonce and no feature specific to access tokens.
+	 * A token is an ID token if its {@code typ} claim (Keycloak) or, failing that, its
+	 * {@code token_use} claim (Cognito) says so. It also counts as one if it has a nonce,
+	 * unless that claim, a scope claim or an {@code at+jwt} header marks it as an access
+	 * token.
 	 */
 	private static boolean isIdToken(Jwt jwt) {
 		String kind = Objects.toString(jwt.getClaims().getOrDefault("typ", jwt.getClaims().get("token_use")), "");

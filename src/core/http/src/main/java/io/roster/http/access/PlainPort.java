@@ -24,8 +24,9 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 	}
 
 	/**
-	 * Adds the plain port if one is configured. Fails if the port number is invalid or
-	 * the main port does not use TLS.
+	 * Arranges for the plain port, if one is configured, to be added when the factory
+	 * creates the TLS connector. Fails if the port number is invalid or equals the main
+	 * port, or if the main port does not use TLS.
 	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {

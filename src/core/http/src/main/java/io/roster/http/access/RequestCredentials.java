@@ -38,9 +38,11 @@ final class RequestCredentials implements AuthenticationConverter {
 	private final AuthenticationConverter bearer = new BearerTokenAuthenticationConverter();
 
 	/**
-	 * Returns the request's token as an unverified bearer token. A non-blank Consul token
-	 * comes first, but only for paths below {@code /v1/}. Otherwise the
-	 * {@code Authorization} header is used.
+	 * Returns the request's token as an unverified bearer token. A non-blank Consul
+	 * token, from the {@code token} parameter or else from Consul's header, comes first,
+	 * but only for paths below {@code /v1/}. Otherwise the {@code Authorization} header
+	 * is used, and an authentication exception is thrown if its credentials are
+	 * malformed.
 	 * @return the token, or {@code null} if there is none, or if Basic credentials have
 	 * an empty password or come with a cross-site request
 	 */

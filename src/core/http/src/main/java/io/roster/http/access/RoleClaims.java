@@ -178,9 +178,10 @@ final class RoleClaims {
 
 	/**
 	 * Returns the individual values of the roles claim. A list yields its elements. A
-	 * string is split at spaces if it holds scopes or role names, and is otherwise
-	 * treated as a single group name. A missing claim, or one of any other type, yields
-	 * nothing.
+	 * string is split at spaces if the claim is a scope claim, or if no groups are
+	 * configured and the claim's name contains neither {@code group} nor
+	 * {@code memberOf}. Any other string is a single group name. A missing claim, or one
+	 * of any other type, yields nothing.
 	 */
 	private Stream<String> claimValues(Map<String, Object> claims) {
 		Object claim = findRolesClaim(claims);

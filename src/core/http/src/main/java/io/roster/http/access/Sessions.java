@@ -44,8 +44,10 @@ public final class Sessions {
 	private final Clock clock;
 
 	/**
-	 * Creates an instance with the configured session key and role mapping.
+	 * Creates an instance with the configured session key and role mapping. Logs a
+	 * warning if the key is easy to guess.
 	 * @param signedOut tests whether the session with a given id has been signed out
+	 * @throws FailureAnalyzedException if the key is missing or too short
 	 */
 	Sessions(AccessProperties properties, Predicate<String> signedOut, Clock clock) {
 		this.settings = properties.session();
@@ -166,9 +168,11 @@ public final class Sessions {
 	}
 
 	/**
-	 * Returns the session of a bearer token, even if the token has expired.
+	 * Returns the session of a bearer token, even if the token has expired or the user
+	 * has signed out.
 	 * @param token a bearer token
-	 * @return the session, or {@code null} if the token was not signed with this key
+	 * @return the session, or {@code null} if the token was not signed with this key or
+	 * lacks a required claim
 	 */
 	public @Nullable Session find(String token) {
 		SessionTokens.VerifiedToken signed = this.tokens.verify(token);

@@ -70,8 +70,8 @@ public final class SignOuts implements AutoCloseable {
 	 * Signs a session out: immediately at this replica, and through ZooKeeper at the
 	 * others. Also deletes obsolete sign-outs.
 	 * @param session the session
-	 * @return a future that fails if ZooKeeper has not stored the sign-out. In that case,
-	 * this replica retries after it reconnects
+	 * @return a future that fails if ZooKeeper rejects the sign-out or does not confirm
+	 * it in time. In that case, this replica retries after it reconnects
 	 */
 	public CompletableFuture<Reply> add(Session session) {
 		this.pendingIds.add(session.id());

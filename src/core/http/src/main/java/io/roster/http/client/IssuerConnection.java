@@ -23,6 +23,13 @@ public final class IssuerConnection {
 
 	private final boolean hasBundle;
 
+	/**
+	 * Creates the HTTP client without connecting, and fails if the named bundle does not
+	 * exist.
+	 * @param bundle the name of the SSL bundle, or {@code null} or blank to trust the
+	 * JVM's certificates
+	 * @param bundles the available SSL bundles
+	 */
 	public IssuerConnection(@Nullable String bundle, SslBundles bundles) {
 		this.client = new BundleHttpClient("roster.access.issuer-ssl-bundle", bundle, bundles, CONNECT_TIMEOUT);
 		this.hasBundle = bundle != null && !bundle.isBlank();

@@ -157,8 +157,8 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 
 	/**
 	 * Fills in a missing description and example from the shared parameter of the same
-	 * name. Also removes {@code null} from the parameter's types, and converts a numeric
-	 * example of a string parameter to a string.
+	 * name, and removes {@code null} from the parameter's types. If a string parameter
+	 * has an example of its own that consists of digits, converts it to a string.
 	 */
 	private void completeParameter(Parameter parameter) {
 		Schema<?> schema = parameter.getSchema();
@@ -210,8 +210,9 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	}
 
 	/**
-	 * Describes an error response with the problem schema. Problem examples from an
-	 * annotation are kept, and otherwise the default example is used.
+	 * Describes an error response with the problem schema. Existing examples are kept if
+	 * {@code application/problem+json} is the only media type. Otherwise the content is
+	 * replaced with that media type and the default example.
 	 */
 	private void describeAsProblem(ApiResponse response) {
 		Content described = response.getContent();

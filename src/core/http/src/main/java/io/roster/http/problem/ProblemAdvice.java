@@ -79,7 +79,8 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
 	/**
 	 * Responds with an invalid-request problem that names the parameter, its value and
-	 * the expected type: true or false for a boolean, and otherwise a number.
+	 * the expected type: true or false for a primitive {@code boolean}, and otherwise a
+	 * number.
 	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleTypeMismatch(TypeMismatchException ex, HttpHeaders headers,

@@ -22,8 +22,9 @@ final class UnreadableBody {
 	}
 
 	/**
-	 * Returns the problem for an unknown field, a value of the wrong type, a number out
-	 * of range or, for any other cause, a malformed body.
+	 * Returns an invalid-request problem for an unknown field, a value or a whole body of
+	 * the wrong type, or a number out of range. For any other cause, returns the problem
+	 * for a malformed body.
 	 */
 	static ProblemDetail explain(@Nullable Throwable cause, ProblemCatalog catalog) {
 		if (cause instanceof UnrecognizedPropertyException unknown) {

@@ -20,7 +20,8 @@ final class AfterFilters extends OncePerRequestFilter {
 	private static final String ACTION = AfterFilters.class.getName();
 
 	/**
-	 * Registers the action to run after all other filters have returned.
+	 * Registers the action to run after all other filters have returned, replacing any
+	 * earlier action of the request.
 	 * @param request the asynchronous request
 	 * @param action the action, which runs on the request thread and must not block
 	 */

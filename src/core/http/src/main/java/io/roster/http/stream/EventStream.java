@@ -180,8 +180,9 @@ final class EventStream {
 
 	/**
 	 * Writes the queued events, resubmitting itself after a full batch so that other
-	 * streams can write. An I/O error marks the stream as ended. Any other error discards
-	 * the queue and fails the output.
+	 * streams can write. Ends the output once the queue of an ending stream is empty. An
+	 * I/O error completes {@link #ended()}. Any other error is logged,
+	 * {@linkplain #abandon abandons} the stream and fails the output.
 	 */
 	private void writeBatch() {
 		StreamOutput destination = Objects.requireNonNull(this.output);

@@ -39,8 +39,8 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	private static final Logger log = LoggerFactory.getLogger(EventStreams.class);
 
 	/**
-	 * The margin by which a stream ends before its credentials expire, because its source
-	 * may use them to call another service.
+	 * The margin by which a stream ends before its credentials are rejected as expired,
+	 * because its source may use them to call another service.
 	 */
 	private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(15);
 
@@ -171,10 +171,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Creates a stream, queues an initial heartbeat if the source asks for one, and
-	 * subscribes the stream to the source. When the given future completes, the stream is
-	 * unsubscribed and discarded. The stream is ended immediately if the application is
-	 * stopping.
+	 * Creates and tracks a stream, queues an initial heartbeat if the source asks for
+	 * one, and subscribes the stream to the source. When the given future completes, the
+	 * stream is unsubscribed and discarded. If the application is stopping, the stream
+	 * ends after the events that are already queued.
 	 */
 	private EventStream subscribe(StreamSubscriber subscriber, Executor writer, CompletableFuture<Void> ended) {
 		StreamSource source = subscriber.source();
@@ -227,8 +227,9 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Ends the streams whose credentials are about to expire or have been signed out, and
-	 * sends a heartbeat on all other idle streams.
+	 * Ends the streams whose user has signed out or whose credentials will be rejected as
+	 * expired within {@link #EXPIRY_MARGIN}, and sends a heartbeat on all other idle
+	 * streams. A failure on one stream is logged and does not affect the others.
 	 */
 	private void sendHeartbeats() {
 		Instant expiryThreshold = Instant.now().plus(EXPIRY_MARGIN);

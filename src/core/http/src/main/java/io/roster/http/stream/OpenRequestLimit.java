@@ -91,7 +91,8 @@ public final class OpenRequestLimit {
 
 	/**
 	 * Creates a smaller, independent limit for another kind of request.
-	 * @param divisor the number by which both maximums are divided
+	 * @param divisor the number by which both maximums are divided, each remaining at
+	 * least 1
 	 * @return a new limit with no open requests
 	 */
 	public OpenRequestLimit dividedBy(int divisor) {
@@ -167,8 +168,8 @@ public final class OpenRequestLimit {
 	}
 
 	/**
-	 * Stops counting a request as open, and logs when the replica has recovered from
-	 * reaching the total limit.
+	 * Stops counting a request as open, in total and for its principal. After the total
+	 * limit has been hit, logs the recovery once usage drops below three quarters of it.
 	 */
 	private void release(@Nullable String principal) {
 		int remaining = this.openCount.decrementAndGet();

@@ -129,7 +129,7 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	/**
 	 * Resumes as many deferred requests as the request limit allows. Then closes the
 	 * least recently active connections if too many have an incomplete request or are
-	 * idle.
+	 * idle. Failures are only logged.
 	 */
 	private void makeRoom() {
 		try {
@@ -203,7 +203,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Keeps the given number of most recently active connections and closes the rest.
+	 * Keeps the given number of most recently active connections, and makes Tomcat close
+	 * the rest by {@linkplain #shutdownInput shutting down their input}.
 	 */
 	private static void closeOldest(List<NioSocketWrapper> connections, int kept) {
 		if (connections.size() <= kept) {

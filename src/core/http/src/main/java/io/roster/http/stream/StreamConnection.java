@@ -186,7 +186,8 @@ public final class StreamConnection implements InternalHttpUpgradeHandler, Strea
 		}
 
 		/**
-		 * Copies the bytes into the connection's buffer, sending it each time it is full.
+		 * Copies the bytes into the connection's buffer, sending it each time it is full,
+		 * which blocks while the client is not reading.
 		 * @throws IOException if the connection is closed or the write fails
 		 */
 		@Override

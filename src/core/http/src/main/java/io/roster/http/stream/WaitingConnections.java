@@ -87,7 +87,8 @@ public final class WaitingConnections
 	}
 
 	/**
-	 * Returns how many times the connections have been probed.
+	 * Returns how many periodic rounds have completed, including those in which no call
+	 * was waiting.
 	 * @return the number of completed rounds
 	 */
 	public long rounds() {
@@ -96,7 +97,7 @@ public final class WaitingConnections
 
 	/**
 	 * Runs and counts one round of probes, notifying the calls whose clients have
-	 * disconnected. Failures are logged.
+	 * disconnected. A round that fails is logged and not counted.
 	 */
 	private void probeConnections() {
 		try {
@@ -126,6 +127,9 @@ public final class WaitingConnections
 		}
 	}
 
+	/**
+	 * Stops the periodic probes, without closing any connection.
+	 */
 	@Override
 	public void close() {
 		this.timer.close();

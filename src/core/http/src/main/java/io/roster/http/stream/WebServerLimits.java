@@ -74,9 +74,9 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	}
 
 	/**
-	 * Sets the thread idle timeout, buffer sizes and request limit of a connector. Unless
-	 * a connection limit is configured, also limits idle connections just before the
-	 * connector starts.
+	 * Sets the thread idle timeout and buffer sizes of a connector. If it uses
+	 * {@link ProbedHttpProtocol}, also sets the request limit and, unless a connection
+	 * limit is configured, limits idle connections just before the connector starts.
 	 */
 	private void applyLimits(Connector connector) {
 		connector.setProperty("threadsMaxIdleTime", Long.toString(THREAD_IDLE_TIMEOUT.toMillis()));

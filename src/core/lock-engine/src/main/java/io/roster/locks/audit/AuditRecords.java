@@ -63,7 +63,8 @@ public final class AuditRecords implements AutoCloseable {
 
 	/**
 	 * Creates the change that writes the audit record for an event. The caller must add
-	 * the change to the transaction that performs the action.
+	 * the change to the transaction that performs the action. If {@link #ROOT} is
+	 * missing, this method also sends a request to create it.
 	 */
 	public Change.CreateRecord toChange(LockEvent event) {
 		AuditRecord record = AuditTrail.toRecord(event, this.clock.instant());
@@ -71,18 +72,20 @@ public final class AuditRecords implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes the oldest records if there are more than the retained number.
+	 * Deletes the oldest records beyond {@link #MAX_RECORDS}, without waiting for
+	 * ZooKeeper.
 	 */
 	public void trim() {
 		this.journal.trim(MAX_RECORDS);
 	}
 
 	/**
-	 * Reads the stored records. The result is at least as recent as anything that this
-	 * process has previously received from the ensemble.
-	 * @return a future with the records, which fails with a
-	 * {@link LocksUnavailableException} if there is no connection or the ensemble denies
-	 * access
+	 * Reads the stored records, newest first, skipping invalid ones. The result is at
+	 * least as recent as anything that this process has previously received from the
+	 * ensemble.
+	 * @return a future with the records, which waits until the mirror has first been
+	 * loaded or refused. It then fails with a {@link LocksUnavailableException} if there
+	 * is no connection or the ensemble denies access
 	 */
 	public CompletableFuture<List<AuditRecord>> read() {
 		Mirror mirror = this.journal.mirror();

@@ -75,9 +75,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 
 	/**
 	 * Queues the record of an audited event for logging and schedules a flush, unless the
-	 * audit log is disabled. If the queue is full, the line is dropped and counted. A
-	 * grant or an expiry is also retained in memory, where it may evict the oldest of its
-	 * type. Events that are not audited are ignored.
+	 * audit log is disabled. If the queue is full, the line is dropped and counted. Even
+	 * with a disabled log, a grant or an expiry is retained in memory, where it may evict
+	 * the oldest of its type. Events that are not audited are ignored.
 	 */
 	@Override
 	public void accept(LockEvent event) {
@@ -118,8 +118,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	}
 
 	/**
-	 * Converts an event to an audit record. Returns {@code null} unless the event is a
-	 * grant, an expiry, a revocation or a forced release.
+	 * Converts an event to an audit record, with the placeholder revision 0 for a
+	 * revocation. Returns {@code null} unless the event is a grant, an expiry, a
+	 * revocation or a forced release.
 	 */
 	static @Nullable AuditRecord toRecord(LockEvent event, Instant at) {
 		if (event instanceof LockEvent.Granted granted) {
@@ -146,7 +147,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 
 	/**
 	 * Logs a record as key-value pairs, at INFO for a grant and at WARN otherwise. First
-	 * logs the number of dropped lines, if there are any.
+	 * logs and resets the number of dropped lines, if there are any.
 	 */
 	private void write(AuditRecord record) {
 		long missing = this.droppedLines.getAndSet(0);
@@ -177,8 +178,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	}
 
 	/**
-	 * Quotes and escapes a value unless it is a single plain word. The values come from
-	 * clients, which must not be able to forge a log line.
+	 * Quotes and escapes a value if it contains a space, an equals sign, a double quote,
+	 * a backslash or an invisible character. The values come from clients, which must not
+	 * be able to forge a log line.
 	 */
 	private static String quoteIfNecessary(String value) {
 		StringBuilder quoted = new StringBuilder();

@@ -79,9 +79,11 @@ public final class DeadlockSearch {
 
 	/**
 	 * Scans the queues for deadlocks, stores the result, and logs the deadlocks that have
-	 * appeared or disappeared. Also starts reading missing owners and lock configurations
-	 * for a later scan, unless such a read is in progress. Must be called by a single
-	 * thread, outside of the serial executor.
+	 * appeared or disappeared. Ignores nodes that have not yet been queued for the
+	 * minimum time, and treats a waiter behind a node of the same owner as an independent
+	 * thread. Also starts reading missing owners and lock configurations for a later
+	 * scan, unless such a read is in progress. Must be called by a single thread, outside
+	 * of the serial executor.
 	 */
 	public void scan() {
 		Queues queues = this.queues.get();

@@ -97,7 +97,8 @@ final class StuckOwners {
 
 	/**
 	 * Creates the description of a deadlock between the given actors, with sorted owners,
-	 * locks and waits.
+	 * locks and waits. Lists only the waits of a named owner for other named owners among
+	 * these actors.
 	 * @param byHolders whether to list only waits for holders, and not waits for other
 	 * waiters
 	 */

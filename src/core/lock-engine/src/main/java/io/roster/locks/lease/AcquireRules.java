@@ -176,11 +176,11 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Creates a node in each lock for the first open acquire and all equivalent ones, if
-	 * the lease has no nodes. A request is refused before anything is written if it
-	 * exceeds a limit, asks for a mode that a lock does not support, or requires a free
-	 * lock and finds it taken. Before refusing a mode, the rule syncs with the ensemble
-	 * once.
+	 * Creates a node in each lock for the first open acquire and all equivalent ones,
+	 * with their merged data, if the lease has no nodes. The first request is refused
+	 * before anything is written if it exceeds a limit, asks for a mode that a lock does
+	 * not support, or requires a free lock and finds it taken. Before refusing a mode,
+	 * the rule syncs with the ensemble once.
 	 */
 	static @Nullable Step create(RuleInput input) {
 		List<PendingRequest.Acquire> acquires = input.openAcquires();
@@ -354,13 +354,13 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Starts the wait of a blocked acquire, or refuses the acquire if a deadlock has been
-	 * found.
+	 * Starts the wait of a blocked acquire whose maximum wait has not elapsed, or refuses
+	 * the acquire if a deadlock has been found.
 	 * <p>
 	 * If the request asks to be refused in a deadlock, the search runs when the wait
-	 * begins, and again after a resync if the connection was lost in the meantime. The
-	 * search follows the creation of the nodes, so that if two requests close a cycle
-	 * concurrently, one of them detects it.
+	 * begins, and again after a resync if the connection was lost before the search
+	 * finished. The search follows the creation of the nodes, so that if two requests
+	 * close a cycle concurrently, one of them detects it.
 	 */
 	static @Nullable Step beginWait(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Acquire request : input.openAcquires()) {

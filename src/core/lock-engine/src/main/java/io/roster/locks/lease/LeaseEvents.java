@@ -161,7 +161,8 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * Creates the event that reports the outcome and the duration of an acquire.
+	 * Creates the event that reports the outcome and the duration of an acquire. For a
+	 * lease of several locks, the event names only the first lock.
 	 * @param request the request that has ended
 	 * @param outcome the outcome of the request
 	 * @param now the current time on the replica's monotonic clock

@@ -103,8 +103,8 @@ public final class LeaseProtocol {
 	}
 
 	/**
-	 * Returns the step of the first rule that applies, or a {@link Step.Sleep} if none
-	 * does.
+	 * Returns the step of the first rule that applies. If none does, returns a
+	 * {@link Step.Sleep} that lasts until a rule may apply or a request times out.
 	 * @param lease this replica's state of the lease
 	 * @param queues the queues
 	 * @param conditions the time, the limits and whether the queues are in sync

@@ -56,7 +56,8 @@ public final class LockQuota {
 	private final Map<String, LockNamesSize> pendingLocksByPrincipal = new HashMap<>();
 
 	/**
-	 * Creates a quota with the given limits.
+	 * Creates a quota with the given limits. Each principal is limited to three quarters
+	 * of the locks.
 	 * @param maxLocks the maximum number of locks that are in use or declared
 	 * @param maxWaiters the maximum number of waiters for one lock
 	 */
@@ -70,7 +71,8 @@ public final class LockQuota {
 	 * Checks whether a new node in the given lock would exceed the limits for its waiters
 	 * and nodes or, if the lock is not in use yet, the number of locks, the total size of
 	 * their names or the principal's share. Creates in flight count toward the nodes, the
-	 * size and the share.
+	 * size and the share. The size and the share are not checked again for a lock that
+	 * already has a create in flight.
 	 * @return the refusal for the request, or {@code null} if the node may be created
 	 */
 	@Nullable AcquireResult checkLimits(Queues queues, String lock, @Nullable String principal) {
@@ -136,7 +138,8 @@ public final class LockQuota {
 	}
 
 	/**
-	 * Stops counting a create as in flight, after its reply has arrived.
+	 * Stops counting a create as in flight, after its reply has arrived. When the last
+	 * create for a new lock ends, that lock no longer counts as pending.
 	 * @param step the create step
 	 */
 	public void endCreate(Step.Create step) {

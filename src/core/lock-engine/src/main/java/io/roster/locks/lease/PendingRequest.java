@@ -278,8 +278,8 @@ public abstract sealed class PendingRequest<R> {
 		/**
 		 * Creates an acquire.
 		 * @param request the client's request
-		 * @param isOnlyIfFree whether to create no nodes if this replica sees other
-		 * holders or waiters of a lock
+		 * @param isOnlyIfFree whether to refuse the request without creating nodes if
+		 * this replica sees that a lock is not free for the requested mode
 		 */
 		public Acquire(AcquireRequest request, boolean isOnlyIfFree) {
 			super(request.locks(), request.principal(), request.principalType(), request.maxWait(),
@@ -443,8 +443,10 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Returns the data to write for this renewal: the given data of the node, with
-		 * the requested end or the values of the client's request applied, if any.
+		 * Returns the data to write for this renewal. For a final renewal, this is the
+		 * given data with the requested end. For a renewal from an acquire request, it is
+		 * the given data merged with that request. Otherwise the data is returned
+		 * unchanged.
 		 */
 		LeaseData mergedInto(LeaseData node) {
 			if (this.endAfter != null) {

@@ -21,8 +21,8 @@ final class RenewalRules {
 	}
 
 	/**
-	 * Answers a request as gone, after a sync, if the lease has no nodes and none of its
-	 * requests creates any.
+	 * Answers the first pending request as gone, after a sync, if the lease has no nodes.
+	 * The rule that creates the nodes of an acquire is tried before this one.
 	 */
 	static @Nullable Step answerAbsent(RuleInput input) {
 		if (input.leaseNodes() != null || !input.lease().hasRequests()) {

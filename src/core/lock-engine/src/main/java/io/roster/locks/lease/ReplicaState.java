@@ -86,6 +86,9 @@ public final class ReplicaState {
 		return this.queues;
 	}
 
+	/**
+	 * Returns the time on the replica's monotonic clock, in nanoseconds.
+	 */
 	long now() {
 		return this.ticker.getAsLong();
 	}
@@ -164,8 +167,9 @@ public final class ReplicaState {
 
 	/**
 	 * Adds a request to its lease, tracking the lease if necessary, and wakes the lease.
-	 * An acquire that arrives after the release of its lease causes another release. An
-	 * acquire also causes a queue with a hidden holder to be listed again.
+	 * An acquire that arrives after a release with the same claim causes another release.
+	 * An acquire also causes a queue to be listed again if its first holder is hidden
+	 * (unreadable for this replica) and not named like a lease.
 	 * @param id the id of the lease
 	 * @param request the request
 	 */
@@ -263,7 +267,8 @@ public final class ReplicaState {
 	/**
 	 * Replaces the queues after a resync, reassigns all nodes to their leases, and wakes
 	 * every lease. For a lease that has lost a node, records the current time as the time
-	 * of the loss.
+	 * of the loss. A lease that was released before and still has a node is released
+	 * again. Does not notify the change listener.
 	 */
 	void replaceQueues(Queues queues) {
 		this.queues = queues;
@@ -415,8 +420,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Stops counting released nodes while their deletes are still in flight, and wakes
-	 * the next holders.
+	 * Stops counting released nodes while their deletes are still in flight, reports them
+	 * as changed, and wakes the next holders.
 	 * <p>
 	 * A queue with nodes of different kinds is skipped and waits for the deletes, because
 	 * a replica up to 0.1.0-preview.3 that still sees such a node in front might move the
@@ -435,7 +440,8 @@ public final class ReplicaState {
 
 	/**
 	 * Reverts {@link #handOver} after a lost or refused delete, so that the nodes count
-	 * in their queues again.
+	 * in their queues again, and reports them as changed. Skips nodes that are not
+	 * currently handed over.
 	 */
 	void revertHandOver(Collection<QueueNode> nodes) {
 		for (QueueNode node : nodes) {
@@ -449,7 +455,9 @@ public final class ReplicaState {
 
 	/**
 	 * Applies the result of a read: updates the data of the nodes and the configuration
-	 * of the locks, and removes nodes that no longer exist.
+	 * of the locks, and removes nodes that are missing or have been recreated. Wakes the
+	 * affected leases and reports the changes. Nodes and locks that the reply does not
+	 * mention are left unchanged.
 	 * @param nodes the nodes that were requested
 	 * @param locks the locks that were requested
 	 * @param read the znodes in the reply, including those that are marked as missing

@@ -163,7 +163,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 
 	/**
 	 * Returns the lease as held, with the token that the holder has presented. A holder
-	 * keeps its token even if the floor of the tokens rises.
+	 * keeps its token even if the floor (the lower bound of new tokens) rises. The
+	 * remaining TTL counts from the given time.
 	 */
 	Lease toHeldLeaseWithToken(long token, LeaseNodes nodes, long since) {
 		return createLease(nodes, token, remainingMillis(nodes, since));
@@ -196,7 +197,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	}
 
 	/**
-	 * Returns the remaining milliseconds of a TTL that started at the given time.
+	 * Returns the remaining milliseconds of a TTL that started at the given time, or 0 if
+	 * it has elapsed.
 	 */
 	private long remainingMillis(LeaseNodes nodes, long since) {
 		return ApiDurations.toNonNegativeMillis(nodes.data().ttlNanos() - (this.conditions.time() - since));
@@ -204,7 +206,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 
 	/**
 	 * Creates the lease for an answer: held if a token is given, and otherwise waiting,
-	 * with its position in the queue.
+	 * with its position in the queue of its first lock.
 	 */
 	private Lease createLease(LeaseNodes nodes, @Nullable Long token, long expiresInMs) {
 		QueueNode first = nodes.first();

@@ -306,7 +306,8 @@ public final class StoreReplyHandler {
 	/**
 	 * Applies the reply to a renewal. On success, stores the new data and records the
 	 * write in the lease and its requests. Removes the node if it has been deleted or
-	 * replaced, and marks it as outdated after a version conflict.
+	 * replaced, and marks it as outdated after a version conflict. Does nothing, even on
+	 * success, if the node has already left its queue.
 	 */
 	private void afterRenew(TrackedLease lease, Step.Renew step, long sentAt, StoreReply reply) {
 		List<QueueNode> existing = this.state.findExisting(List.of(step.node()));
@@ -333,11 +334,12 @@ public final class StoreReplyHandler {
 	}
 
 	/**
-	 * Applies the reply to a delete. On success, reports the end of the lease and removes
-	 * the nodes. A single node that was already gone is removed without a report. If the
-	 * nodes may still exist, they count in their queues again, and are marked as outdated
-	 * where the failure requires a new read. Releases count as successful even if the
-	 * reply was lost.
+	 * Applies the reply to a delete. On success, removes the nodes, and reports their end
+	 * if they were released or have expired. A single node that was already gone is
+	 * removed without a report. If the nodes may still exist, they count in their queues
+	 * again. They are marked as outdated after a version conflict, and after any failure
+	 * to delete several nodes. A lost reply is not a failure: its releases count as
+	 * successful.
 	 * <p>
 	 * If the delete of refused or duplicate nodes fails, this replica no longer regards
 	 * them as its own. After a delete of misplaced nodes, the acquires start over
@@ -469,8 +471,8 @@ public final class StoreReplyHandler {
 	}
 
 	/**
-	 * Reports a delete or a forced removal whose reply was lost, if its nodes are gone.
-	 * As far as can be determined, this replica has then deleted them.
+	 * Reports a release, an expiry or a forced removal whose reply was lost, if its nodes
+	 * are gone. As far as can be determined, this replica has then deleted them.
 	 */
 	private void reportIfApplied(Step.StoreStep step) {
 		if (step instanceof Step.Delete delete && this.state.findExisting(delete.nodes()).isEmpty()) {

@@ -128,9 +128,10 @@ public final class TrackedLease {
 	}
 
 	/**
-	 * Returns whether this replica has granted the lease.
+	 * Returns whether this replica has granted the lease and reported the grant to its
+	 * listeners. The grant of a task's claim is never reported.
 	 * @param node one of the lease's nodes
-	 * @return whether this replica has answered an acquire of the node as held
+	 * @return whether the last reported grant was for this node
 	 */
 	public boolean wasGrantedHere(QueueNode node) {
 		return this.czxidOfReportedGrant == node.czxid();
@@ -212,9 +213,10 @@ public final class TrackedLease {
 
 	/**
 	 * Keeps a request whose caller has gone, if it has nodes to clean up. This applies to
-	 * an acquire that does not want to wait and whose nodes were created for it alone.
-	 * The acquire is marked as refused and abandoned, and stays pending until the nodes
-	 * are deleted. A request that fails a second time is not kept.
+	 * an acquire that does not want to wait, is the lease's only pending acquire, and
+	 * whose nodes are still being created or were created for it alone. The acquire is
+	 * marked as refused and abandoned, and stays pending until the nodes are deleted. A
+	 * request that fails a second time is not kept.
 	 * @param request the request that was cancelled or has failed
 	 * @return {@code true} if the request stays pending, {@code false} if the caller must
 	 * remove it

@@ -105,6 +105,8 @@ public record FencingFloor(int epoch, long base) {
 	 * since 2026, plus a margin. That sum then grows by one per election, and so more
 	 * slowly than the clock. The margin of {@link #ELECTIONS_PER_EPOCH} covers the bases
 	 * of 0.1.0-preview.2, which are the seconds without the election count subtracted.
+	 * Regardless of the clock, the new base exceeds both known bases, and the sum exceeds
+	 * that of the earlier floor.
 	 * @param now the wall-clock time
 	 * @param zxid a transaction of this ensemble, preferably the latest
 	 * @param before the highest known earlier floor, which protects against a wrong clock
@@ -130,7 +132,8 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
-	 * Returns whether tokens with this floor fit into 63 bits.
+	 * Returns whether tokens with this floor fit into 63 bits, with room for
+	 * {@link #ELECTIONS_PER_EPOCH} leader elections.
 	 */
 	public boolean fits() {
 		return height() + ELECTIONS_PER_EPOCH <= 1L << (Long.SIZE - 1 - ELECTION_BITS);

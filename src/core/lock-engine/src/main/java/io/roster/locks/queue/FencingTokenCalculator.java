@@ -11,9 +11,10 @@ import io.roster.locks.InvalidLockRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes fencing tokens. A token is the czxid of a node plus the floor at the time of
- * the grant. Tokens increase from each exclusive holder to the next, even if the lock's
- * znode is deleted and recreated, because every node is created by a later transaction.
+ * Computes fencing tokens. A token is the czxid of a node plus the {@link FencingFloor
+ * floor}, an offset that never decreases, at the time of the grant. Tokens increase from
+ * each exclusive holder to the next, even if the lock's znode is deleted and recreated,
+ * because every node is created by a later transaction.
  *
  * @param floor the current floor
  * @param history the floor znodes that the ensemble stores
@@ -51,10 +52,10 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 	}
 
 	/**
-	 * Returns a copy that also retains tokens for holders whose grant this replica has
-	 * not seen. A holder has held its lock at least since the last change of the queue,
-	 * so it gets the base that was in effect at that transaction. No earlier holder can
-	 * have had a higher base.
+	 * Returns a copy that retains the tokens of the current holders only, including those
+	 * whose grant this replica has not seen. Such a holder has held its lock at least
+	 * since the last change of the queue, so it gets the base that was in effect at that
+	 * transaction. No earlier holder can have had a higher base.
 	 * <p>
 	 * Returns this instance if the current floor differs from the stored floor.
 	 * @param queues the current queues
@@ -83,9 +84,10 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 	}
 
 	/**
-	 * Returns the tokens of all leases that are held. A lease of several locks is held
-	 * only if it holds each of them, and has the greatest token of its nodes. A repeated
-	 * acquire may have created a second node in a queue. Only the oldest node counts.
+	 * Returns the tokens of all leases that are held, skipping nodes for which no token
+	 * can be created. A lease of several locks is held only if it holds each of them, and
+	 * has the greatest token of its nodes. A repeated acquire may have created a second
+	 * node in a queue. Only the oldest node counts.
 	 */
 	private Map<UUID, Long> collectHolderTokens(Queues queues, ToLongFunction<QueueNode> token) {
 		Map<UUID, Long> tokens = new HashMap<>();

@@ -121,9 +121,10 @@ public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<Strin
 
 	/**
 	 * Merges this requested data into the data of an existing znode. The stored
-	 * principal, locks and ending flag are preserved. The TTL may grow but never shrinks,
-	 * because a delayed duplicate of an earlier request must not shorten the time that a
-	 * holder relies on.
+	 * principal, principal type, locks and ending flag are preserved. The owner, mode,
+	 * metadata and revocation are replaced. The TTL may grow but never shrinks, because a
+	 * delayed duplicate of an earlier request must not shorten the time that a holder
+	 * relies on.
 	 * @param stored the data that is currently stored
 	 * @return the data to write
 	 */

@@ -264,6 +264,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 
 	/**
 	 * Returns the nodes that have become holders since an earlier state, in queue order.
+	 * A new holder in front of a node that already held the lock is not included.
 	 * @param before the earlier state of the queue, or {@code null} if the queue is new
 	 */
 	public List<QueueNode> newHolders(@Nullable LockQueue before) {
@@ -381,7 +382,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 
 	/**
 	 * Returns the effective kind of the lock: the declared kind, or else the kind of the
-	 * first node. An empty, undeclared lock is a mutex.
+	 * first node, which may be a released one. An empty, undeclared lock is a mutex.
 	 */
 	public LockKind kind() {
 		LockKind declared = declaredKind();

@@ -193,8 +193,9 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 	/**
 	 * Returns a copy with the data that this replica has read or written, and the
 	 * resulting type. If the version shows that the lease was not renewed, the TTL counts
-	 * from the time at which the last known version was received. An ephemeral node is
-	 * always a session's node, regardless of its data.
+	 * from the time at which the last known version was received, if that is earlier.
+	 * This method never restarts the TTL. An ephemeral node is always a session's node,
+	 * and the lease data is kept only for a persistent node that is named like a lease.
 	 * @param czxid the transaction that created the znode
 	 * @param version the data version
 	 * @param ephemeral whether a session owns the znode

@@ -26,8 +26,8 @@ import io.roster.locks.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates read-only API views from a snapshot of the queues. List elements are created
- * lazily, on the thread that reads them.
+ * Creates read-only API views from a snapshot of the queues. The list elements of
+ * {@link #locks()} and {@link #lock} are created lazily, on the thread that reads them.
  */
 public final class QueueViews {
 
@@ -142,8 +142,8 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Creates the summary of a lock, with its counts, the name and age of its first
-	 * holder, and the age of its first waiter.
+	 * Creates the summary of a lock, with its counts, the owner (or else the principal)
+	 * and age of its first holder, and the age of its first waiter.
 	 */
 	private LockSummary summarize(LockQueue queue, LockSummary.@Nullable Match match) {
 		List<QueueNode> first = queue.firstHoldersAndWaiters(1);
@@ -260,7 +260,8 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Creates the view of one node. Values that are not known yet are {@code null}.
+	 * Creates the view of one node. Only a holder has a fencing token. Values that are
+	 * not known yet are {@code null}.
 	 * @param node the node
 	 * @param holds whether the node holds its lock
 	 * @param position the number of nodes ahead of a waiter. A holder always gets

@@ -83,8 +83,9 @@ final class Declarations {
 	}
 
 	/**
-	 * Starts an attempt to declare a lock by syncing and reading its znode, unless the
-	 * call has already completed.
+	 * Starts an attempt to declare a lock, unless the call has already completed. Syncs,
+	 * reads the znode of the lock even if the sync failed, and continues with
+	 * {@link #writeDeclaration}.
 	 */
 	private void attemptDeclaration(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
 			int attemptsLeft) {
@@ -168,7 +169,8 @@ final class Declarations {
 
 	/**
 	 * Replaces a lock znode that another client has created, and remembers the
-	 * declaration for a while so that it can be restored.
+	 * declaration for {@link #RESTORE_PERIOD} so that it can be restored. The declaration
+	 * is forgotten immediately if the replacement fails, but not if its reply is lost.
 	 * <p>
 	 * Curator's recipes create locks as containers, which a client cannot distinguish
 	 * from other znodes. ZooKeeper lists the empty containers and then deletes them one
@@ -302,9 +304,10 @@ final class Declarations {
 	}
 
 	/**
-	 * Resets the sequence counters of the marked locks whose queues are empty, because a
-	 * counter is a signed 32-bit number and would overflow. Any replica may do so. A
-	 * queue that is no longer empty is left alone.
+	 * Unmarks the marked locks whose queues are empty, and makes one attempt to reset
+	 * their sequence counters, because a counter is a signed 32-bit number and would
+	 * overflow. Any replica may do so. A lock that has nodes stays marked for a later
+	 * call.
 	 */
 	void resetHighCounters() {
 		if (this.locksToReset.isEmpty()) {

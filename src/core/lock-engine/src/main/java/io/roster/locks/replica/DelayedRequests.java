@@ -54,7 +54,8 @@ final class DelayedRequests {
 	}
 
 	/**
-	 * Stops delaying, and runs the delayed requests in their order of arrival.
+	 * Stops delaying, and runs the delayed requests in their order of arrival. An
+	 * exception from one of them is logged, and does not affect the others.
 	 */
 	void stopDelaying() {
 		if (this.endTimer != null) {

@@ -9,10 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supplies the date from which a replica raises the floor of the fencing tokens, unless
- * the date is implausible. The floor never falls, so a single raise from a date in the
- * future would keep all correct clocks below the floor until that date. Confined to the
- * serial executor.
+ * Supplies the date from which a replica raises the floor (the offset that is added to
+ * every fencing token), unless the date is implausible. The floor never falls, so a
+ * single raise from a date in the future would keep all correct clocks below the floor
+ * until that date. Confined to the serial executor.
  */
 final class FloorClock {
 

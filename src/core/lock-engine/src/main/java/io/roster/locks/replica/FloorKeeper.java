@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the floor of the fencing tokens, raises it, and deletes its obsolete znodes.
- * Confined to the serial executor, except that any thread may call {@link #tokens()}.
+ * Tracks the floor (the offset that is added to every fencing token), raises it, and
+ * deletes its obsolete znodes. Confined to the serial executor, except that any thread
+ * may call {@link #tokens()}.
  * <p>
  * A client cannot prove that ZooKeeper has kept its data: a disk snapshot also restores
  * sessions and ephemeral znodes, and the next election hides the lower zxid. However,
@@ -88,9 +89,11 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Applies the part of an event that concerns the floor. Must be called before the
+	 * Records the revision of an event, and applies the part that concerns the floor. A
+	 * resync may also start a raise: see {@link #onResync}. Must be called before the
 	 * event is applied to the queues.
-	 * @return the event to pass on to the queues, without any znodes of the floor
+	 * @return the event to pass on to the queues, without any znodes of the floor. The
+	 * event of a single floor znode is replaced by one that only carries the revision
 	 */
 	StoreEvent applyAndFilter(StoreEvent event) {
 		if (event instanceof StoreEvent.Resynced resynced) {
@@ -123,9 +126,10 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Reloads the history of the floor from a resync and raises the floor. If locks have
-	 * been used without a floor and no loss is known, logs a warning once instead of
-	 * raising.
+	 * Reloads the history of the floor from a resync and raises the floor. Records a loss
+	 * of data if the ensemble was rebuilt or stores a lower floor than this replica uses.
+	 * If locks have been used without a floor, no loss is known and no raise is pending,
+	 * logs a warning once instead of raising.
 	 * @return the event without the znodes of the floor
 	 */
 	private StoreEvent onResync(StoreEvent.Resynced event) {
@@ -185,9 +189,13 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Writes a higher floor if a raise is pending, and cancels any scheduled retry. The
+	 * Cancels any scheduled retry, and writes a higher floor if a raise is pending. The
 	 * ensemble stores the floor before any node that this replica creates afterwards.
-	 * Only logs an error if the configured epoch is too large.
+	 * <p>
+	 * If a floor from the clock would overflow the tokens, the floor rises by the
+	 * smallest step. If that would overflow as well, logs a warning and writes the
+	 * current floor. Logs an error and writes nothing if the configured epoch is too
+	 * large.
 	 */
 	private void raiseIfPending() {
 		if (this.retry != null) {
@@ -251,8 +259,9 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Deletes the znodes of old floors that no existing lease needs. Failures are
-	 * ignored: either another replica was faster, or the next raise repeats the delete.
+	 * Deletes the znodes of old floors that no existing lease needs, or that exceed the
+	 * limit of {@link FloorHistory#obsoleteBases}. Failures are ignored: either another
+	 * replica was faster, or the next raise repeats the delete.
 	 */
 	private void deleteObsolete() {
 		long oldestLease = this.replica.queues()

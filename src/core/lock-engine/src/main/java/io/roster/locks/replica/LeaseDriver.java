@@ -139,9 +139,10 @@ final class LeaseDriver {
 
 	/**
 	 * Withdraws a request that was cancelled because its client has gone or this replica
-	 * is stopping, and reports an acquire to the listeners as abandoned. The nodes of a
-	 * waiting request are kept. An acquire that does not want to wait and owns its nodes
-	 * stays pending until they have been deleted.
+	 * is stopping, and reports an acquire that was still pending to the listeners as
+	 * abandoned. The nodes of a waiting request are kept. An acquire that does not want
+	 * to wait and owns its nodes instead stays pending, and is not reported, until they
+	 * have been deleted.
 	 */
 	private void abandon(UUID id, PendingRequest<?> request) {
 		TrackedLease lease = this.state.find(id);

@@ -178,6 +178,9 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkLength("reason", reason.length(), this.maxOwnerChars);
 	}
 
+	/**
+	 * Validates that a duration is within the given bounds, both inclusive.
+	 */
 	private static void checkRange(String field, Duration value, Duration from, Duration to) {
 		if (value.compareTo(from) < 0 || value.compareTo(to) > 0) {
 			throw new InvalidLockRequestException(field, "the " + field + " is from " + ApiDurations.format(from)

@@ -142,10 +142,10 @@ final class Replica {
 	 * other components.
 	 * <p>
 	 * A disconnection marks this replica as out of sync and, if it was in sync, starts
-	 * delaying requests. A resync marks it as loaded and in sync, completes
-	 * {@link #started}, and resumes the requests. A deleted lock is restored if its
-	 * declaration has recently replaced a foreign znode, and a modified lock is read
-	 * again if it has nodes.
+	 * delaying requests. A resync increments the resync count, marks this replica as
+	 * loaded and (unless it is closed) in sync, completes {@link #started}, and resumes
+	 * the requests. A deleted lock is restored if its declaration has recently replaced a
+	 * foreign znode, and a modified lock is read again if it has nodes.
 	 */
 	private void handleEvent(StoreEvent received) {
 		StoreEvent event = this.floor.applyAndFilter(received);

@@ -113,8 +113,9 @@ final class SerialExecutor implements Executor {
 	}
 
 	/**
-	 * Runs and removes the timers that are due, earliest first. Must be called from
-	 * within a task.
+	 * Runs and removes the timers that are due, earliest first. An exception from an
+	 * action propagates, and leaves the remaining timers for the next call. Must be
+	 * called from within a task.
 	 * @param now the current time on the owner's monotonic clock
 	 */
 	void runDueTimers(long now) {

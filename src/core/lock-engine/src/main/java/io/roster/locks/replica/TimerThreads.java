@@ -58,7 +58,8 @@ final class TimerThreads implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether a tick has completed within {@link #STALL_TIMEOUT}.
+	 * Returns whether a tick has completed, or the threads were started, within
+	 * {@link #STALL_TIMEOUT}.
 	 */
 	boolean isRunning() {
 		return System.nanoTime() - this.lastTick < STALL_TIMEOUT.toNanos();

@@ -207,10 +207,11 @@ public final class ZooKeeperLocks implements Locks {
 
 	/**
 	 * Acquires locks only if they are free now. Intended for a replica that cannot accept
-	 * more waiting calls. Writes nothing if this replica sees other holders or waiters of
-	 * a lock. A lease that is already queued keeps its position for another TTL. A
-	 * request with a fencing token is processed as a renewal, as in {@link #acquire}.
-	 * @param request the request, whose wait is ignored
+	 * more waiting calls. Creates no nodes if this replica sees that a lock is not free
+	 * for the requested mode. A lease that is already queued keeps its position for
+	 * another TTL. As in {@link #acquire}, the request is validated first, and is
+	 * processed as a renewal if it has a fencing token.
+	 * @param request the request, whose wait is validated but not used
 	 * @return the result. If the call would have to wait, this is
 	 * {@link AcquireResult.Refused}, possibly without holders, or
 	 * {@link AcquireResult.Waiting}
@@ -234,7 +235,8 @@ public final class ZooKeeperLocks implements Locks {
 
 	/**
 	 * Renews a lease, and optionally schedules its end. A scheduled end takes effect even
-	 * if the client and this replica are gone by then.
+	 * if the client and this replica are gone by then. Throws immediately if an argument
+	 * is invalid.
 	 * @param claim identifies the lease and the caller
 	 * @param fencingToken as for {@link #renew(Claim, String)}
 	 * @param endAfter the time after which the lease ends, or {@code null} to renew it
@@ -330,14 +332,16 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Removes a node from a queue immediately, regardless of its owner. The node may also
-	 * belong to the session of another ZooKeeper client. The audit record is written in
-	 * the same transaction.
+	 * Removes a node from a queue immediately, regardless of its owner. If the node
+	 * belongs to a lease, all nodes of that lease are removed. The node may also belong
+	 * to the session of another ZooKeeper client. The audit record is written in the same
+	 * transaction.
 	 * @param lock the name of the lock
 	 * @param node the name of the znode, as shown in the view of the queue
 	 * @param reason the reason, for the audit trail
 	 * @param operator the principal of the operator, or {@code null} if unknown
-	 * @return a result that shows whether the node existed
+	 * @return a result that shows whether the node existed. A malformed node name is
+	 * answered as gone
 	 */
 	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String operator) {
 		PendingRequest.End end = createEndRequest(lock, reason, operator, true);
@@ -522,8 +526,9 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Fails all pending calls as unavailable, and stops this replica. The stored leases
-	 * are not affected. Further calls of this method have no effect.
+	 * Fails the pending calls for leases as unavailable, stops this replica, and closes
+	 * its mirrors and its audit trail. The stored leases are not affected. Further calls
+	 * of this method have no effect.
 	 */
 	@Override
 	public void close() {

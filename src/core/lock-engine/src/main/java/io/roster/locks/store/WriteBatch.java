@@ -40,12 +40,14 @@ final class WriteBatch {
 	}
 
 	/**
-	 * Packs writes into transactions, placing each write in the first transaction that
-	 * can accept it. A create for an unknown lock gets its own transaction, because it
+	 * Packs writes into transactions until the batch is full, placing each write in the
+	 * first transaction that can accept it. Two creates for the same lock never share a
+	 * transaction. A create for an unknown lock gets its own transaction, because it
 	 * fails if the lock has no znode yet, which would abort the other writes.
-	 * @param pendingWrites the pending writes in arrival order. Packed writes are removed
+	 * @param pendingWrites the pending writes in arrival order. Packed writes are
+	 * removed, and the others remain
 	 * @param lockExists tests whether the znode of a lock is known to exist
-	 * @return at least one transaction, in sending order
+	 * @return the transactions in sending order, at least one if a write was pending
 	 */
 	static List<List<NodeWrite>> pack(Deque<NodeWrite> pendingWrites, Predicate<String> lockExists) {
 		WriteBatch batch = new WriteBatch();

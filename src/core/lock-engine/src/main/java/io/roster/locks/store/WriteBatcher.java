@@ -190,8 +190,9 @@ final class WriteBatcher implements AutoCloseable {
 	}
 
 	/**
-	 * Packs queued writes into one batch, sends its transactions, and sets the deadline
-	 * for the next batch.
+	 * Packs as many queued writes as fit into one batch, and sends its transactions. Ends
+	 * any wait for further writes, and sets the deadline for the next batch, which is
+	 * later after a large batch.
 	 */
 	private void sendBatch() {
 		this.awaitedWrites = 0;
@@ -206,7 +207,8 @@ final class WriteBatcher implements AutoCloseable {
 	}
 
 	/**
-	 * Sends the writes as one transaction, and handles the reply in the serial executor.
+	 * Sends the writes as one transaction, and counts them as in flight until the reply
+	 * is handled in the serial executor.
 	 */
 	private void sendTransaction(Znodes currentZnodes, List<NodeWrite> writes) {
 		this.writesInFlight += writes.size();

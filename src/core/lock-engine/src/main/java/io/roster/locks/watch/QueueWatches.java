@@ -101,7 +101,8 @@ public final class QueueWatches {
 
 	/**
 	 * Registers a watcher. The watcher first receives a snapshot, unless it already has
-	 * the current revision and no changes are pending.
+	 * the current revision, the queues are in sync, and no changes are pending or have
+	 * been discarded.
 	 * @param watcher the watcher
 	 * @param lastSeenRevision the last revision that the watcher has received, or
 	 * {@code null}
@@ -137,7 +138,8 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Ends all watches.
+	 * Unregisters all watchers without notifying them, discards the pending changes, and
+	 * stops the watch thread.
 	 */
 	public void close() {
 		this.watchers.clear();
@@ -146,9 +148,10 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Suspends change events for the given watchers, reads any outdated data, and then
-	 * sends them a snapshot. Changes from now on are queued for the watchers, so the
-	 * search for outdated nodes can run outside of the serial executor.
+	 * Suspends change events for the given watchers, reads outdated data, and then sends
+	 * them a snapshot. For a single lock, the read covers its configuration and nodes.
+	 * For all locks, it covers only the configurations. Changes from now on are queued
+	 * for the watchers, so the search for outdated data can run on the watch thread.
 	 * @param lock the name of the lock, or an empty string for all locks
 	 */
 	private void prepareSnapshot(String lock, List<Watcher> recipients) {
@@ -180,8 +183,9 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Sends a snapshot to the watchers that are still open, and activates them. First
-	 * reads the nodes of the lock that have become outdated in the meantime.
+	 * Sends a snapshot to the watchers that are still open, and activates them. For a
+	 * single lock, first reads the nodes that have become outdated in the meantime.
+	 * Watchers of all locks receive a summary of each lock, without a further read.
 	 * @param tries the maximum number of further reads before the snapshot is sent anyway
 	 */
 	private void publishSnapshot(String lock, List<Watcher> recipients, int tries) {
@@ -250,8 +254,8 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Returns the state of a node in the baseline {@link #baseline}, or {@code null} if
-	 * it is absent there.
+	 * Returns the state of a node in the {@link #baseline}, or {@code null} if it is
+	 * absent there.
 	 */
 	private @Nullable ReportedState baselineState(NodeKey key) {
 		LockQueue queue = this.baseline.get(key.lock());
@@ -290,13 +294,17 @@ public final class QueueWatches {
 		return new ReportedState(node, this.queues.get().holds(node));
 	}
 
+	/**
+	 * Returns whether there is a watcher of the given lock or of all locks.
+	 */
 	private boolean isWatched(String lock) {
 		return !this.watchers.isEmpty() && (this.watchers.containsKey("") || this.watchers.containsKey(lock));
 	}
 
 	/**
-	 * Queues a node that has changed, or is about to change, if its lock is watched.
-	 * Falls back to snapshots if too many changes are pending.
+	 * Queues a node that has changed, or is about to change, if its lock is watched and
+	 * the watchers are not already due for new snapshots. Falls back to snapshots if too
+	 * many changes are pending.
 	 * @param node the last known state of the node
 	 */
 	public void onNodeChanged(QueueNode node) {
@@ -318,8 +326,9 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Marks all watchers as needing a new snapshot, because the queues were reloaded from
-	 * the ensemble.
+	 * Discards the pending changes and marks all watchers as needing a new snapshot,
+	 * because the queues were reloaded from the ensemble. Does nothing if there are no
+	 * watchers.
 	 */
 	public void onResync() {
 		if (!this.watchers.isEmpty()) {
@@ -384,7 +393,9 @@ public final class QueueWatches {
 	/**
 	 * Publishes the events for the difference between two states of a node: removed,
 	 * added or updated. A node that was recreated under the same name is reported as
-	 * removed and then added.
+	 * removed and then added. A plain renewal is not reported. While other changes are
+	 * pending, the events carry {@link #reportedRevision} instead of the current
+	 * revision.
 	 * @param before the previously reported state, or {@code null} if the node was absent
 	 * @param current the current state, or {@code null} if the node is gone
 	 * @param lastKnown the last known state, which is used for a removal event
@@ -419,7 +430,8 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Queues an event for delivery on the watch thread.
+	 * Queues an event for delivery on the watch thread. Falls back to snapshots if the
+	 * backlog is full.
 	 */
 	private void publish(List<Watcher> listeners, QueueEvent event) {
 		publish(listeners, () -> event);

@@ -48,9 +48,10 @@ final class BeanComparison {
 
 	/**
 	 * Compares two objects recursively. Maps, collections and arrays are compared by
-	 * content, and other objects must have the same class and equal fields. Objects from
-	 * a named module, such as those of the JDK, match if they are equal, have the same
-	 * {@code toString()}, or are locks or counters.
+	 * content. The order of elements matters, except in maps and in sets that are equal.
+	 * Other objects must have the same class and equal fields. Objects of the same class
+	 * from a named module, such as those of the JDK, match if they are equal, have the
+	 * same {@code toString()}, or are locks or counters.
 	 * <p>
 	 * A pair that has already been visited counts as equal, so that cycles end. Objects
 	 * nested deeper than {@link #MAX_DEPTH} are equal only if they are identical.

@@ -193,8 +193,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * Creates the readers of a bean: one for each annotation value with placeholders, and
 	 * one that creates a trial copy of the whole bean if it is refresh-scoped or has
 	 * {@code @ConfigurationProperties}. For a properties bean outside the refresh scope,
-	 * also records whether it can be rebound, and marks its properties as requested if it
-	 * cannot.
+	 * the trial also checks any gateway routes in the copy. This method records whether
+	 * such a bean can be rebound, and marks its properties as requested if it cannot.
 	 */
 	private List<PropertyReader> createReaders(String name, Class<?> type, RootBeanDefinition definition,
 			Injections injections) {
@@ -283,6 +283,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Returns whether a class is within the application's auto-configuration packages.
+	 * Returns {@code false} if no such packages are registered.
 	 */
 	private boolean isApplicationClass(Class<?> type) {
 		return AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
@@ -326,7 +327,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Binds accepted changes to the rebindable beans that they affect. Records which
-	 * beans have failed, and which may now differ from a newly created bean.
+	 * values have failed for each bean, and which beans may now differ from a newly
+	 * created bean. A later success clears these records.
 	 */
 	void rebind(List<PropertyChange> changes) {
 		this.rebindablePrefixes.forEach((name, prefix) -> {
@@ -351,7 +353,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Returns whether the rebinding of the changed value has failed for any bean.
+	 * Returns whether the most recent rebinding of the changed value has failed for any
+	 * bean.
 	 */
 	boolean hasFailedToRebind(PropertyChange change) {
 		return this.failedValues.values().stream().anyMatch((keys) -> keys.contains(change.key()));

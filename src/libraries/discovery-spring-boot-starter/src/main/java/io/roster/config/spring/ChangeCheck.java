@@ -151,10 +151,11 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Searches for transactions without which the reader succeeds, and refuses them.
-	 * Leaves out the previously refused changes first, then single transactions, and then
-	 * all suspects. For a non-lazy refresh-scoped bean, finally leaves out changes that
-	 * are not suspects too.
+	 * Searches for transactions without which the reader succeeds, and refuses the first
+	 * such set. Leaves out the previously refused suspects first, then up to
+	 * {@link #MAX_SINGLE_TRIALS} single transactions, and then all suspects. For a
+	 * non-lazy refresh-scoped bean, finally leaves out changes that are not suspects too.
+	 * @param suspects the changes that may have caused the failure
 	 * @return whether such transactions were found
 	 */
 	private boolean refuseByElimination(PropertyReader reader, List<PropertyChange> suspects,

@@ -124,8 +124,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Removes the imports during ahead-of-time processing, because the build has no
-	 * ensemble. Registers an unconnected client as a bean, because other beans depend on
-	 * it.
+	 * ensemble. Still {@linkplain #exposeToContext exposes} the imported paths and an
+	 * unconnected client, because other beans depend on the client.
 	 */
 	private void skipDuringAotProcessing(List<PendingImport> imports, MutablePropertySources sources) {
 		exposeToContext(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
@@ -289,7 +289,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	/**
 	 * Registers a client that was created during bootstrap as the
 	 * {@link CuratorFramework} bean, unless that bean is already registered. In either
-	 * case, the client is closed after all other beans.
+	 * case, the client is closed after all other beans. Does nothing if the bean factory
+	 * is not a {@link DefaultSingletonBeanRegistry}.
 	 * @param context the application context, which has not been refreshed yet
 	 * @param client the client to register
 	 */

@@ -178,9 +178,10 @@ public final class ConfigMirrors {
 	}
 
 	/**
-	 * Returns markers that identify ZooKeeper's data tree: the current session, and the
-	 * creation zxid and time of each context and its top-level znode. Missing and
-	 * inaccessible znodes are skipped. No marker survives a loss of all data.
+	 * Reads markers that identify ZooKeeper's data tree: the current session, and the
+	 * creation zxid and time of each context and its top-level znode. Blocks for one
+	 * request per znode. The root znode, and missing and inaccessible znodes, are
+	 * skipped. No marker survives a loss of all data.
 	 */
 	private Set<String> readTreeMarkers() throws Exception {
 		CuratorFramework client = this.coordination.client();

@@ -143,11 +143,11 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Redirects the events of Spring Cloud's {@link ConfigWatcher} to this class, and
-	 * replaces Spring Cloud's refresh and logging listeners with ones that ignore pushed
-	 * changes. Spring Cloud would otherwise refresh the whole application for each znode.
-	 * The application's own listeners still receive the watcher's event, after the
-	 * update.
+	 * Redirects the events of Spring Cloud's {@link ConfigWatcher}, so that each
+	 * schedules an update, and replaces Spring Cloud's refresh and logging listeners (but
+	 * not their subclasses) with ones that ignore pushed changes. Spring Cloud would
+	 * otherwise refresh the whole application for each znode. The application's own
+	 * listeners still receive the watcher's latest event, after the update.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -196,7 +196,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Queues a refresh, or only a usage report if changes are not applied automatically.
-	 * Does nothing until the application is ready.
+	 * Does nothing until the application is ready, or if such a task is already queued.
 	 */
 	private void schedule() {
 		if (this.ready) {
@@ -255,7 +255,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Updates the values immediately, and schedules a follow-up task. Called when Spring
+	 * Updates the values on the calling thread, logging any failure, and then
+	 * {@linkplain #schedule schedules} a refresh or a usage report. Called when Spring
 	 * Cloud refreshes the application, for example for {@code /actuator/refresh}.
 	 */
 	void onSpringCloudRefresh() {
@@ -265,7 +266,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Reads the stored values, checks the changes with all readers, and applies the
-	 * accepted changes. Logs a warning if ZooKeeper has lost its data.
+	 * accepted changes. Blocks during the read, and records its session for the usage
+	 * report. Logs a warning if ZooKeeper has lost its data.
 	 * @return the applied changes; empty if there is no session or the stored values are
 	 * unchanged
 	 */

@@ -87,9 +87,11 @@ final class CopiedProperties {
 	}
 
 	/**
-	 * Returns a new map with the old entries, except that the entry whose key starts the
-	 * given name is taken from the copy, or removed if the copy lacks it. If no key
-	 * matches the name, all entries are taken from the copy.
+	 * Returns a new map with the old entries, except that each entry whose key starts the
+	 * given name, in any spelling, is taken from the copy, or removed if the copy lacks
+	 * it. If no key matches the name, the result has only the entries of the copy.
+	 * Entries are added in the order of the copy, and those with a {@code null} value are
+	 * omitted.
 	 */
 	private static Map<?, ?> withEntry(Map<?, ?> old, Map<?, ?> copy, ConfigurationPropertyName name) {
 		Set<String> spellings = IntStream.rangeClosed(1, name.getNumberOfElements())

@@ -69,8 +69,10 @@ final class HiddenLists {
 
 	/**
 	 * Returns whether a value appears to belong to a list that Spring binds from a source
-	 * with higher precedence, or from a single comma-separated value. The result is a
-	 * guess, because only the target type determines whether the property is a list.
+	 * with higher precedence, or from a single comma-separated value in the same source.
+	 * A name without an index is treated as a whole list, so the result is {@code true}
+	 * whenever a source with higher precedence defines that name. The result is a guess,
+	 * because only the target type determines whether the property is a list.
 	 */
 	boolean mayBeHidden(ValueAddress key) {
 		ConfigurationPropertyName name = key.name();

@@ -28,7 +28,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * The state of an application's imported configuration: the values stored in ZooKeeper,
- * the values in use, and the reasons why the others are refused.
+ * the values in use, and the reasons why the others are refused. Changes are checked in
+ * trials, in which a {@link PropertyReader}, such as a bean, tries the new values.
  */
 public final class ImportedConfig {
 
@@ -195,7 +196,9 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Returns whether a pushed value affects a property under the prefix.
+	 * Returns whether an imported value affects a property under the prefix, directly or
+	 * through placeholders. This includes refused values, and those that the last update
+	 * found deleted.
 	 */
 	boolean hasValuesBelow(ConfigurationPropertyName prefix) {
 		return this.pushedNames.stream().anyMatch(prefix::isAncestorOf);

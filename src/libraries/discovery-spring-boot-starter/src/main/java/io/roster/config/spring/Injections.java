@@ -51,7 +51,7 @@ final class Injections {
 	 * Collects the annotations on the parameters of the factory method, or of all
 	 * constructors if there is no factory method, and on the fields, methods and method
 	 * parameters of the type. Skips the parameters of the type's own {@code @Bean}
-	 * methods.
+	 * methods, and the fields and methods of JDK classes.
 	 */
 	Injections(DefaultListableBeanFactory beans, Class<?> type, @Nullable Method factory) {
 		this.beans = beans;

@@ -32,7 +32,11 @@ final class Placeholders {
 	 */
 	private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
 
-	/** Finds the placeholders of the imported values, and of all other sources. */
+	/**
+	 * Indexes the placeholders in the given imported values, and in all other property
+	 * sources that can list their properties.
+	 * @param contexts the paths of the imports, whose property sources are skipped
+	 */
 	Placeholders(ConfigurableEnvironment environment, Collection<String> contexts, Map<ValueAddress, String> imported) {
 		imported.forEach((key, value) -> addReferences(key.property(), value));
 		for (PropertySource<?> source : environment.getPropertySources()) {
@@ -61,7 +65,7 @@ final class Placeholders {
 	}
 
 	/**
-	 * Returns the properties that the placeholders in a text refer to.
+	 * Returns the properties that the unescaped placeholders in a text refer to.
 	 */
 	static Set<ConfigurationPropertyName> namesIn(String text) {
 		return NAME.matcher(text)

@@ -77,10 +77,14 @@ final class Reasons {
 	}
 
 	/**
-	 * Describes the first placeholder, binding, validation or conversion error in the
-	 * chain of causes. Without such an error, returns the class name of the root cause.
-	 * The log gets the root cause's message instead, unless a suspected value is not
-	 * literal or has a placeholder, and so may expose a secret.
+	 * Describes the first unresolved placeholder, unbound property, validation error or
+	 * conversion error in the chain of causes. The reason of an
+	 * {@link InvalidConfigurationPropertyValueException} also counts, but for the report
+	 * only if it is {@link #UNDECRYPTABLE}.
+	 * <p>
+	 * Without such an error, returns the class name of the root cause. The log gets the
+	 * root cause's message instead, unless a suspected value is not literal or has a
+	 * placeholder, and so may expose a secret.
 	 */
 	private String describe(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -155,8 +159,8 @@ final class Reasons {
 
 	/**
 	 * Returns the path of the invalid field. A map key can be a token or a URL from the
-	 * application's environment, so the report masks the key unless it appears in a
-	 * stored property name.
+	 * application's environment, so the report masks the key unless it appears in the
+	 * property name of a suspected change.
 	 */
 	private String fieldName(FieldError error) {
 		String path = error.getField();

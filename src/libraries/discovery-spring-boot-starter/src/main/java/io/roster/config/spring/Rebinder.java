@@ -130,10 +130,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	/**
 	 * Applies the changes to the named singleton, by binding them or by transferring them
-	 * from a newly created copy. Runs the bean's {@code @PostConstruct} and
-	 * {@code afterPropertiesSet} methods again, and then aligns its changed simple values
-	 * with the copy. On failure, logs the exception and restores the bean's simple
-	 * values.
+	 * from a newly created copy. Runs all before-initialization post-processors,
+	 * including the bean's {@code @PostConstruct} methods, and {@code afterPropertiesSet}
+	 * again, and then aligns its changed simple values with the copy. On failure, logs
+	 * the exception and restores the bean's simple values.
 	 * @return how the bean now compares with the copy: {@code SAME_AS_NEW_BEAN} also if
 	 * the singleton does not exist yet, {@code UNCERTAIN} also if no copy can be created,
 	 * and {@code FAILED} after an exception

@@ -44,7 +44,8 @@ final class StartCheck {
 	private final List<PropertyReader> passedReaders = new CopyOnWriteArrayList<>();
 
 	/**
-	 * Creates a check, and immediately asks ZooKeeper which values have a history.
+	 * Creates a check, and immediately asks ZooKeeper which values have a history, as
+	 * described for {@link #listHistory()}.
 	 */
 	StartCheck(ImportedConfig config, ValueHistory history) {
 		this.config = config;
@@ -78,12 +79,13 @@ final class StartCheck {
 
 	/**
 	 * Checks the values in use before a reader first reads them. If the reader fails,
-	 * reverts to the last values that it and the earlier readers accept, and logs the
-	 * refusals as errors. If there are no such values, only records an inconclusive
-	 * trial.
+	 * replays the history to find values that it and the earlier readers accept, ignoring
+	 * earlier readers that now fail too. Puts these values into use, and logs the new
+	 * refusals as errors once logging is enabled. If there are no such values, only
+	 * records an inconclusive trial.
 	 * <p>
-	 * A reader that passes is remembered for later checks. A reader that reads no current
-	 * or former value is skipped.
+	 * Unless its trial is inconclusive, the reader is remembered for later checks. A
+	 * reader that reads no current or former value is skipped.
 	 * @return the resulting changes to the values in use; empty if nothing was reverted
 	 */
 	List<PropertyChange> check(PropertyReader reader) {

@@ -172,10 +172,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	}
 
 	/**
-	 * Returns the verdict of the beans that read a value. Without such a verdict, a log
-	 * level is {@code USED}, and a property that was only looked up, or whose use cannot
-	 * be observed, is {@code UNKNOWN}. Returns empty if nothing reads the value under any
-	 * of its names.
+	 * Returns the verdict of the beans that read a value, under those of its names that a
+	 * binding or an annotation has requested. Without such a verdict, a log level is
+	 * {@code USED}, and a property that was only looked up, or whose use cannot be
+	 * observed, is {@code UNKNOWN}. Otherwise returns empty.
 	 */
 	private Optional<Verdict> verdictFromReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
 			Set<ConfigurationPropertyName> lookedUp) {
@@ -221,8 +221,8 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 
 	/**
 	 * Describes what overrides a value during binding: the name of a source with higher
-	 * precedence, or another spelling in the same source. Returns empty if the value is
-	 * not overridden.
+	 * precedence, or another spelling with a different value in the same source. Returns
+	 * empty if the value is not overridden.
 	 */
 	private Optional<String> findOverride(ValueAddress key) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {

@@ -53,7 +53,8 @@ final class ValueHistory {
 
 	/**
 	 * Finds the values of a context that have a history, with a single read, and adds
-	 * them to {@link #keys()}.
+	 * them to {@link #keys()}. Adds nothing if the client is disconnected or the read
+	 * fails.
 	 */
 	void discoverKeys(String context) {
 		String folder = ZKPaths.makePath(ConfigZnodes.HISTORY, ZKPaths.getNodeFromPath(context));
@@ -99,8 +100,9 @@ final class ValueHistory {
 	}
 
 	/**
-	 * Reads the history records of a value through the cache, skipping unreadable
-	 * records.
+	 * Lists the history records of a value, and reads them through the cache, skipping
+	 * unreadable records. Returns an empty list unless {@link #discoverKeys} has found
+	 * the key.
 	 */
 	private List<Version> readRecordsNewestFirst(ValueAddress key) {
 		String folder = this.folders.get(key);

@@ -93,8 +93,9 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 		/**
 		 * Returns the routable instances of the given service. During bootstrap, they are
 		 * read from ZooKeeper, and the list is empty if there is no client or binder.
-		 * Afterwards, this method is called whenever an instance list changes, and uses
-		 * the {@link ServiceLookup} bean.
+		 * Once {@link #promote} has supplied the application context, uses the
+		 * {@link ServiceLookup} bean, because this method is then called whenever an
+		 * instance list changes.
 		 */
 		@Override
 		public List<ServiceInstance> apply(String service) {
@@ -111,8 +112,9 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 		}
 
 		/**
-		 * Reads the routable instances of a service from both layouts, using a temporary
-		 * directory.
+		 * Reads the routable instances of a service from Roster's and Curator's layouts,
+		 * using a temporary directory. May block for
+		 * {@code roster.discovery.startup-wait}.
 		 */
 		private static List<ServiceInstance> lookUp(String service, CuratorFramework client, Binder binder) {
 			RosterDiscoveryProperties properties = binder.bindOrCreate("roster.discovery",

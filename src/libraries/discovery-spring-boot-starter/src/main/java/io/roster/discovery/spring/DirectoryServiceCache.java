@@ -39,6 +39,10 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 
 	private @Nullable Subscription subscription;
 
+	/**
+	 * Creates a cache that is not started. Without an executor from the builder, creates
+	 * and owns a single-threaded one.
+	 */
 	private DirectoryServiceCache(Builder builder) {
 		this.service = builder.name;
 		this.lookup = builder.lookup;
@@ -134,6 +138,10 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 			return this;
 		}
 
+		/**
+		 * Sets the factory for the cache's own thread. Ignored if an executor is
+		 * supplied.
+		 */
 		@Override
 		public ServiceCacheBuilder<ZookeeperInstance> threadFactory(ThreadFactory threads) {
 			this.threads = threads;

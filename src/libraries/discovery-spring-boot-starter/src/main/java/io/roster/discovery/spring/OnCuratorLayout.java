@@ -10,7 +10,10 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if the application reads Curator's layout, or registers only there.
+ * Matches if both {@code roster.discovery.curator-layout} and
+ * {@code roster.discovery.follow} are enabled, as they are by default, or if
+ * {@code roster.discovery.layout} is {@code by-service}. In these cases the application
+ * reads Curator's layout, or may register only there.
  */
 final class OnCuratorLayout implements Condition {
 

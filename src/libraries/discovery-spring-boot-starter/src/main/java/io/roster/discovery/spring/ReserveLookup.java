@@ -95,11 +95,13 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether all of the given instances have lost their registration, in which
-	 * case requests should go elsewhere if possible. A frozen instance still accepts
-	 * connections, so requests to it would hang.
+	 * Returns whether all of the given instances are suspects, which are still listed
+	 * although they have lost their registration. Requests should then go elsewhere if
+	 * possible. A frozen instance still accepts connections, so requests to it would
+	 * hang.
 	 * @param instances the instances of a service in the local data centre or in a lane
-	 * @return {@code true} if all instances are suspects or the list is empty
+	 * @return {@code true} if all instances are suspects or the list is empty. An
+	 * instance that {@link #unwrap} cannot resolve is not a suspect
 	 */
 	public boolean areSuspects(List<ServiceInstance> instances) {
 		return instances.stream()

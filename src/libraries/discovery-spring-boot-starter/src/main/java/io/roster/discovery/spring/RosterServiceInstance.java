@@ -114,7 +114,7 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	 * has a warm-up and a known start time, each call creates a new candidate that
 	 * includes the warm-up and the current age.
 	 * @return the identity, the zone, the weight and any warm-up, and whether the
-	 * instance is a suspect
+	 * instance is a suspect, that is, still listed although its registration was lost
 	 */
 	public Candidate candidate() {
 		if (this.warmUp.isZero() || this.startedAt == null) {

@@ -137,7 +137,9 @@ public final class ServiceLookup {
 
 	/**
 	 * Starts reading the instances of a service if necessary, and waits for them without
-	 * blocking a thread.
+	 * blocking a thread. The read does not depend on a subscription. Does not wait for
+	 * the instances if the startup wait ends before the service names are loaded, or
+	 * while an earlier read that timed out is pending.
 	 * @param requestedName the service name as used by the caller; the service need not
 	 * exist
 	 * @return a {@code Mono} that completes when the instances have been read or the
@@ -151,8 +153,9 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Adapts a future to a {@code Mono}. If the future is still pending, its completion
-	 * is signalled on the parallel scheduler, to keep the subscriber's work off
+	 * Adapts a future to a {@code Mono} that never cancels it. A future that is already
+	 * done, even with a failure, gives an empty {@code Mono}. The completion of a pending
+	 * future is signalled on the parallel scheduler, to keep the subscriber's work off
 	 * ZooKeeper's event thread.
 	 */
 	static Mono<Void> ready(CompletableFuture<Void> future) {
@@ -183,7 +186,7 @@ public final class ServiceLookup {
 
 	/**
 	 * Starts reading a service and returns a future that completes normally even on a
-	 * timeout, in which case the read is recorded in {@link #timedOutRead}.
+	 * timeout or failure, in which case the read is recorded in {@link #timedOutRead}.
 	 */
 	private CompletableFuture<Void> startReading(String service) {
 		CompletableFuture<Void> read = this.directory.read(service);
@@ -227,7 +230,7 @@ public final class ServiceLookup {
 	 * @param requestedName the service name as used by the caller; the service need not
 	 * exist
 	 * @return the result of {@link #routable(String)}, or {@code null} if the service is
-	 * not loaded
+	 * not loaded or the startup wait is still in progress
 	 */
 	public @Nullable List<ServiceInstance> routableIfLoaded(String requestedName) {
 		if (!this.namesReady.isDone()) {
@@ -322,10 +325,12 @@ public final class ServiceLookup {
 
 	/**
 	 * Finds Roster's own object for an instance. Some clients, such as Spring Cloud
-	 * Gateway, wrap instances, and the wrapper has no id.
+	 * Gateway, wrap instances, and the wrapper has no id. Searches only the routable
+	 * instances that an earlier lookup has cached under the exact service id, and does
+	 * not consult the directory.
 	 * @param instance any instance
-	 * @return the listed instance with the same service, host and port, or the given
-	 * instance if there is none
+	 * @return the cached instance with the same host and port, or the given instance if
+	 * there is none or it is already Roster's own
 	 */
 	public ServiceInstance unwrap(ServiceInstance instance) {
 		RoutableList known = (instance instanceof RosterServiceInstance) ? null

@@ -108,7 +108,8 @@ final class Acquisition {
 	/**
 	 * Registers a request as the request in flight, and passes its response to the given
 	 * handler. If the request or the handler fails, the acquisition fails. The lease is
-	 * then released, unless the handler reported a refusal or a lost lease.
+	 * released here only if the request failed, or the handler threw a
+	 * {@link LockUnavailableException} or an {@link Error}.
 	 */
 	private void trackRequest(CompletableFuture<ServiceResponse> sent, Consumer<ServiceResponse> responseHandler) {
 		this.currentRequest = sent;
@@ -147,7 +148,8 @@ final class Acquisition {
 	}
 
 	/**
-	 * Handles a refused request. Releases the lease if an earlier request may have left a
+	 * Handles a refused request. Releases the lease if it is known to be queued, or if
+	 * the response is a conflict or is retryable and an earlier request may have left a
 	 * place in the queue. Then completes with an empty result if the lock is held by
 	 * another lease, and throws the corresponding {@link LockException} for any other
 	 * refusal.

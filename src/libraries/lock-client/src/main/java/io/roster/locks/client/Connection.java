@@ -374,6 +374,9 @@ final class Connection implements WebSocket.Listener {
 		return null;
 	}
 
+	/**
+	 * Records the pong as activity, which completes a pending ping.
+	 */
 	@Override
 	public @Nullable CompletionStage<?> onPong(WebSocket webSocket, ByteBuffer message) {
 		recordActivity();

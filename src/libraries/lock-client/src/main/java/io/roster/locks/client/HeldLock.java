@@ -131,6 +131,7 @@ public final class HeldLock implements AutoCloseable {
 
 	/**
 	 * Returns whether this process still holds the lock. Does not call the lock service.
+	 * If the deadline has passed, marks the lock as lost.
 	 * @return {@code false} after the deadline, after {@link #close()}, after the client
 	 * was closed, and after the lock service has reported that the lease is gone or
 	 * revoked
@@ -291,7 +292,9 @@ public final class HeldLock implements AutoCloseable {
 	 * hold the lock either. The lock service ends the lease when the time has elapsed,
 	 * even if this process has exited by then.
 	 * <p>
-	 * If the process dies before it closes the lock, the lease expires after its TTL.
+	 * This method only records the time for {@code close()}, and replaces that of an
+	 * earlier call. If the process dies before it closes the lock, the lease expires
+	 * after its TTL.
 	 * @param time the minimum time to keep the lock, counted from now; at most the TTL
 	 * @throws IllegalArgumentException if the time is longer than the TTL
 	 */
@@ -351,7 +354,8 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the details of the loss, or {@code null} if the lock was not lost.
+	 * Returns the details of the loss, or {@code null} if no loss has been recorded. Does
+	 * not check the deadline.
 	 */
 	synchronized @Nullable LostLock loss() {
 		return this.loss;
@@ -396,11 +400,12 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Releases the lock. {@link #isHeld()} returns {@code false} as soon as this method
-	 * is called. Blocks until the lock service has answered, for 5 s at most. Without an
-	 * answer, the client repeats the release in the background until the lease has ended.
-	 * If the thread is interrupted, this method returns early and keeps the interrupt
-	 * flag. Closing twice does nothing.
+	 * Releases the lock, or arranges for the lease to end when the time given to
+	 * {@link #keepAtLeast} has elapsed. {@link #isHeld()} returns {@code false} as soon
+	 * as this method is called. Blocks until the lock service has answered, for 5 s at
+	 * most. Without an answer, the client repeats the release in the background until the
+	 * lease has ended. If the thread is interrupted, this method returns early and keeps
+	 * the interrupt flag. A second call only waits for the same release.
 	 */
 	@Override
 	public void close() {

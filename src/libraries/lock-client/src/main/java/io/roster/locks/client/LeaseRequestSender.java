@@ -130,8 +130,9 @@ final class LeaseRequestSender {
 
 	/**
 	 * Sends an acquire request, which joins the queue or continues waiting in it. A
-	 * single request waits for at most half the TTL, so that a crashed client leaves the
-	 * queue soon, and so that much of the TTL remains when the lock is granted.
+	 * single request waits for at most 20 seconds or half the TTL, whichever is shorter,
+	 * so that a crashed client leaves the queue soon, and so that much of the TTL remains
+	 * when the lock is granted.
 	 * @param waitUntil the time at which the caller's maximum wait ends
 	 * @param giveUpAt the time after which a failed request is not retried
 	 */
@@ -165,7 +166,8 @@ final class LeaseRequestSender {
 	}
 
 	/**
-	 * Builds an acquire request for the single-lock or the multi-lock endpoint.
+	 * Builds an acquire request for the single-lock or the multi-lock endpoint. Its
+	 * timeout is the given wait plus the client's answer timeout.
 	 * @param fencingToken the holder's token if the request extends the TTL, otherwise
 	 * {@code null}
 	 */
@@ -242,9 +244,10 @@ final class LeaseRequestSender {
 	}
 
 	/**
-	 * Releases the lease asynchronously, retrying until a replica responds or the lease
-	 * has expired. A failure is logged, and closing the client waits for the release. The
-	 * lease must not be used for anything else afterwards.
+	 * Releases the lease asynchronously. Retries until a replica responds, for at most
+	 * the TTL or the client's answer timeout, whichever is longer. A failure is logged,
+	 * and closing the client waits for the release. The lease must not be used for
+	 * anything else afterwards.
 	 */
 	CompletableFuture<ServiceResponse> release() {
 		long giveUpAt = now() + Math.max(this.ttl.toNanos(), this.client.answerTimeout().toNanos());
@@ -259,9 +262,13 @@ final class LeaseRequestSender {
 	/**
 	 * Asks the service to end the lease at the given time, even if this process has
 	 * exited by then. The request is a final renewal, which an old service does not
-	 * support and which is refused for a revoked lease. If the request fails, this client
-	 * releases the lease at that time itself, provided that it is still running.
+	 * support and which is refused for a revoked lease. Unless the response
+	 * {@linkplain #confirmsEnd confirms the end}, this client releases the lease at that
+	 * time itself, provided that it is still running. Closing the client waits for the
+	 * request.
 	 * @param time the ticker value at which the lease should end
+	 * @return a future that completes normally when the request has finished, even if it
+	 * failed
 	 */
 	CompletableFuture<?> endAt(long fencingToken, long time) {
 		CompletableFuture<ServiceResponse> sent = this.client.replicas()
@@ -362,7 +369,8 @@ final class LeaseRequestSender {
 	}
 
 	/**
-	 * Returns the percent-encoded URL path of the leases of the given lock.
+	 * Returns the percent-encoded URL path of the leases of the given lock, using the
+	 * {@linkplain LockNames#stored stored form} of its name.
 	 */
 	static String leasesPath(String lock) {
 		String name = URLEncoder.encode(LockNames.stored(lock), StandardCharsets.UTF_8).replace("+", "%20");

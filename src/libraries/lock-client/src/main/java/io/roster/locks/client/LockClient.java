@@ -575,9 +575,9 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * Creates and registers the {@link HeldLock} for a grant, and starts its renewals and
-	 * deadline checks. If the client was closed in the meantime, the lock is ended
-	 * immediately.
+	 * Creates and registers the {@link HeldLock} for a grant, and starts its deadline
+	 * checks and, if enabled, its background renewals. If the client was closed in the
+	 * meantime, the lock is ended immediately.
 	 */
 	HeldLock registerLock(LeaseRequestSender requests, long fencingToken, ServiceResponse response) {
 		HeldLock granted = new HeldLock(requests, fencingToken, requests.deadline(response),

@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * balancer. All calls share one WebSocket {@link Connection}. If there is no connection,
  * for example because a proxy or the service does not allow it, each call is sent as an
  * HTTP request.
+ * <p>
+ * A replica reports the end of a lease only on a connection that has carried a call for
+ * that lease. The client therefore <em>announces</em> its automatically renewed locks on
+ * a new connection by renewing them.
  */
 final class ReplicaEndpoint {
 

@@ -57,11 +57,14 @@ final class Replicas {
 	}
 
 	/**
-	 * Sends a call, retrying until a replica responds or the deadline is reached.
+	 * Sends a call, retrying until a replica responds or the deadline is reached. A
+	 * server error, an empty response and a temporary 429 response are also retried. The
+	 * first attempt is made even if the deadline has passed.
 	 * @param call supplies the request for each attempt
 	 * @param giveUpAt the ticker value after which no further attempt starts
 	 * @return a future that completes with the response, or fails with a
-	 * {@link LockUnavailableException}. Cancelling the future stops further attempts
+	 * {@link LockUnavailableException} or with an exception that is not retried.
+	 * Cancelling the future stops further attempts
 	 */
 	CompletableFuture<ServiceResponse> send(Supplier<Request> call, long giveUpAt) {
 		ResponseFuture result = new ResponseFuture();
@@ -187,7 +190,7 @@ final class Replicas {
 	 * Handles a failed attempt by retrying at the next replica, or by failing the call
 	 * with a {@link LockUnavailableException} if no time remains. Marks the service as
 	 * unreachable, and logs this once, when the call has completed a round of all
-	 * replicas.
+	 * replicas. Does nothing if the call is already done.
 	 */
 	private void handleFailure(SentRequest sent, String description, @Nullable Throwable cause, int retryAfter) {
 		Attempt attempt = sent.attempt;
@@ -222,8 +225,9 @@ final class Replicas {
 	}
 
 	/**
-	 * Switches to the next replica and schedules a retry, with a backoff delay if all
-	 * replicas have been tried.
+	 * Switches to the next replica, unless another call has already switched, and
+	 * schedules a retry. The retry has a backoff delay only at the end of each round of
+	 * all replicas.
 	 * @return {@code false} if no time remains for a retry
 	 */
 	private boolean retryAtNextReplica(SentRequest sent, int retryAfter) {

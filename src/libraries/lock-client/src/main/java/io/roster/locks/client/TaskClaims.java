@@ -82,14 +82,14 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * Blocks until the lock service responds. Probes the service by releasing a lease
-	 * that does not exist, which changes nothing.
+	 * Blocks until the lock service responds, even with a refusal. Probes the service by
+	 * releasing a lease that does not exist, which changes nothing.
 	 * @param client the lock client to use
 	 * @param task the name of a lock that is used only for the claims of this task
 	 * @param isWanted returns whether to make an attempt; called on the calling thread
 	 * before each attempt
 	 * @throws LockUnavailableException if {@code isWanted} returns {@code false} before
-	 * the service has responded
+	 * the service has responded, or if an attempt fails and the client is closed
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static void awaitService(LockClient client, String task, BooleanSupplier isWanted)

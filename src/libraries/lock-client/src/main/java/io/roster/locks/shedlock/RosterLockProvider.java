@@ -45,7 +45,7 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 
 	/**
 	 * Acquires the lock of a task if it is currently free. Blocks until a replica
-	 * responds, at most for the
+	 * responds, and retries for the
 	 * {@linkplain io.roster.locks.client.LockClientBuilder#patience patience} of the
 	 * client.
 	 * @param configuration the name of the lock, {@code lockAtMostFor} and

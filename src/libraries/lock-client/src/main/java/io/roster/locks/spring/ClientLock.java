@@ -108,8 +108,8 @@ final class ClientLock implements RosterLock {
 	}
 
 	/**
-	 * Returns the client's default options with the given wait and TTL, and with the
-	 * current thread as the owner.
+	 * Returns the client's default options with the given wait and TTL. The owner
+	 * consists of the client's owner and the name and id of the current thread.
 	 */
 	private AcquireOptions createOptions(Duration maxWait, Duration ttl) {
 		Thread thread = Thread.currentThread();

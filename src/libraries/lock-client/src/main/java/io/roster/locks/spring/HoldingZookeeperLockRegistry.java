@@ -118,6 +118,10 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 			}
 		}
 
+		/**
+		 * Returns the root followed by the {@linkplain LockNames#stored stored form} of
+		 * the name. Rejects an empty name.
+		 */
 		@Override
 		public String pathFor(String key) {
 			if (key.isEmpty()) {

@@ -10,9 +10,10 @@ import org.springframework.util.StringUtils;
 
 /**
  * A {@link BeanPostProcessor} that puts every {@link LockClient} into standby mode if the
- * instance runs in a lane, unless {@code roster.locks.client.lead-in-lane} is enabled.
- * This prevents a developer's laptop or a canary from taking over the leadership and the
- * scheduled tasks of the regular instances.
+ * instance runs in a lane (a named group of instances, set by {@code roster.lane}),
+ * unless {@code roster.locks.client.lead-in-lane} is enabled. This prevents a developer's
+ * laptop or a canary from taking over the leadership and the scheduled tasks of the
+ * regular instances.
  */
 final class LaneStandby implements BeanPostProcessor {
 

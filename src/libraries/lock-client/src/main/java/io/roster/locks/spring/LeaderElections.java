@@ -78,7 +78,8 @@ public final class LeaderElections implements SmartLifecycle {
 
 	/**
 	 * Starts a new election for each lock, and a thread that keeps the JVM alive. Does
-	 * nothing if the elections are already running or no lock is configured.
+	 * nothing if the elections are already running or no lock is configured. The
+	 * elections remain inactive if the client is in standby mode.
 	 */
 	@Override
 	public void start() {

@@ -6,9 +6,10 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * The {@code lockClient} health indicator. Reports {@code UP} if the lock service
- * responded to the last call and {@code UNKNOWN} otherwise, along with the number of held
- * locks. The check itself does not call the lock service.
+ * The {@code lockClient} health indicator. Reports {@code UNKNOWN} from the time a call
+ * has failed at all replicas until the next response, and {@code UP} otherwise, also
+ * before the first call. The details show the reachability and the number of held locks.
+ * The check itself does not call the lock service.
  * <p>
  * The status is never {@code DOWN}, because an outage of the lock service must not take
  * all its clients out of service. Held locks remain valid until their deadline.

@@ -83,7 +83,7 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 	/**
 	 * Returns whether the application has a unique lock client and uses it: there is a
 	 * {@link WithLock} method, a lock is held, or the client or the lock registry has
-	 * been injected into a bean.
+	 * been injected into a bean other than the {@link #PASSIVE_BEANS}.
 	 */
 	private boolean usesLocks() {
 		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();

@@ -21,8 +21,9 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Maintains a {@code roster.discovery.ejections} counter per service and a
- * {@code roster.discovery.ejected} gauge per ejected instance. A gauge is removed when
- * its instance is readmitted or is no longer listed.
+ * {@code roster.discovery.ejected} gauge per ejected instance, that is, one that the load
+ * balancer avoids after failures. A gauge is removed when its instance is readmitted or
+ * is no longer listed.
  */
 final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoCloseable {
 

@@ -66,9 +66,9 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 	}
 
 	/**
-	 * Builds the report and writes it if it has changed significantly. A service without
-	 * instances is included only if a request recently failed to find one and its list is
-	 * loaded. Does nothing while disconnected.
+	 * Builds the report and writes it if it has changed significantly. A service whose
+	 * summary counts no instances is included only if a request recently failed to find
+	 * one and its list is loaded. Does nothing while disconnected.
 	 */
 	synchronized void publish() {
 		if (!this.coordination.status().connected()) {
@@ -87,16 +87,18 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 
 	/**
 	 * Returns whether a recent request found no instance of a service whose list is
-	 * loaded.
+	 * loaded. After such a miss, may block briefly to load the list.
 	 */
 	private boolean isConfirmedMissing(String service) {
 		return this.services.isMissed(service) && this.lookup.all(service).loaded();
 	}
 
 	/**
-	 * Summarizes the calls to a service, including the faults of its local and reserve
-	 * instances. Suspects and instances that are no longer listed are left out. Each
-	 * address counts once and has at most one fault, preferably an ejection.
+	 * Summarizes the calls to a service, including the faults of its routable instances
+	 * in this and other data centres. Suspects, which have lost their registration, are
+	 * left out. Each address counts once and has at most one fault, preferably an
+	 * ejection. Also updates the service's reported failure rate, and may block while the
+	 * service is first read.
 	 */
 	private CallSummary summarizeCalls(String name, ServiceStatistics statistics) {
 		List<ServiceInstance> listed = new ArrayList<>(this.lookup.routable(name));

@@ -121,7 +121,10 @@ public final class CalledServices {
 		}
 	}
 
-	/** Returns whether another unknown name fits the limits on number and length. */
+	/**
+	 * Returns whether another unknown name fits the limits on number and length. All
+	 * services with a recorded miss count towards the number, including known ones.
+	 */
 	private boolean hasRoomFor(String service) {
 		return this.missed.size() < MAX_UNKNOWN_SERVICES && service.length() <= MAX_NAME_LENGTH;
 	}
@@ -141,7 +144,8 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Returns whether a recent request found no instance of the service.
+	 * Returns whether a miss is recorded for the service. A miss expires after a minute,
+	 * but only when {@link #current()} is called.
 	 */
 	boolean isMissed(String service) {
 		return this.missed.containsKey(service);
@@ -190,8 +194,9 @@ public final class CalledServices {
 		private @Nullable Long busyAt;
 
 		/**
-		 * Counts a request, and marks the service as busy when the current window reaches
-		 * {@link #BUSY_THRESHOLD} requests.
+		 * Counts a request, first starting a new {@link #WINDOW} if the current one has
+		 * elapsed. At {@link #BUSY_THRESHOLD} requests, marks the service as busy and
+		 * restarts the count.
 		 */
 		private synchronized void countRequest(long now) {
 			if (this.requests == 0 || now - this.windowStart >= WINDOW) {

@@ -73,8 +73,9 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 
 		/**
 		 * Creates a summary from the statistics of a service, and updates their reported
-		 * failure rate. A service with faults or failed requests is never idle, and a
-		 * service from another registry counts as having at least one instance.
+		 * failure rate. A service with faults or a reported failure rate above zero is
+		 * never idle, and a service from another registry counts as having at least one
+		 * instance.
 		 */
 		static CallSummary of(String service, ServiceStatistics statistics, int listed, List<Fault> faults, long now) {
 			ReportedRate failed = statistics.failureRate.current(now);
@@ -84,8 +85,8 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 		}
 
 		/**
-		 * Returns whether the service has instances, and neither faults nor failed
-		 * requests.
+		 * Returns whether the service has instances, no faults, and a reported failure
+		 * rate of zero.
 		 */
 		private boolean isHealthy() {
 			return this.instances > 0 && this.faults.isEmpty() && this.failed.percent() == 0;
@@ -93,9 +94,9 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 
 		/**
 		 * Returns a key for detecting changes of the service name, the idle state, the
-		 * failure percentage, the faults, and whether all instances are faulty. The key
-		 * omits the number of instances, so that a new instance does not make all callers
-		 * of its service rewrite their reports.
+		 * failure percentage, the address, ejection and cause of each fault, and whether
+		 * all instances are faulty. The key omits the number of instances, so that a new
+		 * instance does not make all callers of its service rewrite their reports.
 		 */
 		private Object changeKey() {
 			boolean allInstancesFaulty = this.instances == this.faults.size();

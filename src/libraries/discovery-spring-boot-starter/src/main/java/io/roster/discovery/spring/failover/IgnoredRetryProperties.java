@@ -97,6 +97,10 @@ public final class IgnoredRetryProperties {
 		return names;
 	}
 
+	/**
+	 * Returns the elements of a name in lower case, without dashes or other special
+	 * characters, and joined with dots.
+	 */
 	private static String withoutDashes(ConfigurationPropertyName name) {
 		StringJoiner elements = new StringJoiner(".");
 		for (int i = 0; i < name.getNumberOfElements(); i++) {

@@ -68,8 +68,8 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Transfers the running attempt, if any, to another result, where it counts as just
-	 * started. This result is then never reported.
+	 * Transfers the latest attempt, if any, to another result, where it counts as just
+	 * started and has no outcome yet. In either case, this result is no longer reported.
 	 * @param other the result that reports the attempt instead
 	 */
 	public synchronized void moveTo(RequestResult other) {

@@ -72,7 +72,8 @@ final class CallTracer extends ClientStreamTracer {
 	/**
 	 * Ends the attempt of a streaming call with status 200, because an open stream does
 	 * not count as load. Headers carry no real status, so the outcome is reported to the
-	 * load balancer later. Does nothing for a unary call.
+	 * load balancer later. Does nothing for a unary call, or if the attempt has not
+	 * started.
 	 */
 	@Override
 	public synchronized void inboundHeaders() {
@@ -136,9 +137,9 @@ final class CallTracer extends ClientStreamTracer {
 	}
 
 	/**
-	 * Reports a response with the given HTTP status to the attempt. If the attempt
-	 * already ended with the headers of a stream, the outcome is reported to the load
-	 * balancer as a separate call.
+	 * Reports a response with the given HTTP status to the attempt, if it has started.
+	 * The first response after the headers of a stream, which have already ended the
+	 * attempt, is instead reported to the load balancer as a separate call.
 	 */
 	private synchronized void reportResponse(int status) {
 		if (this.onlyHeadersReceived) {

@@ -85,9 +85,10 @@ final class ChannelCall {
 	}
 
 	/**
-	 * Picks an instance from the given group, keeping an earlier choice that has not been
-	 * sent yet. If the instance is not connected, the call waits for it, unless an
-	 * instance with the same zone and weight is connected and usable.
+	 * Picks an instance from the given group and remembers the choice. An earlier choice
+	 * that has not been sent yet is kept if it is in the group. If the instance is not
+	 * connected, picks a connected and usable instance with the same zone and weight, or
+	 * else returns an empty result, which makes gRPC hold the call.
 	 * @param place the place of the group, or {@code null} for a last-resort pick
 	 * @return the result, or {@code null} if the next place should be tried
 	 */

@@ -16,7 +16,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /**
- * Customizes the gRPC channels whose target is {@code discovery:///name}.
+ * Customizes the gRPC channels whose target is {@code discovery:///name}. Initializing
+ * this class registers Roster's name resolver and load balancing policy in gRPC's
+ * JVM-wide registries.
  *
  * @param <T> the type of the channel builder
  */

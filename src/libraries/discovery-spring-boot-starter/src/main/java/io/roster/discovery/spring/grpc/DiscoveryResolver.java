@@ -34,8 +34,8 @@ import org.springframework.cloud.client.ServiceInstance;
 /**
  * A {@link NameResolver} that supplies a channel with the instances of its service. The
  * resolved addresses are those of the local data centre and work with any gRPC policy.
- * The instances in lanes and in the reserve are passed in the {@link ResolvedInstances}
- * attribute.
+ * The instances in lanes and in other data centres (the reserve) are passed in the
+ * {@link ResolvedInstances} attribute.
  */
 final class DiscoveryResolver extends NameResolver {
 
@@ -121,8 +121,8 @@ final class DiscoveryResolver extends NameResolver {
 
 	/**
 	 * Passes a result to the listener. Then resolves again: immediately if a refresh was
-	 * requested in the meantime, or after one second if a DNS lookup failed. After a
-	 * shutdown, the result is discarded.
+	 * requested in the meantime, or after one second if a DNS lookup failed and no retry
+	 * is scheduled yet. After a shutdown, the result is discarded.
 	 */
 	private void publishResult(ResolutionResult result) {
 		this.resolving = false;
@@ -146,9 +146,9 @@ final class DiscoveryResolver extends NameResolver {
 	}
 
 	/**
-	 * Resolves the addresses of the local, lane and reserve instances, logs new errors,
-	 * and forgets the DNS results of unlisted hosts. Lanes that contain only suspects are
-	 * omitted. May block.
+	 * Resolves the addresses of the routable local, lane and reserve instances, logs new
+	 * errors, and forgets the DNS results of unlisted hosts. A lane is omitted if it has
+	 * no such instances or all of them have lost their registration. May block.
 	 * @return the local addresses, with all groups in the {@link ResolvedInstances}
 	 * attribute
 	 */

@@ -24,7 +24,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * A gRPC {@link LoadBalancer} that manages the connections of one channel. Connects
- * eagerly to all local instances, and to the instances of a lane or the reserve once a
+ * eagerly to all local instances, and to those of a lane or of other data centres once a
  * call has needed them. Confined to the channel's synchronization context.
  */
 final class InstanceConnections extends LoadBalancer {
@@ -260,6 +260,9 @@ final class InstanceConnections extends LoadBalancer {
 			return true;
 		}
 
+		/**
+		 * Returns 5, gRPC's usual priority.
+		 */
 		@Override
 		public int getPriority() {
 			return 5;

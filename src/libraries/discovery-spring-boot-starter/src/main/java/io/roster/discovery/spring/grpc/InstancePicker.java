@@ -21,7 +21,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Picks the instance for a call by trying its lane, the local data centre and the reserve
- * in the order that {@link Attempts} determines. Immutable.
+ * (other data centres) in the order that {@link Attempts} determines. Immutable.
  */
 final class InstancePicker extends SubchannelPicker {
 
@@ -85,9 +85,9 @@ final class InstancePicker extends SubchannelPicker {
 
 	/**
 	 * Tries the given groups again, this time including ejected instances. If there is
-	 * still no instance, the call waits while a connection is being established, and
-	 * otherwise fails with {@code UNAVAILABLE}. A service without instances is recorded
-	 * for the call report.
+	 * still no instance, the call waits while one of these groups is connecting, and
+	 * otherwise fails with {@code UNAVAILABLE}. If there are no groups and no instance
+	 * has failed to resolve, also records a miss for the call report.
 	 */
 	private PickResult pickLastResort(ChannelCall call, List<Group> offered) {
 		for (Group group : offered) {

@@ -62,10 +62,11 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 	}
 
 	/**
-	 * Converts the status to an outcome and reports it. A stream that is cancelled, or
-	 * that exceeds its deadline after receiving headers, is not counted. Any other
-	 * exceeded deadline is a failure without a response, and a cancelled unary call is a
-	 * cancellation. The remaining statuses are judged by their HTTP equivalent.
+	 * Converts the status to an outcome and reports it, unless a result has already been
+	 * reported or no attempt has started. A stream that is cancelled, or that exceeds its
+	 * deadline after receiving headers, is not counted. Any other exceeded deadline is a
+	 * failure without a response, and a cancelled unary call is a cancellation. The
+	 * remaining statuses are judged by their HTTP equivalent.
 	 */
 	private void report(Status status) {
 		boolean isOpenStream = this.streaming && this.hasHeaders;

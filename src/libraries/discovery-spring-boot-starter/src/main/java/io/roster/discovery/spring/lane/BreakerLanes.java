@@ -39,8 +39,9 @@ final class BreakerLanes implements BeanPostProcessor {
 	}
 
 	/**
-	 * Invokes a factory method and, if it returns a circuit breaker, wraps the result to
-	 * propagate the lane.
+	 * Invokes a factory method, and wraps the result to propagate the lane if the
+	 * declared return type is exactly {@link CircuitBreaker} or
+	 * {@link ReactiveCircuitBreaker}.
 	 */
 	private static @Nullable Object wrapCreatedBreaker(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();

@@ -44,8 +44,9 @@ final class CacheLanes implements BeanPostProcessor {
 	}
 
 	/**
-	 * Invokes a method of the key generator, and appends the request's lane if the result
-	 * is a cache key.
+	 * Invokes a method of the key generator. Appends the request's lane to a string
+	 * result if {@link CacheKeyGenerator} declares the method and an argument is a
+	 * request or an exchange.
 	 */
 	private static @Nullable Object addLane(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();

@@ -61,7 +61,8 @@ public final class CurrentLane {
 	}
 
 	/**
-	 * Binds a lane to the current thread, and ensures that reactive chains inherit it.
+	 * Binds a lane to the current thread. The first binding in the JVM installs a global
+	 * Reactor hook, through which reactive chains inherit the lane.
 	 * @param lane the lane, or {@code null} to clear the binding
 	 * @return the previous lane, which the caller must restore by calling this method
 	 * again

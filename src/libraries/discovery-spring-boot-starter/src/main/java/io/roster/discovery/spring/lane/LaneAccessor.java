@@ -19,6 +19,10 @@ public final class LaneAccessor implements ThreadLocalAccessor<String> {
 		return CurrentLane.getThreadLane();
 	}
 
+	/**
+	 * Binds the lane to the current thread, and installs Roster's global Reactor hook if
+	 * necessary.
+	 */
 	@Override
 	public void setValue(String lane) {
 		CurrentLane.enter(lane);

@@ -23,7 +23,8 @@ import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Determines the lane of an incoming request.
+ * Determines the lane of an incoming request. A lane is a named group of instances, such
+ * as a canary release, that receives only the requests marked for it.
  */
 final class LaneEntry implements AutoCloseable {
 

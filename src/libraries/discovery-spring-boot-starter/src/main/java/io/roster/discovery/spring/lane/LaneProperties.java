@@ -58,8 +58,8 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 	}
 
 	/**
-	 * Validates and returns a lane name, reporting an invalid name as an error in the
-	 * given property.
+	 * Validates a lane name, and returns it stripped and in lower case. Reports an
+	 * invalid or reserved name as an error in the given property.
 	 */
 	private static String requireValidLane(String property, String lane) {
 		try {

@@ -110,10 +110,11 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 	}
 
 	/**
-	 * Invokes a registry method, and substitutes the lane's copy for a circuit breaker or
-	 * bulkhead if the current thread is in another lane that has instances. A circuit
-	 * breaker whose state was set manually is not substituted. Creating a copy also
-	 * discards the copies of lanes that no longer have instances.
+	 * Invokes a registry method. For one of the {@link #LOOKUP_METHODS}, returns the
+	 * lane's copy of the result if the current thread is in another lane that has
+	 * instances. A circuit breaker whose state was set manually is not substituted. A
+	 * copy is created on first use, which also discards the copies of lanes that no
+	 * longer have instances.
 	 */
 	private @Nullable Object lookUp(MethodInvocation call) throws Throwable {
 		Object original = call.proceed();

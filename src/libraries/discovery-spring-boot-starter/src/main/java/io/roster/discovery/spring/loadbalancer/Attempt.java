@@ -122,6 +122,12 @@ public final class Attempt implements AutoCloseable {
 	 */
 	private int lastStatus;
 
+	/**
+	 * Creates the first attempt of a request, without starting it.
+	 * @param attempts the retry state, or {@code null} if there is no adapter, the
+	 * component that connects an HTTP client to {@link Failover}
+	 * @param parent the parent observation, if any
+	 */
 	Attempt(@Nullable Attempts attempts, @Nullable Observation parent) {
 		this.attempts = attempts;
 		this.parent = parent;
@@ -143,9 +149,9 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the attempt that an adapter has stored in the request or bound to the
-	 * thread, provided that it has no instance yet. Otherwise creates an attempt without
-	 * an adapter.
+	 * Returns the attempt that an adapter has stored in the request or, if the request
+	 * has none, bound to the thread. If there is neither, or that attempt already has an
+	 * instance, creates an attempt without an adapter.
 	 */
 	static Attempt of(@Nullable RequestData request) {
 		Attempt prepared;
@@ -185,9 +191,12 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Decides whether to retry the request after a connection failure or a retryable
-	 * status, and counts this attempt towards the limit. There is no retry if no outcome
-	 * was recorded, or if the attempt is {@link #consumed}.
+	 * Records this attempt in the {@link Attempts} if it has failed, and decides whether
+	 * to retry within their limit. A retryable status allows a retry only for an
+	 * idempotent request, and only as often as the given settings permit. A connection
+	 * failure allows one if the request is idempotent or has certainly not been
+	 * processed. There is no retry if no outcome was recorded, or if the attempt is
+	 * {@link #consumed}. A retry resets the shared result.
 	 * @param failure the client's exception, or {@code null} if it returned a response
 	 * @param retry the retry settings of the called service
 	 * @return the next attempt, or {@code null} if this attempt is the last
@@ -412,7 +421,9 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Opens a test connection to the chosen instance, and returns whether that succeeds.
+	 * Opens a test connection to the chosen instance, and returns whether that succeeds
+	 * within {@link #PROBE_TIMEOUT_MILLIS}. Returns {@code false} if no instance has been
+	 * chosen.
 	 */
 	private boolean acceptsConnections() {
 		ServiceInstance chosen = instance();

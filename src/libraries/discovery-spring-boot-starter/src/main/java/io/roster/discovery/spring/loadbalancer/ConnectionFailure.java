@@ -165,6 +165,10 @@ public final class ConnectionFailure {
 				|| isSocketConnectTimeout(cause);
 	}
 
+	/**
+	 * Returns whether the class or message of an exception reports an HTTP/2 stream that
+	 * the server has not processed.
+	 */
 	private static boolean isUnprocessedStream(Throwable cause) {
 		return cause.getClass().getName().equals(JETTY_RETRYABLE)
 				|| (cause.getMessage() != null && UNPROCESSED_STREAMS.contains(cause.getMessage()));

@@ -59,8 +59,8 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 	}
 
 	/**
-	 * Returns whether a service is unchanged in the directory since its cache entry was
-	 * written.
+	 * Returns whether this manager has written a cache entry for the service, and the
+	 * service is unchanged in the directory since then.
 	 */
 	private boolean isCurrent(Object service) {
 		List<ServiceInstance> version = this.versions.get(service);
@@ -68,8 +68,9 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 	}
 
 	/**
-	 * Caches an instance list and records the directory's current list, unless the given
-	 * list is already outdated.
+	 * Caches an instance list and records the directory's current list. Does neither if
+	 * the given list contains Roster's instances and differs from the current list. May
+	 * block while the service is first read.
 	 */
 	private void store(Cache cache, Object service, @Nullable Object value) {
 		List<ServiceInstance> version = this.lookup.routable(service.toString());
@@ -84,8 +85,9 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 	}
 
 	/**
-	 * Returns whether a list contains Roster's instances and differs from the directory's
-	 * current list. The service may have changed since the supplier read the directory.
+	 * Returns whether a list contains any of Roster's instances and differs from the
+	 * directory's current list, comparing the elements by identity and position. The
+	 * service may have changed since the supplier read the directory.
 	 */
 	private static boolean mayBeOutdated(List<?> instances, List<ServiceInstance> current) {
 		if (instances.stream().noneMatch(RosterServiceInstance.class::isInstance)) {

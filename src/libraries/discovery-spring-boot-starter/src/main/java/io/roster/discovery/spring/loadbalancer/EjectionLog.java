@@ -13,8 +13,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Logs once when an instance is ejected and once when it is readmitted. Forwards every
- * event to the application's {@link EjectionListener} beans.
+ * Logs once when an instance is ejected, which pauses its requests after failures, and
+ * once when it is readmitted. Forwards every event to the application's
+ * {@link EjectionListener} beans.
  */
 record EjectionLog(
 		ObjectProvider<EjectionListener<ServiceInstance>> listeners) implements EjectionListener<ServiceInstance> {

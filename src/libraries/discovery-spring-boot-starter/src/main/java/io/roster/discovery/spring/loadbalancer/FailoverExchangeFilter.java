@@ -119,9 +119,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * Reports a failure to the attempt if one of its causes is a failed request to the
-	 * instance. Later filters may fail because of calls to other servers, or may wrap the
-	 * exception of the exchange. Switches to a worker thread if the reporting may block.
+	 * Returns a {@code Mono} that reports a failure to the attempt if one of its causes
+	 * is a failed request to the instance. Later filters may fail because of calls to
+	 * other servers, or may wrap the exception of the exchange. Unless the exchange is
+	 * direct, the reporting may block, and runs on a worker thread.
 	 */
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -44,7 +44,8 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 
 	/**
 	 * Sends the request with failover to the service that its host names. Each attempt
-	 * gets a copy of the headers with the current lane, and retried responses are closed.
+	 * gets a copy of the headers, with the current lane unless they already name one.
+	 * Retried responses are closed.
 	 */
 	@Override
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
@@ -90,9 +91,9 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * Returns the request with a copy of its headers, including the current lane. Each
-	 * attempt needs a copy, because later interceptors add their headers again on a
-	 * retry.
+	 * Returns the request with a copy of its headers. Adds the current lane, if any, to
+	 * the baggage header unless it already names one. Each attempt needs a copy, because
+	 * later interceptors add their headers again on a retry.
 	 */
 	private HttpRequest withCopiedHeaders(HttpRequest request) {
 		HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());

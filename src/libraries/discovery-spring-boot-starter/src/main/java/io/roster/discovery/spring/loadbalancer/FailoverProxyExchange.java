@@ -98,7 +98,8 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 
 	/**
 	 * Sends a copy of the request, with an observed body, to the URI. Reports the status
-	 * or failure to the attempt, and rethrows a failure.
+	 * or failure to the attempt, and rethrows a failure. After a refused connection, may
+	 * block to test whether the instance itself is reachable.
 	 */
 	private ServerResponse send(Request request, URI uri, Attempt attempt) {
 		RequestBuilder copy = request(withObservedBody(request.getServerRequest(), attempt)).method(request.getMethod())

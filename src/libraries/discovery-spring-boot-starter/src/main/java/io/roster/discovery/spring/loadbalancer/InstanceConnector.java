@@ -31,6 +31,10 @@ import org.springframework.http.client.reactive.JettyClientHttpConnector;
  */
 final class InstanceConnector extends ClientPair<ClientHttpConnector> implements ClientHttpConnector {
 
+	/**
+	 * Builds only the original client. The client for load-balanced requests is built on
+	 * first use.
+	 */
 	InstanceConnector(ClientHttpConnectorBuilder<?> builder, @Nullable HttpClientSettings settings,
 			boolean customized) {
 		super(builder::build, settings, customized);

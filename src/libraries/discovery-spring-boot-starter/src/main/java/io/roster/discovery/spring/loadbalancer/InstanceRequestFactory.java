@@ -23,12 +23,17 @@ import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
 /**
  * Decorates the blocking HTTP client that Spring Boot has configured. A load-balanced
- * request is sent only to the instance, with {@link Failover#CONNECT_TIMEOUT}, and a
- * {@link Redirect} is then followed as a separate request. A client that the application
- * has customized follows redirects by itself. All other requests use the original client.
+ * request is sent only to the instance, and a {@link Redirect} is then followed as a
+ * separate request. Its connect timeout defaults to at most
+ * {@link Failover#CONNECT_TIMEOUT}. A client that the application has customized follows
+ * redirects by itself. All other requests use the original client.
  */
 final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> implements ClientHttpRequestFactory {
 
+	/**
+	 * Builds only the original client. The client for load-balanced requests is built on
+	 * first use.
+	 */
 	InstanceRequestFactory(ClientHttpRequestFactoryBuilder<?> builder, @Nullable HttpClientSettings settings,
 			boolean customized) {
 		super(builder::build, settings, customized);

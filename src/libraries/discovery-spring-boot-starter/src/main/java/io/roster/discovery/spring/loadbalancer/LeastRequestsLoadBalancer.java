@@ -40,8 +40,8 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Chooses an instance of one service using {@link LeastRequests}. Prefers the instances
  * in the request's lane, then the service's regular (home) instances, and then its
- * reserve. The home instances come from a {@link DirectoryInstanceListSupplier}, unless
- * the application defines another supplier.
+ * reserve in other data centres. The home instances come from a
+ * {@link DirectoryInstanceListSupplier}, unless the application defines another supplier.
  */
 final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
@@ -66,6 +66,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private volatile HomeInstances home = new HomeInstances(List.of(), List.of(), true);
 
+	/**
+	 * Creates a load balancer that looks up the instance supplier on first use, falling
+	 * back to one that supplies nothing.
+	 */
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
 			String service, ServiceLookup lookup, ReserveLookup reserves, boolean lanesEnabled) {
 		this.instances = SingletonSupplier.of(() -> instances.getIfAvailable(NoopServiceInstanceListSupplier::new));
@@ -100,8 +104,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * Obtains the home instances, directly from the directory if they are available
-	 * without waiting, and chooses an instance.
+	 * Obtains the home instances and chooses an instance. Reads the list directly if the
+	 * supplier is a {@link DirectoryInstanceListSupplier} that can provide it without
+	 * waiting, and otherwise subscribes to the supplier.
 	 * @param lane the instances in the request's lane, possibly none
 	 */
 	private Mono<Response<ServiceInstance>> choose(Request<?> request, Attempts attempts, List<ServiceInstance> lane) {
@@ -267,8 +272,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * Returns the response for a chosen instance. Notifies the supplier of the choice,
-	 * and re-enables the warning about missing instances.
+	 * Returns the response for a chosen instance, and re-enables the warning about
+	 * missing instances. Notifies the supplier of the choice if it is a
+	 * {@link SelectedInstanceCallback}.
 	 */
 	private Response<ServiceInstance> onSelected(ServiceInstance chosen) {
 		this.missingLogged.set(false);

@@ -20,7 +20,7 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 		Attempt attempt) implements BodyInserter<Object, ClientHttpRequest> {
 
 	/**
-	 * Decorates a body, or returns it unchanged if it is empty.
+	 * Decorates a body, or returns it unchanged if it is {@link BodyInserters#empty()}.
 	 */
 	static BodyInserter<?, ? super ClientHttpRequest> of(BodyInserter<?, ? super ClientHttpRequest> body,
 			Attempt attempt) {
@@ -45,8 +45,9 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 	}
 
 	/**
-	 * Records the body's length in the attempt, and returns a publisher whose errors are
-	 * attributed to the application. Subscribing to a stream prevents further retries.
+	 * Records the request's content length in the attempt, and returns a publisher whose
+	 * errors are attributed to the application. Subscribing to any content other than a
+	 * {@code Mono} prevents further retries.
 	 */
 	private <T> Publisher<T> observe(Publisher<T> content, HttpHeaders headers) {
 		this.attempt.recordBodyLength(headers.getContentLength());

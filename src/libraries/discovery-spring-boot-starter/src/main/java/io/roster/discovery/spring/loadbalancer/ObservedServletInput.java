@@ -32,8 +32,9 @@ final class ObservedServletInput extends ServletInputStream {
 	}
 
 	/**
-	 * Performs a read. Records in the attempt that the body is consumed, whether more of
-	 * it is expected, and any failure.
+	 * Performs a read. Marks the attempt as consumed, and as awaiting the body until its
+	 * end is reached. An {@link IOException} is recorded as the caller's failure, and
+	 * rethrown.
 	 */
 	private int observeRead(Attempt.BlockingCall<Integer> reading) throws IOException {
 		this.attempt.consumed = true;

@@ -112,7 +112,8 @@ final class OtherRegistries {
 	 * directory, the directory's state takes precedence, even if the instance is
 	 * draining.
 	 * @param routable the directory's instances that may receive requests. If there are
-	 * none, the result waits for a response from the other registries
+	 * none, the result waits for a response from the other registries. Otherwise, it uses
+	 * {@link #getLastAndRefresh()}
 	 * @param all all instances in the directory
 	 * @return the combined list, which is the same object for one second if nothing
 	 * changes

@@ -41,8 +41,9 @@ final class ReactorNettyClients {
 	}
 
 	/**
-	 * Returns a client that reports responses, redirects and request errors to the
-	 * attempt, and applies the default connect timeout.
+	 * Returns a client that reports the responses, redirects and errors of requests to an
+	 * attempt's instance. A request error also marks the exchange as direct. Applies the
+	 * default connect timeout to these requests, unless the client has its own.
 	 */
 	static HttpClient instrument(HttpClient client) {
 		return withConnectTimeout(client)

@@ -148,8 +148,9 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Returns the current ejections of a service's routable instances. An ejection for
-	 * HTTP takes precedence over one for gRPC.
+	 * Returns the current ejections of a service's routable instances, creating its load
+	 * balancers if necessary. An ejection for HTTP takes precedence over one for gRPC,
+	 * whose reason is prefixed with {@code gRPC:}.
 	 * @param list the instances of a service
 	 * @return the ejections, keyed by the path of the instance's znode
 	 */

@@ -234,7 +234,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Registers the instances again if the application had been stopped.
+	 * Lifts the suspension after {@link #deregisterAll()}, and registers the instances
+	 * again if the application is ready and its health is known. Does nothing if the
+	 * application has not been stopped.
 	 */
 	synchronized void restarted() {
 		if (this.stopped) {
@@ -248,9 +250,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Applies a readiness change to the instances. Ignores events from other contexts,
-	 * and the {@code REFUSING_TRAFFIC} event of a closing context that is about to
-	 * deregister.
+	 * Applies a readiness change to the instances. The first {@code ACCEPTING_TRAFFIC}
+	 * event allows them to be registered. Ignores events from other contexts, and the
+	 * {@code REFUSING_TRAFFIC} event of a closing context that is about to deregister.
 	 */
 	@EventListener
 	synchronized void readinessChanged(AvailabilityChangeEvent<ReadinessState> event) {

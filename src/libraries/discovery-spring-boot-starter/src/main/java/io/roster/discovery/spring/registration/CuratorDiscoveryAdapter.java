@@ -77,11 +77,17 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 		this.registration.remove(service);
 	}
 
+	/**
+	 * Returns the names of the services that have instances, without lanes.
+	 */
 	@Override
 	public Collection<String> queryForNames() {
 		return this.lookup.services();
 	}
 
+	/**
+	 * Returns the service's instances of any status, omitting those without a host.
+	 */
 	@Override
 	public Collection<ServiceInstance<ZookeeperInstance>> queryForInstances(String name) {
 		return RosterServiceInstance.toCurator(this.lookup.all(name));

@@ -79,7 +79,8 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	/**
 	 * Reports a started web server, other than the management server, to the
-	 * registration. Logs a message if another server has been registered instead.
+	 * registration. Logs a message if the server belongs to this bean's own context and
+	 * another server has been registered instead.
 	 */
 	@Override
 	public void onApplicationEvent(WebServerInitializedEvent event) {
@@ -109,11 +110,11 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Deregisters the application when this bean's context closes, and blocks until the
-	 * grace period has elapsed. Blocking keeps the application working while consumers
-	 * still call it, because other listeners for this event shut down thread pools and
-	 * the management server. The Eureka client deregisters on the same event, with order
-	 * 0.
+	 * {@linkplain #deregister() Deregisters} the application if necessary when this
+	 * bean's context closes, and blocks until any grace period has elapsed. Blocking
+	 * keeps the application working while consumers still call it, because other
+	 * listeners for this event shut down thread pools and the management server. The
+	 * Eureka client deregisters on the same event, with order 0.
 	 */
 	@EventListener
 	@Order(1)
@@ -124,8 +125,9 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Deregisters the application and runs the callback after the grace period. Called in
-	 * the default phase, which stops before the web server and is limited by
+	 * Marks this bean as stopped, {@linkplain #deregister() deregisters} the application
+	 * if necessary, and runs the callback after any grace period. Called in the default
+	 * phase, which stops before the web server and is limited by
 	 * {@code spring.lifecycle.timeout-per-shutdown-phase} (30 seconds). Does not block,
 	 * because other beans stop in the same phase.
 	 */
@@ -136,10 +138,14 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Starts deregistering from all registries if necessary, and returns a future that
-	 * completes after the grace period. Later calls return the same future, so that the
-	 * lifecycle stop waits for a deregistration in progress even if the application
-	 * publishes its events on other threads.
+	 * Starts deregistering from all registries if the application has not done so yet,
+	 * and either this bean's context owns the registration or the first context with
+	 * discovery is closing. The returned future completes after any grace period, or at
+	 * once if this bean has never started a deregistration.
+	 * <p>
+	 * Later calls return the same future, so that the lifecycle stop waits for a
+	 * deregistration in progress even if the application publishes its events on other
+	 * threads.
 	 */
 	synchronized CompletableFuture<Void> deregister() {
 		if (this.registration.needsDeregistration(this.context)) {

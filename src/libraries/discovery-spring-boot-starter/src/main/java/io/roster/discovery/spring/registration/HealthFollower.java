@@ -83,8 +83,9 @@ public final class HealthFollower
 	}
 
 	/**
-	 * Runs once per interval. Starts the next check, or reports the application as
-	 * unhealthy if the current check has been running for two intervals.
+	 * Runs once per interval, and does nothing unless the application accepts traffic.
+	 * Starts the next check if none is in progress. Otherwise counts a missed interval,
+	 * and on the second one reports the application as unhealthy.
 	 */
 	private synchronized void tick() {
 		if (this.checking && this.acceptingTraffic) {

@@ -328,9 +328,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		}
 
 		/**
-		 * Returns the local address of the route to the ensemble, or {@code null} if
-		 * there is no route or it uses loopback. Consults the routing table by connecting
-		 * a datagram socket, which sends nothing.
+		 * Returns the local address of the route to the first ensemble member that has
+		 * one, or {@code null} if there is no route or that address is a loopback or
+		 * wildcard address. May block to resolve host names. Consults the routing table
+		 * by connecting a datagram socket, which sends nothing.
 		 */
 		@Nullable String localAddressTowardsEnsemble() {
 			String members = this.environment.getProperty("spring.cloud.zookeeper.connect-string", "localhost:2181");

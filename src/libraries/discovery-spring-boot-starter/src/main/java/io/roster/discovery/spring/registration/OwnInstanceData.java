@@ -104,6 +104,9 @@ final class OwnInstanceData {
 		return new InstanceData(instance.getAddress(), registeredPort, secure, InstanceStatus.read(status), metadata);
 	}
 
+	/**
+	 * Records the gRPC port for the data that is built from now on.
+	 */
 	void grpcServerStarted(int port) {
 		this.grpcPort = port;
 	}

@@ -107,6 +107,10 @@ public final class RosterRegistrationAutoConfiguration {
 	@ConditionalOnClass(GrpcServerStartedEvent.class)
 	static class GrpcConfiguration {
 
+		/**
+		 * Creates a listener that passes the port of a started gRPC server to the
+		 * registration.
+		 */
 		@Bean
 		ApplicationListener<GrpcServerStartedEvent> rosterGrpcServerListener(ForeignServerRegistration registration) {
 			return (event) -> registration.grpcServerStarted(event.getPort());

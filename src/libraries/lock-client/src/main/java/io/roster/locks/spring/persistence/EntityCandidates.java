@@ -42,9 +42,10 @@ final class EntityCandidates {
 	}
 
 	/**
-	 * Returns the non-null elements of an array or of an in-memory collection, the values
-	 * of an in-memory map, or else the value itself. Unwraps an {@link Optional}. Returns
-	 * an empty list for {@code null} and for a lazy value that has not been loaded.
+	 * Returns the non-null elements of an object array or of an in-memory collection, the
+	 * values of an in-memory map, or else the value itself. Unwraps an {@link Optional},
+	 * but not the elements. Returns an empty list for {@code null} and for a lazy value
+	 * that has not been loaded.
 	 */
 	static List<Object> findIn(@Nullable Object value) {
 		if (value == null || !Hibernate.isInitialized(value)) {

@@ -68,13 +68,15 @@ public final class LoadedEntities {
 	}
 
 	/**
-	 * Invokes a locked method and checks the entities that it receives or loads.
-	 * Afterwards, logs a warning if the method may have used an outdated entity.
+	 * Invokes a locked method and checks the entities that it receives or loads, which
+	 * may refresh them. If the method returns normally and may have used an outdated
+	 * entity, logs a warning, at most once per method.
 	 * @param invocation the invocation, whose locks are already held
 	 * @param method an object that identifies the method, and whose string form is used
 	 * in messages
 	 * @param hasNewLock {@code false} if the callers already held all locks of the call,
-	 * in which case the checks of the enclosing call are reused
+	 * in which case an enclosing call on this thread provides the checks and logs the
+	 * warning
 	 * @return the result of the method
 	 * @throws Throwable if the method fails, or if an entity has conflicting changes
 	 */
@@ -99,8 +101,9 @@ public final class LoadedEntities {
 	}
 
 	/**
-	 * Invokes a repository method. Within a locked call, also checks the entities in the
-	 * result, unless the method returns a {@link Stream}.
+	 * Invokes a repository method. Within a locked call that has a session to check, also
+	 * checks the entities in the result, which may refresh them, unless the method
+	 * returns a {@link Stream}.
 	 */
 	static @Nullable Object invokeAndCheckResult(MethodInvocation repositoryCall) throws Throwable {
 		LoadedEntities entities = CURRENT.get();

@@ -156,8 +156,10 @@ final class ManagedEntity {
 	}
 
 	/**
-	 * Returns whether any value in the database differs from the value that the session
-	 * loaded. Ignores read-only properties whose columns another property writes.
+	 * Returns whether any value in the database {@linkplain Property#isOutdated differs}
+	 * from the value that the session loaded. Ignores rounding, collections that have not
+	 * been loaded, changes saved by the owning side of an association, and read-only
+	 * properties whose columns another property writes.
 	 */
 	boolean differsFrom(ManagedEntity copy) {
 		return anyPropertyMatches(copy, (property) -> !Columns.isReadOnlyDuplicate(property.mapping(), this.properties),
@@ -172,7 +174,12 @@ final class ManagedEntity {
 		return !isWrittenByTransaction() && !isReadOnly() && anyPropertyMatches(copy, Property::isChangedInDatabase);
 	}
 
-	/** Returns whether saving the entity would undo a change of another writer. */
+	/**
+	 * Returns whether saving the entity would undo a change of another writer. With
+	 * dynamic updates, only the properties that the application has changed count.
+	 * Returns {@code false} if the entity is read-only or the current transaction has
+	 * written it.
+	 */
 	boolean conflictsWith(ManagedEntity copy) {
 		return isChangedInDatabase(copy) && anyPropertyMatches(copy, this::isPartOfUpdate, Property::conflictsWith);
 	}
@@ -237,8 +244,9 @@ final class ManagedEntity {
 	}
 
 	/**
-	 * Returns the already loaded entities that the matching associations refer to. Never
-	 * triggers lazy loading.
+	 * Returns the already loaded entities that the matching associations refer to. A
+	 * loaded collection may also contribute uninitialized proxies. Never triggers lazy
+	 * loading.
 	 */
 	List<Object> associatedEntities(Predicate<Property> associations) {
 		return flattenProperties().filter(associations).flatMap((part) -> part.getLoadedEntities().stream()).toList();

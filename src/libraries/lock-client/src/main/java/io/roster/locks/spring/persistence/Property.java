@@ -113,8 +113,9 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	/**
 	 * Returns whether writing the current value would undo a change by another writer:
 	 * the value has changed in the database, and the current value differs from it. A
-	 * conflict fails the call, so a difference is ignored if it may have another cause,
-	 * such as a restriction on a collection or a column that alters values.
+	 * conflict fails the call, so a difference is ignored if it may have another cause: a
+	 * restriction on a collection or, if neither the loaded nor the stored value is
+	 * {@code null}, a column that alters values.
 	 */
 	boolean conflictsWith(@Nullable Object stored) {
 		if (!isChangedInDatabase(stored) || ValueComparison.AS_STORED.isSame(this.mapping, this.current, stored)) {
@@ -130,8 +131,9 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * Returns whether a value that a flush can write has changed in the database. A
 	 * collection counts only if the application has changed it too, and any other
 	 * property only if it is both insertable and updatable. Formulas, inverse sides of
-	 * associations, column defaults and JSON columns are ignored, because they can also
-	 * differ after the session's own writes.
+	 * associations, JSON columns and possible column defaults (a loaded {@code null} in
+	 * an entity with dynamic inserts) are ignored, because they can also differ after the
+	 * session's own writes.
 	 */
 	boolean isChangedInDatabase(@Nullable Object stored) {
 		if (isInverse()) {
@@ -171,6 +173,10 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 				&& association.getSideNature() == ForeignKeyDescriptor.Nature.TARGET;
 	}
 
+	/**
+	 * Returns whether this property is an association that cascades a refresh to its
+	 * entities.
+	 */
 	boolean cascadesRefresh() {
 		return refersToEntities()
 				&& this.mapping.getAttributeMetadata().getCascadeStyle().doCascade(CascadingActions.REFRESH);
@@ -182,7 +188,8 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 
 	/**
 	 * Returns the already loaded entities that this property refers to, or an empty list
-	 * if it is not an association.
+	 * if it is not an association. A loaded collection may also contribute uninitialized
+	 * proxies.
 	 */
 	List<Object> getLoadedEntities() {
 		if (!refersToEntities()) {

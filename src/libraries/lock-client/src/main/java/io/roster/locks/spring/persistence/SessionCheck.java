@@ -117,10 +117,11 @@ final class SessionCheck {
 	 * Compares the entities among the candidates, and the entities to which they cascade
 	 * a refresh, with the database if they were loaded before the call. Refreshes
 	 * outdated entities where that is safe, and {@linkplain #inspect inspects} the other
-	 * associations. Each entity is checked only once. Does nothing unless the session is
-	 * {@linkplain #isIdle() idle}.
+	 * associations. Each entity is checked only once, unless its row could not be read.
+	 * Does nothing unless the session is {@linkplain #isIdle() idle}.
 	 * @throws ConcurrencyFailureException if saving an entity would overwrite a change by
-	 * another writer
+	 * another writer, if a required row has been deleted, or if a version changes during
+	 * the refresh
 	 */
 	void check(List<Object> candidates) {
 		if (!isIdle()) {
@@ -150,8 +151,9 @@ final class SessionCheck {
 
 	/**
 	 * Compares each entity with its database copy and adds the outdated entities to the
-	 * refresh. Records a problem for an entity that has been deleted, has an outdated
-	 * version or cannot be refreshed.
+	 * refresh. Clears an entity's earlier problem, and records a new one instead of
+	 * adding the entity if it has been {@linkplain #recordDeleted deleted}, has an
+	 * outdated version or cannot be refreshed.
 	 * @throws ConcurrencyFailureException if an entity cannot be refreshed and saving it
 	 * would overwrite a change by another writer
 	 */
@@ -195,10 +197,10 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Compares the unprotected entities among the candidates with the database, once
-	 * each, and records a problem for each entity whose row has changed. Does not refresh
-	 * them, and ignores deleted rows. Does nothing unless the session is
-	 * {@linkplain #isIdle() idle}.
+	 * Compares the {@linkplain #isUnprotected unprotected} entities among the candidates
+	 * with the database, once each, and records a problem for each entity with a writable
+	 * value that has changed there. Does not refresh them, and ignores deleted rows. Does
+	 * nothing unless the session is {@linkplain #isIdle() idle}.
 	 */
 	void inspect(List<Object> candidates) {
 		if (!isIdle()) {
@@ -306,8 +308,9 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Returns whether the entity was loaded before the locked call and is not protected
-	 * by a check, by optimistic locking or by a row lock.
+	 * Returns whether the entity was loaded before the locked call, has not been checked,
+	 * has no optimistic locking, and has not been written (and thereby locked) by the
+	 * current transaction.
 	 */
 	private boolean isUnprotected(ManagedEntity entity) {
 		return isOlderThanLock(entity) && !this.checked.contains(entity.instance()) && !entity.isVersioned()

@@ -158,7 +158,9 @@ enum ValueComparison {
 
 	/**
 	 * Returns whether two collections or maps, or Hibernate's snapshots of them, have
-	 * equal elements. Positions and keys matter only if the mapping has an index.
+	 * equal non-null elements. Positions and keys matter only if the mapping has an
+	 * index. If the second value has not been fetched, they are equal only under
+	 * {@link #AS_STORED}.
 	 */
 	boolean hasSameElements(PluralAttributeMapping mapping, @Nullable Object first, @Nullable Object second) {
 		if (!isFetched(second)) {
@@ -208,8 +210,9 @@ enum ValueComparison {
 	}
 
 	/**
-	 * Returns the elements of a map or collection, each with its key or position. Omits
-	 * {@code null} elements, because Hibernate does not store them.
+	 * Returns the elements of a map or collection, each with its key or position, or an
+	 * empty list for any other value. Omits {@code null} elements, because Hibernate does
+	 * not store them.
 	 */
 	private static List<Element> elementsOf(@Nullable Object container) {
 		List<Element> elements = new ArrayList<>();

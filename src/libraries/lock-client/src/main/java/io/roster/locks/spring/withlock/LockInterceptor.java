@@ -68,8 +68,10 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	/**
 	 * Invokes the method under its locks. A reactive method acquires the locks on
-	 * subscription. For a method that returns a future, a {@link LockException} is
-	 * returned as a failed future, and a skipped call as a future of {@code null}.
+	 * subscription, and any other method blocks the caller while it waits for them. If
+	 * the return type is {@link CompletableFuture} or {@link CompletionStage}, a
+	 * {@link LockException} is returned as a failed future, and a skipped call or a
+	 * {@code null} result as a future of {@code null}.
 	 */
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
@@ -97,9 +99,14 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	/**
 	 * Resolves the lock names and creates the {@link LockedCall} for an invocation,
-	 * without acquiring the locks yet. For a scheduled task, first claims the occurrence.
-	 * @return the call, or {@code null} if the method must not run now because this
-	 * instance is in standby mode, another instance has claimed the occurrence, or the
+	 * without acquiring the locks yet. For a scheduled task, first records the attempt
+	 * and claims the occurrence, which may block. Warns if a task may run in every
+	 * instance.
+	 * <p>
+	 * Standby mode affects only scheduled methods, and methods with {@code ifBusy = SKIP}
+	 * that a task calls.
+	 * @return the call, or {@code null} if the method must not run now because of standby
+	 * mode, because another instance has claimed the occurrence, or because the
 	 * occurrence is postponed
 	 * @throws IllegalStateException if a scheduled method is called directly in standby
 	 * mode and may not be skipped
@@ -150,8 +157,9 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	/**
 	 * Warns, once per method, if a scheduled task takes an exclusive lock but may still
-	 * run in every instance. That is the case if the task claims no occurrences, or if
-	 * its fixed rate is longer than claims are retained.
+	 * run in every instance. That is the case if the call has no {@link Occurrence}, or
+	 * if the task's fixed rate is longer than claims are retained. Does nothing within
+	 * another locked call.
 	 */
 	private void warnIfMayRunInEveryInstance(LockedMethod method, CallOrigin origin) {
 		if (!origin.isTask || method.mode() == Mode.SHARED || LockedCall.findCurrent() != null) {
@@ -175,8 +183,9 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	/**
 	 * Blocks until the locks are acquired, invokes a non-reactive method and releases the
-	 * locks. If the method returns a future, the locks are released when that future
-	 * completes.
+	 * locks. If the result is a {@link CompletionStage} and the return type accepts a
+	 * {@link CompletableFuture}, returns a new future instead, and releases the locks
+	 * when the stage completes.
 	 * @return the result of the method, or {@code null} or an empty {@link Optional} if
 	 * the call is skipped
 	 * @throws IllegalStateException if the method returns a publisher without declaring

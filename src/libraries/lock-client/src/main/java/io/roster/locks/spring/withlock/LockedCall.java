@@ -426,8 +426,8 @@ public final class LockedCall {
 
 	/**
 	 * Records a new grant under each of the acquired names, registers it with
-	 * {@link RunningCalls}, and applies {@code keepAtLeast}. Each name counts as one
-	 * reference to the lock.
+	 * {@link RunningCalls}, and applies {@code keepAtLeast}, which the occurrence of a
+	 * scheduled task may shorten. Each name counts as one reference to the lock.
 	 */
 	private void recordGrant(List<String> acquired, CountedLock hold) {
 		for (String name : acquired) {
@@ -497,11 +497,12 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Ends the call without blocking. Cancels a pending request and releases the call's
-	 * references to its locks, including locks that are being granted concurrently. Must
-	 * be called exactly once.
-	 * @return a future that completes when the lock service has responded, or after a few
-	 * seconds
+	 * Ends the call without blocking, which lets the calls queued behind it proceed.
+	 * Cancels a pending request and releases the call's references to its locks,
+	 * including locks that are being granted concurrently. Only a lock that loses its
+	 * last reference is released in the lock service. Must be called exactly once.
+	 * @return a future that completes when the lock service has responded to any such
+	 * release, or after a few seconds
 	 */
 	synchronized CompletableFuture<?> end() {
 		this.ended.complete(true);

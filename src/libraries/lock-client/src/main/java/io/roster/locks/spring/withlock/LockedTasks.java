@@ -180,9 +180,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 
 	/**
 	 * Returns the name of the lock that stores the claims of a task. The name consists of
-	 * the class name, the method name, and a hash of the lock names and the rate.
-	 * Instances of all releases must compute the same name, so the bean name is used only
-	 * if another bean would otherwise get the same claim name.
+	 * the simple class name, the method name, and a hash of the lock names and the rate.
+	 * Instances of all releases must compute the same name, so the bean name replaces the
+	 * class name, and enters the hash, only if several beans have the same
+	 * {@linkplain #getTaskKey task key}.
 	 */
 	String claimName(Method method, String beanName, List<String> locks, Duration rate) {
 		String owner = method.getDeclaringClass().getSimpleName();

@@ -138,7 +138,7 @@ final class NameTemplate {
 	/**
 	 * Verifies recursively that the parameters and beans that an expression refers to
 	 * exist, as well as the first property or method accessed on a parameter. Methods are
-	 * verified only on final types.
+	 * verified only on final types, and not in null-safe calls.
 	 */
 	private void checkReferences(SpelNode node) {
 		if (node instanceof VariableReference) {

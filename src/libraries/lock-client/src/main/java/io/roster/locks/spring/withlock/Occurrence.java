@@ -100,8 +100,8 @@ final class Occurrence {
 	 * except that a failure is thrown and discarded, so that a retry sends a new request.
 	 * @return {@code true} if this instance should run the method now, or {@code false}
 	 * if another instance has the claim or the occurrence is postponed
-	 * @throws InterruptedException if the thread is interrupted. If the claim still
-	 * succeeds, the occurrence is reported as skipped
+	 * @throws InterruptedException if the thread is interrupted. The interrupt flag
+	 * remains set. If the claim still succeeds, the occurrence is reported as skipped
 	 */
 	boolean claim() throws InterruptedException {
 		CompletableFuture<Boolean> pending = this.decision;

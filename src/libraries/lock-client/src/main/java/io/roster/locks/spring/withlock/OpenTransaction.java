@@ -90,7 +90,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	/**
 	 * Makes each transaction in which the call can write retain the call's locks. These
 	 * are the current transaction and the enclosing transactions of other transaction
-	 * managers. For a fenced method, also checks the fencing tokens.
+	 * managers. For a fenced method, also checks the fencing tokens if there is a current
+	 * transaction. For any other method, {@link #retainLocks} may reject an outdated
+	 * snapshot.
 	 */
 	static void enlistCall(LockedCall call) {
 		OpenTransaction current = TransactionHolds.isInTransaction() ? current() : null;
@@ -114,9 +116,11 @@ final class OpenTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Retains the call's locks until this transaction completes. If the method is not
-	 * fenced and the transaction began before the grant, first checks whether the
-	 * transaction's snapshot may be older than the lock.
+	 * Retains the call's locks until this transaction completes, except for names that it
+	 * already retains. If Spring JDBC is present, the method is not fenced and the
+	 * transaction began before the call's own grant, first checks whether the
+	 * transaction's snapshot may be older than the lock. That
+	 * {@linkplain UnfencedSnapshots#check check} may log a warning or throw an exception.
 	 */
 	private void retainLocks(LockedCall call) {
 		boolean beganBeforeGrant = call.grantNumber() > this.lastGrantBeforeStart;
@@ -129,8 +133,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Checks the fencing token of a lock in this transaction. The check is repeated for
-	 * every call, because a rollback to a savepoint undoes an earlier check.
+	 * Records this transaction as the one that has checked the lock, and checks the
+	 * fencing token in the database, which locks the token's row. The check is repeated
+	 * for every call, because a rollback to a savepoint undoes an earlier check.
 	 * @throws IllegalStateException if another open transaction has checked the same
 	 * token, because this check would wait for that transaction forever
 	 */

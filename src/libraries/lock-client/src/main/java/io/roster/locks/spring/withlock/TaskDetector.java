@@ -36,6 +36,10 @@ final class TaskDetector {
 
 	private final Supplier<Optional<LockClient>> client;
 
+	/**
+	 * Creates a detector that looks up the lock client on first use, and caches the
+	 * result.
+	 */
 	TaskDetector(LockAnnotation annotation) {
 		this.annotation = annotation;
 		this.client = SingletonSupplier.of(this::findClient)::obtain;

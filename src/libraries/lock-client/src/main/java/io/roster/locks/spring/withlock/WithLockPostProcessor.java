@@ -75,8 +75,9 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	}
 
 	/**
-	 * Searches the beans that have not been created yet for locked methods, and validates
-	 * the longest {@code keepAtLeast} against the limit of the lock service.
+	 * Searches the beans that have not been created yet for locked methods. Then
+	 * validates the longest {@code keepAtLeast} of the created beans against the limit of
+	 * the lock service, which is called only for a value above 24 hours.
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
@@ -103,8 +104,8 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	}
 
 	/**
-	 * Rejects {@code @WithLock} on the bean's init and destroy methods, which Spring
-	 * calls without the proxy.
+	 * Rejects {@code @WithLock} on the bean's parameterless init and destroy methods,
+	 * which Spring calls without the proxy.
 	 */
 	@Override
 	public void postProcessMergedBeanDefinition(RootBeanDefinition definition, Class<?> type, String beanName) {
@@ -113,8 +114,8 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	}
 
 	/**
-	 * Throws an {@link IllegalStateException} if any of the named lifecycle methods is
-	 * annotated with {@code @WithLock}.
+	 * Throws an {@link IllegalStateException} if a parameterless method with one of the
+	 * given names is annotated with {@code @WithLock}.
 	 */
 	private void rejectLockedCallbacks(Class<?> type, String @Nullable [] methodNames) {
 		if (methodNames == null) {
