@@ -44,10 +44,10 @@ class ArgumentsTests {
 			config set bikesvc price             | VALUE
 			events --since yesterday             | yesterday
 			lock invoices                        | COMMAND
-			lock invoices --wait 5 -- true       | no duration
+			lock invoices --wait 5 -- true       | not a duration
 			lock invoices --ttl 9s -- true       | --ttl must be at least 10s
 			lock a --wait 0s --keep 1m -- true   | --keep cannot be longer than --ttl
-			teams add a --max-data much          | no size
+			teams add a --max-data much          | not a size
 			teams add a --max-znodes many        | --max-znodes
 			""")
 	void aWrongCommandLineExitsWith64(String line, String message) {
