@@ -26,7 +26,7 @@ class FinalResults {
 	static List<String> of(Callers callers, String service) {
 		return Stream.of(callers.consumer(), callers.webMvcGateway(), callers.webFluxGateway())
 			.flatMap((caller) -> Mockito.mockingDetails(caller.getBean(CalledServices.class)).getInvocations().stream())
-			.filter((call) -> call.getMethod().getName().equals("finished"))
+			.filter((call) -> call.getMethod().getName().equals("recordResult"))
 			.filter((call) -> call.getArgument(0, ServiceInstance.class).getServiceId().equals(service))
 			.map((call) -> (call.getArgument(1, Boolean.class) ? "failed " : "ok ") + call.getArgument(2))
 			.toList();
