@@ -37,12 +37,19 @@ class LockServiceConfiguration {
 		return (builder) -> builder.zookeeperFactory(QuickReconnects.createClientFactory(System::nanoTime));
 	}
 
+	/**
+	 * Wraps the existing Curator client, using the given access rules and the TLS
+	 * settings, if there are any.
+	 */
 	@Bean
 	Coordination coordination(CuratorFramework client, ZnodeAccess access, ObjectProvider<ClientTls> tls) {
 		return Coordination.over(client,
 				CoordinationOptions.defaults().withAccess(access).withTls(tls.getIfAvailable()));
 	}
 
+	/**
+	 * Creates and starts the lock engine with the configured limits.
+	 */
 	@Bean
 	ZooKeeperLocks zooKeeperLocks(Coordination coordination, LockServiceProperties properties) {
 		return ZooKeeperLocks.create(coordination, properties.toOptions());

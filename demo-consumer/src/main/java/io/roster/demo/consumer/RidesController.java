@@ -16,6 +16,10 @@ class RidesController {
 
 	private final BikesvcClient bikesvc;
 
+	/**
+	 * Returns the list of bikes from one instance, and counts the success or failure for
+	 * the demo page. Responds with 503 if the call fails.
+	 */
 	@GetMapping("/rides")
 	@Operation(summary = "Asks an instance of bikesvc through the load balancer and returns its answer")
 	JsonNode rides() {

@@ -45,8 +45,8 @@ record AcquireBody(
 	static final AcquireBody EMPTY = new AcquireBody(null, null, null, null, null, null, null);
 
 	/**
-	 * Parses the fields into a request to the lock engine, using defaults for missing
-	 * fields.
+	 * Parses the fields into a request to the lock engine on behalf of the requester.
+	 * Uses defaults for missing fields, and throws an exception for a malformed one.
 	 */
 	AcquireRequest toRequest(List<String> locks, UUID lease, Requester requester, Duration defaultTtl) {
 		return new AcquireFields(this.owner, this.mode, this.ttl, this.maxWait, this.onDeadlock, this.fencingToken,

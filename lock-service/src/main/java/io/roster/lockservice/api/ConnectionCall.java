@@ -19,6 +19,10 @@ record ConnectionCall(long id, String method, String path, @Nullable JsonNode bo
 
 	private static final Set<String> METHODS = Set.of("DELETE", "GET", "PATCH", "POST", "PUT");
 
+	/**
+	 * Rejects a missing or unsupported method, and a path that is missing or contains
+	 * anything but visible ASCII characters.
+	 */
 	ConnectionCall {
 		Objects.requireNonNull(method, "method");
 		Objects.requireNonNull(path, "path");

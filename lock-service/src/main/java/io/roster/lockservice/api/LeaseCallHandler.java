@@ -120,6 +120,8 @@ class LeaseCallHandler extends GracefulLifecycle {
 	/**
 	 * Starts to renew a lease. A claim without a lock name denotes a call to
 	 * {@code /multi-locks}, which is answered in the format of that endpoint.
+	 * @param optionalBody the fencing token of the lease and, for a final renewal, the
+	 * time after which the lease ends, or {@code null} to renew the lease for its TTL
 	 */
 	PendingCall renew(@Nullable RenewBody optionalBody, Claim claim) {
 		RenewBody body = Objects.requireNonNullElse(optionalBody, RenewBody.EMPTY);

@@ -80,12 +80,20 @@ class LeaseController implements LeaseApi {
 		return ResponseEntity.status(status).location(location).body(response.getBody());
 	}
 
+	/**
+	 * Renews the caller's lease for another TTL, or for a last time if the body has
+	 * {@code endAfter}. Responds with 410 if the lease has ended or was revoked.
+	 */
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lock, String lease, @Nullable RenewBody body) {
 		return this.answers.respond(this.calls.renew(body, createClaim(lock, lease)));
 	}
 
+	/**
+	 * Returns the lease without renewing it. Responds with 410 if the lease has ended,
+	 * and with 403 if it belongs to another principal.
+	 */
 	@Override
 	@GetMapping("/{lease}")
 	public Object find(String lock, String lease) {
@@ -94,7 +102,8 @@ class LeaseController implements LeaseApi {
 
 	/**
 	 * Releases the caller's lease. With {@code force=true}, removes the lease regardless
-	 * of its owner, which requires a reason.
+	 * of its owner, and records the reason in the audit trail. Responds with 400 if a
+	 * forced release has no reason, or an ordinary release has one.
 	 */
 	@Override
 	@DeleteMapping("/{lease}")
@@ -109,8 +118,9 @@ class LeaseController implements LeaseApi {
 	}
 
 	/**
-	 * Revokes a lease, so that it can no longer be renewed. Responds with 400 if the
-	 * reason is missing or blank.
+	 * Revokes a lease, so that it can no longer be renewed, and records the reason in the
+	 * audit trail. A holder keeps the lock until the lease is released or expires.
+	 * Responds with 400 if the reason is missing or blank.
 	 */
 	@Override
 	@PostMapping("/{lease}/revoke")

@@ -34,18 +34,31 @@ class MultiLockController implements MultiLockApi {
 	 */
 	private final HttpServletRequest http;
 
+	/**
+	 * Acquires all locks in the body with one lease, or continues to wait for them.
+	 * Responds with 200 if the lease holds them all, with 202 if it is still waiting, and
+	 * with 409 if a lock is taken and the request does not ask to wait.
+	 */
 	@Override
 	@PostMapping
 	public Object acquire(MultiAcquireBody body) {
 		return this.answers.respond(this.calls.acquireSeveral(body, Requester.of(this.http)));
 	}
 
+	/**
+	 * Renews the caller's lease for another TTL, or for a last time if the body has
+	 * {@code endAfter}. Responds with 410 if the lease has ended or was revoked.
+	 */
 	@Override
 	@PostMapping("/{lease}/renew")
 	public Object renew(String lease, @Nullable RenewBody body) {
 		return this.answers.respond(this.calls.renew(body, createClaim(lease)));
 	}
 
+	/**
+	 * Returns the lease without renewing it. Responds with 410 if the lease has ended,
+	 * and with 403 if it belongs to another principal.
+	 */
 	@Override
 	@GetMapping("/{lease}")
 	public Object find(String lease) {
@@ -53,6 +66,10 @@ class MultiLockController implements MultiLockApi {
 				(result) -> LeaseResponses.of(MultiLease.convertIfMultiLock(true, LeaseResultMapper.forFind(result))));
 	}
 
+	/**
+	 * Releases all locks of the caller's lease, or removes a waiting lease from their
+	 * queues. Also succeeds if the lease has already ended.
+	 */
 	@Override
 	@DeleteMapping("/{lease}")
 	public Object release(String lease) {

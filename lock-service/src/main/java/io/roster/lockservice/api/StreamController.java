@@ -133,8 +133,8 @@ class StreamController {
 			Requester requester) implements StreamSource {
 
 		/**
-		 * Starts to forward queue events to the consumer, and returns an action that
-		 * unsubscribes.
+		 * Sends a snapshot to the consumer, unless {@code lastEventId} is the current
+		 * revision, and then forwards each change. Returns an action that unsubscribes.
 		 */
 		@Override
 		public Runnable subscribe(Consumer<StreamEvent> events) {
@@ -142,8 +142,8 @@ class StreamController {
 		}
 
 		/**
-		 * Converts a queue event to a stream event, concealing the details that the
-		 * requester may not see.
+		 * Converts a queue event to a {@code snapshot}, {@code added}, {@code updated} or
+		 * {@code removed} event, concealing the details that the requester may not see.
 		 */
 		private StreamEvent toStreamEvent(QueueEvent event) {
 			if (event instanceof QueueEvent.Snapshot snapshot) {

@@ -33,7 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Controller that reads the configuration of applications, and writes or deletes single
- * properties.
+ * properties. Each read first gives this replica up to two seconds to catch up with
+ * ZooKeeper, and is marked as stale if that fails.
  */
 @Tag(name = "Configuration",
 		description = "Configuration that running applications receive immediately, in the layout of "
@@ -86,8 +87,10 @@ class ConfigController {
 
 	/**
 	 * Validates and writes a value, subject to the {@code If-Match} or
-	 * {@code If-None-Match} header. Responds with the property and its new version as the
-	 * {@code ETag}, or with 400 to an invalid name, header or value.
+	 * {@code If-None-Match} header. Records the change with its author and reason in the
+	 * history of the property, and deletes surplus old versions. Responds with the
+	 * property and its new version as the {@code ETag}, or with 400 to an invalid name,
+	 * header or value.
 	 */
 	@Operation(summary = "Write a property",
 			description = "Rejected are whole files, encrypted values that cannot be decrypted, and placeholders "
@@ -114,6 +117,7 @@ class ConfigController {
 
 	/**
 	 * Deletes a property, subject to the {@code If-Match} header, and responds with 204.
+	 * Records the deletion with its author and reason in the history of the property.
 	 */
 	@Operation(summary = "Delete a property", description = "Running applications return to their own value.")
 	@ApiResponse(responseCode = "404", description = "The property does not exist.")

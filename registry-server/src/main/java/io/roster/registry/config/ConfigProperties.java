@@ -21,6 +21,10 @@ record ConfigProperties(@DefaultValue("64KB") DataSize maxValueSize, @DefaultVal
 	 */
 	private static final DataSize VALUE_SIZE_LIMIT = DataSize.ofKilobytes(256);
 
+	/**
+	 * Checks that the maximum size is between one byte and 256 KB, and that at least one
+	 * version is kept.
+	 */
 	ConfigProperties {
 		Assert.isTrue(maxValueSize.toBytes() >= 1 && maxValueSize.compareTo(VALUE_SIZE_LIMIT) <= 0,
 				"roster.config.max-value-size must be from 1B to " + VALUE_SIZE_LIMIT + ", but is " + maxValueSize);

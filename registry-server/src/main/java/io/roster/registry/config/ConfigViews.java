@@ -42,8 +42,9 @@ public class ConfigViews {
 	private final Reports reports;
 
 	/**
-	 * Returns the applications that have at least one property, and the values that
-	 * instances refuse.
+	 * Returns the applications that have at least one property, each with its number of
+	 * properties, and the values that instances refuse. Fails if the values are not
+	 * loaded yet.
 	 * @param selected an application whose properties to include, or {@code null}
 	 * @param isBehind whether catching up has failed, so that the view must be marked as
 	 * stale
@@ -69,7 +70,8 @@ public class ConfigViews {
 
 	/**
 	 * Returns the stored and the deleted properties of an application, with their usage.
-	 * Suggests a similar name if the application has no instances.
+	 * Suggests a similar name if the application has no instances. Fails if the values
+	 * are not loaded yet, but not if the application is unknown.
 	 * @param isBehind whether catching up has failed, so that the view must be marked as
 	 * stale
 	 */

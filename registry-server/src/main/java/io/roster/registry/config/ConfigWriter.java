@@ -49,8 +49,9 @@ class ConfigWriter {
 	private final WriterThreads threads;
 
 	/**
-	 * Applies the edits atomically, within a timeout. Then trims the history of the
-	 * properties and lets the mirrors catch up, ignoring a failure of either step.
+	 * Applies the edits atomically, together with their history records and change log
+	 * entries, within a timeout. Then trims the history of the properties and lets the
+	 * mirrors catch up, ignoring a failure of either step.
 	 * @param edits at least one edit, and at most one per property
 	 * @return a future with the version and time of the change. It fails with a
 	 * {@link ProblemException} if a precondition is not met, a property to delete does
@@ -90,7 +91,8 @@ class ConfigWriter {
 
 	/**
 	 * Catches up with ZooKeeper, and commits the edits in one transaction. Starts over
-	 * after a concurrent modification, up to the given number of attempts.
+	 * after a concurrent modification. The future fails after any other error, or if the
+	 * last attempt also has a conflict.
 	 */
 	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int attemptsLeft) {
 		return this.tree.catchUp()

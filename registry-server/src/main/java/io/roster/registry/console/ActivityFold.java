@@ -84,6 +84,9 @@ public final class ActivityFold {
 
 		private final TreeMap<Long, Integer> minutes = new TreeMap<>();
 
+		/**
+		 * Starts a line, and counts the given event in it.
+		 */
 		Line(ActivityEvent newest) {
 			this.newest = newest;
 			this.oldest = newest;

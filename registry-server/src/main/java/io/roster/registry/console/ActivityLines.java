@@ -32,9 +32,9 @@ final class ActivityLines {
 	private final AtomicBoolean outdated = new AtomicBoolean(true);
 
 	/**
-	 * Marks the lines as outdated, unless they already are, and schedules an update that
-	 * runs a second later if there are subscribers. Never blocks, because it is called on
-	 * ZooKeeper's event thread.
+	 * Marks the lines as outdated, and schedules an update that runs a second later if
+	 * there are subscribers by then. Does nothing if the lines are already outdated.
+	 * Never blocks, because it is called on ZooKeeper's event thread.
 	 */
 	void markOutdated() {
 		if (this.outdated.compareAndSet(false, true)) {

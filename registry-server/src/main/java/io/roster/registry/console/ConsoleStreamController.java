@@ -41,7 +41,9 @@ class ConsoleStreamController {
 	/**
 	 * Opens an event stream that subscribes to all feeds with the caller's credentials,
 	 * and unsubscribes when it ends. The directory's {@code state} event serves as the
-	 * heartbeat.
+	 * heartbeat. Fails if the limit of open requests has been reached.
+	 * @return the emitter, or {@code null} if the stream has taken over the connection or
+	 * the client has already disconnected
 	 */
 	@Operation(summary = "Stream all data of the console",
 			description = "For the console only. Server-sent events services, instance, state, activity, "

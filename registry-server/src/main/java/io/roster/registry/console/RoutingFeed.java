@@ -33,8 +33,9 @@ class RoutingFeed implements ConsoleFeed {
 	private final Calls calls;
 
 	/**
-	 * Subscribes to the shares, the reserves and the calls, and immediately sends the
-	 * current shares and reserves. Each event contains the complete state.
+	 * Sends the current shares, reserves and calls, and sends each of them again in full
+	 * whenever it changes. All three are sent immediately, except that calls that are
+	 * still loading follow once they are loaded. The authorization is not used.
 	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {

@@ -57,7 +57,7 @@ public final class BoundedCall {
 	}
 
 	/**
-	 * Waits for the result of a ZooKeeper request.
+	 * Waits for the result of a ZooKeeper request. A timeout does not cancel the request.
 	 * @throws KeeperException the error that ZooKeeper reports, or
 	 * {@link KeeperException.OperationTimeoutException} if the timeout elapses
 	 * @throws IllegalStateException if the request fails for any other reason

@@ -34,6 +34,10 @@ public final class SetMap<K, V> {
 		});
 	}
 
+	/**
+	 * Returns a weakly consistent stream of the key's values, which is empty for an
+	 * unknown key.
+	 */
 	public Stream<V> get(K key) {
 		return this.sets.getOrDefault(key, Set.of()).stream();
 	}

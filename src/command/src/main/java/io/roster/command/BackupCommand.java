@@ -106,11 +106,11 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Downloads a backup into the temporary file and returns its summary.
-	 * <p>
-	 * The first request always asks for a complete backup, because the server's rejection
-	 * names the unreadable znodes. With {@code --partial}, this method prints that
-	 * message and then requests a partial backup.
+	 * Downloads a backup into the temporary file and returns its summary. If the server
+	 * refuses a complete backup and {@code --partial} is set, prints the server's message
+	 * and retries with a partial backup.
+	 * @param isPartial whether to request a partial backup. The first request never does,
+	 * because the server's rejection names the unreadable znodes
 	 * @throws Failure if the backup is empty, or is incomplete without {@code --partial}
 	 */
 	private JsonObject download(Path partFile, boolean isPartial) {

@@ -99,6 +99,9 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		return new BackupSummary(znodes, Instant.ofEpochMilli(lastChange), writtenByServer);
 	}
 
+	/**
+	 * Reads past the snapshot's table of all ACLs.
+	 */
 	private static void skipAcls(DataInputStream in) throws IOException {
 		for (int acls = in.readInt(); acls > 0; acls--) {
 			in.readLong();

@@ -136,8 +136,8 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 	/**
 	 * Returns the less severe problems outside of lanes: callers that are cut off,
 	 * failing or missing instances, and ejections that {@link #ejectedByMostCallers()}
-	 * omits. Adds a notice if the report could not be fetched from a server that supports
-	 * it.
+	 * omits. Adds a notice if the report could not be fetched, unless the server is
+	 * merely too old to have one.
 	 */
 	List<ProblemMessage> notices() {
 		List<ProblemMessage> notices = new ArrayList<>(cutOffCallers());
@@ -240,6 +240,9 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return "%s and at least %d more".formatted(String.join(", ", shown), names.size() - shown.size());
 	}
 
+	/**
+	 * Returns whether the report lists at least one caller of the service.
+	 */
 	boolean isCalled(String service) {
 		return entriesWhere("calls", "service", service).findAny().isPresent();
 	}

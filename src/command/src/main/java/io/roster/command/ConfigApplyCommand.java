@@ -128,7 +128,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Asks the server to compare each application's files with its stored values. The
-	 * shared files are included in every request. Writes nothing.
+	 * shared files are included in every request. With {@code --prune}, stored values
+	 * that the files lack count as deletions. Writes nothing.
 	 * @throws Failure if the server rejects an application's files, or is too old to
 	 * import a folder
 	 */
@@ -247,9 +248,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Waits for the running instances to report whether they use the changes, prints the
-	 * result and returns the exit code of {@link UsageWait#report}. With
-	 * {@code --require-use}, unchanged values are checked too.
+	 * Waits for the running instances to report whether they use the changes, and prints
+	 * the result. With {@code --require-use}, unchanged values are checked too.
+	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
+	 * rejects a value, and otherwise 75
 	 */
 	private int awaitUse(Api api, List<ConfigDiff> diffs) {
 		List<ConfigEdit> edits = diffs.stream()

@@ -208,8 +208,9 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Fetches the application's properties to select a server, and then the history of
-	 * the property. Returns the response with the history regardless of its status.
+	 * Fetches the history of a property, and returns the response regardless of its
+	 * status. First reads the application's properties to find a server with current
+	 * data, because a 404 response does not show whether it is stale.
 	 * @throws Failure if the status is 404 but the server has no current data, so that
 	 * the property may exist after all
 	 */
@@ -228,9 +229,10 @@ final class ConfigCommand extends Subcommand {
 	 * Prints the change to a property, writes it, and waits for the running instances to
 	 * report whether they use it, if the server supports such reports. A concurrent
 	 * modification makes the write fail. An unchanged value is not written, but its usage
-	 * is still reported. A dry run neither writes nor waits.
+	 * is still reported. A dry run neither writes nor waits, and returns 0.
 	 * @param value the new value, or {@code null} to delete the property
-	 * @return 0 for a dry run, and otherwise the exit code of {@link UsageWait#report}
+	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
+	 * rejects the change, and otherwise 75
 	 */
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));

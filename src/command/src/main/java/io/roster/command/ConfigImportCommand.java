@@ -48,11 +48,12 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	private final WriteOptions options = new WriteOptions();
 
 	/**
-	 * Prints the differences between the file and the stored values, and any warnings.
-	 * Unless this is a dry run, then writes the changes, if any, and waits for the
+	 * Prints the differences between the file and the stored values, and any warnings. A
+	 * dry run then returns 0. Otherwise writes the changes, if any, and waits for the
 	 * running instances to report their use. The use of unchanged values is checked too
 	 * if nothing has changed or {@code --require-use} is set.
-	 * @return 0 for a dry run, and otherwise the exit code of {@link UsageWait#report}
+	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
+	 * rejects a value, and otherwise 75
 	 * @throws Failure if the file has no properties
 	 */
 	@Override

@@ -67,6 +67,9 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Prints the result of a check and adds it to the JSON output. Does not affect the
 	 * exit code.
+	 * @param passed the value of the JSON field {@code ok}
+	 * @param label the prefix of the printed line, which is not part of the JSON
+	 * @param advice a remedy to print on a second line, or {@code null} for none
 	 * @return the check's JSON object, to which the caller may add fields
 	 */
 	private JsonObject report(boolean passed, String label, String text, @Nullable String advice) {

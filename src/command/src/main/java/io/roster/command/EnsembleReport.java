@@ -146,6 +146,10 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		return members().stream().filter((member) -> member.getBoolean("voter", true)).toList();
 	}
 
+	/**
+	 * Returns the member's role, such as "leader" or "unreachable", or an empty string if
+	 * it has none.
+	 */
 	private static String role(JsonObject member) {
 		return member.getString("role", "");
 	}
@@ -160,8 +164,8 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	}
 
 	/**
-	 * Returns whether the member responds. Falls back to the role for servers up to
-	 * 0.1.0-preview.3, which do not send the field {@code answers}.
+	 * Returns whether the member responds. Servers up to 0.1.0-preview.3 do not send the
+	 * field {@code answers}, so for them any role other than "unreachable" counts.
 	 */
 	private static boolean isResponding(JsonObject member) {
 		return member.getBoolean("answers", !role(member).equals("unreachable"));

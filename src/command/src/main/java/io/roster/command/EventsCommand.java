@@ -107,8 +107,8 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Fetches the instance events, the operators' changes, the elections and the
-	 * revocations of locks, unsorted. Prints a warning and continues if the revocations
-	 * cannot be read.
+	 * revocations of locks, unsorted and regardless of {@code --since}. Prints a warning
+	 * and continues if the revocations cannot be read.
 	 */
 	private List<Event> readEvents(Api api) {
 		List<Event> all = new ArrayList<>();

@@ -56,7 +56,8 @@ record InstanceLosses(List<InstanceEvent> events) {
 
 	/**
 	 * Returns a message, with the time and the cause, for each service that has no
-	 * instances and whose latest event is a loss.
+	 * instances and whose latest event is a loss. The age of the loss is not checked, so
+	 * the events must already be limited to the {@link #REPORTING_PERIOD}.
 	 * @param present the services that currently have instances
 	 */
 	List<String> describeLostServices(Set<String> present) {

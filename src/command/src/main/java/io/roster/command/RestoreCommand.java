@@ -89,7 +89,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Copies the backup to a temporary file, because it may be uploaded twice and a pipe
-	 * can be read only once.
+	 * can be read only once. Only the owner can read the file, which is deleted when the
+	 * JVM exits.
 	 */
 	private Path copyToTempFile() {
 		try (InputStream in = BackupCommand.open(this.file)) {

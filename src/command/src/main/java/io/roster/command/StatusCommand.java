@@ -222,6 +222,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
+	/**
+	 * Returns {@link #NOTICE} for a notice, {@link #CRITICAL} for a critical finding, and
+	 * {@link #WARNING} for any other severity.
+	 */
 	private static int levelOf(EnsembleReport.Finding finding) {
 		if (finding.isNotice()) {
 			return NOTICE;
@@ -439,6 +443,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return "%d held, %d waiting".formatted(holders, waiters);
 	}
 
+	/**
+	 * Returns the elements of the named array, which must exist, as strings.
+	 */
 	private static List<String> getStrings(JsonObject from, String field) {
 		return from.getArray(field).stream().map(String::valueOf).toList();
 	}
@@ -459,6 +466,9 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private record Finding(int level, ProblemMessage problem) {
 
+		/**
+		 * Returns the headline and any detail in one line, without the level.
+		 */
 		String text() {
 			return this.problem.text();
 		}

@@ -18,6 +18,9 @@ abstract class Subcommand {
 	@SuppressWarnings("NullAway.Init")
 	private CommandSpec spec;
 
+	/**
+	 * Returns the top-level command, which holds the global options.
+	 */
 	Roster roster() {
 		return (Roster) this.spec.root().userObject();
 	}

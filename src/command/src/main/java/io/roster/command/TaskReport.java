@@ -65,6 +65,10 @@ record TaskReport(List<Task> tasks, int count) {
 	 */
 	record Task(String name, Instant due, String lock) {
 
+		/**
+		 * Creates a task from a lock's JSON, whose field {@code task} must hold the name
+		 * and the due time.
+		 */
 		static Task of(JsonObject lock) {
 			JsonObject task = lock.getObject("task");
 			return new Task(task.getString("name"), Instant.parse(task.getString("due")), lock.getString("name"));

@@ -151,6 +151,9 @@ record TeamSettings(JsonObject team) {
 		return this.team.getBoolean("tls") ? text : "";
 	}
 
+	/**
+	 * Returns a string field of the server's response, without any escaping.
+	 */
 	private String field(String name) {
 		return this.team.getString(name);
 	}

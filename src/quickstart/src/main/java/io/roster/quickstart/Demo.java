@@ -126,7 +126,8 @@ final class Demo {
 	}
 
 	/**
-	 * Starts a process and prints its name, process id and address.
+	 * Starts a process, tracks it so that it is stopped in the given stage, and prints
+	 * its name, process id and address.
 	 */
 	private void launch(ShutdownStage shutdownStage, String name, List<String> command, String address) {
 		DemoProcess process = this.demoProcesses.start(shutdownStage, name, command);
@@ -170,6 +171,9 @@ final class Demo {
 				url(this.ports.lock()), this.ports.connectString());
 	}
 
+	/**
+	 * Returns the HTTP URL of the given port at 127.0.0.1, without a trailing slash.
+	 */
 	private static String url(int port) {
 		return "http://127.0.0.1:" + port;
 	}

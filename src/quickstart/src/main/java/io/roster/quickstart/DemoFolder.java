@@ -40,10 +40,16 @@ record DemoFolder(Path root) {
 		return this.root.resolve(LOCK_FILE);
 	}
 
+	/**
+	 * Returns the file {@code run/<process>.pid}, which need not exist.
+	 */
 	PidFile pidFile(String process) {
 		return new PidFile(this.root.resolve("run").resolve(process + ".pid"));
 	}
 
+	/**
+	 * Returns the path of {@code run/ports.properties}.
+	 */
 	Path portsFile() {
 		return this.root.resolve("run").resolve("ports.properties");
 	}
@@ -52,6 +58,9 @@ record DemoFolder(Path root) {
 		return this.root.resolve("logs");
 	}
 
+	/**
+	 * Returns the path of {@code logs/<process>.log}.
+	 */
 	Path log(String process) {
 		return logs().resolve(process + ".log");
 	}
@@ -94,6 +103,9 @@ record DemoFolder(Path root) {
 		return this.root.resolve("programs").resolve(file);
 	}
 
+	/**
+	 * Returns the path of the data directory {@code member-<id>}, without creating it.
+	 */
 	Path memberData(int id) {
 		return this.root.resolve("member-" + id);
 	}

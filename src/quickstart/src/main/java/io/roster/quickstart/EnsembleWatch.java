@@ -35,6 +35,9 @@ final class EnsembleWatch implements AutoCloseable {
 		this.console = console;
 	}
 
+	/**
+	 * Starts polling on a background thread.
+	 */
 	void start() {
 		this.thread.repeat(this::poll, PERIOD);
 	}

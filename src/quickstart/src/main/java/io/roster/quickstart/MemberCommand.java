@@ -135,6 +135,10 @@ final class MemberCommand {
 		return MemberProcess.run(this.members.readConfiguration(this.id));
 	}
 
+	/**
+	 * Queries the member's status on its client port. A failure to reach the member is
+	 * reported in the result.
+	 */
 	private MemberStatus queryStatus() {
 		return EnsembleStatus.of(List.of(this.members.clientAddress(this.id)), STATUS_TIMEOUT).members().get(0);
 	}

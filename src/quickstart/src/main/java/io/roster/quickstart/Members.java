@@ -33,10 +33,16 @@ record Members(DemoFolder folder, Ports ports) {
 		return new Members(folder, Ports.standard(1, 0));
 	}
 
+	/**
+	 * Returns the name of the member's process, such as {@code member-1}.
+	 */
 	static String name(int id) {
 		return "member-" + id;
 	}
 
+	/**
+	 * Returns the ids of all members, 1 to {@link Ports#MEMBERS}.
+	 */
 	static IntStream ids() {
 		return IntStream.rangeClosed(1, Ports.MEMBERS);
 	}
@@ -65,10 +71,18 @@ record Members(DemoFolder folder, Ports ports) {
 		return MemberConfig.read(configFile(id), id);
 	}
 
+	/**
+	 * Returns the path of {@code member-<id>.cfg}, which lies directly in the demo's
+	 * folder.
+	 */
 	private Path configFile(int id) {
 		return this.folder.root().resolve(name(id) + ".cfg");
 	}
 
+	/**
+	 * Returns the server entries of all members, each with its quorum, election and
+	 * client ports on loopback.
+	 */
 	private List<ServerEntry> servers() {
 		return ids()
 			.mapToObj((id) -> new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.quorum().get(id - 1),

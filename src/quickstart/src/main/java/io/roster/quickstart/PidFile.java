@@ -65,6 +65,9 @@ record PidFile(Path file) {
 		return !awaited.isAlive();
 	}
 
+	/**
+	 * Deletes the file if it exists.
+	 */
 	void delete() throws IOException {
 		Files.deleteIfExists(this.file);
 	}

@@ -107,6 +107,9 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		return this.members.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(","));
 	}
 
+	/**
+	 * Returns the ports of all components of this record, in declaration order.
+	 */
 	List<Integer> all() {
 		List<Integer> single = List.of(this.registry, this.lock, this.consumer);
 		return Stream.of(this.members, this.quorum, this.election, single, this.bikesvc).flatMap(List::stream).toList();
@@ -130,6 +133,11 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		}
 	}
 
+	/**
+	 * Reads the ports from a file that {@link #write} has written.
+	 * @throws IOException if the file cannot be read, or a property is missing or
+	 * malformed
+	 */
 	static Ports read(Path file) throws IOException {
 		Properties properties = new Properties();
 		try (InputStream in = Files.newInputStream(file)) {

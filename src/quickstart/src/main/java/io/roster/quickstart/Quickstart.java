@@ -102,7 +102,9 @@ public final class Quickstart {
 	}
 
 	/**
-	 * Performs the requested action on a member and returns the exit code.
+	 * Performs the requested action on a member and returns the exit code. Creates the
+	 * demo's folder if necessary. Ignores the port options, and uses the ports of the
+	 * last demo in that folder, or else the standard ports.
 	 */
 	private int runMember(Command.Member command) throws IOException, InterruptedException {
 		Options options = command.options();

@@ -131,6 +131,9 @@ final class UnpackedJar {
 		return shared;
 	}
 
+	/**
+	 * Returns the path of the tether jar, relative to the demo's folder.
+	 */
 	private String tetherJarPath() {
 		return relativize(this.folder.program(TETHER));
 	}
@@ -143,6 +146,9 @@ final class UnpackedJar {
 		return Files.copy(Path.of(jar + ".original"), this.folder.program(module + ".jar"));
 	}
 
+	/**
+	 * Returns the {@code Start-Class} attribute of the jar's manifest.
+	 */
 	private static String readStartClass(Path jar) throws IOException {
 		try (JarFile content = new JarFile(jar.toFile())) {
 			return content.getManifest().getMainAttributes().getValue("Start-Class");

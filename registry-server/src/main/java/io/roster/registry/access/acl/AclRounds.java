@@ -51,6 +51,9 @@ class AclRounds {
 		CompletableFuture<AclKeeper.Summary> unused = this.keeper.converge();
 	}
 
+	/**
+	 * Unsubscribes the keeper from the mirrors.
+	 */
 	@PreDestroy
 	void close() {
 		this.subscriptions.forEach(Subscription::close);

@@ -18,6 +18,10 @@ class AccessController {
 
 	private final AccessReview review;
 
+	/**
+	 * Returns the current security gaps, with the warnings first. Blocks for up to five
+	 * seconds while the ACLs are read from ZooKeeper.
+	 */
 	@Operation(summary = "List what is open", description = "Checks this replica's settings, and the root znodes.")
 	@GetMapping("/api/v1/access")
 	Finding.All findings() {

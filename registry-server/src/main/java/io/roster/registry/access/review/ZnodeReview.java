@@ -108,8 +108,8 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	}
 
 	/**
-	 * Creates one finding for each state other than {@code CLOSED} that occurs in the
-	 * given map from path to state.
+	 * Creates one warning each for an open {@code /}, for all open roots and for all
+	 * foreign roots, if there are any. Adds a note if the state of a path is unknown.
 	 */
 	private List<Finding> toFindings(Map<String, State> states) {
 		List<Finding> found = new ArrayList<>();

@@ -91,6 +91,9 @@ final class IssuerUserClient {
 		this.codeAuthenticator.setJwtDecoderFactory(this.idTokens);
 	}
 
+	/**
+	 * Returns whether the issuer has a user info endpoint.
+	 */
 	private static boolean hasUserInfo(ClientRegistration registration) {
 		return StringUtils.hasText(registration.getProviderDetails().getUserInfoEndpoint().getUri());
 	}

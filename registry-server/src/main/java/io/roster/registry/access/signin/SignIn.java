@@ -99,6 +99,10 @@ final class SignIn {
 	 * audit log, and warns once if the issuer provides no refresh token. The sign-in is
 	 * refused if the issuer rejects the code, or the user has no valid name or role.
 	 * @param code the authorization code from the issuer
+	 * @param page the URL that was passed to {@link #begin}, to which the browser also
+	 * returns after a sign-out
+	 * @param nonce the nonce that {@link #begin} returned
+	 * @param codeVerifier the PKCE code verifier that {@link #begin} returned
 	 */
 	SignedIn complete(String code, String page, String nonce, String codeVerifier, HttpServletRequest http) {
 		ClientRegistration registration = registration();
@@ -148,8 +152,9 @@ final class SignIn {
 	}
 
 	/**
-	 * Issues the tokens of a session. They can be renewed only if the issuer has provided
-	 * a refresh token.
+	 * Issues the tokens of a session. If the issuer has provided a refresh token, they
+	 * include a renewal token that carries the refresh token and the subject. Otherwise
+	 * they cannot be renewed.
 	 */
 	private Sessions.Tokens issueTokens(Session session, String subject, IssuerUserClient.TokenResult result) {
 		OAuth2RefreshToken refresh = result.refreshToken();

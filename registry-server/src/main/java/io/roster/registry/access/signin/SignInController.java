@@ -29,7 +29,10 @@ class SignInController {
 	private final ObjectProvider<SignIn> signIn;
 
 	/**
-	 * Starts a sign-in, or returns {@link SignInOffer#NONE} if no issuer is configured.
+	 * Starts a sign-in, and returns the URL of the issuer's sign-in page and the values
+	 * that are needed to complete it. Returns {@link SignInOffer#NONE} if no issuer is
+	 * configured.
+	 * @param page the URL to which the issuer redirects the browser afterwards
 	 */
 	@GetMapping("/sign-in")
 	SignInOffer begin(@RequestParam String page, HttpServletRequest request) {

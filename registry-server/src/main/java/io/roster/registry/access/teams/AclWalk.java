@@ -28,8 +28,8 @@ record AclWalk(Znodes znodes) {
 	private static final int BATCH_SIZE = 200;
 
 	/**
-	 * Passes the root and all its descendants to the visitor, parents first. Blocks, and
-	 * runs the visitor on the calling thread.
+	 * Passes the root and all its descendants to the visitor, parents first, skipping
+	 * znodes that no longer exist. Blocks, and runs the visitor on the calling thread.
 	 */
 	void visit(String root, Visitor visitor) throws KeeperException, InterruptedException {
 		List<String> paths = new ArrayList<>(List.of(root));

@@ -136,6 +136,10 @@ final class PasswordReplacement {
 		}
 	}
 
+	/**
+	 * Asks ZooKeeper whether the znode is ephemeral. Returns {@code false} if it does not
+	 * exist.
+	 */
 	private static boolean isEphemeral(SeparateSession session, String path)
 			throws KeeperException, InterruptedException {
 		List<Node> found = TeamStore.awaitReply(session.stat(path)).nodes();

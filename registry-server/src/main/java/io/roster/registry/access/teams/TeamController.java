@@ -26,7 +26,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The endpoints that manage the teams that share the ensemble.
+ * The endpoints that manage the teams that share the ensemble. Each change is recorded in
+ * the change log, with the caller and the optional {@code reason}.
  */
 @Tag(name = "Teams", description = "Give teams a part of the ensemble.")
 @RestController

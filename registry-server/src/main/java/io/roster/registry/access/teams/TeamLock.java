@@ -71,6 +71,10 @@ final class TeamLock {
 		return Op.delete(lockPath(team), Znodes.ANY_VERSION);
 	}
 
+	/**
+	 * Tries once to create the ephemeral znode of the lock, and waits for the outcome,
+	 * which is {@code EXISTS} if the lock is taken.
+	 */
 	private static RequestOutcome tryCreateLockNode(Znodes session, StoredTeam team)
 			throws KeeperException, InterruptedException {
 		return TeamStore

@@ -31,6 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TeamRecord(String owner, List<String> passwords, @Nullable Long removing, @Nullable TeamRecord next) {
 
+	/**
+	 * Requires an owner, and makes an immutable copy of the passwords.
+	 */
 	TeamRecord {
 		Objects.requireNonNull(owner, "owner");
 		passwords = List.copyOf(passwords);
@@ -60,6 +63,9 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 		}
 	}
 
+	/**
+	 * Serializes this record as JSON.
+	 */
 	byte[] bytes() {
 		return JsonMapper.shared().writeValueAsBytes(this);
 	}

@@ -82,10 +82,11 @@ record TeamStore(Znodes znodes) {
 	}
 
 	/**
-	 * Returns the fencing token floor (the offset that is added to each token) under the
-	 * given lock root, with its base but without its epoch. Only floor znodes that were
-	 * created before the given transaction count. Returns {@link FencingFloor#NONE} if
-	 * there are none.
+	 * Returns the fencing token floor, the offset that is added to each token, from the
+	 * floor znodes that were created before the given transaction. Returns
+	 * {@link FencingFloor#NONE} if there are none. Only the base of the floor is read,
+	 * not its epoch.
+	 * @param locks the path of the lock root, whose children include the floor znodes
 	 */
 	FencingFloor readFencingFloor(String locks, long zxid) throws KeeperException, InterruptedException {
 		FencingFloor floor = FencingFloor.NONE;

@@ -38,6 +38,9 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 
 	private static final int ENCRYPTED_BYTES = NONCE_BYTES + 2 * PASSWORD_BYTES + TAG_BYTES;
 
+	/**
+	 * Creates both users of a team with new, securely generated passwords.
+	 */
 	static TeamUsers random(TeamName team) {
 		return of(team, KeyGenerators.secureRandom(2 * PASSWORD_BYTES).generateKey());
 	}

@@ -255,8 +255,9 @@ class Teams {
 	}
 
 	/**
-	 * Gives a team new passwords, or returns those of a replacement that has already
-	 * begun. The old passwords stay valid.
+	 * Generates and stores new passwords for a team, with a change log entry, or returns
+	 * those of a replacement that has already begun. Grants the new credentials access to
+	 * the team's znode. The old passwords stay valid.
 	 */
 	NewPasswords addPasswords(TeamName name, Author author) throws KeeperException, InterruptedException {
 		TeamUsers users = prepareReplacement(name, author).begin();
@@ -265,8 +266,9 @@ class Teams {
 	}
 
 	/**
-	 * Replaces the old passwords of a team with its new ones. Rejects the request if the
-	 * team has no new passwords.
+	 * Replaces the old passwords of a team with its new ones in all its ACLs and in its
+	 * record, and writes a change log entry. Rejects the request if the team has no new
+	 * passwords.
 	 * @param force whether to proceed even if processes still use the old passwords
 	 */
 	void removeOldPasswords(TeamName name, boolean force, Author author) throws KeeperException, InterruptedException {
@@ -290,8 +292,9 @@ class Teams {
 	}
 
 	/**
-	 * Removes a team that was added over HTTP, with all its znodes, or completes an
-	 * interrupted removal. Rejects the request for a configured or unknown team.
+	 * Deletes the znodes, quota and record of a team that was added over HTTP, and writes
+	 * a change log entry, or completes an interrupted removal. Rejects the request for a
+	 * configured or unknown team.
 	 * @param id the id that the team must have, or {@code null} to remove any team of
 	 * this name
 	 * @param force whether to remove the team even if its processes are still running

@@ -108,6 +108,9 @@ class AgentController extends ConsulErrors {
 	/**
 	 * Turns the maintenance mode of a service on or off, by setting or removing the
 	 * status override {@code OUT_OF_SERVICE}.
+	 * @param enable any of Go's spellings of {@code false} to turn the mode off, or any
+	 * other value to turn it on
+	 * @param reason the reason to show in the console, if any
 	 */
 	@PutMapping("/service/maintenance/{*id}")
 	CompletableFuture<Void> maintain(@PathVariable String id, @RequestParam String enable,
@@ -222,8 +225,9 @@ class AgentController extends ConsulErrors {
 	}
 
 	/**
-	 * Stores the status and output that a client reports for a TTL check. Rejects unknown
-	 * statuses and checks without a TTL.
+	 * Stores the status and output that a client reports for a TTL check, which counts as
+	 * a heartbeat and updates the status of the instance. Rejects unknown statuses and
+	 * checks without a TTL.
 	 */
 	private CompletableFuture<Void> reportCheckStatus(String check, String status, String output,
 			HttpServletRequest request) {
@@ -243,8 +247,9 @@ class AgentController extends ConsulErrors {
 
 	/**
 	 * Replaces the check whose id is in the path with the result of the function, or
-	 * removes the check if the result is {@code null}. The future fails if the check does
-	 * not exist.
+	 * removes the check if the result is {@code null}, and updates the status of the
+	 * instance accordingly. The future completes once ZooKeeper has stored the change,
+	 * and fails if the check does not exist.
 	 */
 	private CompletableFuture<Void> updateCheck(String path, Function<HealthCheck, @Nullable HealthCheck> change,
 			HttpServletRequest request) {

@@ -92,8 +92,10 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * Lists the instances of a service with their checks, filtered by the {@code tag} and
-	 * {@code passing} parameters.
+	 * Lists the instances of a service that have all requested tags, with their checks.
+	 * The name is matched ignoring case.
+	 * @param passing a flag that, if present and not false, selects only the instances
+	 * whose checks all pass
 	 */
 	@GetMapping("/health/service/{name}")
 	Object health(@PathVariable String name, @RequestParam(required = false) @Nullable String passing,

@@ -74,6 +74,9 @@ class ConsulClients implements ClientStates.Listener {
 		states.subscribe(this);
 	}
 
+	/**
+	 * Records that all registrations have been read.
+	 */
 	@Override
 	public void loaded() {
 		this.loaded = true;
@@ -234,6 +237,9 @@ class ConsulClients implements ClientStates.Listener {
 		return found.stream().findFirst();
 	}
 
+	/**
+	 * Returns whether the state is not {@code null} and has a check with the given id.
+	 */
 	static boolean hasCheck(@Nullable ClientState state, String check) {
 		return state != null && state.checks().stream().map(HealthCheck::id).anyMatch(check::equals);
 	}

@@ -119,6 +119,9 @@ class ConsulOverview {
 			.toList();
 	}
 
+	/**
+	 * Stores the values of a service, or removes its entry if there are none.
+	 */
 	private static <T> void putOrRemove(Map<String, List<T>> byService, String service, List<T> values) {
 		if (values.isEmpty()) {
 			byService.remove(service);

@@ -157,12 +157,14 @@ class ConsulPeerSync implements AutoCloseable {
 	}
 
 	/**
-	 * Runs one round of exporting and importing instances. The copies are renewed every
-	 * ten seconds, and the exported ones also after an incomplete exchange. Only the
-	 * responsible replica imports, whereas the previous one keeps exporting until the
-	 * handover is certain. On other replicas, and until the local data is loaded, a round
-	 * just clears the cached state. Logs the first of a series of failed exchanges, and
-	 * the recovery.
+	 * Runs one round of exporting and importing instances, and of removing obsolete
+	 * copies on both sides. The copies are renewed every ten seconds, and the exported
+	 * ones also after an incomplete exchange. Logs the first of a series of failed
+	 * exchanges, and the recovery.
+	 * <p>
+	 * Only the responsible replica imports, whereas the previous one keeps exporting
+	 * until the handover is certain. On other replicas, and until the local data is
+	 * loaded, a round just clears the cached state.
 	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
@@ -232,6 +234,9 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns whether the metadata of the service contains {@code registered-by=roster}.
+	 */
 	private static boolean isExportedByRoster(JsonNode service) {
 		return service.path("Meta").path(MARKER_KEY).asString("").equals(ROSTER);
 	}

@@ -52,6 +52,10 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	 */
 	private static final Set<String> WILDCARD_ADDRESSES = Set.of("0.0.0.0", "::", "[::]");
 
+	/**
+	 * Returns the key of a Consul client's registration.
+	 * @param scope the scope in which the id is unique, usually the client's address
+	 */
 	static RegistrationKey key(String scope, String id) {
 		return new RegistrationKey(CLIENT, scope, id);
 	}
@@ -110,6 +114,9 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return key("peer " + node, id);
 	}
 
+	/**
+	 * Returns whether the registration was imported from a real Consul agent.
+	 */
 	static boolean isReplicated(ClientState state) {
 		return state.fields().path(REPLICATED).asBoolean(false);
 	}

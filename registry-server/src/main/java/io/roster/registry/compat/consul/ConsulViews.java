@@ -46,6 +46,9 @@ class ConsulViews {
 
 	private final ServiceCache<ArrayNode> tags;
 
+	/**
+	 * Creates the views, with a cache of the distinct, sorted tags of each service.
+	 */
 	ConsulViews(Directory directory, ConsulClients clients, ConsulIndex index, ConsulProperties properties) {
 		this.directory = directory;
 		this.clients = clients;
@@ -57,7 +60,7 @@ class ConsulViews {
 
 	/**
 	 * Returns the body for {@code /v1/catalog/services}, which maps each service outside
-	 * lanes to its tags.
+	 * lanes to the distinct, sorted tags of all its instances.
 	 */
 	ObjectNode tagsOfServices() {
 		ObjectNode services = JSON.objectNode();
@@ -67,6 +70,9 @@ class ConsulViews {
 		return services;
 	}
 
+	/**
+	 * Returns the names of all services in the directory, including lanes.
+	 */
 	Stream<String> serviceNames() {
 		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
 	}
@@ -117,9 +123,10 @@ class ConsulViews {
 	}
 
 	/**
-	 * Returns the Consul view of an instance. Returns {@code null} for a Consul client's
-	 * instance whose registration is not known yet, and for any other instance without an
-	 * address.
+	 * Returns the Consul view of an instance. A Consul client's instance has the id, node
+	 * and address of its registration, or results in {@code null} if the registration is
+	 * not known yet. Any other instance keeps its Roster id and has its own address as
+	 * the node, or results in {@code null} if it has no address.
 	 */
 	@Nullable Entry toEntry(Instance instance) {
 		List<String> tags = ConsulTags.read(instance.metadata());
@@ -174,6 +181,10 @@ class ConsulViews {
 		return json;
 	}
 
+	/**
+	 * Returns a node in the format of {@code /v1/catalog/nodes}, with an empty
+	 * {@code Meta}.
+	 */
 	ObjectNode toNodeJson(String name) {
 		return toNodeJson(name, "Meta");
 	}
@@ -277,6 +288,9 @@ class ConsulViews {
 	record Entry(Instance instance, String id, String node, String address, List<HealthCheck> checks, List<String> tags,
 			boolean replicated) {
 
+		/**
+		 * Returns whether no check is in the warning or critical state.
+		 */
 		boolean allChecksPass() {
 			return this.checks.stream().allMatch((check) -> check.state() == HealthCheck.State.PASSING);
 		}

@@ -215,6 +215,10 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Closes the listening sockets and all TCP connections, and interrupts the threads
+	 * without waiting for them.
+	 */
 	@Override
 	public void close() {
 		this.closed = true;

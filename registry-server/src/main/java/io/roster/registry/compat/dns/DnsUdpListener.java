@@ -183,6 +183,9 @@ final class DnsUdpListener implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Closes all sockets and the selector, which ends {@link #run()}.
+	 */
 	@Override
 	public void close() throws IOException {
 		for (SelectionKey key : List.copyOf(this.selector.keys())) {

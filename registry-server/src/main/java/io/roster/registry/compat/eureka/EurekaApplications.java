@@ -74,10 +74,12 @@ class EurekaApplications {
 	}
 
 	/**
-	 * Returns the changes since a client last fetched the list.
+	 * Returns the changes since a client last fetched the list, updating the list first
+	 * if necessary.
 	 * @param asOf the value of {@link #asOf()} at that time, or {@code null} if the
-	 * client did not send it
-	 * @return the changes, or {@link EurekaList#UNKNOWN_CHANGES}
+	 * client did not send it, which selects the changes of the last three minutes
+	 * @return the changes, or {@link EurekaList#UNKNOWN_CHANGES} if the known changes do
+	 * not reach back far enough, so that the client must fetch the whole list
 	 * @throws ProblemException if the data is not loaded yet
 	 */
 	EurekaDocument changes(@Nullable Long asOf) {
@@ -144,6 +146,9 @@ class EurekaApplications {
 		registrationIds(now).forEach((id) -> this.servicesByRegistration.add(id, service));
 	}
 
+	/**
+	 * Returns the registration ids of those instances that have one.
+	 */
 	private static Stream<String> registrationIds(List<Instance> instances) {
 		return instances.stream().map(Instance::registrationId).filter(Objects::nonNull);
 	}
@@ -153,6 +158,8 @@ class EurekaApplications {
 	 * state to the two lists, and reindexes its registrations. A changed instance is
 	 * reported as both removed and added. Returns the listed state if neither the
 	 * instances nor their records have changed.
+	 * @param hasNewRecords whether a registration record of the service has changed,
+	 * which forces a comparison even if the directory lists the same instances
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	private Service refreshService(String name, boolean hasNewRecords, List<EurekaInstance> removed,

@@ -109,6 +109,8 @@ class EurekaController {
 	 * Responds with one application, or with 404 if it has no instances. If the name is
 	 * {@code delta}, responds with the recent changes instead, and renews the
 	 * {@link #AS_OF_COOKIE} cookie unless the changes are unknown.
+	 * @param asOf the time from which a delta is needed, or {@code null} for the last
+	 * three minutes
 	 */
 	@GetMapping("/apps/{app}")
 	void application(@PathVariable String app, @CookieValue(name = AS_OF_COOKIE, required = false) @Nullable Long asOf,
@@ -248,8 +250,9 @@ class EurekaController {
 	}
 
 	/**
-	 * Overrides the status of an instance. Responds with 400 if the value is not a Eureka
-	 * status.
+	 * Overrides the status of an instance. In Roster, any value other than {@code UP}
+	 * becomes {@code OUT_OF_SERVICE}, while the original value is kept for Eureka
+	 * clients. Responds with 400 if the value is not a Eureka status.
 	 */
 	@PutMapping("/apps/{app}/{id}/status")
 	CompletableFuture<Void> override(@PathVariable String app, @PathVariable String id, @RequestParam String value,

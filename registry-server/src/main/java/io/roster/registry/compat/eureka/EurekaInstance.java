@@ -36,6 +36,8 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	/**
 	 * Creates an instance whose JSON combines the fields with the current status and
 	 * metadata, and with the given action type.
+	 * @param overrideText the Eureka status that an operator has set, to report instead
+	 * of {@code OUT_OF_SERVICE}, or {@code null} if there is none
 	 */
 	static EurekaInstance of(Instance instance, long version, ObjectNode fields, @Nullable String overrideText,
 			String action) {
@@ -66,6 +68,9 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		return this.json.get("app").asString();
 	}
 
+	/**
+	 * Returns Eureka's {@code instanceId}, which may differ from the id in Roster.
+	 */
 	String id() {
 		return this.json.get("instanceId").asString();
 	}
@@ -77,13 +82,20 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		return app() + "/" + id();
 	}
 
+	/**
+	 * Returns the effective status that is reported to Eureka clients.
+	 */
 	String status() {
 		return this.json.get("status").asString();
 	}
 
 	/**
 	 * Generates Eureka's registration fields for an instance that was not registered by a
-	 * Eureka client.
+	 * Eureka client, including the URLs of its home page and Actuator endpoints. The
+	 * service name serves as both virtual addresses and, in upper case, as the
+	 * application name. The given port is enabled as the secure port if the instance uses
+	 * TLS, and otherwise as the plain port. The {@code status} field is always
+	 * {@code UP}.
 	 */
 	static ObjectNode generateFields(Instance instance, String address, int port) {
 		String host = (address.indexOf(':') >= 0) ? "[" + address + "]" : address;

@@ -44,7 +44,11 @@ final class EurekaPages {
 		return new EurekaDocument(parts);
 	}
 
-	/** Returns the text that precedes the first application. */
+	/**
+	 * Returns the text that precedes the first application: the opening of the document,
+	 * the version as {@code versions__delta}, and the hash code unless it is
+	 * {@code null}.
+	 */
 	private static String header(Format format, long version, @Nullable String hash) {
 		StringBuilder text = new StringBuilder();
 		text.append(format.select("{\"applications\":{", "<applications>"));

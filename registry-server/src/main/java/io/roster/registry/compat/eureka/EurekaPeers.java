@@ -47,8 +47,9 @@ class EurekaPeers implements AutoCloseable {
 	}
 
 	/**
-	 * Runs one round of replication to all peers. Does nothing until the instances are
-	 * loaded.
+	 * Sends the pending registrations, cancellations and heartbeats to each peer in turn,
+	 * for all instances that did not come from a Eureka server. Blocks while they are
+	 * sent. Does nothing until the instances are loaded.
 	 */
 	private void replicate(List<EurekaPeer> peers) {
 		try {
@@ -69,6 +70,9 @@ class EurekaPeers implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stops the replication, without cancelling the instances at the peers.
+	 */
 	@Override
 	public void close() {
 		this.thread.close();

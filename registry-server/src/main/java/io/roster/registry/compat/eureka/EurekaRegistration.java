@@ -262,6 +262,8 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 	 * Normalizes a port to the form {@code {"$":8080,"@enabled":"true"}}. Clients send
 	 * either this form or a plain number. A port that is missing or not positive becomes
 	 * 0, and is disabled.
+	 * @param enabledByDefault whether a positive port is enabled if the client does not
+	 * specify that
 	 */
 	private static ObjectNode port(JsonNode node, boolean enabledByDefault) {
 		JsonNode value = node.isObject() ? node.path("$") : node;
@@ -328,6 +330,10 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return metadata;
 	}
 
+	/**
+	 * Returns the seconds as a duration, limited to the configured minimum and maximum
+	 * TTL.
+	 */
 	private static Duration clampTtl(int seconds, RegistrationProperties properties) {
 		Duration requested = Duration.ofSeconds(seconds);
 		if (requested.compareTo(properties.minTtl()) < 0) {

@@ -96,9 +96,11 @@ final class EurekaXml {
 
 	/**
 	 * Encodes a field name or an arbitrary metadata key as an XML name. Eureka clients
-	 * expect the encoding of XStream's {@code XmlFriendlyNameCoder}, except that
-	 * {@code overriddenStatus} is written in lower case, and {@code versions__delta} and
-	 * {@code apps__hashcode} are not escaped.
+	 * expect the encoding of XStream's {@code XmlFriendlyNameCoder}: {@code _} becomes
+	 * {@code __}, {@code $} becomes {@code _-}, and other special characters become
+	 * {@code _.} and four hex digits. As exceptions, {@code overriddenStatus} is written
+	 * in lower case, and {@code versions__delta} and {@code apps__hashcode} are not
+	 * escaped.
 	 */
 	static String encodeName(String name) {
 		if (name.equals("overriddenStatus")) {

@@ -99,8 +99,10 @@ final class EurekaXmlReader {
 	}
 
 	/**
-	 * Decodes the escape sequences of {@link EurekaXml#encodeName}. All other characters
-	 * are kept, because clients that do not use XStream send unescaped names.
+	 * Decodes the escape sequences of {@link EurekaXml#encodeName}: {@code __} to
+	 * {@code _}, {@code _-} to {@code $}, and {@code _.} with four hex digits to that
+	 * character. All other characters are kept, because clients that do not use XStream
+	 * send unescaped names.
 	 */
 	static String decodeName(String encoded) {
 		return ESCAPE.matcher(encoded).replaceAll((escape) -> {

@@ -63,6 +63,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return file;
 	}
 
+	/**
+	 * Creates a new file without values, to be filled with {@link #append}.
+	 */
 	static ConfigFile empty() {
 		return new ConfigFile(new TreeMap<>(), new HashSet<>(), new TreeMap<>());
 	}
@@ -254,7 +257,8 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	/**
 	 * Returns the profiles that a document applies to: the profile in the file name if
-	 * there is one, and otherwise the document's own profiles.
+	 * there is one, and otherwise the document's own profiles. An empty list means that
+	 * the document is always active.
 	 * @throws InvalidRequestException if the profile of the file is not a plain name, or
 	 * the document's profiles exclude it
 	 */

@@ -172,8 +172,9 @@ public final class RepositoryFiles {
 	}
 
 	/**
-	 * Parses and merges the files in ascending order of priority. An error message names
-	 * the file that caused it.
+	 * Parses and merges the files. A file with a profile overrides one without, and
+	 * {@link #EXTENSIONS} decides between files of the same profile. An error message
+	 * names the file that caused it.
 	 */
 	private static ConfigFile merge(List<Source> sources) {
 		Comparator<Source> priority = Comparator.comparing(Source::profile)

@@ -192,6 +192,9 @@ public final class ContextUsage {
 		return from;
 	}
 
+	/**
+	 * Returns an example that names the reporting instance, without a reason.
+	 */
 	private static Example toExample(Report report) {
 		return new Example(report.instance(), null);
 	}
@@ -226,6 +229,10 @@ public final class ContextUsage {
 			}
 		}
 
+		/**
+		 * Returns the groups in the order of their states, with the total number of
+		 * instances and the given warnings.
+		 */
 		UsageView view(List<String> warnings) {
 			return new UsageView(this.groups.values().stream().mapToInt(UsageView.Group::count).sum(),
 					List.copyOf(this.groups.values()), warnings);

@@ -76,6 +76,9 @@ final class ReportIndex {
 		return this.contexts.computeIfAbsent(path.substring(this.prefix.length()), (name) -> new ContextReports());
 	}
 
+	/**
+	 * Returns the sorted names of the contexts that any report imports or mentions.
+	 */
 	Set<String> contexts() {
 		return this.contexts.keySet();
 	}
@@ -88,6 +91,10 @@ final class ReportIndex {
 		return this.contexts.getOrDefault(name, new ContextReports());
 	}
 
+	/**
+	 * Returns the reports that the instances of the application have written, sorted by
+	 * revision, or an empty list if there are none.
+	 */
 	List<Report> ofApplication(String name) {
 		return this.applications.getOrDefault(name, List.of());
 	}

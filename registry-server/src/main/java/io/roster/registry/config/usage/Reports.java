@@ -118,8 +118,9 @@ public class Reports {
 	}
 
 	/**
-	 * Returns the values and deletions that running instances refuse, sorted by
-	 * application and property name. Must not be called on ZooKeeper's event thread.
+	 * Applies pending updates, and returns the values and deletions that running
+	 * instances refuse, sorted by application and property name. Must not be called on
+	 * ZooKeeper's event thread.
 	 */
 	public synchronized List<RefusedValue> findRefusedValues() {
 		this.changes.drain(this::update);

@@ -68,6 +68,10 @@ class LockServiceController {
 				request);
 	}
 
+	/**
+	 * Forwards a request for the queue of one lock. The {@code limit} is passed on if it
+	 * is given, and is otherwise left to the lock service.
+	 */
 	@GetMapping("/locks/{lock}")
 	ResponseEntity<byte[]> lock(@PathVariable String lock, @RequestParam(required = false) @Nullable String limit,
 			HttpServletRequest request) {

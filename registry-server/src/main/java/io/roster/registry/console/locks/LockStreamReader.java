@@ -76,6 +76,10 @@ final class LockStreamReader {
 		}
 	}
 
+	/**
+	 * Returns the time that is left of the timeout, which is zero or negative once it has
+	 * passed.
+	 */
 	private static long remainingMillis(long startNanos, long timeoutMillis) {
 		return timeoutMillis - (System.nanoTime() - startNanos) / 1_000_000;
 	}

@@ -226,6 +226,10 @@ final class LocksWatch {
 		}
 	}
 
+	/**
+	 * Returns a view of the last published queues and totals, marked as available. Sends
+	 * no request.
+	 */
 	private LocksView createSnapshot() {
 		return LocksView.of(List.copyOf(this.publishedQueues.values()), this.counts);
 	}

@@ -84,7 +84,9 @@ class BackupController {
 
 	/**
 	 * Restores the uploaded backup, or only the subtree at the given path, and records
-	 * this in the change log. A dry run only reports what would change.
+	 * this in the change log. The path {@code /} selects everything. Restoring everything
+	 * or a whole team also raises the fencing tokens, and the ACL of a team's root is
+	 * rewritten if it locks this server out. A dry run only reports what would change.
 	 * <p>
 	 * The upload is kept in a temporary file until the request ends, and a member's tar
 	 * archive is first converted to a snapshot. A member's snapshot without a transaction
@@ -161,7 +163,7 @@ class BackupController {
 	}
 
 	/**
-	 * Returns the given path without trailing slashes.
+	 * Returns the given path without trailing slashes, or {@code /} for the root.
 	 * @throws IllegalArgumentException if the result is not a valid znode path
 	 */
 	private static String normalizePath(String input) {

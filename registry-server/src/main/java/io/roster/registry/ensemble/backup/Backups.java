@@ -60,8 +60,10 @@ final class Backups {
 	}
 
 	/**
-	 * Writes all non-ephemeral znodes to the given snapshot.
-	 * @param isPartial whether to skip unreadable znodes instead of failing
+	 * Writes all non-ephemeral znodes to the given snapshot. Unreadable znodes of teams
+	 * and of running applications are always skipped, and are not counted.
+	 * @param isPartial whether to skip other unreadable or oversized znodes instead of
+	 * failing. An unreadable {@code /} or {@code /roster} always fails the backup
 	 * @return the number of skipped znodes, not counting their descendants
 	 */
 	int backUp(SnapshotWriter target, boolean isPartial) throws KeeperException, IOException, InterruptedException {
@@ -76,17 +78,24 @@ final class Backups {
 	}
 
 	/**
-	 * Restores the given backup and returns a report of the changes. Rejects a server's
-	 * snapshot unless the request allows a partial backup, and a path that cannot be
-	 * restored. Except in a dry run, writes the change log record first, and reports a
-	 * later ZooKeeper failure as an interrupted restore.
+	 * Restores the given backup and returns a report of the changes. Creates missing
+	 * znodes, overwrites data that differs, advances sequence counters, and recreates
+	 * instances with health checks. Znodes that were created after the backup are kept.
+	 * <p>
+	 * Rejects a server's snapshot unless the request allows a partial backup, and a path
+	 * that cannot be restored. Except in a dry run, writes the change log record first,
+	 * and reports a later ZooKeeper failure as an interrupted restore.
+	 * <p>
+	 * If this server is locked out of an affected team, logs in as that team and rewrites
+	 * the ACLs of the team's root and its unreadable parents. A path within a team is
+	 * restored with the team's credentials.
 	 * <p>
 	 * A full restore raises the fencing tokens first, so that they are safe even if the
 	 * restore is interrupted. The tokens of the teams are raised once the teams' znodes
 	 * have been restored. A restore of a subtree raises tokens only if the subtree is a
 	 * whole team.
 	 * @param changeRecord the operation that creates the change log record, or
-	 * {@code null} for a dry run
+	 * {@code null} for a dry run, which changes nothing
 	 */
 	RestoreView restore(Path backup, Request request, @Nullable Op changeRecord)
 			throws KeeperException, InterruptedException {
@@ -156,8 +165,9 @@ final class Backups {
 
 	/**
 	 * Writes the change log record, and then raises the fencing tokens of this
-	 * installation and of all teams without using a backup. Fails with the list of causes
-	 * if any of the tokens cannot be raised, but still raises the others.
+	 * installation and of all teams without using a backup. Logs in as each team to raise
+	 * its tokens. Fails with the list of causes if any of the tokens cannot be raised,
+	 * but still raises the others.
 	 * @param changeRecord the operation that creates the change log record
 	 */
 	void raiseTokens(Op changeRecord) throws KeeperException, InterruptedException {

@@ -68,8 +68,9 @@ final class EnsembleReader {
 
 	/**
 	 * Syncs with the leader and reads all non-ephemeral znodes into the snapshot,
-	 * blocking until done.
-	 * @param configured the teams that are defined in the configuration properties
+	 * blocking until done. Fails if {@code /} or {@code /roster} is unreadable.
+	 * @param configured the teams that are defined in the configuration properties.
+	 * Further teams are read from ZooKeeper
 	 * @return the znodes that were skipped, along with their descendants, because they
 	 * are too large or this process may not read them. Unreadable znodes of teams and of
 	 * running applications are not listed

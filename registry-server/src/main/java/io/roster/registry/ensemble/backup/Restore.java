@@ -72,8 +72,10 @@ final class Restore {
 	}
 
 	/**
-	 * Restores the znodes in scope, then advances their sequence counters and sets their
-	 * final ACLs, and finally restores the instances with health checks.
+	 * Creates or overwrites the znodes in scope, then advances their sequence counters
+	 * and sets their final ACLs, and finally restores the instances with health checks. A
+	 * refused write is recorded, and the restore continues. A dry run only records what
+	 * would change.
 	 */
 	void run() throws KeeperException, InterruptedException {
 		ZnodeRestore restore = new ZnodeRestore(this.session, this.survey.scope, this.writes);
@@ -196,6 +198,11 @@ final class Restore {
 		return instance.name() + " " + instance.address() + " " + instance.port();
 	}
 
+	/**
+	 * Returns the report of this restore: the backup's statistics, the created, changed
+	 * and refused znodes, and the other installations. Both flags are only copied into
+	 * the report.
+	 */
 	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
 				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),

@@ -230,8 +230,10 @@ final class RestoreScope {
 	}
 
 	/**
-	 * Returns whether the given znode is an explicitly declared lock. Other locks do not
-	 * need a znode until they are acquired.
+	 * Returns whether the given znode is a direct child of the lock root whose data
+	 * declares a lock. A znode of the fencing token floor never qualifies. Undeclared
+	 * locks do not need a znode until they are acquired.
+	 * @param znode a znode below the lock root
 	 */
 	private boolean isDeclaredLock(StoredZnode znode) {
 		String name = znode.path().substring(this.roots.locks().length() + 1);
@@ -284,7 +286,7 @@ final class RestoreScope {
 
 	/**
 	 * Returns whether applications may write to the given path: the tree of the locks, or
-	 * one of the two roots of the instances.
+	 * exactly the root of the instances or of the services.
 	 */
 	boolean isShared(String path) {
 		return isIn(path, this.roots.locks()) || path.equals(this.roots.instances())

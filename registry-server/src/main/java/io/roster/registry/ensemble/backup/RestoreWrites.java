@@ -53,6 +53,11 @@ final class RestoreWrites {
 
 	final boolean isDryRun;
 
+	/**
+	 * Creates an instance for this installation, with empty results.
+	 * @param maxPaths the number of paths that each list of results retains. Further
+	 * paths are only counted
+	 */
 	RestoreWrites(Znodes znodes, boolean isDryRun, int maxPaths) {
 		this(new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths), new TreeMap<>(), "", znodes,
 				isDryRun);
@@ -145,8 +150,8 @@ final class RestoreWrites {
 	}
 
 	/**
-	 * Records that the given path could not be restored. The reason is kept only if the
-	 * list of refused paths is not full.
+	 * Records the path, prefixed with the team's path if any, as refused. The reason is
+	 * kept only if the list of refused paths is not full.
 	 */
 	void recordRefusal(String path, String reason) {
 		if (this.refused.add(this.chroot + path)) {

@@ -78,13 +78,16 @@ final class SnapshotWriter implements AutoCloseable {
 		return this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
 	}
 
+	/**
+	 * Returns the number of znodes that have been added.
+	 */
 	int count() {
 		return this.count;
 	}
 
 	/**
 	 * Writes the complete snapshot to the given stream: header, ACLs, znodes and
-	 * checksum.
+	 * checksum. Flushes the stream, and leaves it open.
 	 */
 	void transferTo(OutputStream target) throws IOException {
 		this.stream.flush();

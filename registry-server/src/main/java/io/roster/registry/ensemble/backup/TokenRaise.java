@@ -37,9 +37,12 @@ record TokenRaise(Instant now, Instant lastWriteTime, long zxid, String ownLockR
 
 	/**
 	 * Raises the floor of the given lock root above both its current value and that in
-	 * the backup. Records a refusal if a write fails, if higher tokens would overflow, or
-	 * if this server's clock is more than a minute behind the data. In the last two
-	 * cases, the floor is still written. A dry run only validates the writes.
+	 * the backup. For a team, the base of this installation's saved floor also counts as
+	 * a lower bound.
+	 * <p>
+	 * Records a refusal if a write fails, if higher tokens would overflow, or if this
+	 * server's clock is more than a minute behind the data. In the last two cases, the
+	 * floor is still written. A dry run only validates the writes.
 	 * @param chroot the path of the team whose session is used, or empty for this
 	 * installation
 	 * @return whether the floor was raised without a refusal

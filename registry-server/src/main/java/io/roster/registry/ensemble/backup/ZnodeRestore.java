@@ -155,11 +155,12 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Overwrites the data of an existing znode.
+	 * Overwrites the data of an existing znode, regardless of its version.
 	 * <p>
 	 * A declared lock is deleted and recreated in one transaction instead, so its kind
 	 * can change only while it has no children. Otherwise the waiters of a mutex could
 	 * become holders of a semaphore.
+	 * @param current the stat whose version a lock must still have
 	 */
 	private CompletableFuture<ZnodeResult> update(StoredZnode znode, Stat current) {
 		List<Op> changes = new ArrayList<>();
@@ -227,7 +228,10 @@ final class ZnodeRestore {
 		return wider;
 	}
 
-	/** Returns whether the ACL entry lets the given user create and delete children. */
+	/**
+	 * Returns whether the ACL entry lets the given user, or everyone, both create and
+	 * delete children.
+	 */
 	private static boolean allowsWritingChildren(ACL entry, Id user) {
 		if ((entry.getPerms() & CHILD_PERMISSIONS) != CHILD_PERMISSIONS) {
 			return false;

@@ -31,9 +31,13 @@ class EmbeddedConfiguration {
 	static final String BUNDLE = "roster.zookeeper.ssl.bundle";
 
 	/**
-	 * Creates the embedded member from its properties. If this process's ZooKeeper client
-	 * uses TLS, the member uses the same keys and certificates, and startup fails if the
-	 * configured SSL bundle has no key.
+	 * Creates the embedded member from its properties, without starting it. If this
+	 * process's ZooKeeper client uses TLS, the member uses the same keys and
+	 * certificates, and startup fails if the configured SSL bundle has no key.
+	 * <p>
+	 * If members are listed, they must authenticate to each other, either with passwords
+	 * or with certificates from the shared secret. Passwords are installed as the
+	 * JVM-wide JAAS configuration.
 	 */
 	@Bean
 	EmbeddedMember embeddedMember(EmbeddedProperties properties, ZnodeAccess access, ObjectProvider<ClientTls> clients,

@@ -15,7 +15,8 @@ record InitialZnodes(ZnodeRoots roots) {
 	/**
 	 * Returns whether the given znode is one that an unused server also has. Below the
 	 * lock root, only the fencing token floor qualifies. Any other znode must have no
-	 * data, and be in {@code /roster}, a configured root or an ancestor of one.
+	 * data, and must be a configured root, an ancestor of one, or part of the
+	 * {@code /roster} tree.
 	 */
 	boolean contains(String path, boolean hasData) {
 		if (ZnodeRoots.isBelow(path, this.roots.locks())) {

@@ -130,7 +130,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	}
 
 	/**
-	 * Returns the finding that explains why the state of a member is unknown.
+	 * Returns the finding that explains why the state of a member is unknown: it closes
+	 * connections, has an untrusted certificate or hides its state. Any other problem is
+	 * reported as the reason why the member is unreachable.
 	 */
 	private static EnsembleFinding explainUnknown(String name, String problem) {
 		return switch (problem) {
@@ -221,10 +223,17 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			.count();
 	}
 
+	/**
+	 * Returns the state that follows from the member's status alone, without consulting
+	 * its report.
+	 */
 	private MemberState state(MemberStatus member) {
 		return MemberState.of(member, this.status.members().size());
 	}
 
+	/**
+	 * Returns the smallest number that is more than half of all voters.
+	 */
 	private int majority() {
 		return this.status.voters() / 2 + 1;
 	}

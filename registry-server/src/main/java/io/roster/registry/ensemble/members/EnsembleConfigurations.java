@@ -138,6 +138,8 @@ class EnsembleConfigurations {
 
 	/**
 	 * Returns a sentence that explains the role and the ports of the given server entry.
+	 * @param client the client address, or {@code null} to refer to the member's own
+	 * {@code zoo.cfg} instead
 	 */
 	private static String describe(ServerEntry entry, @Nullable String client) {
 		String role = entry.observer() ? "follows without a vote" : "votes";

@@ -37,6 +37,9 @@ class EnsembleController {
 		return this.monitor.view();
 	}
 
+	/**
+	 * Returns the recorded elections, newest first, without querying the members.
+	 */
 	@Operation(summary = "List the elections of the ensemble",
 			description = "Elections are detected by status requests to all members every "
 					+ "roster.ensemble.survey-interval. All replicas return the same elections. The winner and "

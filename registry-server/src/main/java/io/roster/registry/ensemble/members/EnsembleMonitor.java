@@ -157,16 +157,17 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Returns the current status of the members, running a new survey unless the cached
-	 * one is fresh. Blocks for a few seconds at most.
+	 * Returns the current status of the members. Unless the cached survey is fresh, runs
+	 * a new one, which also records changes and notifies the listeners of them. Blocks
+	 * for a few seconds at most.
 	 */
 	EnsembleStatus status() {
 		return currentSurvey().status();
 	}
 
 	/**
-	 * Returns the current diagnosis, running a new survey unless the cached one is fresh.
-	 * Blocks for a few seconds at most.
+	 * Returns the current diagnosis, with the same caching, blocking and side effects as
+	 * {@link #status()}.
 	 */
 	EnsembleView view() {
 		return currentSurvey().view();
@@ -309,6 +310,10 @@ public class EnsembleMonitor {
 		this.memberChanges.flush();
 	}
 
+	/**
+	 * Stops the periodic survey and the mirroring, without storing pending elections or
+	 * changes.
+	 */
 	@PreDestroy
 	void close() {
 		this.thread.close();

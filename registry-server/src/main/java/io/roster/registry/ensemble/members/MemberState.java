@@ -35,8 +35,10 @@ enum MemberState {
 	UNKNOWN;
 
 	/**
-	 * Derives the state of a member from its status.
-	 * @param members the number of members in the ensemble
+	 * Derives the state of a member from its status. A member without a leader is
+	 * {@link #WAITING} if it reports a reason, and {@link #LOOKING} otherwise.
+	 * @param members the number of members in the ensemble. A standalone server is
+	 * {@link #ALONE} if there are several, and {@link #SERVING} otherwise
 	 */
 	static MemberState of(MemberStatus member, int members) {
 		if (member.isServing()) {

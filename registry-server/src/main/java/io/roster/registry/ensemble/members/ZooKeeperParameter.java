@@ -53,6 +53,8 @@ enum ZooKeeperParameter {
 
 	/**
 	 * Returns the view of this parameter, with its value on each of the given members.
+	 * @param purgeHours the value that {@link #PURGE_INTERVAL} shows for every member, or
+	 * {@code null} if it is unknown. The other parameters ignore it
 	 */
 	ConfigurationView.Parameter view(List<MemberSettings> members, @Nullable Integer purgeHours) {
 		List<ConfigurationView.Value> values = members.stream().map((member) -> valueOf(member, purgeHours)).toList();

@@ -44,7 +44,8 @@ class ProtectedPaths {
 	/**
 	 * Checks that the given path is a valid znode path.
 	 * @param path the path from the request, or {@code null} if it is missing
-	 * @param sequential whether ZooKeeper will append a sequence number
+	 * @param sequential whether ZooKeeper will append a sequence number, in which case
+	 * the path may end with a slash
 	 * @return the unchanged path
 	 * @throws InvalidRequestException if the path is missing or invalid
 	 */

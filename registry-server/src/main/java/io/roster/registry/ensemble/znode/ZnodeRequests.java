@@ -31,9 +31,10 @@ import org.springframework.stereotype.Component;
 
 /**
  * Non-blocking znode operations that use this server's ZooKeeper session. Each change is
- * recorded in the change log. A returned future fails with a {@link KeeperException} if
- * ZooKeeper rejects the request, or with a {@code TimeoutException} if there is no reply
- * within ten seconds.
+ * recorded in the change log, and an expected version of {@link Znodes#ANY_VERSION} makes
+ * it unconditional. A returned future fails with a {@link KeeperException} if ZooKeeper
+ * rejects the request, or with a {@code TimeoutException} if there is no reply within ten
+ * seconds.
  */
 @Component
 @RequiredArgsConstructor

@@ -53,8 +53,9 @@ final class ZnodeStream implements StreamSource {
 	}
 
 	/**
-	 * Emits a stream event for each change that passes the filter. For the initial load
-	 * of the mirror, emits only a heartbeat.
+	 * Emits a stream event for each change that passes the filter, with only the path as
+	 * its data and the mirror's revision as its id. For the initial load of the mirror,
+	 * emits only a heartbeat.
 	 */
 	private void onMirrorEvent(MirrorEvent event, Consumer<StreamEvent> events) {
 		if (event instanceof MirrorEvent.Synced && this.awaitingInitialLoad) {
@@ -72,6 +73,9 @@ final class ZnodeStream implements StreamSource {
 		}
 	}
 
+	/**
+	 * Returns {@code created}, {@code deleted} or, for any other change, {@code changed}.
+	 */
 	private static String eventName(NodeChange change) {
 		if (change instanceof NodeChange.Created) {
 			return "created";

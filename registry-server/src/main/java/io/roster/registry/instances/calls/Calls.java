@@ -142,6 +142,9 @@ public class Calls {
 		}
 	}
 
+	/**
+	 * Stops the periodic refresh, but keeps the subscriptions and the meters.
+	 */
 	@PreDestroy
 	void close() {
 		this.thread.close();

@@ -20,6 +20,10 @@ class CallsController {
 
 	private final Calls calls;
 
+	/**
+	 * Returns the reported calls from and to the given service, or all calls if it is
+	 * {@code null}. Fails with status 503 if the data has not been loaded yet.
+	 */
 	@Operation(summary = "List who calls whom, the failing services, and the ejected instances",
 			description = "Returns up to 5,000 calls and 500 ejections, as applications with the starter report them.")
 	@GetMapping("/api/v1/calls")

@@ -235,8 +235,8 @@ final class Verdicts {
 	}
 
 	/**
-	 * Returns whether an application or service is in a lane. Lanes are experiments,
-	 * which must neither raise nor suppress an alert.
+	 * Returns whether the name of an application or service includes a lane. Lanes are
+	 * experiments, which must neither raise nor suppress an alert.
 	 */
 	private static boolean isInLane(String name) {
 		return Lanes.laneOf(name) != null;

@@ -116,8 +116,8 @@ class ServicesController {
 	}
 
 	/**
-	 * Returns a response with the current instances of a service. Fails with status 503
-	 * if the list has not been loaded yet.
+	 * Returns a JSON response with the current instances of a service, an ETag and a
+	 * {@code Content-Length}. Fails with status 503 if the list has not been loaded yet.
 	 */
 	private ResponseEntity<ServiceView> listInstances(String name) {
 		ServiceList list = this.directory.instances(name);
@@ -135,6 +135,8 @@ class ServicesController {
 	 * Opens the event stream of one service. Skips the initial snapshot if
 	 * {@code Last-Event-ID} is the current revision. An invalid name results in status
 	 * 400.
+	 * @return the emitter, or {@code null} if the stream has taken over the connection or
+	 * the client has already disconnected
 	 */
 	@Operation(summary = "Stream the changes of a service",
 			description = "Server-sent events snapshot, added, updated, removed and heartbeat. The id of an "
@@ -149,6 +151,8 @@ class ServicesController {
 
 	/**
 	 * Opens the event stream of all services, which begins with a snapshot of each.
+	 * @return the emitter, or {@code null} if the stream has taken over the connection or
+	 * the client has already disconnected
 	 */
 	@Operation(operationId = "servicesStreamAll", summary = "Stream the changes of all services",
 			description = "Begins with a snapshot of each service. The id of an event is the revision of its "
@@ -171,7 +175,8 @@ class ServicesController {
 	}
 
 	/**
-	 * Parses the {@code wait} parameter, and rejects values outside 0 to 5 minutes.
+	 * Parses the {@code wait} parameter as a duration such as {@code 30s}, and rejects
+	 * values outside 0 to 5 minutes.
 	 */
 	private static Duration parseWait(String text) {
 		Duration wait = DurationText.parse("wait", text);

@@ -304,8 +304,8 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Replaces the stored state of the check. If a backoff is in progress, ends it
-		 * and runs the check immediately.
+		 * Replaces the local copy of the stored check, without writing to ZooKeeper. If a
+		 * backoff is in progress, ends it and runs the check immediately.
 		 * @return this object
 		 */
 		ScheduledCheck update(HealthCheck check) {
@@ -376,11 +376,14 @@ final class CheckRounds implements SmartLifecycle {
 
 		/**
 		 * Processes the result of a call, unless the check is cancelled. A call that
-		 * exceeded a shortened timeout is repeated in the slow pool. Otherwise, counts
-		 * the result, notes whether the call was slow, reports a change to the mass
-		 * failure detection, and schedules the next run. Stores the result if it is the
-		 * first or differs from the stored state, provided that it has occurred often
-		 * enough in a row and is not part of a mass failure.
+		 * exceeded a shortened timeout is repeated in the slow pool with the full
+		 * timeout. Otherwise, counts the result, notes whether the call was slow, reports
+		 * a change to the mass failure detection, and schedules the next run.
+		 * <p>
+		 * Stores the result if it is the first or differs from the stored state, unless
+		 * it is part of a mass failure. A critical result must first occur
+		 * {@link Probe#failures()} times in a row, and any other result
+		 * {@link Probe#successes()} times.
 		 */
 		private void handleResult(ProbeResult result, Duration callDuration, Duration timeout, long runStartNanos) {
 			if (this.cancelled) {
@@ -431,8 +434,9 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Reports a changed result to the mass failure detection. A failure that is
-		 * already stored counts neither as passing nor as a new failure.
+		 * Marks this check as passing or, if the result is critical, as newly failing in
+		 * the mass failure detection. If the failure is already stored, removes the check
+		 * from the detection instead.
 		 */
 		private void trackMassFailure(boolean critical) {
 			if (!critical) {

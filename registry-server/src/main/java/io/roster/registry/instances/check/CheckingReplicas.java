@@ -146,7 +146,7 @@ public final class CheckingReplicas implements AutoCloseable {
 	/**
 	 * Returns whether this replica is responsible for the checks of a registration. A
 	 * replica without a connection to ZooKeeper is never responsible, because it could
-	 * not store the results.
+	 * not store the results. Neither is a replica whose znode is not in the mirror yet.
 	 * @param registrationId the id of the registration, or the name of any other task
 	 * that only one replica should perform
 	 * @return {@code true} if the registration or task is assigned to this replica

@@ -45,11 +45,18 @@ final class MassFailure<C> {
 	 */
 	private final Map<C, Long> failing = new LinkedHashMap<>();
 
+	/**
+	 * Tracks the check as passing, and discards its recorded failure, if any.
+	 */
 	void markPassing(C check) {
 		remove(check);
 		this.passing.add(check);
 	}
 
+	/**
+	 * Tracks the check as failing from now on, replacing its passing state or the time of
+	 * an earlier failure.
+	 */
 	void markNewlyFailing(C check) {
 		remove(check);
 		this.failing.put(check, this.ticker.getAsLong());

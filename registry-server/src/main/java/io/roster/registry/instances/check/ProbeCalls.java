@@ -173,8 +173,8 @@ final class ProbeCalls {
 	}
 
 	/**
-	 * Reads one line of at most {@link #MAX_LINE_LENGTH} characters, and strips trailing
-	 * whitespace.
+	 * Reads up to the end of the line or of the stream, and strips trailing whitespace. A
+	 * longer line is cut off after {@link #MAX_LINE_LENGTH} characters.
 	 */
 	private static String readLine(InputStream response) throws IOException {
 		StringBuilder line = new StringBuilder();

@@ -195,6 +195,10 @@ final class EventStore {
 		return snapshot.children(ROOT).stream().filter((node) -> node.name().startsWith(BATCH));
 	}
 
+	/**
+	 * Returns the events of the given znodes without sorting them, skipping malformed
+	 * data. An event without a zxid gets the czxid of its znode.
+	 */
 	private static Stream<EventRecord> readEvents(Stream<Node> nodes) {
 		return nodes.flatMap((node) -> EventFormat.readEvents(node).stream());
 	}
@@ -227,6 +231,8 @@ final class EventStore {
 	 * Starts the first of these tasks that is needed: writing due events, deleting
 	 * expired batches, or merging small batches. Does nothing while disconnected or while
 	 * a transaction is in progress.
+	 * @param instances supplies the registered instances for the state znode. Called only
+	 * when batches are deleted
 	 */
 	void tick(Supplier<Collection<KnownInstance>> instances) {
 		Znodes znodes = Znodes.inStepWith(this.mirror);

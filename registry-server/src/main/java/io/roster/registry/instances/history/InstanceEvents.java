@@ -59,6 +59,9 @@ final class InstanceEvents {
 		return this.knownInstances.values();
 	}
 
+	/**
+	 * Forgets all instances and session counts, without reporting any departures.
+	 */
 	void clear() {
 		this.knownInstances.clear();
 		this.instancesPerSession.clear();
@@ -133,10 +136,11 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Records a created or modified instance znode, and adds the join or update to the
-	 * list, unless this version is already known. If the znode replaces an earlier znode
-	 * at the same path, first adds an {@code UNSEEN} departure. Ignores other znodes and
-	 * copies from a reserve.
+	 * Records a created or modified instance znode, and adds an event to the list: for an
+	 * unknown znode, a join with the zxid and time of its creation; for a newer version
+	 * of a known znode, an update with those of its last modification. If the znode
+	 * replaces an earlier znode at the same path, first adds an {@code UNSEEN} departure.
+	 * Ignores other znodes and copies from a reserve.
 	 */
 	private void onCreatedOrUpdated(Node node, Instant now, List<Observation> observations) {
 		KnownInstance after = parseInstance(node);
@@ -282,6 +286,9 @@ final class InstanceEvents {
 	record KnownInstance(String path, long czxid, long mzxid, long ctime, long mtime, String service, String status,
 			long session, String registrationId, @Nullable String address, @Nullable Integer port) {
 
+		/**
+		 * Rejects a {@code null} path, service, status or registration id.
+		 */
 		KnownInstance {
 			Objects.requireNonNull(path);
 			Objects.requireNonNull(service);

@@ -128,7 +128,8 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the stored history and all instance mirrors have been read once.
+	 * Returns whether the stored history and all instance mirrors have been read once. A
+	 * {@link #restart()} does not reset this.
 	 */
 	boolean isLoaded() {
 		return this.loaded;
@@ -256,14 +257,17 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns whether the event is older than the retention period.
+	 */
 	private boolean isTooOld(EventRecord eventRecord) {
 		return eventRecord.at().isBefore(Instant.now().minus(this.retention));
 	}
 
 	/**
 	 * Publishes the queued events in order, up to the first that is not due yet. Then
-	 * evicts expired events, and lets the store do its periodic work. Does nothing while
-	 * any mirror is disconnected.
+	 * evicts expired events, and lets the store write pending events to ZooKeeper and
+	 * delete old ones. Does nothing while any mirror is disconnected.
 	 */
 	private void tick() {
 		if (mirrors().anyMatch((mirror) -> mirror.handle() == null)) {
@@ -315,6 +319,9 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stops recording and closes the store, without publishing the queued events.
+	 */
 	@Override
 	public void close() {
 		this.subscriptions.forEach(Subscription::close);

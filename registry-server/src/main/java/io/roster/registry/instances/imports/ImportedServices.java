@@ -225,6 +225,10 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		return MultiGauge.Row.of(Tags.of("service", service), () -> this.reserveUsage.getOrDefault(service, 0));
 	}
 
+	/**
+	 * Stops all imports and the notifications. The imported instances and the stored
+	 * reserves remain.
+	 */
 	@Override
 	public void close() {
 		this.subscription.close();

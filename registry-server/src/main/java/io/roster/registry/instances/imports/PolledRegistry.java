@@ -35,6 +35,10 @@ final class PolledRegistry implements RemoteRegistry {
 
 	private final Map<String, String> failing = new ConcurrentHashMap<>();
 
+	/**
+	 * Returns a live map of the error messages of the services whose last request failed,
+	 * keyed by service name.
+	 */
 	@Override
 	public Map<String, String> failures() {
 		return this.failing;

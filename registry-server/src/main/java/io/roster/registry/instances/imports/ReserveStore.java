@@ -58,6 +58,9 @@ final class ReserveStore implements AutoCloseable {
 		this.mirror = coordination.mirror(ReserveFormat.ROOT, MirrorOptions.withData());
 	}
 
+	/**
+	 * Returns whether the reserve znodes have been read at least once.
+	 */
 	boolean isLoaded() {
 		return this.mirror.snapshot().loaded();
 	}
@@ -111,8 +114,10 @@ final class ReserveStore implements AutoCloseable {
 
 	/**
 	 * Writes those of the given reserves that have changed, deletes those without
-	 * instances, and blocks until the writes have ended. Failures are not thrown, and
-	 * only the first of consecutive failures is logged. The next call retries the write.
+	 * instances, and blocks until the writes have ended. Instances that do not fit into a
+	 * znode are omitted, and the reserves of other services are left unchanged. Failures
+	 * are not thrown, and only the first of consecutive failures is logged. The next call
+	 * retries the write.
 	 */
 	void write(String centre, Map<String, Map<String, InstanceData>> services) {
 		ImportedInstances.writeAll(services.entrySet(), (each) -> write(each.getKey(), centre, each.getValue()),
@@ -164,7 +169,8 @@ final class ReserveStore implements AutoCloseable {
 
 	/**
 	 * Returns the number of instances that did not fit into the znode when this replica
-	 * last wrote the reserve.
+	 * last serialized the reserve, whether or not the result was then written. Returns 0
+	 * if this replica has never serialized the reserve, or if its latest list was empty.
 	 */
 	int countOmittedInstances(String service, String centre) {
 		SerializedReserve last = this.formatted.get(path(service, centre));

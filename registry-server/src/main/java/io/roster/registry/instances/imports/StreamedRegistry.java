@@ -123,7 +123,8 @@ final class StreamedRegistry implements RemoteRegistry {
 
 	/**
 	 * Marks the lists as stale for the given reason, or as current if the reason is
-	 * {@code null}. Logs the beginning and the end of a problem.
+	 * {@code null}. Lists that are already stale keep their {@link #staleSince()}. Logs
+	 * the beginning and the end of a problem.
 	 */
 	private void setStale(@Nullable String reason) {
 		if (reason != null && this.problem == null) {
@@ -266,9 +267,10 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 
 		/**
-		 * Applies the data of an event to the stale state, the completeness flag and, if
-		 * the service is imported, its instances. Ignores overflow events and the events
-		 * of a closed connection.
+		 * Adopts the {@code stale} flag of an event, and updates the instances of its
+		 * service if that is imported. A heartbeat marks the snapshots as complete if it
+		 * says so or, from an older server, if it is the second in a row that is not
+		 * stale. Ignores overflow events and the events of a closed connection.
 		 */
 		private void handleEvent(JsonNode data) {
 			synchronized (StreamedRegistry.this) {

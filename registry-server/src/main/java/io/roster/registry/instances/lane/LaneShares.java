@@ -76,9 +76,10 @@ public class LaneShares {
 
 	/**
 	 * Sets the share of a lane and records the change in the change log, creating the
-	 * znode if necessary. The future completes with all shares once the local mirror
-	 * shows the change. It fails for an invalid percentage, and for a share of 0 for an
-	 * unknown lane while another lane has a share.
+	 * znode if necessary. A share of 0 removes the lane's share. The future completes
+	 * with all shares once the local mirror shows the change. It fails for an invalid
+	 * percentage, for a total above 100, and for a share of 0 for an unknown lane while
+	 * another lane has a share.
 	 * @param hasInstances whether the lane has instances. A lane with neither instances
 	 * nor a share is unknown
 	 */
@@ -92,9 +93,9 @@ public class LaneShares {
 	}
 
 	/**
-	 * Reads the shares, and writes the new share and its change log entry in one
-	 * transaction. Retries after a concurrent modification. Rejects an invalid
-	 * percentage, and a share of 0 for an unknown lane while another lane has a share.
+	 * Reads the shares, writes the new share and its change log entry in one transaction,
+	 * and completes with all shares. Retries after a concurrent modification. Rejects the
+	 * same values as {@link #set}.
 	 */
 	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, boolean hasInstances,
 			Author author) {

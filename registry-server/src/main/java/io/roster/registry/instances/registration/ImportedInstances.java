@@ -98,7 +98,9 @@ public final class ImportedInstances {
 	}
 
 	/**
-	 * Returns whether this replica has registered the instance with the given data.
+	 * Returns whether the cached registration of the instance has the given data, without
+	 * a request to ZooKeeper. Returns {@code false} for {@code null} data, after a failed
+	 * write, and after {@link #forget}.
 	 */
 	public boolean hasImported(RegistrationKey key, @Nullable InstanceData data) {
 		ClientRegistration written = this.imported.get(key);

@@ -40,9 +40,15 @@ final class OwnApiRegistrations {
 	private final BiConsumer<String, CompletableFuture<?>> withdrawIfUnconfirmed;
 
 	/**
-	 * Registers an instance under a new id. The future completes once this replica sees
-	 * the instance, or fails after at most ten seconds. Data that is too large is
-	 * rejected immediately with an exception.
+	 * Registers an instance under a new id, subject to the {@link RegistrationLimits}.
+	 * The instance inherits the operators' edits of its newest predecessor at the same
+	 * address, and replaces expired predecessors. With a check, it also replaces the
+	 * caller's checked instances at that address.
+	 * <p>
+	 * The future completes once this replica sees the instance, or fails after at most
+	 * ten seconds. After a timeout or a lost connection, a checked instance that replaced
+	 * no live one is removed again. Data that is too large is rejected immediately with
+	 * an exception.
 	 */
 	CompletableFuture<InstanceWithTtl> register(ClientRegistration requested, RegistrationOwner caller) {
 		// Throws if the data is too large.
@@ -75,9 +81,11 @@ final class OwnApiRegistrations {
 
 	/**
 	 * Plans one attempt to create the registration, which inherits check results and
-	 * operators' edits from its {@link Predecessors}. If the instance has checks and
-	 * replaces no existing instance, also arranges for its removal in case the write
-	 * remains unconfirmed.
+	 * operators' edits from its {@link Predecessors} and deletes those that it replaces.
+	 * If the instance has checks and replaces no existing instance, also arranges for its
+	 * removal in case {@code response} fails with a timeout or a lost connection.
+	 * @param isLastTry whether this is the last attempt, which still inherits from the
+	 * predecessors but neither checks their versions nor deletes them
 	 */
 	private RegistrationPlan plan(StoredRegistration empty, ClientRegistration requested, RegistrationOwner caller,
 			CompletableFuture<?> response, boolean isLastTry) {

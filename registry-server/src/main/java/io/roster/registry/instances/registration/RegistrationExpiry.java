@@ -361,8 +361,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	}
 
 	/**
-	 * Sends the transaction that removes an expired registration, and passes the reply to
-	 * {@link #handleExpiryReply} on the executor.
+	 * Sends the transaction that removes an expired registration, provided that its
+	 * record still has the version of the deadline. The record is kept if it must retain
+	 * operators' edits that no successor at the same address has inherited. Passes the
+	 * reply to {@link #handleExpiryReply} on the executor.
 	 */
 	private void expire(Deadline due) {
 		StoredRegistration found = this.table.findInMirrors(due.path());

@@ -125,6 +125,10 @@ public record RegistrationKey(String client, String scope, String id) {
 		return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
 	}
 
+	/**
+	 * Returns whether all characters between {@code from} (inclusive) and {@code to}
+	 * (exclusive) are allowed.
+	 */
 	private static boolean consistsOf(String text, int from, int to, IntPredicate allowed) {
 		for (int i = from; i < to; i++) {
 			if (!allowed.test(text.charAt(i))) {

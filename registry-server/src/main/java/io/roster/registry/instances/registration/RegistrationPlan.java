@@ -42,7 +42,8 @@ record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, StoredRe
 	}
 
 	/**
-	 * Returns a copy whose operations are the concatenation of the two lists.
+	 * Returns a copy whose operations are the concatenation of the two lists. The
+	 * {@link #plainDeletes()} are unchanged.
 	 */
 	private RegistrationPlan withOps(List<Op> first, List<Op> second) {
 		List<Op> all = Stream.concat(first.stream(), second.stream()).toList();

@@ -338,8 +338,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 * are preserved, except that an override of {@code UP} ends when the client's own
 		 * status changes.
 		 * @param requested the data that the client has now submitted
-		 * @param published the data in the instance znode, or {@code null} if the znode
-		 * is gone
+		 * @param published the data in the instance znode, whose direct edits are
+		 * preserved too, or {@code null} if the znode is gone
 		 */
 		ClientData afterRegistration(ClientRegistration requested, @Nullable InstanceData published) {
 			ClientData before = withDirectEdits(published);

@@ -81,8 +81,9 @@ final class RegistrationRepair {
 
 	/**
 	 * Returns whether the registration has an orphaned instance, or a record with checks
-	 * but no instance. A record without checks needs no repair, because it expires if its
-	 * client does not return.
+	 * but no instance. An instance is orphaned if its record is missing or belongs to
+	 * another instance. A record without checks needs no repair, because it expires if
+	 * its client does not return.
 	 */
 	private static boolean isBroken(StoredRegistration found) {
 		return !found.orphans().isEmpty() || (found.instanceNode() == null && !found.checks().isEmpty());

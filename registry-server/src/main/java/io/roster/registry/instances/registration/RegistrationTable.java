@@ -184,8 +184,10 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the zxid that the instance mirror has reached with the event. Only a full
-	 * load, a creation or a deletion changes the value.
+	 * Returns the zxid that the instance mirror has reached with the event: the revision
+	 * of the snapshot for a full load, the czxid for a creation, and the zxid of a
+	 * deletion if it is higher than {@link #latestZxid}. In all other cases, returns
+	 * {@link #latestZxid}.
 	 */
 	private long latestZxidAfter(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
@@ -470,7 +472,9 @@ final class RegistrationTable implements AutoCloseable {
 
 	/**
 	 * Combines the record znode with the mirrored instances at the given paths into a
-	 * registration.
+	 * registration. Selects the instance that was created together with the record, or
+	 * else the newest, and treats the rest as orphans. If the record is {@code null}, all
+	 * instances are orphans.
 	 */
 	private StoredRegistration join(String recordPath, @Nullable Node record, List<String> instancePaths) {
 		Snapshot snapshot = this.instances.snapshot();

@@ -106,8 +106,9 @@ final class RegistrationWriter {
 	}
 
 	/**
-	 * Commits the plan subject to the {@link RegistrationLimits}, unless the write is
-	 * exempt from them.
+	 * Reserves space for the growth of the registration in the
+	 * {@link RegistrationLimits}, and commits the plan. Throws without writing if a limit
+	 * would be exceeded. A request without a charged owner bypasses the limits.
 	 */
 	private CompletableFuture<Reply> commitWithinLimits(WriteRequest write, StoredRegistration found,
 			RegistrationPlan plan) {
@@ -148,6 +149,8 @@ final class RegistrationWriter {
 		/**
 		 * Returns the plan for the current state of the registration, or throws an
 		 * exception to reject the write.
+		 * @param isLastTry whether no retry follows a conflict, so that the plan should
+		 * omit optional operations that may cause one
 		 */
 		RegistrationPlan plan(StoredRegistration found, boolean isLastTry);
 

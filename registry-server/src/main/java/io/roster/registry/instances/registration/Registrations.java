@@ -84,10 +84,13 @@ public final class Registrations {
 	}
 
 	/**
-	 * Registers an instance, or updates it if it already exists.
+	 * Registers an instance, or updates it if it already exists, subject to the size
+	 * limits. An update replaces the health checks and preserves the operators' edits. A
+	 * new instance inherits the edits of its {@link Predecessors} at the same address.
 	 * @param key the client's key for the instance
 	 * @param requested the data that the client has submitted
-	 * @param caller the sender of the request
+	 * @param caller the sender of the request, which must be the owner or an operator if
+	 * the registration has an owner
 	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
@@ -234,7 +237,10 @@ public final class Registrations {
 	}
 
 	/**
-	 * Registers an instance under a generated id.
+	 * Registers an instance under a generated id, subject to the size limits. The
+	 * instance inherits the operators' edits of its {@link Predecessors} at the same
+	 * address. An instance with checks replaces the caller's earlier checked instances
+	 * there. If it replaces none, it is withdrawn after a timeout or a lost reply.
 	 * @param requested the data that the client has submitted. An instance with checks
 	 * needs no heartbeats
 	 * @param caller the sender of the request
@@ -406,7 +412,8 @@ public final class Registrations {
 	 * record less than a third of the TTL ago.
 	 * @param id the name of the instance znode
 	 * @param caller the sender of the request
-	 * @return a future with the renewed instance
+	 * @return a future with the renewed instance. It fails if the instance is gone, was
+	 * not registered over HTTP, or may not be renewed by the caller
 	 */
 	CompletableFuture<InstanceWithTtl> heartbeat(String id, RegistrationOwner caller) {
 		return Tasks.withTimeout(this.heartbeats
@@ -437,11 +444,13 @@ public final class Registrations {
 	}
 
 	/**
-	 * Deregisters an instance gracefully, so that consumers drop it immediately.
+	 * Deregisters an instance gracefully, so that consumers drop it immediately, and
+	 * discards its operators' edits. Does nothing if the instance is already gone.
 	 * @param id the name of the instance znode
 	 * @param caller the sender of the request
 	 * @return a future that completes after the removal, with whether the instance
-	 * existed
+	 * existed. It fails if the instance was not registered over HTTP, or if the caller
+	 * may not remove it
 	 */
 	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
 		return remove(RegistrationLookup.ofInstance(this.table, id),

@@ -157,7 +157,8 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 
 	/**
 	 * Returns the client data with the operators' edits that a successor inherits, or
-	 * {@code null} if there is nothing to inherit.
+	 * {@code null} if there is nothing to inherit. These are the retained edits of an
+	 * expired instance, or those that a live instance would retain if it expired now.
 	 */
 	@Nullable ClientData operatorData() {
 		RegistrationRecord retained = isExpired() ? this.record : recordAfterExpiry();

@@ -71,7 +71,9 @@ public record ChangeLogEntry(Area area, Action action, String path, @Nullable St
 	}
 
 	/**
-	 * Creates the entry for a change of a lane's share of the traffic.
+	 * Creates the entry for a change of a lane's share of the traffic. The entry has the
+	 * detail {@code share}, and the old and new percentage of this lane as its values,
+	 * such as {@code 5%}.
 	 * @param lane the name of the lane
 	 * @param before the shares of all lanes before the change
 	 * @param after the shares of all lanes after the change

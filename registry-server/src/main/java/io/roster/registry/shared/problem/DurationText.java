@@ -14,10 +14,11 @@ public final class DurationText {
 	}
 
 	/**
-	 * Parses a duration such as {@code 30s}, {@code 1h30m} or {@code PT30S}.
+	 * Parses a duration such as {@code 30s}, {@code 1h30m} or {@code PT30S}. Any number
+	 * other than 0 requires a unit.
 	 * @param field the name of the parameter or field, for the error response
 	 * @param text the text to parse
-	 * @return the duration
+	 * @return the duration, which may be negative
 	 * @throws InvalidRequestException if the text is not a duration
 	 */
 	public static Duration parse(String field, String text) {

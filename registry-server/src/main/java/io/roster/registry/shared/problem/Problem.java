@@ -252,7 +252,7 @@ public enum Problem implements ProblemType {
 	 * would wrongly suggest that there is no data.
 	 * @param loaded whether the data has been loaded
 	 * @param refusal supplies the reason why ZooKeeper refuses the read, or {@code null}
-	 * if it does not
+	 * if it does not. Used only for the error message
 	 * @throws ProblemException of the type {@link #NOT_READ_YET}, with a retry delay of
 	 * one second, if the data has not been loaded
 	 */

@@ -117,7 +117,8 @@ public final class Api {
 
 	/**
 	 * Sends a GET request and returns the body from the first server that has current
-	 * data.
+	 * data. That server is tried first from then on, and those with stale data or a
+	 * server error are added to {@link #impairedServers()}.
 	 * @throws Failure if a server rejects the request, or no server has current data
 	 */
 	public JsonObject get(String path) {
@@ -205,7 +206,7 @@ public final class Api {
 	 * Executes a request with a long timeout, such as a file upload or download.
 	 * @param transfer the callback that performs the exchange. For {@code GET}, it is
 	 * retried with the next server if a server is unavailable. For other methods, it runs
-	 * only once
+	 * only once, after a probe has selected a server if there are several
 	 */
 	public <T> T transfer(String method, String path, Attempt<HttpURLConnection, T> transfer) {
 		Attempt<URI, T> attempt = (url) -> {
@@ -532,8 +533,9 @@ public final class Api {
 		}
 
 		/**
-		 * Returns the age of stale data, or {@link Long#MAX_VALUE} for any other response
-		 * so that server errors rank last.
+		 * Returns the age of stale data, or 0 if the server does not state it. Returns
+		 * {@link Long#MAX_VALUE} for a response that is not stale, so that server errors
+		 * rank last.
 		 */
 		private long ageMs() {
 			return isStale() ? parseBody().getLong("ageMs") : Long.MAX_VALUE;

@@ -53,7 +53,8 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	}
 
 	/**
-	 * Returns whether the instance has left without a normal stop.
+	 * Returns whether the instance has left with any cause other than a normal stop
+	 * ({@code CLOSED}), including an unknown cause.
 	 */
 	public boolean isLoss() {
 		return hasLeft() && !this.cause.equals("CLOSED");

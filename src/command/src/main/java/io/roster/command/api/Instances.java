@@ -38,6 +38,7 @@ public final class Instances {
 	/**
 	 * Finds an instance by its id, its address with the port, or its address alone,
 	 * ignoring case.
+	 * @param service the name of the service, used only in error messages
 	 * @throws Failure if none or several match
 	 */
 	public static JsonObject find(List<JsonObject> all, String service, String instance) {

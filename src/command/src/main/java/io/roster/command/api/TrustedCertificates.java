@@ -37,6 +37,7 @@ public final class TrustedCertificates {
 
 	/**
 	 * Creates an SSL context that trusts the certificates in the given file.
+	 * @param content the reader for the file, which caches the content of a pipe
 	 * @param source the option or environment variable that names the file, for error
 	 * messages
 	 * @throws Failure if the file cannot be read or contains no certificates

@@ -48,9 +48,10 @@ public record ConfigDiff(String application, JsonObject json) {
 	}
 
 	/**
-	 * Prints the changes, with a heading for each profile, or a message that the
-	 * application already has these values.
-	 * @param implied the name that needs no heading at the top, if any
+	 * Prints the changes under headings such as "orders:" and "orders,dev:", or a message
+	 * that the application already has these values.
+	 * @param implied the name whose heading is omitted if it comes first, or {@code null}
+	 * to print all headings
 	 */
 	public void print(Terminal terminal, @Nullable String implied) {
 		String heading = implied;

@@ -122,6 +122,9 @@ public final class ConfigRepository {
 		}
 	}
 
+	/**
+	 * Returns the normalized absolute path, without resolving symbolic links.
+	 */
 	private static Path absolute(Path path) {
 		return path.toAbsolutePath().normalize();
 	}

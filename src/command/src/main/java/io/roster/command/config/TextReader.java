@@ -26,8 +26,9 @@ public final class TextReader {
 	private @Nullable Charset encoding;
 
 	/**
-	 * Returns the text of a file, or of standard input for {@code -}. Recognizes UTF-8
-	 * and UTF-16, and otherwise falls back to {@link #decodeLegacyEncoding}.
+	 * Returns the text of a file, or of standard input for {@code -}, without a byte
+	 * order mark. Recognizes UTF-8 and UTF-16 regardless of {@code --encoding}, and
+	 * otherwise falls back to {@link #decodeLegacyEncoding}.
 	 * @throws Failure if the file cannot be read or decoded, or exceeds 4 MB
 	 */
 	public String read(String file, Terminal terminal) {

@@ -182,7 +182,8 @@ final class JobProcesses {
 		}
 
 		/**
-		 * Reads the status of a process. Returns {@code null} if the process has exited.
+		 * Reads the status of a process. Returns {@code null} if the process has exited,
+		 * even if it remains as a zombie.
 		 */
 		static @Nullable Stat of(String pid) {
 			String line = readProcFile(pid, "stat");

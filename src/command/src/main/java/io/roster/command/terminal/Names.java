@@ -32,7 +32,11 @@ public final class Names {
 		return names;
 	}
 
-	/** Returns all names: in the heading's line if they fit, otherwise one per line. */
+	/**
+	 * Returns lines with the heading and all names. The names follow the heading on the
+	 * same line, separated by commas, if they fit. Otherwise each name has an indented
+	 * line below the heading.
+	 */
 	public static List<String> lines(String heading, List<String> names) {
 		if (fitting(names).size() == names.size()) {
 			return List.of(heading + " " + String.join(", ", names));

@@ -58,7 +58,7 @@ public final class Terminal {
 	}
 
 	/**
-	 * Prints a human-readable line, unless {@code --json} is set.
+	 * Prints a human-readable line without escaping it, unless {@code --json} is set.
 	 */
 	public void print(String line) {
 		if (!this.isJson) {
@@ -67,8 +67,9 @@ public final class Terminal {
 	}
 
 	/**
-	 * Prints a value, unless {@code --json} is set. On a terminal, control characters
-	 * other than line feeds and tabs are escaped. A pipe receives the exact text.
+	 * Prints a value and a line break, unless {@code --json} is set. On a terminal,
+	 * control characters other than line feeds and tabs are escaped. A pipe receives the
+	 * exact text.
 	 */
 	public void printValue(String text) {
 		if (!this.isTerminal) {
@@ -80,7 +81,8 @@ public final class Terminal {
 	}
 
 	/**
-	 * Prints an escaped message to standard error, prefixed with the command's name.
+	 * Prints an escaped message to standard error, prefixed with the command's name, even
+	 * if {@code --json} is set. A missing message is printed as "null".
 	 */
 	public void printError(@Nullable String message) {
 		this.err.println("roster: " + escape(String.valueOf(message)));

@@ -193,7 +193,7 @@ final class ChangeQueue {
 	 * Requests the node's data, then resolves the change and publishes the changes that
 	 * are ready. Data above the mirror's size limit is dropped. The change resolves to a
 	 * node without stat and data if access is denied, and to {@code null} if the node is
-	 * missing.
+	 * missing. Any other error ends the watch.
 	 */
 	private void readData(PendingChange change) {
 		change.reading = true;
@@ -217,7 +217,7 @@ final class ChangeQueue {
 	/**
 	 * Requests the stat of a node, passes it to the callback, and then publishes the
 	 * changes that are ready. The stat is {@code null} if the node is missing or access
-	 * is denied.
+	 * is denied. Any other error ends the watch without calling the callback.
 	 */
 	private void readStat(String path, Consumer<@Nullable Stat> callback) {
 		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {
@@ -438,8 +438,8 @@ final class ChangeQueue {
 		}
 
 		/**
-		 * Creates a node without stat and data from the event alone. For a write, the
-		 * czxid comes from the known node.
+		 * Creates a node without stat and data from the event alone. A write to a known
+		 * node keeps that node's czxid. Otherwise the czxid is {@link #creationZxid()}.
 		 */
 		Node nodeFromEvent(@Nullable Node known) {
 			long czxid = (this.type == EventType.NodeDataChanged && known != null) ? known.czxid() : creationZxid();
@@ -447,8 +447,9 @@ final class ChangeQueue {
 		}
 
 		/**
-		 * Marks this change as ready to publish. If the event had no zxid, takes the zxid
-		 * from the node's stat.
+		 * Stores the node and marks this change as ready to publish. If the event had no
+		 * zxid, uses the node's czxid for a creation, its mzxid for a write, or 0 if
+		 * there is no stat.
 		 * @param node the node that was read, or {@code null} if it no longer exists
 		 */
 		void resolve(@Nullable Node node) {

@@ -166,9 +166,11 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Performs a TLS handshake as ZooKeeper's client would, then closes the connection.
-	 * Waits briefly before closing, because with TLS 1.3 a rejection arrives after the
-	 * handshake.
+	 * Performs a TLS handshake with host name verification, as ZooKeeper's client would,
+	 * then closes the connection. Waits briefly before closing, because with TLS 1.3 a
+	 * rejection arrives after the handshake.
+	 * @param settings the allowed protocols and cipher suites, or {@code null} for the
+	 * context's defaults
 	 */
 	private void tryHandshake(SSLContext context, @Nullable ClientTls settings) throws IOException {
 		try (Socket plain = open();

@@ -112,7 +112,9 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Wraps an existing client. The caller remains responsible for closing the client.
+	 * Wraps an existing client and starts the background thread. A missing chroot is
+	 * created once the client is connected. The caller remains responsible for closing
+	 * the client.
 	 * @param client a started client
 	 * @param options the timing options and the client's credentials. The client is not
 	 * reconfigured
@@ -136,9 +138,10 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Creates and starts a new client. Returns without waiting for the client to connect.
+	 * Creates and starts a new client and the background thread. Returns without waiting
+	 * for the client to connect.
 	 * @param connectString comma-separated {@code host:port} pairs, with an optional
-	 * chroot
+	 * chroot, which is created if it is missing
 	 * @param sessionTimeout the requested session timeout, which the server limits to
 	 * between 2 and 20 ticks
 	 * @param options the timing options, credentials and TLS settings
@@ -411,6 +414,9 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Unregisters the mirror from this connection, without closing it.
+	 */
 	void removeMirror(SubtreeMirror mirror) {
 		this.mirrors.remove(mirror);
 	}

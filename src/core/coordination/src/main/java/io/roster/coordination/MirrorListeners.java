@@ -34,6 +34,10 @@ final class MirrorListeners {
 		};
 	}
 
+	/**
+	 * Removes all listeners, including those still waiting for their initial events. A
+	 * notification in progress runs to completion.
+	 */
 	void clear() {
 		this.newSubscribers.clear();
 		this.entries.clear();

@@ -95,9 +95,9 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 
 	/**
 	 * Returns options for a mirror of only the ephemeral nodes of this process's session,
-	 * intended for processes that only write. No other nodes are watched, so changes to
-	 * the nodes of other sessions cause no load on the ensemble or this process. The
-	 * snapshot does not contain the root.
+	 * with their data, intended for processes that only write. No other nodes are
+	 * watched, so changes to the nodes of other sessions cause no load on the ensemble or
+	 * this process. The snapshot does not contain the root.
 	 * <p>
 	 * The mirror lists the session's nodes once per
 	 * {@linkplain CoordinationOptions#heartbeat() heartbeat};

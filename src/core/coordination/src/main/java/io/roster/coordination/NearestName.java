@@ -15,11 +15,12 @@ public final class NearestName {
 	}
 
 	/**
-	 * Returns the candidate with the smallest edit distance to the given name, ignoring
-	 * case. The distance may be up to a third of the name's length or two edits,
+	 * Returns the first candidate with the smallest edit distance to the given name,
+	 * ignoring case. The distance may be up to a third of the name's length or two edits,
 	 * whichever is more, and must be less than the name's length.
 	 * @param name the possibly mistyped name
-	 * @param candidates the known names. A candidate that equals the name is skipped
+	 * @param candidates the known names. A candidate that equals the name exactly is
+	 * skipped
 	 * @return the nearest candidate, or {@code null} if none is close enough
 	 */
 	public static @Nullable String of(String name, Collection<String> candidates) {

@@ -61,8 +61,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Checks that access to the root is not denied, then continues with
-	 * {@link #watchConnection}.
+	 * Checks access to the root asynchronously, then continues with
+	 * {@link #watchConnection}. A missing root is accepted. Denied access or any other
+	 * error ends this watch.
 	 */
 	@Override
 	void start() {
@@ -163,9 +164,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Publishes the nodes just read together with the unchanged nodes: as a full sync the
-	 * first time, and as differences afterwards. Lists the nodes again if events arrived
-	 * during the read.
+	 * Ends the read and publishes its nodes together with the unchanged nodes: as a full
+	 * sync the first time, and as differences afterwards. The revision is the last zxid
+	 * that the handle has seen; a full sync uses {@code newestZxid} if that is higher.
+	 * Lists the nodes again if events arrived during the read.
 	 */
 	@Override
 	void finishReading(Collection<Node> read, long newestZxid) {
@@ -213,8 +215,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * Returns one read per known node, because the deletion of an unreadable node
 	 * produces no event. Each read lists the node's children, which yields the smallest
 	 * response. Without known nodes, reads {@link #connectionPath}.
+	 * @param maxBytes ignored, because the responses are small
 	 * @return an empty list if the session's nodes must be listed instead: the mirror
-	 * does not use announcements, has too many nodes, or has a new announcement
+	 * does not use announcements, has more than {@link ReadBatches#MAX_BATCH_SIZE} nodes,
+	 * or has a new announcement
 	 */
 	@Override
 	List<Op> probe(int maxBytes) {

@@ -474,7 +474,9 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Returns whether the path belongs to one of the given parts.
+	 * Returns whether the path belongs to one of the given parts, as determined by its
+	 * first segment below the root. Always {@code false} for the root itself, and if this
+	 * is not an on-demand mirror.
 	 */
 	boolean isPartOf(String path, Set<String> partNames) {
 		UnaryOperator<String> partOf = this.options.partOf();
@@ -495,8 +497,9 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Publishes any differences between the snapshot and the given nodes. Called when the
-	 * session's own nodes have been read again on the same connection.
+	 * Replaces the snapshot with the given nodes, using the zxid as its revision, and
+	 * notifies the listeners of the differences. Does nothing if there are none. Called
+	 * when the session's own nodes have been read again on the same connection.
 	 */
 	void publishDifferences(Collection<Node> nodes, long zxid) {
 		TreeSnapshot after = TreeSnapshot.of(this.root, zxid, nodes);

@@ -186,6 +186,11 @@ class SubtreeWatch {
 		startReading(Scope.ALL, List.of(root()));
 	}
 
+	/**
+	 * Replaces the current reader with one that reads the given paths asynchronously and
+	 * passes the result to {@link #finishReading}. The scope determines whether
+	 * descendants are included.
+	 */
 	void startReading(Scope scope, Collection<String> paths) {
 		this.reader = new SubtreeReader(this.mirror, this, scope, paths);
 		this.reader.proceed();
@@ -229,9 +234,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Publishes the result of a completed read: as a full sync the first time, and as
-	 * additional parts afterwards. Then starts any part read or listing that has become
-	 * necessary in the meantime.
+	 * Ends a completed read and publishes its result. The first read creates the change
+	 * queue and is published as a full sync, with the given zxid as its revision. Later
+	 * reads are published as additional parts, and ignore the zxid. Then starts any part
+	 * read or listing that has become necessary in the meantime.
 	 */
 	void finishReading(Collection<Node> nodes, long newestZxid) {
 		Set<String> read = this.partsBeingRead;
@@ -487,7 +493,8 @@ class SubtreeWatch {
 
 	/**
 	 * Marks this watch as out of sync, and notifies the reader and the queue that the
-	 * connection is lost.
+	 * connection is lost. The paths being read are then suspected of oversized responses,
+	 * and the steps that wait for queued changes are run.
 	 */
 	void onConnectionLost() {
 		this.inSync = false;

@@ -105,6 +105,10 @@ final class TlsClientConfig extends ZKClientConfig {
 		return super.getProperty(key);
 	}
 
+	/**
+	 * Looks up the property through {@link #getProperty(String)}, and returns the default
+	 * value if it is not set.
+	 */
 	@Override
 	public String getProperty(String key, String defaultValue) {
 		String value = getProperty(key);

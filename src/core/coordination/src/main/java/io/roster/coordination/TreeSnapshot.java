@@ -171,6 +171,10 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return new TreeSnapshot(this.root, this.loaded, revision, this.rootNode, this.byParent, this.size);
 	}
 
+	/**
+	 * Returns a summary with the root, the revision, and either the number of nodes or
+	 * "unread".
+	 */
 	@Override
 	public String toString() {
 		String content = this.loaded ? this.size + " nodes" : "unread";

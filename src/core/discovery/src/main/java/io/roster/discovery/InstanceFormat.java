@@ -62,7 +62,9 @@ public final class InstanceFormat {
 	}
 
 	/**
-	 * Serializes an instance with the given URI template.
+	 * Serializes an instance with the given URI template. The status is stored in the
+	 * metadata, and the port of a secure instance as both {@code port} and
+	 * {@code sslPort}.
 	 * @param service the name of the service
 	 * @param registrationId the unique id of the registration
 	 * @param since the time at which the registration was requested
@@ -150,6 +152,9 @@ public final class InstanceFormat {
 		throw new IllegalArgumentException("its data has a " + name + " in another program's format");
 	}
 
+	/**
+	 * Encodes the JSON as UTF-8, without checking its size.
+	 */
 	private static byte[] serialize(JsonNode node) {
 		try {
 			return MAPPER.writeValueAsBytes(node);

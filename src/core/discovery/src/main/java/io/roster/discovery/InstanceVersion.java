@@ -83,6 +83,10 @@ public record InstanceVersion(Instance instance, long revision) {
 		return id != null && EUREKA_OR_CONSUL.matcher(id).matches();
 	}
 
+	/**
+	 * Returns whether the instance has an address and the status {@code UP}, even if it
+	 * is a suspect.
+	 */
 	public boolean routable() {
 		return this.instance.routable();
 	}

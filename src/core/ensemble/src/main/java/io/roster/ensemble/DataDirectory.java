@@ -110,6 +110,9 @@ final class DataDirectory implements AutoCloseable {
 				cause);
 	}
 
+	/**
+	 * Throws a {@link MemberStartException} unless the directory exists and is writable.
+	 */
 	private static void requireWritable(Path directory) {
 		if (!Files.isWritable(directory)) {
 			throw new MemberStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE, "The directory " + directory
@@ -146,6 +149,10 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Creates the exception for a directory that is already locked.
+	 * @param holder a phrase that names the holder of the lock, starting with "by"
+	 */
 	private static MemberStartException inUseException(Path directory, String holder) {
 		return new MemberStartException(Reason.DATA_DIRECTORY_IN_USE, "The data directory " + directory + " is in use "
 				+ holder + ": stop that member, or give this one a dataDir of its own", null);

@@ -142,9 +142,10 @@ public final class ElectionWatch {
 
 	/**
 	 * Returns the last reported states of the members that probably took part in the
-	 * election. These are the current leader and followers, except those that were
-	 * unreachable while there was no leader and so must have joined later. No member is
-	 * excluded if the remainder would lack the winner or a majority.
+	 * election, ordered by id. These are the current leader and followers, except those
+	 * that were unreachable while there was no leader and so must have joined later. No
+	 * member is excluded if the remainder would lack the winner or a majority. The state
+	 * of a member without an earlier report contains only its id.
 	 */
 	private List<CandidateState> inferCandidates(EnsembleStatus status, int winner) {
 		List<Integer> serving = status.members()

@@ -106,8 +106,11 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Locks the data directory, checks the ports, migrates old epoch files and starts
-	 * ZooKeeper. Unlocks the directory if any step fails.
+	 * Locks the data directory, verifies or writes {@code myid} for a member of an
+	 * ensemble, checks the ports, migrates old epoch files, and starts ZooKeeper and
+	 * waits for that start. Unlocks the directory if any step fails.
+	 * @param hasLostData whether the member must copy a leader's data before it may vote
+	 * @throws MemberStartException if the member cannot start
 	 */
 	private RunningMember launch(boolean hasLostData) {
 		DataDirectory directory = DataDirectory.open(this.config);

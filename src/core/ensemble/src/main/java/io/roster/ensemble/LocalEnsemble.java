@@ -411,10 +411,16 @@ public final class LocalEnsemble implements AutoCloseable {
 		return member;
 	}
 
+	/**
+	 * Returns the client addresses of the voting members, including stopped ones.
+	 */
 	private synchronized List<MemberAddress> voterAddresses() {
 		return clientAddresses(this.members.headMap(FIRST_OBSERVER));
 	}
 
+	/**
+	 * Returns the client addresses of the observers, including stopped ones.
+	 */
 	private synchronized List<MemberAddress> observerAddresses() {
 		return clientAddresses(this.members.tailMap(FIRST_OBSERVER));
 	}

@@ -45,6 +45,9 @@ public final class MemberCertificates extends X509AuthenticationProvider {
 			throw new UnsupportedOperationException("This does not check the certificates of servers");
 		}
 
+		/**
+		 * Returns an empty array.
+		 */
 		@Override
 		public X509Certificate[] getAcceptedIssuers() {
 			return new X509Certificate[0];

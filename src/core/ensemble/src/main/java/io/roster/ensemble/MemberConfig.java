@@ -99,11 +99,11 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * Reads the parameters of a {@code zoo.cfg}. Where the file has no
-	 * {@code clientPortAddress}, the member listens on loopback.
+	 * Reads the parameters of a {@code zoo.cfg}. A missing client address or port is
+	 * taken from the member's server entry, and otherwise defaults to loopback or 2181.
 	 * @param properties the content of the file
-	 * @param id the member's id, or null to read it from {@code myid} in the data
-	 * directory
+	 * @param id the member's id, or {@code null} to read it from {@code myid} in the data
+	 * directory (or to use 1 for a standalone member)
 	 * @return the configuration
 	 * @throws IllegalArgumentException if a value cannot be used; the message names it
 	 * and what is expected
@@ -113,10 +113,10 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * Reads a {@code zoo.cfg}.
-	 * @param file the file
-	 * @param id the member's id, or null to read it from {@code myid} in the data
-	 * directory
+	 * Reads a {@code zoo.cfg} as described for {@link #fromProperties}.
+	 * @param file the file, encoded in UTF-8
+	 * @param id the member's id, or {@code null} to read it from {@code myid} in the data
+	 * directory (or to use 1 for a standalone member)
 	 * @return the configuration
 	 * @throws IllegalArgumentException if a value cannot be used; the message names it
 	 * and what is expected
@@ -134,7 +134,9 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
-	 * Converts this configuration to the {@code zoo.cfg} format.
+	 * Converts this configuration to the {@code zoo.cfg} format. Unless the additional
+	 * parameters say otherwise, the result enables the four-letter commands that Roster
+	 * needs and disables ZooKeeper's admin server.
 	 * @return properties that {@link #fromProperties} and ZooKeeper's own scripts can
 	 * read
 	 */
@@ -166,7 +168,8 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 
 	/**
 	 * Returns whether the member belongs to an ensemble and therefore needs a quorum.
-	 * @return {@code false} for a standalone member
+	 * @return {@code true} if the server list has any entry, even if it is only this
+	 * member's
 	 */
 	public boolean isDistributed() {
 		return !this.servers.isEmpty();
@@ -191,6 +194,9 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 		return this.client;
 	}
 
+	/**
+	 * Returns the ids of the servers, separated by commas.
+	 */
 	private static String formatIds(List<ServerEntry> servers) {
 		return servers.stream().map((server) -> String.valueOf(server.id())).collect(Collectors.joining(", "));
 	}

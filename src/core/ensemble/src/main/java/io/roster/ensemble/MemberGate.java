@@ -51,6 +51,10 @@ final class MemberGate implements AutoCloseable {
 	 */
 	private @Nullable DataDirectory directory;
 
+	/**
+	 * Creates a gate without accessing the data directory. The greeter's background
+	 * threads start immediately, but send nothing before {@link #beginAdmission}.
+	 */
 	MemberGate(MemberConfig config, InstallationMarks marks, LongSupplier ticker) {
 		this.config = config;
 		this.marks = marks;
@@ -83,6 +87,9 @@ final class MemberGate implements AutoCloseable {
 		this.greeter.listen(quorumAddress());
 	}
 
+	/**
+	 * Returns whether the member is standalone or the only entry in the server list.
+	 */
 	private boolean isOnlyConfiguredMember() {
 		return this.config.servers().size() <= 1;
 	}
@@ -161,7 +168,8 @@ final class MemberGate implements AutoCloseable {
 	/**
 	 * Records the configured members in the data folder, and frees the quorum port and
 	 * the directory for ZooKeeper. If there are other members, first calls
-	 * {@link #admitData}.
+	 * {@link #admitData}, which may move the data folder aside and announces that the
+	 * member is running.
 	 */
 	void completeAdmission(Admission admission) throws IOException {
 		if (!isOnlyConfiguredMember()) {
@@ -219,6 +227,8 @@ final class MemberGate implements AutoCloseable {
 
 	/**
 	 * Sets the greeting that is sent to the other members from now on.
+	 * @param leaderId the id of this member's leader, which is not greeted, or
+	 * {@code null} if there is none, in which case sending begins after a short delay
 	 */
 	private void announce(Activity activity, @Nullable Integer leaderId) {
 		this.greeter.announce(new Greeting(this.config.id(), activity, this.data.content(), this.data.installation()),
@@ -234,6 +244,9 @@ final class MemberGate implements AutoCloseable {
 		unlock();
 	}
 
+	/**
+	 * Releases the lock on the data directory, if this gate holds it.
+	 */
 	private void unlock() {
 		if (this.directory != null) {
 			this.directory.close();

@@ -84,9 +84,10 @@ final class MemberPorts {
 	}
 
 	/**
-	 * Translates a bind failure into a {@link MemberStartException}. Unless the address
-	 * belongs to another host or the port is privileged, the port is reported as in use,
-	 * along with the process that holds it, if known.
+	 * Translates a bind failure into a {@link MemberStartException}. The address is
+	 * reported as unusable if it belongs to another host or the port is privileged.
+	 * Otherwise the port is reported as in use, along with the process that holds it, if
+	 * known.
 	 */
 	static MemberStartException translateBindFailure(String portDescription, MemberAddress address, BindException ex) {
 		String message = String.valueOf(ex.getMessage());

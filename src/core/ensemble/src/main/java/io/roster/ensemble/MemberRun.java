@@ -43,8 +43,9 @@ interface MemberRun extends AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the member looks for a leader.
-	 * @return {@code false} as soon as the member has found a leader
+	 * Returns whether the member is looking for a leader.
+	 * @return {@code false} for a standalone member, before the start, and as soon as the
+	 * member has found a leader
 	 */
 	default boolean isLooking() {
 		return false;
@@ -78,6 +79,13 @@ interface MemberRun extends AutoCloseable {
 
 		private volatile @Nullable QuorumPeer startedPeer;
 
+		/**
+		 * Creates a run without starting it.
+		 * @param hasLostData whether the member must copy a leader's data before it may
+		 * vote
+		 * @param started the future to complete when the peer has started
+		 * @param onWriteError the callback for the first fatal write error
+		 */
 		Peer(QuorumPeerConfig config, boolean hasLostData, CompletableFuture<Void> started,
 				Consumer<IOException> onWriteError) {
 			this.config = config;
@@ -194,6 +202,9 @@ interface MemberRun extends AutoCloseable {
 			}
 		}
 
+		/**
+		 * Completes {@link #started}.
+		 */
 		@Override
 		protected void serverStarted() {
 			this.started.complete(null);

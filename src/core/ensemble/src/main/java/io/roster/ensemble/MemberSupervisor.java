@@ -166,8 +166,10 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Begins the admission and starts the member if it is admitted. If the disk is full,
-	 * purges old snapshots first, and postpones the start if that does not help.
+	 * Begins the admission, which locks and inspects the data directory and may move
+	 * unused data aside. Then starts the member if it is admitted, and otherwise leaves
+	 * it waiting. If the disk is full, purges old snapshots first, and postpones the
+	 * start if that does not help.
 	 */
 	private void tryToStart() throws IOException {
 		if (isDiskFull()) {
@@ -365,6 +367,9 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Closes the notice, if any, to free the client port. Keeps the stored problem.
+	 */
 	private void closeNotice() {
 		if (this.notice != null) {
 			this.notice.close();

@@ -32,6 +32,9 @@ public record MemberTls(Supplier<SSLContext> contexts, Mode mode, boolean client
 
 	private static final String PROVIDER = SYSTEM_PREFIX + "authProvider.x509";
 
+	/**
+	 * Checks that the context supplier and the mode are not {@code null}.
+	 */
 	public MemberTls {
 		Objects.requireNonNull(contexts);
 		Objects.requireNonNull(mode);

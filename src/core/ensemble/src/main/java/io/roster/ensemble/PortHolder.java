@@ -76,6 +76,11 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
+	/**
+	 * Returns the first process that has any of the sockets open, or empty if none is
+	 * found.
+	 * @param sockets the sockets, each in the form {@code socket:[inode]}
+	 */
 	private static Optional<PortHolder> findSocketOwner(Set<String> sockets) {
 		return ProcessHandle.allProcesses()
 			.filter((process) -> ownsAnySocket(process, sockets))

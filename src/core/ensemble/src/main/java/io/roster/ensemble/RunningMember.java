@@ -141,6 +141,10 @@ final class RunningMember {
 		return Optional.ofNullable(this.writeError);
 	}
 
+	/**
+	 * Returns the leader's id and the live data while the member serves in a quorum, or
+	 * empty for a standalone member and during an election.
+	 */
 	Optional<MemberRun.InQuorum> inQuorum() {
 		return this.run.inQuorum();
 	}
@@ -152,6 +156,9 @@ final class RunningMember {
 		return this.run.isLooking();
 	}
 
+	/**
+	 * Returns whether the thread that runs ZooKeeper has started and not yet terminated.
+	 */
 	boolean isAlive() {
 		return this.thread.isAlive();
 	}

@@ -156,6 +156,10 @@ final class ZooCfg {
 		return new MemberAddress(clientHost, clientPort);
 	}
 
+	/**
+	 * Removes a parameter and parses it with {@link #parseInt}, or returns the default if
+	 * it is missing.
+	 */
 	private int consumeInt(String name, int defaultValue) {
 		String value = this.remaining.remove(name);
 		if (value == null) {
@@ -164,6 +168,10 @@ final class ZooCfg {
 		return parseInt(name, value);
 	}
 
+	/**
+	 * Removes a parameter and parses it as whole milliseconds, or returns the default if
+	 * it is missing.
+	 */
 	private Duration consumeMillis(String name, Duration defaultValue) {
 		String value = this.remaining.remove(name);
 		if (value == null) {

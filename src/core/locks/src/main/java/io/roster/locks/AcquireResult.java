@@ -47,6 +47,9 @@ public sealed interface AcquireResult {
 	 */
 	record Held(Lease lease) implements AcquireResult {
 
+		/**
+		 * Returns {@code HELD}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.HELD;
@@ -61,6 +64,9 @@ public sealed interface AcquireResult {
 	 */
 	record Waiting(Lease lease) implements AcquireResult {
 
+		/**
+		 * Returns {@code WAITING}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.WAITING;
@@ -104,6 +110,9 @@ public sealed interface AcquireResult {
 	 */
 	record Deadlocked(Deadlock cycle) implements AcquireResult {
 
+		/**
+		 * Returns {@code DEADLOCK}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.DEADLOCK;
@@ -217,6 +226,9 @@ public sealed interface AcquireResult {
 	 */
 	record NotYours() implements AcquireResult {
 
+		/**
+		 * Returns {@code NOT_YOURS}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.NOT_YOURS;

@@ -48,8 +48,8 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 	}
 
 	/**
-	 * Formats and joins the first ten items. If there are further items, appends their
-	 * number, as in "and 3 more".
+	 * Formats and joins the first ten items. If there are further items, appends
+	 * {@code beforeRest} and their number, as in "3 more".
 	 */
 	private static <T> String joinAbridged(List<T> items, Function<T, String> formatter, String separator,
 			String beforeRest) {

@@ -99,9 +99,10 @@ public final class LockNames {
 	}
 
 	/**
-	 * Checks that people can visually distinguish a lock name from other names. This
-	 * check applies to calls that may create a lock. Locks created by other clients can
-	 * be read and ended regardless of their names.
+	 * Checks that people can visually distinguish a lock name from other names: it must
+	 * be in Unicode normalization form C, and have no invisible characters except inner
+	 * spaces. This check applies to calls that may create a lock. Locks created by other
+	 * clients can be read and ended regardless of their names.
 	 * @param lock the name of the lock
 	 * @throws InvalidLockRequestException if the name could be mistaken for another name
 	 */

@@ -16,7 +16,8 @@ public final class LocksUnavailableException extends RuntimeException {
 	/**
 	 * Creates an exception with the given retry delay.
 	 * @param message a message that states the cause and what to do
-	 * @param retryAfter the time to wait before a retry, at least one second
+	 * @param retryAfter the time to wait before a retry. Must be at least one second,
+	 * which is not checked
 	 */
 	public LocksUnavailableException(String message, Duration retryAfter) {
 		super(message);

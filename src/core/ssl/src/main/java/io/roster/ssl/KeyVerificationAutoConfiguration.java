@@ -64,6 +64,10 @@ public final class KeyVerificationAutoConfiguration {
 				|| BUNDLE_PROPERTIES.stream().map(environment::getProperty).anyMatch(bundle::equals);
 	}
 
+	/**
+	 * Returns whether a boolean property is set explicitly, to either value and in any
+	 * relaxed spelling.
+	 */
 	private static boolean isSet(String property, Environment environment) {
 		return Binder.get(environment)
 			.bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(Boolean.class))
@@ -72,7 +76,8 @@ public final class KeyVerificationAutoConfiguration {
 
 	/**
 	 * Enables key verification and loads the bundle as a test. If that fails, disables
-	 * verification again and logs a warning.
+	 * verification again and logs a warning that suggests setting the given property to
+	 * {@code false}.
 	 */
 	private static void enableVerification(String name, PemSslBundleProperties bundle, String property) {
 		bundle.getKeystore().setVerifyKeys(true);

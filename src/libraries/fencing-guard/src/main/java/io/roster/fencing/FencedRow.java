@@ -74,7 +74,8 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	/**
 	 * Checks the token of a writer, and raises the token of the row. Call this method in
 	 * the transaction that writes, before the write. When this transaction has committed,
-	 * the row rejects lower tokens.
+	 * the row rejects lower tokens. In a Spring-managed JPA transaction, an accepted
+	 * token is written again just before the commit, after JPA has flushed its entities.
 	 * <p>
 	 * Blocks while another transaction holds the row, or until the lock timeout of the
 	 * database.

@@ -37,6 +37,11 @@ public final class TestConfig {
 
 	private final Optional<ImportedConfig> imported;
 
+	/**
+	 * Creates an instance for the given configuration znode.
+	 * @param imported the application's imported configuration, which is used only to
+	 * look up the logged reason for a rejected value
+	 */
 	TestConfig(CuratorFramework client, String contextPath, Optional<ImportedConfig> imported) {
 		this.client = client;
 		this.contextPath = contextPath;

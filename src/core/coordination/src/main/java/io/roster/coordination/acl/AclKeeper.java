@@ -88,9 +88,9 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Checks and corrects the ACLs of the given paths. The future fails immediately if
-	 * the client has no handle. If the scan fails after starting, marks a full scan as
-	 * needed.
+	 * Checks and corrects the ACLs of the given paths, and creates any missing roots
+	 * among them. The future fails immediately if the client has no handle. If the scan
+	 * fails after starting, marks a full scan as needed.
 	 * @param recursive whether to include the descendants, watch for a missing chroot,
 	 * and log how many znodes were changed
 	 */
@@ -128,6 +128,9 @@ public final class AclKeeper {
 		}, null);
 	}
 
+	/**
+	 * Starts a full scan if the condition is true, without waiting for its result.
+	 */
 	private void convergeIf(boolean isDue) {
 		if (isDue) {
 			CompletableFuture<Summary> unused = converge();

@@ -107,7 +107,8 @@ public final class ConnectionCheck {
 
 	/**
 	 * Ends a diagnosis and sets the time of the next one. If the client is still
-	 * disconnected, stores the problem and logs it if it is new.
+	 * disconnected, stores the problem and logs it if it differs from the previous one. A
+	 * {@code null} problem clears the previous one.
 	 */
 	private synchronized void finishDiagnosis(@Nullable String problem) {
 		this.running = false;

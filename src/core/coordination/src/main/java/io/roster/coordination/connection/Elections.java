@@ -71,7 +71,8 @@ public final class Elections {
 	}
 
 	/**
-	 * Records the zxid of the last response on the given handle.
+	 * Passes the zxid of the handle's last response to {@link #recordZxid}, which may
+	 * detect an election.
 	 */
 	public void recordLastResponse(ZooKeeper handle) {
 		recordZxid(lastZxid(handle));
@@ -96,6 +97,7 @@ public final class Elections {
 	 * at a lower zxid than before. Every mirror detects this separately, so only the
 	 * first call per session has an effect. Once per session is enough, because a server
 	 * rejects a session that has seen a newer zxid than its own.
+	 * @param before the zxid before the rebuild, which is only logged
 	 */
 	public synchronized void recordRebuild(ZooKeeper handle, long newest, long before) {
 		if (this.rebuiltSession != handle.getSessionId()) {

@@ -38,6 +38,10 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 	 */
 	static final String PROPERTY = "roster.zookeeper.ssl.bundle";
 
+	/**
+	 * Creates an instance that supplies the SSL context of the given bundle, and does not
+	 * follow updates yet.
+	 */
 	private BundleTls(String name, SslBundle bundle) {
 		this(name, new FollowedBundle<>(name, bundle, SslBundle::createSslContext));
 	}
@@ -71,7 +75,8 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 	/**
 	 * Checks that the named bundle contains a key whose certificate has the given
 	 * subject. A mistyped subject would result in ACLs that lock everyone out.
-	 * @throws InvalidConfigurationPropertyValueException if there is no such certificate
+	 * @throws InvalidConfigurationPropertyValueException if there is no such bundle or
+	 * certificate, or if {@code name} or {@code bundles} is {@code null}
 	 */
 	static void requireSubject(String subject, @Nullable String name, @Nullable SslBundles bundles) {
 		KeyStore keys = null;

@@ -51,8 +51,9 @@ public final class ZookeeperAccessAutoConfiguration {
 	}
 
 	/**
-	 * Creates the customizer that applies the credentials and ACLs. It runs first, so
-	 * that the application's customizers can override it.
+	 * Creates the customizer that applies the credentials and ACLs, and disables a JAAS
+	 * login that cannot work. It runs first, so that the application's customizers can
+	 * override it.
 	 */
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)

@@ -46,7 +46,8 @@ public final class TaskThread implements Executor, AutoCloseable {
 	}
 
 	/**
-	 * Runs a task repeatedly, starting immediately.
+	 * Runs a task repeatedly, starting immediately and continuing after failures. Does
+	 * nothing if this executor is closed.
 	 * @param task the task
 	 * @param pause the delay between the end of one run and the start of the next
 	 */
@@ -56,7 +57,7 @@ public final class TaskThread implements Executor, AutoCloseable {
 	}
 
 	/**
-	 * Runs a task once after a delay.
+	 * Runs a task once after a delay. Does nothing if this executor is closed.
 	 * @param delay the delay
 	 * @param task the task
 	 */
@@ -82,8 +83,8 @@ public final class TaskThread implements Executor, AutoCloseable {
 	}
 
 	/**
-	 * Stops accepting tasks and waits for the submitted tasks to finish. Repeating tasks
-	 * do not run again.
+	 * Stops accepting tasks and waits for the submitted tasks to finish, including
+	 * delayed ones. Repeating tasks do not run again.
 	 * @param timeout the maximum time to wait
 	 * @return whether the tasks finished in time; {@code false} if the calling thread is
 	 * interrupted, in which case its interrupt flag is restored

@@ -21,9 +21,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
- * A log of past events that all processes share. Each record is a znode that is written
- * once. The oldest records are deleted, so current state must be stored elsewhere.
- * Thread-safe and non-blocking.
+ * A log of past events that all processes share. Each record is a persistent,
+ * {@linkplain ZnodeGrant#PRIVATE private} znode that is written once. The oldest records
+ * are deleted, so current state must be stored elsewhere. Thread-safe and non-blocking.
  */
 public final class Journal implements AutoCloseable {
 

@@ -62,8 +62,10 @@ public final class SeparateSession implements AutoCloseable {
 	 * Opens a session below the given chroot that is authenticated as other users. Blocks
 	 * for up to 30 seconds.
 	 * @param coordination the source of the ensemble's address and the TLS settings
-	 * @param chroot the znode that serves as the session's root
-	 * @param access the users to authenticate as, instead of this process's users
+	 * @param chroot the znode that serves as the session's root, appended to any chroot
+	 * of this process
+	 * @param access the users to authenticate as, instead of this process's users. Also
+	 * determines the ACLs of new znodes
 	 * @param maxResponseBytes the session's {@code jute.maxbuffer} in bytes
 	 * @return the session, which the caller must close
 	 * @throws KeeperException if no connection can be established
@@ -77,6 +79,8 @@ public final class SeparateSession implements AutoCloseable {
 	/**
 	 * Starts the client and waits up to 30 seconds for it to connect. Closes the client
 	 * on any failure, including an interrupt.
+	 * @param access the source of the ACLs of new znodes, which is not used for
+	 * authentication
 	 * @throws KeeperException with {@code ConnectionLoss} if the wait times out
 	 * @throws IllegalStateException if the client fails for another reason
 	 */
@@ -135,7 +139,8 @@ public final class SeparateSession implements AutoCloseable {
 
 	/**
 	 * Adds the permissions of a user to this session for all later requests.
-	 * @param user the user to authenticate as
+	 * @param user the user to authenticate as, always by name and password in the
+	 * {@code digest} scheme
 	 */
 	public void logIn(DigestCredentials user) {
 		this.handle.addAuthInfo("digest", (user.username() + ":" + user.password()).getBytes(StandardCharsets.UTF_8));

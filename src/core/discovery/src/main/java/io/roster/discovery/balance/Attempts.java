@@ -60,8 +60,9 @@ public final class Attempts {
 	 * the lane, the local data centre and then the reserve. A place may have more
 	 * unresponsive instances than the request has attempts, so the last attempt moves
 	 * places with two or more failures to the end.
-	 * @param inLane whether the lane of the request has a registered instance; if not,
-	 * the lane is omitted
+	 * @param inLane whether to include the lane. HTTP clients do so if the request's lane
+	 * has an instance that is not a suspect, and gRPC clients whenever the call has a
+	 * lane
 	 * @param registeredAtHome whether the local data centre has an instance that is not a
 	 * suspect; if not, the reserve precedes it
 	 * @return the places, in order of preference
@@ -95,7 +96,8 @@ public final class Attempts {
 	 * attempts are used up. Until then, the outcome's retry rule decides: always, only
 	 * for an idempotent request, only once for an idempotent request, or never.
 	 * @param outcome the outcome of the attempt
-	 * @param nanos the duration of the attempt, in nanoseconds
+	 * @param nanos the duration of the attempt, in nanoseconds. A connection that is
+	 * refused within a second normally does not use up an attempt
 	 * @return whether the request should be retried on another instance
 	 */
 	public boolean retryAfter(AttemptOutcome outcome, long nanos) {
@@ -172,6 +174,8 @@ public final class Attempts {
 	 * Returns whether the request may probe an ejected instance in the given place, which
 	 * is the case until a probe has failed there. A refused connection that did not count
 	 * as an attempt is disregarded.
+	 * @param place the place, or {@code null} for the last resort, which counts as a
+	 * place of its own
 	 */
 	boolean mayProbe(@Nullable Place place) {
 		return this.failed.isEmpty() || countFailures((each) -> each.probe() && each.place() == place) == 0;

@@ -158,7 +158,8 @@ final class EjectionState {
 	}
 
 	/**
-	 * Returns the time until the next probe is allowed, or 0 if a probe is due.
+	 * Returns the time until both the pause and any delay by a chosen or running request
+	 * have ended, or 0 if a probe is due.
 	 */
 	private long timeUntilProbe(long now) {
 		return Math.max(0, Math.max(this.endsAt - now, this.nextProbeAt - now));

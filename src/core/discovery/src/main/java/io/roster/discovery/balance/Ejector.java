@@ -70,10 +70,13 @@ final class Ejector<T> {
 	 * unknown, an early cancellation, or a dropped connection of a repeated request to an
 	 * instance in use.
 	 * <p>
+	 * A normal response or a client error, including 429, counts as a success. So does
+	 * {@link AttemptOutcome#FAILED} if failures are ignored.
+	 * <p>
 	 * A failure extends the failure streak and, if it has an HTTP status, marks the
-	 * instance as reached. Unless the instance is paused, the failure then either ejects
-	 * it as unreachable or may count as a failed request. If failures are ignored,
-	 * {@link AttemptOutcome#FAILED} counts as a success.
+	 * instance as reached. Unless the instance is paused, it is then ejected if it
+	 * {@linkplain #isUnreachable is unreachable}. If it is reachable, the attempt counts
+	 * as a failed request, unless it was refused or failures are ignored.
 	 */
 	void recordOutcome(Exchange<T> exchange, AttemptOutcome outcome, int status, long now) {
 		InstanceLoad load = exchange.load();
@@ -110,10 +113,10 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Records a successful attempt, which ends the failure streak, and readmits the
-	 * instance if it is ejected. If the instance was unreachable, the other unreachable
-	 * instances become due for a probe. Sticky requests are left out of the failure
-	 * rates.
+	 * Records a successful attempt, which marks the instance as reached, ends its failure
+	 * streak and the service's, and readmits the instance if it is ejected. If the
+	 * instance was unreachable, the other unreachable instances become due for a probe.
+	 * Sticky requests are left out of the failure rates.
 	 */
 	private void recordSuccess(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
@@ -165,10 +168,11 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ejects an instance for a connection failure. The pause is one second if no request
-	 * to any instance has succeeded in the meantime, because the caller's own network may
-	 * then be the cause. Otherwise the pause grows with each repetition, and is at least
-	 * eight seconds if the attempt took a second or more.
+	 * Ejects an instance for a connection failure. The pause is one second if no instance
+	 * has served a request since the attempt began, or since the last pause began if the
+	 * instance is already ejected. The caller's own network may then be the cause.
+	 * Otherwise the pause grows with each repetition, and is at least eight seconds if
+	 * the attempt took a second or more.
 	 */
 	private void ejectAsUnreachable(Exchange<T> exchange, long now) {
 		EjectionState pause = exchange.load().ejectionState();
@@ -246,9 +250,13 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ejects an instance for failed requests for at least eight seconds and resets the
-	 * failure counts, provided that at least half of the reachable instances remain in
-	 * use. Otherwise readmits the instance if it is currently ejected.
+	 * Ejects an instance for failed requests, provided that at least half of the
+	 * reachable instances remain in use. Otherwise readmits the instance if it is
+	 * currently ejected.
+	 * <p>
+	 * An ejection resets the instance's failure rate and the service's count of
+	 * consecutive failures. The pause lasts at least eight seconds, and grows with each
+	 * repetition.
 	 */
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {
 		InstanceLoad load = exchange.load();

@@ -141,8 +141,9 @@ final class InstanceLoad {
 	}
 
 	/**
-	 * Records the end of a request, and remembers its outcome unless the outcome is
-	 * unknown.
+	 * Stops counting the request with the given start time as in flight, and remembers
+	 * its outcome unless the outcome is unknown. Does not affect the stall timer or the
+	 * ejection state.
 	 */
 	void recordRequestEnd(long begunAt, AttemptOutcome outcome) {
 		this.requests.recordEnd(begunAt);

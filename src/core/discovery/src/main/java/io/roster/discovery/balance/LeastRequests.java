@@ -173,8 +173,8 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Chooses an eligible instance from the preferred instances, falling back to all
-	 * instances. Returns {@code null} if there is none.
+	 * Chooses an eligible instance from the preferred instances, if given, falling back
+	 * to all instances, and advances the rotation. Returns {@code null} if there is none.
 	 */
 	private @Nullable Entry<T> next(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> eligible, long now) {
 		if (preferred != null) {
@@ -187,9 +187,10 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Groups a new instance list. Creates the state of unknown instances, merges
-	 * duplicates, and updates the weights. If the list has duplicates, each positive
-	 * weight is replaced by the instance's number of occurrences.
+	 * Returns the groups for a new instance list, without making them the current ones.
+	 * Creates the state of unknown instances, merges duplicates, and updates the weights.
+	 * If the list has duplicates, each positive weight is replaced by the instance's
+	 * number of occurrences.
 	 */
 	private InstanceGroups<T> group(List<T> instances, long now) {
 		Map<Object, Integer> occurrences = new HashMap<>();
@@ -252,7 +253,9 @@ public final class LeastRequests<T> {
 	 * Counts a request as in flight, which also delays further probes of the instance.
 	 * @param instance an instance that this balancer has chosen; requests to unknown
 	 * instances are not counted
-	 * @param routing the reason why the request is sent to this instance
+	 * @param routing the reason why the request is sent to this instance. A sticky
+	 * request is left out of the failure rates, and a dropped connection of a repeated
+	 * request does not count against an instance in use
 	 * @return the handle with which to report the end of the request. Only the first
 	 * report counts, and it may eject or readmit instances and notify the listener
 	 */

@@ -23,6 +23,9 @@ final class Rotation<T> {
 
 	private final PriorityQueue<Slot> queue = new PriorityQueue<>(Comparator.comparingDouble((slot) -> slot.due));
 
+	/**
+	 * Creates a rotation with each instance queued for the turn that it already has.
+	 */
 	Rotation(List<Entry<T>> entries) {
 		this.entries = entries;
 		for (int index = 0; index < entries.size(); index++) {
@@ -31,10 +34,11 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Chooses the eligible instance whose turn is next, and advances the rotation. Busy
-	 * instances and instances that are warming up may be skipped. A group of one only
-	 * checks eligibility and consumes no turn. Returns {@code null} if no instance is
-	 * eligible.
+	 * Chooses the eligible instance whose turn is next, and advances the rotation. Turns
+	 * that are long overdue are dropped. Busy instances and instances that are warming up
+	 * may be skipped, and the search continues until one takes its turn. A group of one
+	 * only checks eligibility and consumes no turn. Returns {@code null} only if no
+	 * instance is eligible.
 	 */
 	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
 		if (this.entries.size() == 1) {

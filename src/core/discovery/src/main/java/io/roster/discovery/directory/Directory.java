@@ -229,6 +229,10 @@ public final class Directory implements AutoCloseable {
 		this.roots.forEach((root) -> root.mirror().read(service));
 	}
 
+	/**
+	 * Returns the future that completes when the service is loaded, registering one if
+	 * necessary. Does not start a read.
+	 */
 	private CompletableFuture<Void> getOrCreatePendingRead(String service) {
 		return this.pendingReads.computeIfAbsent(service, (each) -> new CompletableFuture<>());
 	}
@@ -306,7 +310,9 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the time since the last contact with ZooKeeper.
+	 * Returns the time since the last contact with ZooKeeper, which is the greater age if
+	 * there are two mirrors. While the lists come from the snapshot file, returns their
+	 * age instead.
 	 * @return the value of {@link ServiceCatalog#age()}
 	 */
 	public Duration age() {
@@ -325,7 +331,8 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the lists may be outdated because ZooKeeper is unreachable.
+	 * Returns whether the lists may be outdated, because ZooKeeper is unreachable, denies
+	 * access or has not been read yet.
 	 * @return the value of {@link ServiceList#stale()}, which is the same for all
 	 * services
 	 */

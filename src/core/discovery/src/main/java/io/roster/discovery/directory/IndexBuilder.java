@@ -62,6 +62,11 @@ final class IndexBuilder {
 	 */
 	private long waitingForRootSince;
 
+	/**
+	 * Creates a builder with an empty index that is not loaded.
+	 * @param beingRead tests whether a service is being read on demand, in which case its
+	 * name is kept even if it has no znodes left
+	 */
 	IndexBuilder(InstanceParser instanceParser, List<MirroredRoot> roots, DirectoryOptions options,
 			Predicate<String> beingRead) {
 		this.instanceParser = instanceParser;
@@ -293,6 +298,9 @@ final class IndexBuilder {
 	/**
 	 * Determines the suspects that result from the changes, applies both to the update,
 	 * and stores the new index.
+	 * @param firstReading whether the instances are read from ZooKeeper for the first
+	 * time. Missing instances then become suspects only if their service has no routable
+	 * instance left
 	 */
 	private Update applyChanges(Update update, Changes changes, boolean firstReading) {
 		SelfPreservation.SuspectChanges verdict = this.selfPreservation.evaluate(changes, this.registeredNodes,

@@ -35,6 +35,9 @@ class ListenerQueue<E> {
 		this.listener = listener;
 	}
 
+	/**
+	 * Queues an event without delivering it, even if the queue is closed.
+	 */
 	void enqueue(E event) {
 		this.events.add(event);
 	}

@@ -69,6 +69,10 @@ final class MirroredRoot {
 		return !readsOnDemand() || this.loadedServices.contains(service);
 	}
 
+	/**
+	 * Adds the given services to those that the mirror has read. Does not mark the root
+	 * itself as loaded.
+	 */
 	void markLoaded(Set<String> services) {
 		this.loadedServices.addAll(services);
 	}

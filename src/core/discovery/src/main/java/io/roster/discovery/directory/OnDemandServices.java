@@ -120,6 +120,8 @@ final class OnDemandServices {
 	/**
 	 * Returns whether to keep waiting for a root to read a service. A loaded root is
 	 * awaited until its timeout, and any other root until the initial load has finished.
+	 * @param fromEnsemble whether the initial load has finished
+	 * @param waited the time waited so far, in nanoseconds
 	 */
 	private static boolean shouldWaitFor(MirroredRoot root, boolean fromEnsemble, long waited) {
 		if (root.isLoaded()) {

@@ -245,7 +245,8 @@ final class RegisteredNodes {
 
 	/**
 	 * Returns whether the instance is a Eureka or Consul registration whose application
-	 * also maintains its own znode at the same endpoint.
+	 * also maintains its own znode. Any znode of the service at the same endpoint counts,
+	 * unless it is also such a registration.
 	 */
 	private boolean isHiddenByDirectRegistration(InstanceVersion instance) {
 		return instance.isOfEurekaOrConsul()
@@ -291,6 +292,10 @@ final class RegisteredNodes {
 			}
 		}
 
+		/**
+		 * Records that an instance is listed. An earlier removal of the same znode is not
+		 * cancelled: together, the two count as an update.
+		 */
 		private void recordListed(InstanceVersion instance) {
 			this.listed.put(NodeId.of(instance), instance);
 		}

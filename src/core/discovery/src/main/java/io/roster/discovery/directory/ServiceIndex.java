@@ -32,6 +32,10 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		return new ServiceIndex(false, false, TreePMap.<String, Service>empty(), 0);
 	}
 
+	/**
+	 * Returns a copy that is marked as loaded, with the same services and revision.
+	 * @param namesLoaded whether absent services are known to have no instances
+	 */
 	ServiceIndex asLoaded(boolean namesLoaded) {
 		return new ServiceIndex(true, namesLoaded, this.services, this.revision);
 	}
@@ -98,13 +102,15 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 
 	/**
 	 * Returns a copy with an entry for a service of which only the name is loaded.
+	 * Replaces any existing entry, and adjusts the revision.
 	 */
 	ServiceIndex withName(String name) {
 		return withService(name, Service.nameOnly(name));
 	}
 
 	/**
-	 * Returns a copy without the given service.
+	 * Returns a copy without the given service, even if it has instances, with an
+	 * adjusted revision.
 	 */
 	ServiceIndex withoutName(String name) {
 		return withService(name, NO_INSTANCES);

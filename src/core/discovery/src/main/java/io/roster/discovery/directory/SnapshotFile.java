@@ -84,7 +84,8 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 
 	/**
 	 * Atomically replaces the file, creating its parent directories if necessary.
-	 * @param index the instance lists to store
+	 * @param index the instance lists to store, including suspects. Services that are
+	 * only known by name are omitted
 	 * @param asOf the time of the last contact with the ensemble
 	 * @throws IOException if the file cannot be written, in which case the old file is
 	 * unchanged

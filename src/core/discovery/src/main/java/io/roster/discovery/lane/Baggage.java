@@ -50,10 +50,10 @@ public final class Baggage {
 	}
 
 	/**
-	 * Returns the header with its lane replaced or removed. All other members are
-	 * preserved.
+	 * Returns the header with all of its lanes removed, and the given lane as its first
+	 * member. All other members are preserved.
 	 * @param lines all lines of the header
-	 * @param lane the new lane, or {@code null} to remove the lane
+	 * @param lane the new lane, which is not validated, or {@code null} for none
 	 * @return a single line, because some readers only consider the first line, or an
 	 * empty list if no members remain
 	 */

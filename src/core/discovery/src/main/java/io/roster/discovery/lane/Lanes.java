@@ -24,7 +24,8 @@ public final class Lanes {
 
 	/**
 	 * Parses a lane name, ignoring case and surrounding whitespace. A name has 1 to 40
-	 * characters: ASCII letters and digits, with optional hyphens between them.
+	 * characters: ASCII letters and digits, with optional hyphens between them. Unlike
+	 * {@link #require}, accepts {@link #RESERVE}.
 	 * @param text the text to parse
 	 * @return the name in lower case, or {@code null} if the text is not a valid lane
 	 * name
@@ -64,9 +65,10 @@ public final class Lanes {
 	}
 
 	/**
-	 * Extracts the lane from a registered name.
+	 * Extracts the lane, which follows the last at sign, from a registered name.
 	 * @param registeredName a name such as {@code bikes@anna}
-	 * @return the lane, or {@code null} if the name contains no valid lane
+	 * @return the lane in lower case, or {@code null} if there is no valid lane or no
+	 * service precedes it
 	 */
 	public static @Nullable String laneOf(String registeredName) {
 		int separatorIndex = registeredName.lastIndexOf('@');

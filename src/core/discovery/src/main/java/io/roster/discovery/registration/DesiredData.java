@@ -83,12 +83,13 @@ final class DesiredData {
 	/**
 	 * Merges an external write to a znode into the operator's override. If the override
 	 * changes, logs any change of its status, recomputes the effective data and notifies
-	 * the listeners. Warns if the write sets {@code UP} although the application's own
-	 * status keeps the instance out of service.
+	 * the listeners. Setting {@code UP} clears the overridden status, and causes a
+	 * warning if the application's own status keeps the instance out of service.
 	 * @param path the path of the znode, for logging
-	 * @param before the data before the write
+	 * @param before the data before the write, against which changes are detected
 	 * @param written the data after the write
-	 * @param statusSet whether the written data marks the status as explicitly set
+	 * @param statusSet whether the written data marks the status as explicitly set, in
+	 * which case it counts even if it is unchanged
 	 */
 	void applyExternalWrite(String path, InstanceData before, InstanceData written, boolean statusSet) {
 		boolean isDownByOwnStatus = before.status() == this.applicationData.status()

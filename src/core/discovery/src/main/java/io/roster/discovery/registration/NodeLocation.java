@@ -38,7 +38,8 @@ sealed interface NodeLocation {
 	@Nullable String path();
 
 	/**
-	 * Creates the ephemeral znode with the given data.
+	 * Creates the ephemeral znode with the given data and a {@link ZnodeGrant#READABLE}
+	 * ACL. Does not create a missing parent.
 	 */
 	CompletableFuture<Reply> create(Znodes znodes, byte[] data);
 

@@ -315,9 +315,10 @@ final class Reconciler {
 	}
 
 	/**
-	 * Schedules a retry and watches the znode of another session that occupies the path.
-	 * That znode belongs to an earlier process, or to another instance with the same id.
-	 * Logs a warning on the first attempt.
+	 * Schedules a retry and watches the znode of another session that occupies the path,
+	 * so that a change to that znode triggers the retry early. The znode belongs to an
+	 * earlier process, or to another instance with the same id. Logs a warning on the
+	 * first attempt.
 	 */
 	private void watchConflictingNode(Znodes znodes, String path) {
 		if (this.retryBackoff.isAtInitialDelay()) {
@@ -453,6 +454,9 @@ final class Reconciler {
 		allowMirrorLag();
 	}
 
+	/**
+	 * Returns the data version of a node, which must have a stat.
+	 */
 	private static int version(Node node) {
 		return Objects.requireNonNull(node.stat()).getVersion();
 	}

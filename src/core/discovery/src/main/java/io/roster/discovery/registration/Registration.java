@@ -91,8 +91,9 @@ public final class Registration implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether this registration has the given service and instance id, and has
-	 * not been closed.
+	 * Returns whether this registration has the given service and
+	 * {@link RegistrationOptions#instanceId()}, and has not been closed. The instance
+	 * need not have a znode.
 	 */
 	boolean isActiveFor(String service, String instanceId) {
 		return !this.closing && this.writer.service().equals(service)

@@ -70,8 +70,9 @@ final class WriteTracker {
 	/**
 	 * Adopts a znode that was created by a request whose reply was lost, and clears the
 	 * unconfirmed write.
-	 * @param node the znode, including its stat
-	 * @return the state of the znode at the time of its creation
+	 * @param node the znode, including its stat; its current data and version are ignored
+	 * @return the state of the znode at the time of its creation: version 0, with the
+	 * data of the unconfirmed write, if any
 	 */
 	OwnNode adoptCreatedNode(Node node) {
 		SerializedData ownWrite = this.unconfirmedWrite;

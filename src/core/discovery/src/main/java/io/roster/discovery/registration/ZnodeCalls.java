@@ -75,9 +75,9 @@ final class ZnodeCalls {
 	}
 
 	/**
-	 * Clears the pending request and passes its reply to the handler, and then runs
-	 * {@link #afterReply}. A lost reply is only marked as such before that callback runs,
-	 * and its request remains pending. Ignores the reply to a request that has been
+	 * Clears the pending request and passes its reply to the handler. If the reply was
+	 * lost, only records the loss and leaves the request pending. Runs
+	 * {@link #afterReply} in both cases, but does nothing if the request has been
 	 * discarded.
 	 */
 	private void onReply(CompletableFuture<Reply> request, Reply reply, Consumer<Reply> handler) {

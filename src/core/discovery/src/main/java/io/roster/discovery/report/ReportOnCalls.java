@@ -209,7 +209,8 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 
 		/**
 		 * Returns whether the caller cannot connect to the instance.
-		 * @return {@code false} for all other causes, including unknown ones
+		 * @return {@code true} for {@link Cause#CONNECTION}, and {@code false} for all
+		 * other causes, including unknown ones
 		 */
 		public boolean isUnreachable() {
 			return this.cause.equals(Cause.CONNECTION.name());

@@ -71,9 +71,9 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 
 	/**
 	 * Reads a report of any version, with up to {@link #MAX_ENTRIES} entries per list.
-	 * The report only counts as complete if its {@code evidence} flag is set, its
-	 * {@code truncated} flag is not, and its revision, refused values and notes could all
-	 * be read.
+	 * Skips incomplete entries, and replaces reasons that may contain secrets. The report
+	 * only counts as complete if its {@code evidence} flag is set, its {@code truncated}
+	 * flag is not, and its revision, refused values and notes could all be read.
 	 */
 	static ReportOnConfig read(JsonNode json) {
 		long revision = readRevision(json.path("revision"));

@@ -77,10 +77,10 @@ public final class ReserveFormat {
 	}
 
 	/**
-	 * Parses the znode of a data centre.
+	 * Parses the znode of a data centre. Each instance has the status {@code UP}, and the
+	 * name of the znode as its {@link #CENTRE_KEY} metadata.
 	 * @param node the znode, including its data
-	 * @return the instances by id, each with {@link #CENTRE_KEY} in its metadata, or an
-	 * empty map if the data is invalid
+	 * @return the instances by id, or an empty map if the data or any instance is invalid
 	 */
 	public static Map<String, InstanceData> read(Node node) {
 		Map<String, InstanceData> result = new LinkedHashMap<>();

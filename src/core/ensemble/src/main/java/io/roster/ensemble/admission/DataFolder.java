@@ -55,7 +55,7 @@ public final class DataFolder {
 	/**
 	 * Returns the file by which an operator lets an empty member vote. ZooKeeper defines
 	 * this file, and deletes it when the member starts.
-	 * @return the file
+	 * @return the file {@code initialize} next to the folder, which need not exist
 	 */
 	public Path confirmationFile() {
 		return this.folder.resolveSibling("initialize");

@@ -79,7 +79,8 @@ public final class Greeter implements AutoCloseable {
 	 * sending begins with the next exchange. Without one, it begins after a short delay,
 	 * which repeated announcements do not restart.
 	 * @param greeting the greeting
-	 * @param leaderId the id of this member's leader, or {@code null} if there is none
+	 * @param leaderId the id of this member's leader, which a running member does not
+	 * greet, or {@code null} if there is none
 	 */
 	public synchronized void announce(Greeting greeting, @Nullable Integer leaderId) {
 		Announcement before = this.announcement;
@@ -121,8 +122,9 @@ public final class Greeter implements AutoCloseable {
 	}
 
 	/**
-	 * Returns what is known about the other members with a vote.
-	 * @return their current state
+	 * Returns what is known about the other voting members, without contacting them.
+	 * @return their unexpired greetings, the ids of those that appear to run an earlier
+	 * release, and whether one of the latter appears to lead
 	 */
 	public Peers peers() {
 		List<Greeting> greetings = new ArrayList<>();

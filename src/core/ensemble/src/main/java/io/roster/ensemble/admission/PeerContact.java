@@ -121,9 +121,9 @@ final class PeerContact {
 
 	/**
 	 * Sends a greeting to the peer's quorum port and records the reply. Only a peer that
-	 * waits for admission replies. Does nothing during the delay after an unanswered
-	 * greeting. A failure to connect is not thrown, and only clears the presumption that
-	 * the peer leads.
+	 * waits for admission replies. A peer that accepts the connection without replying is
+	 * presumed to lead, and further calls do nothing for {@link #PAUSE_AFTER_LEADER}. A
+	 * failure to connect only clears that presumption. I/O errors are not thrown.
 	 */
 	void greet(Greeting ownGreeting) {
 		if (this.ticker.getAsLong() - this.nextGreetingAt < 0) {
@@ -223,6 +223,10 @@ final class PeerContact {
 		socket.setSoTimeout(PortListener.TIMEOUT_MILLIS);
 	}
 
+	/**
+	 * Writes the greeting as a line of ASCII, including the line break, and leaves the
+	 * socket open.
+	 */
 	static void write(Greeting greeting, Socket socket) throws IOException {
 		socket.getOutputStream().write((greeting.toLine() + "\n").getBytes(StandardCharsets.US_ASCII));
 	}

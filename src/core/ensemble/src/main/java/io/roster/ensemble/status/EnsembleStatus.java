@@ -153,7 +153,8 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 	}
 
 	/**
-	 * Returns the leader with the highest epoch, or the standalone member.
+	 * Returns the leader with the highest epoch, even if it has no quorum, or the
+	 * standalone member.
 	 * @return the member's status, or empty if no leader is known
 	 */
 	public Optional<MemberStatus> leader() {

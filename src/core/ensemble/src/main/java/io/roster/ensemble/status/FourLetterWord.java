@@ -83,6 +83,10 @@ final class FourLetterWord {
 		throw tlsFailure;
 	}
 
+	/**
+	 * Sends the command on a new connection, which uses TLS unless {@code tls} is
+	 * {@code null}, and closes it after the response. Does not retry.
+	 */
 	private static CommandResponse sendOnce(MemberAddress address, String word, long deadline,
 			@Nullable Supplier<SSLContext> tls) throws IOException {
 		try (Socket socket = new Socket()) {

@@ -89,10 +89,18 @@ public record MemberAddress(String host, int port) {
 		return new InetSocketAddress(this.host, this.port);
 	}
 
+	/**
+	 * Returns whether the host stands for all interfaces, without resolving it.
+	 * @return {@code true} for {@code 0.0.0.0}, {@code ::} and {@code 0:0:0:0:0:0:0:0}
+	 */
 	public boolean isWildcard() {
 		return this.host.equals("0.0.0.0") || this.host.equals("::") || this.host.equals("0:0:0:0:0:0:0:0");
 	}
 
+	/**
+	 * Throws an {@link IllegalArgumentException} that mentions the name unless the port
+	 * is from 1 to 65535.
+	 */
 	static void requirePort(String name, int port) {
 		if (port < 1 || port > 65535) {
 			throw new IllegalArgumentException(name + " must be a port from 1 to 65535, but is " + port);

@@ -49,8 +49,10 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	}
 
 	/**
-	 * Queries the member. I/O failures and unusable responses result in the role
-	 * {@link Role#UNREACHABLE}, with a description of the problem.
+	 * Queries the member with {@code srvr}, or with {@code mntr} if that is not allowed,
+	 * and adds the id and the server list from {@code conf}. A member that is not serving
+	 * gets the role {@link Role#UNREACHABLE} and the reason that it reports. I/O failures
+	 * and unusable responses result in the same role, with a description of the problem.
 	 */
 	Reply query() {
 		try {
@@ -79,6 +81,10 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		}
 	}
 
+	/**
+	 * Sends a four-letter command and waits for the response until the deadline. Retries
+	 * without TLS if the member appears not to support it.
+	 */
 	private CommandResponse sendCommand(String word) throws IOException {
 		return FourLetterWord.send(this.address, word, this.deadline, this.tls);
 	}

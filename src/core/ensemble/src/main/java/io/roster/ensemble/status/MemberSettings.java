@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public record MemberSettings(@Nullable Integer id, MemberAddress address, boolean reported, Map<String, String> values,
 		Map<Integer, String> servers) {
 
+	/**
+	 * Creates the settings with immutable copies of the maps.
+	 */
 	public MemberSettings {
 		values = Map.copyOf(values);
 		servers = Map.copyOf(servers);

@@ -68,6 +68,9 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 				this.connections, this.latencyMs, this.problem, this.reason);
 	}
 
+	/**
+	 * Returns a copy that is not a voter. The role is unchanged.
+	 */
 	MemberStatus withoutVote() {
 		return new MemberStatus(this.id, this.address, this.role, false, this.epoch, this.zxid, this.version,
 				this.connections, this.latencyMs, this.problem, this.reason);

@@ -220,6 +220,9 @@ public final class SettingsReview {
 		}
 	}
 
+	/**
+	 * Returns whether the status under review lists a serving member at the address.
+	 */
 	private boolean isServing(MemberAddress address) {
 		return this.status.members()
 			.stream()

@@ -86,29 +86,49 @@ public final class AccessAutoConfiguration {
 		return new RequestAttributeSecurityContextRepository();
 	}
 
+	/**
+	 * Creates the allowed hosts of an open service from the configured names,
+	 * {@code server.address} and {@code management.server.address}.
+	 */
 	@Bean
 	AllowedHosts allowedHosts(AccessProperties properties, Environment environment) {
 		return AllowedHosts.of(properties.allowedHosts(), environment);
 	}
 
+	/**
+	 * Creates the default rules, which require a viewer for safe HTTP methods and an
+	 * operator for all others.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	AccessRules accessRules() {
 		return AccessRules.defaults();
 	}
 
+	/**
+	 * Creates the store of signed-out sessions, which starts to mirror them from
+	 * ZooKeeper.
+	 */
 	@Bean
 	@ConditionalOnProperty("roster.access.session.key")
 	SignOuts signOuts(Coordination coordination) {
 		return new SignOuts(coordination, Clock.systemUTC());
 	}
 
+	/**
+	 * Creates the component that issues and validates session tokens, rejecting those of
+	 * signed-out sessions. Fails the startup if the session key is too short.
+	 */
 	@Bean
 	@ConditionalOnProperty("roster.access.session.key")
 	Sessions sessions(AccessProperties properties, SignOuts signOuts) {
 		return new Sessions(properties, signOuts::contains, Clock.systemUTC());
 	}
 
+	/**
+	 * Creates the source of HTTP clients for the token issuer, using the configured SSL
+	 * bundle or else the JVM's certificates.
+	 */
 	@Bean
 	@Lazy
 	IssuerConnection issuerConnection(AccessProperties properties, SslBundles bundles) {

@@ -45,8 +45,10 @@ public final class AccessMode {
 	}
 
 	/**
-	 * Extracts the credentials of a request, or returns {@code null} if it has none. In
-	 * an open service, always returns the anonymous caller.
+	 * Extracts the unverified token of a request (a bearer token, a Basic password or a
+	 * Consul token), or returns {@code null} if it has none. Throws an authentication
+	 * exception if the credentials are malformed. In an open service, always returns the
+	 * anonymous caller.
 	 */
 	@Nullable Authentication credentials(HttpServletRequest request) {
 		if (isOpen()) {

@@ -63,8 +63,9 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 	}
 
 	/**
-	 * Returns whether the declared content length is small enough never to be rejected.
-	 * Also returns {@code true} if no length is declared.
+	 * Returns whether the declared content length exceeds neither the size limit nor
+	 * {@link LimitedBody#UNCOUNTED}, so that the body can never be rejected. Also returns
+	 * {@code true} if no length is declared.
 	 */
 	boolean isSmall(HttpServletRequest request) {
 		return request.getContentLengthLong() <= Math.min(this.limit, LimitedBody.UNCOUNTED);

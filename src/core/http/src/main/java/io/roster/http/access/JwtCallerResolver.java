@@ -33,7 +33,8 @@ final class JwtCallerResolver {
 	 * Validates a token and returns its caller. Blocks while the issuer's keys are
 	 * fetched, which happens on first use and occasionally afterwards.
 	 * @param token the encoded token
-	 * @return the caller
+	 * @return the caller, with the token's subject and expiry and the highest role that
+	 * its claims grant, if any
 	 * @throws InvalidBearerTokenException if the token is invalid, has no valid subject,
 	 * is bound to a key, or is an ID token
 	 * @throws IssuerUnreachableException if the issuer's keys cannot be fetched

@@ -56,7 +56,9 @@ final class RoleClaims {
 	/**
 	 * Returns the configured group names with LDAP distinguished names reassembled.
 	 * Spring Boot splits a list at its commas, which also splits a name such as
-	 * {@code CN=readers,DC=example}.
+	 * {@code CN=readers,DC=example}. A name ends with the last of its consecutive
+	 * {@code dc}, {@code o} or {@code c} parts. Entries that lead to no such part are
+	 * returned unchanged.
 	 */
 	private static List<String> joinLdapNames(List<String> configured) {
 		List<String> names = new ArrayList<>();
@@ -141,6 +143,9 @@ final class RoleClaims {
 		return listed;
 	}
 
+	/**
+	 * Returns whether the roles claim is present, even if it is empty or grants no role.
+	 */
 	boolean hasRolesClaim(Map<String, Object> claims) {
 		return findRolesClaim(claims) != null;
 	}

@@ -36,7 +36,8 @@ public record Session(String id, String name, Role role) {
 
 	/**
 	 * Returns the user of this session as a caller, for the audit log.
-	 * @return the caller
+	 * @return a caller that expires at the end of the session and does not detect a
+	 * sign-out
 	 */
 	public Caller caller() {
 		return new Caller(this.name, this.role, end(), Caller.PERSON);

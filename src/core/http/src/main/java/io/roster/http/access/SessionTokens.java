@@ -109,7 +109,8 @@ final class SessionTokens {
 	}
 
 	/**
-	 * Returns a signed bearer token for the session.
+	 * Returns the bearer token for a session: {@link #PREFIX}, followed by a signed JWT
+	 * with the session's name, role and id and the given expiry.
 	 */
 	String sign(Session session, Instant expiresAt) {
 		JwtClaimsSet claims = JwtClaimsSet.builder()

@@ -180,9 +180,10 @@ public final class Sessions {
 	}
 
 	/**
-	 * Validates a bearer token and returns its caller.
-	 * @throws InvalidBearerTokenException if the token has expired or was not signed with
-	 * this key, or the user has signed out
+	 * Validates a bearer token and returns its caller, which can also detect a later
+	 * sign-out.
+	 * @throws InvalidBearerTokenException if the token has expired by more than the
+	 * tolerated clock skew or was not signed with this key, or the user has signed out
 	 */
 	Caller authenticate(String token) {
 		SessionTokens.VerifiedToken signed = this.tokens.verify(token);

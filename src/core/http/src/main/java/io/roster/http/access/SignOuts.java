@@ -106,6 +106,9 @@ public final class SignOuts implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Closes the mirror, without waiting for pending sign-outs to be stored.
+	 */
 	@Override
 	public void close() {
 		this.mirror.close();

@@ -75,8 +75,9 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 	}
 
 	/**
-	 * Counts bytes that have just been read, and charges them against the memory budget
-	 * once the total exceeds {@link #UNCOUNTED}. Ignores a count of zero or less.
+	 * Counts bytes that have just been read. If the total then exceeds
+	 * {@link #UNCOUNTED}, charges all bytes of this read against the memory budget,
+	 * without waiting. Ignores a count of zero or less.
 	 * @throws IOException if the body exceeds the limit or the memory budget is
 	 * exhausted. The problem is then stored in the request
 	 */

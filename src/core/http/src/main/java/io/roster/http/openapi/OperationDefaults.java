@@ -37,7 +37,8 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /**
  * Completes the OpenAPI description of each operation with an id, a success response,
  * problem responses, and examples for common parameters. Called by springdoc for one
- * document at a time.
+ * document at a time. Loading this class also makes springdoc describe every
+ * {@link SseEmitter} as a string.
  */
 public final class OperationDefaults implements OperationCustomizer, OpenApiCustomizer {
 
@@ -179,6 +180,10 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		}
 	}
 
+	/**
+	 * Returns whether there is a schema and {@code string} is its type or one of its
+	 * types.
+	 */
 	private static boolean isStringSchema(@Nullable Schema<?> schema) {
 		if (schema == null) {
 			return false;

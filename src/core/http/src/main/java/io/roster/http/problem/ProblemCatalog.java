@@ -19,7 +19,8 @@ public interface ProblemCatalog {
 	ProblemType kindOf(int status);
 
 	/**
-	 * Creates the problem for an error of which only the status is known.
+	 * Creates the problem for an error of which only the status is known, with the title
+	 * and advice of the {@linkplain #kindOf type for that status}.
 	 * @param status an HTTP status of 400 or above
 	 * @return a problem with exactly this status
 	 */
@@ -30,7 +31,8 @@ public interface ProblemCatalog {
 	}
 
 	/**
-	 * Creates the problem for an invalid part of a request.
+	 * Creates the problem for an invalid part of a request. By default, it has the type
+	 * for status 400 and names the part in its {@code field} member.
 	 * @param field the name of the path variable, parameter or field
 	 * @param reason a sentence that states what is wrong
 	 * @return the response body

@@ -36,7 +36,8 @@ public final class ProblemException extends ErrorResponseException {
 	}
 
 	/**
-	 * Creates an exception for a problem that has no {@link ProblemType} constant.
+	 * Creates an exception for a problem that has no {@link ProblemType} constant. The
+	 * problem's {@linkplain ProblemType#uri type URI} is derived from the name.
 	 */
 	public ProblemException(HttpStatus status, String name, String title, @Nullable String detail) {
 		this(ProblemType.describe(status, name, title, detail));

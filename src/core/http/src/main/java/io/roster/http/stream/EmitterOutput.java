@@ -42,6 +42,9 @@ record EmitterOutput(SseEmitter emitter) implements StreamOutput {
 		this.emitter.complete();
 	}
 
+	/**
+	 * Completes the emitter with the given error.
+	 */
 	@Override
 	public void fail(Throwable cause) {
 		this.emitter.completeWithError(cause);

@@ -151,9 +151,12 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Starts an admitted stream. Takes over the connection and returns {@code null} if
-	 * the stream has the connection to itself. Otherwise returns an emitter, which starts
-	 * writing shortly after all filters have returned.
+	 * Subscribes an admitted stream to its source and starts it. Takes over the
+	 * connection and returns {@code null} if the stream has the connection to itself.
+	 * Otherwise returns an emitter, which starts writing shortly after all filters have
+	 * returned.
+	 * @param ended the future to complete when the stream ends, which cancels the
+	 * subscription
 	 */
 	private @Nullable SseEmitter open(StreamSubscriber subscriber, CompletableFuture<Void> ended) throws IOException {
 		if (hasOwnConnection()) {

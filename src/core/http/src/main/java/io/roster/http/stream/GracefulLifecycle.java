@@ -67,6 +67,10 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 			.whenComplete((done, failure) -> callback.run());
 	}
 
+	/**
+	 * Returns whether the bean has been started and not yet asked to stop, regardless of
+	 * any open requests.
+	 */
 	@Override
 	public boolean isRunning() {
 		return this.running;

@@ -109,7 +109,7 @@ public final class OpenRequestLimit {
 
 	/**
 	 * Starts a request if the limits allow it, and counts it as open until its future
-	 * completes.
+	 * completes or the callback throws an exception.
 	 * @param principal the caller, or {@code null} if the service requires no
 	 * credentials, in which case only the total limit applies
 	 * @param request the callback that starts the request

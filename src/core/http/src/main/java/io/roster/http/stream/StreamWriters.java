@@ -107,6 +107,10 @@ final class StreamWriters implements Executor {
 		}
 	}
 
+	/**
+	 * Adds the given number, which may be negative, to the worker count without starting
+	 * or stopping a worker.
+	 */
 	private synchronized void adjustActiveWorkers(int count) {
 		this.activeWorkers += count;
 	}

@@ -21,9 +21,15 @@ public record AcquireFields(@Nullable String owner, @Nullable String mode, @Null
 		@Nullable Map<String, String> metadata) {
 
 	/**
-	 * Validates the fields and creates the request. By default, a request is exclusive,
-	 * has the given TTL, does not wait, and is not refused in a deadlock.
-	 * @throws InvalidLockRequestException if a field is invalid
+	 * Parses the fields and creates the request. By default, a request is exclusive, has
+	 * the given TTL, does not wait, and is not refused in a deadlock. Limits and the
+	 * fencing token are not checked here.
+	 * @param principal the only caller that may use the lease, or {@code null} for any
+	 * caller
+	 * @param principalType the type of the principal's credentials, or {@code null} for
+	 * any type
+	 * @throws InvalidLockRequestException if a field cannot be parsed, or a metadata
+	 * value is {@code null}
 	 */
 	public AcquireRequest toRequest(List<String> locks, UUID lease, @Nullable String principal,
 			@Nullable String principalType, Duration defaultTtl) {

@@ -103,6 +103,9 @@ public final class LeaseResultMapper {
 		return holders.subList(0, count);
 	}
 
+	/**
+	 * Returns the number of characters, or 0 for {@code null}.
+	 */
 	private static int length(@Nullable String name) {
 		return (name != null) ? name.length() : 0;
 	}

@@ -65,7 +65,8 @@ public record LeaseRoute(Type type, @Nullable String lock, String lease) {
 	}
 
 	/**
-	 * Returns the decoded name of the lock, or {@code null} for a multi-lock route.
+	 * Returns the percent-decoded name of the lock, or {@code null} for a multi-lock
+	 * route. A plus sign is left unchanged.
 	 * @throws InvalidLockRequestException if the percent-encoding is malformed
 	 */
 	public @Nullable String decodeLockName() {

@@ -47,7 +47,8 @@ public sealed interface LockApiResponse {
 		}
 
 		/**
-		 * Returns a copy with the given {@code Retry-After} value.
+		 * Returns a copy with the given {@code Retry-After} value, which must fit into an
+		 * {@code int}.
 		 */
 		Refusal retryAfter(long seconds) {
 			return new Refusal(this.problem, this.description, this.members, Math.toIntExact(seconds));

@@ -20,9 +20,15 @@ public record MultiAcquireFields(@Nullable String lease, @Nullable String owner,
 		@Nullable String fencingToken, @Nullable Map<String, String> metadata) {
 
 	/**
-	 * Validates the fields and creates the request, whose mode is always exclusive.
-	 * Generates a random lease id if the body has none.
-	 * @throws InvalidLockRequestException if a field is invalid
+	 * Parses the fields and creates the request, whose mode is always exclusive. By
+	 * default, a request has a random lease id and the given TTL, does not wait, and is
+	 * not refused in a deadlock. Limits and the fencing token are not checked here.
+	 * @param principal the only caller that may use the lease, or {@code null} for any
+	 * caller
+	 * @param principalType the type of the principal's credentials, or {@code null} for
+	 * any type
+	 * @throws InvalidLockRequestException if a field cannot be parsed, the list of locks
+	 * is missing, or a lock name or metadata value is {@code null}
 	 */
 	public AcquireRequest toRequest(@Nullable String principal, @Nullable String principalType, Duration defaultTtl) {
 		UUID id = (this.lease != null) ? LockNames.parseLease(this.lease) : UUID.randomUUID();

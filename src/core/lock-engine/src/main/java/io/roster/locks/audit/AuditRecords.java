@@ -99,9 +99,10 @@ public final class AuditRecords implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a future that completes when the mirror has caught up. Shortly after
-	 * startup, it is not yet known whether the ensemble denies access, so this method
-	 * first polls until the mirror has either loaded or been refused.
+	 * Returns a future that completes normally when the mirror has caught up or cannot do
+	 * so, so the caller must check whether the mirror is stale. Shortly after startup, it
+	 * is not yet known whether the ensemble denies access, so this method first polls
+	 * until the mirror has either loaded or been refused.
 	 */
 	private static CompletableFuture<Void> whenCaughtUp(Mirror mirror) {
 		if (mirror.refusal() != null || mirror.firstSnapshot().isDone()) {

@@ -38,6 +38,10 @@ final class StuckOwners {
 	 */
 	private final List<List<Wait>> waits = new ArrayList<>();
 
+	/**
+	 * Creates a graph without any waits.
+	 * @param owners the owner of each actor, with {@code null} for an anonymous actor
+	 */
 	StuckOwners(List<@Nullable Owner> owners) {
 		this.owners = owners;
 		owners.forEach((owner) -> this.waits.add(new ArrayList<>(0)));
@@ -176,7 +180,8 @@ final class StuckOwners {
 
 	/**
 	 * Reconstructs the cycle that starts and ends at the given actor from the recorded
-	 * search steps.
+	 * search steps. The owners and their waits are listed in the order of the cycle,
+	 * without the anonymous ones.
 	 */
 	private Deadlock reconstructCycle(int actor, Map<Integer, Step> reached) {
 		Deque<Deadlock.Wait> waits = new ArrayDeque<>();

@@ -152,11 +152,12 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Finds the shortest cycle that an owner closes by waiting for a lock.
+	 * Finds the shortest cycle that an owner closes by waiting for a lock. An owner that
+	 * waits for itself forms a cycle on its own.
 	 * @param owner the waiting owner
 	 * @param lock the name of the lock
-	 * @return the cycle, which starts with the given owner and may contain no other, or
-	 * {@code null} if there is none
+	 * @return the cycle, which starts with the given owner, or {@code null} if there is
+	 * none or the owner can still proceed
 	 */
 	@Nullable Deadlock findCycle(Owner owner, String lock) {
 		Integer actor = this.actors.get(owner);

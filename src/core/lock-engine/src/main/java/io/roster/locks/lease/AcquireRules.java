@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of the {@link LeaseProtocol} for acquire requests, in the order in which the
  * protocol tries them. Each rule returns the next step, or {@code null} if the rule does
- * not apply.
+ * not apply. An acquire is open until it has been answered or refused.
  */
 final class AcquireRules {
 
@@ -121,10 +121,12 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Reads the znodes of those locks whose configuration is outdated and needed by a
-	 * request. A request needs the kinds of its locks, unless its token proves that the
-	 * lease was granted. In that case it only needs the number of permits, and only if
-	 * the lease would be waiting with a single permit.
+	 * Reads the outdated lock configurations that the first open acquire needs or, if
+	 * there is none, that a pending find or renewal needs.
+	 * <p>
+	 * A request needs the kinds of its locks, unless its token proves that the lease was
+	 * granted. In that case it only needs the number of permits, and only if the lease
+	 * would be waiting with a single permit.
 	 */
 	static @Nullable Step readLocks(RuleInput input) {
 		LeaseNodes leaseNodes = input.leaseNodes();

@@ -47,8 +47,9 @@ final class KindRules {
 	}
 
 	/**
-	 * Returns whether the request's node must match the current kind of the lock, which
-	 * is always the case for a declared lock.
+	 * Returns whether the request's node must match the current kind of the lock. This is
+	 * the case if the lock is declared, or if only this request has written to the node
+	 * and it has not begun to wait.
 	 * <p>
 	 * The kind of an undeclared lock changes with its first node. In such a lock, a node
 	 * keeps its position once another call has written to it, because that call may have

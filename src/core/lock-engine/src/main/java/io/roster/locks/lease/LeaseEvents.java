@@ -26,13 +26,15 @@ public final class LeaseEvents {
 	}
 
 	/**
-	 * Creates the event for a lease that an operator revokes or removes by force. One
-	 * event covers all nodes of the lease.
+	 * Creates the event for a lease that an operator ends. One event covers all nodes of
+	 * the lease. It describes the node in the lock that the operator named, or else the
+	 * first node.
 	 * @param end the step that ends the lease
 	 * @param queues the queues, which may still contain the nodes
 	 * @param now the current time on the replica's monotonic clock
 	 * @param revision the current revision of the ensemble
-	 * @return the event
+	 * @return an {@code Ended} event for a forced removal, with a hold time only if the
+	 * node was a holder, and otherwise a {@code Revoked} event
 	 */
 	public static LockEvent forOperatorRequest(Step.EndByOperator end, Queues queues, long now, long revision) {
 		QueueNode node = end.nodes()
@@ -178,9 +180,10 @@ public final class LeaseEvents {
 
 	/**
 	 * Creates the event that reports the end of a node.
-	 * @param heldSince the time at which the node began to hold its lock, or {@code null}
-	 * if it was not a holder
-	 * @param operatorRequest the operator's request that ended the node, if any
+	 * @param heldSince the start of the reported hold time, or {@code null} if the node
+	 * was not a holder
+	 * @param operatorRequest the request whose operator and reason are reported, or
+	 * {@code null} if no operator ended the node
 	 */
 	static LockEvent.Ended forEndedNode(QueueNode node, LockEvent.Cause cause, @Nullable Long heldSince,
 			PendingRequest.@Nullable End operatorRequest, long now, long revision) {

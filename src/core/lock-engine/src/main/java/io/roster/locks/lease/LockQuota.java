@@ -73,6 +73,8 @@ public final class LockQuota {
 	 * their names or the principal's share. Creates in flight count toward the nodes, the
 	 * size and the share. The size and the share are not checked again for a lock that
 	 * already has a create in flight.
+	 * @param principal the principal whose share is checked, or {@code null} for a caller
+	 * that only the overall limits apply to
 	 * @return the refusal for the request, or {@code null} if the node may be created
 	 */
 	@Nullable AcquireResult checkLimits(Queues queues, String lock, @Nullable String principal) {

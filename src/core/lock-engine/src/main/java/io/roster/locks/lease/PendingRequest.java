@@ -359,7 +359,8 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Resets the progress of this request when it moves to different nodes. These
+		 * Resets this request when it moves to different nodes: it no longer owns any
+		 * nodes, must begin its wait again, and has not read the holders. The new nodes
 		 * have different nodes in front of them, so the deadlock search must be repeated.
 		 * @param joins whether the nodes were created for an earlier request
 		 */
@@ -445,8 +446,8 @@ public abstract sealed class PendingRequest<R> {
 		/**
 		 * Returns the data to write for this renewal. For a final renewal, this is the
 		 * given data with the requested end. For a renewal from an acquire request, it is
-		 * the given data merged with that request. Otherwise the data is returned
-		 * unchanged.
+		 * the given data merged with that request, which may lengthen the TTL. Otherwise
+		 * the data is returned unchanged.
 		 */
 		LeaseData mergedInto(LeaseData node) {
 			if (this.endAfter != null) {

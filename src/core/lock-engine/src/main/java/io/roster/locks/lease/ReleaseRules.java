@@ -60,9 +60,10 @@ final class ReleaseRules {
 	}
 
 	/**
-	 * Answers a release when the lease has no nodes. If this replica has deleted none, it
-	 * syncs first: its queues may lag. The other requests of the lease are answered
-	 * before the release, because the lease is gone for them, too.
+	 * Answers a release when the lease has no nodes: as released if this replica has
+	 * deleted them, and otherwise as gone after a sync, because its queues may lag. The
+	 * other requests of the lease are answered before the release, because the lease is
+	 * gone for them, too.
 	 */
 	static @Nullable Step answerRelease(RuleInput input) {
 		TrackedLease lease = input.lease();

@@ -97,9 +97,9 @@ final class RenewalRules {
 	}
 
 	/**
-	 * Renews the lease if no write has been made yet for one of its renewals or acquires.
-	 * Such a call is never answered with the lease before a write has been made for that
-	 * call.
+	 * Returns the result of {@link #stepToRenew}, which may also be a read or a refusal,
+	 * if no write has been made yet for one of the lease's renewals or acquires. Such a
+	 * call is never answered with the lease before a write has been made for that call.
 	 */
 	static @Nullable Step renew(RuleInput input, LeaseNodes leaseNodes) {
 		boolean needsWrite = input.isWriteMissing(input.lease().renewals, leaseNodes)

@@ -24,11 +24,12 @@ final class Resync {
 	}
 
 	/**
-	 * Builds new queues from the znodes in the event. Nothing is retained if the event
-	 * reports that the ensemble was rebuilt.
+	 * Builds new queues from the znodes in the event, with the event's revision. Known
+	 * nodes keep their data, which is marked as outdated, and new nodes are added as
+	 * unread. Nothing is retained if the event reports that the ensemble was rebuilt.
 	 * @param before the previous queues
-	 * @param lastContactAt the time of the last contact with the ensemble, as of which
-	 * the TTLs were paused
+	 * @param lastContactAt the time of the last contact with the ensemble. The time since
+	 * then does not count toward the TTL of a known node
 	 */
 	static Queues rebuildQueues(Queues before, StoreEvent.Resynced event, long lastContactAt, long now) {
 		Queues known = event.isRebuilt() ? Queues.empty(before.root()) : before;
@@ -60,7 +61,8 @@ final class Resync {
 	/**
 	 * Creates an empty queue for the znode of a lock, and carries over the known
 	 * configuration if the znode is still the same. The configuration of a semaphore is
-	 * marked as outdated.
+	 * marked as outdated. If the znode does not report how many children were created,
+	 * the queue is marked to be listed, because it may contain unreadable nodes.
 	 */
 	private static LockQueue createQueue(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
 		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now)

@@ -178,9 +178,10 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	}
 
 	/**
-	 * Returns the lease as a read-only request sees it. A holder may only rely on the
-	 * remaining TTL of its last call at this replica, which is zero if there was no such
-	 * call. The node of a waiter is kept for one TTL after the last write by any replica.
+	 * Returns the lease as held or waiting, for a read-only request. A holder's remaining
+	 * TTL counts from the arrival of its last call for which this replica wrote, and is
+	 * zero if there was no such call. A waiter's remaining TTL counts from the last write
+	 * by any replica.
 	 */
 	Lease toFoundLease(LeaseNodes nodes) {
 		if (!holds(nodes)) {

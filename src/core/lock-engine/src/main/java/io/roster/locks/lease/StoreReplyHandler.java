@@ -89,7 +89,9 @@ public final class StoreReplyHandler {
 
 	/**
 	 * Applies the reply to the step that is in flight for a lease, and wakes the lease. A
-	 * step whose reply was lost is remembered until the next resync.
+	 * sync marks its requests as synced, and all other steps update the queues. A step
+	 * whose reply was lost is remembered until the next resync, and the lease sends
+	 * nothing until then.
 	 * <p>
 	 * If the ensemble has refused the step, expiry is paused and the failure is returned,
 	 * except for a read that only serves to explain a refusal. A failure is also returned
@@ -389,7 +391,10 @@ public final class StoreReplyHandler {
 		}
 	}
 
-	/** Marks the data of those nodes that still exist as outdated. */
+	/**
+	 * Marks the data of those nodes that still exist as outdated. This restarts their TTL
+	 * until a read shows that they were not renewed.
+	 */
 	private void markOutdated(List<QueueNode> nodes) {
 		for (QueueNode node : this.state.findExisting(nodes)) {
 			this.state.put(node.asOutdated(this.state.now()));

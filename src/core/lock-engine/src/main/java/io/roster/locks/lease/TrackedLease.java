@@ -237,6 +237,10 @@ public final class TrackedLease {
 		return true;
 	}
 
+	/**
+	 * Appends a request to the pending requests of its type, and rebuilds the snapshot
+	 * that {@link #requests()} returns.
+	 */
 	void add(PendingRequest<?> request) {
 		if (request instanceof PendingRequest.Acquire acquire) {
 			this.acquires.add(acquire);

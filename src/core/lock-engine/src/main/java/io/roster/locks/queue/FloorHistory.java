@@ -89,12 +89,14 @@ public final class FloorHistory {
 	}
 
 	/**
-	 * Returns the bases that can be deleted. The releases up to 0.1.0-preview.4 renew a
-	 * lease only if they have seen the base of its token. So the bases since the creation
-	 * of the oldest lease stay, up to {@link #MAX_BASES}.
+	 * Returns the bases that can be deleted: those below the base that was in effect when
+	 * the oldest lease was created, and the lowest ones in excess of {@link #MAX_BASES}.
+	 * The others must stay, because the releases up to 0.1.0-preview.4 renew a lease only
+	 * if they have seen the base of its token.
 	 * @param oldestLease the czxid of the oldest lease, or {@link Long#MAX_VALUE} if
 	 * there is none
-	 * @return the names of the znodes, in the order in which they must be deleted
+	 * @return the names of the znodes, lowest base first, which is the order in which
+	 * they must be deleted
 	 */
 	public List<String> obsoleteBases(long oldestLease) {
 		long lowestInUse = lowerBoundAt(oldestLease).base();

@@ -41,8 +41,10 @@ public record QueueNodeName(String text, long sequence, LockKind kind, boolean s
 	private static final String WRITE = "__WRIT__";
 
 	/**
-	 * Parses the name of a znode. Returns {@code null} if the name has no sequence
-	 * number, and therefore no position in the queue.
+	 * Parses the name of a znode. The kind is {@code READ_WRITE} if the read or write
+	 * marker precedes the sequence number, and {@code MUTEX} for any other name. Returns
+	 * {@code null} if the name has no sequence number, and therefore no position in the
+	 * queue.
 	 */
 	public static @Nullable QueueNodeName parse(String text) {
 		int end = text.length() - DIGITS;

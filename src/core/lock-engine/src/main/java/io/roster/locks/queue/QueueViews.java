@@ -65,7 +65,7 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Returns a summary of every lock.
+	 * Returns a summary of every lock, including idle ones, sorted by name.
 	 */
 	public LockList locks() {
 		return new LockList(revision(),
@@ -142,8 +142,10 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Creates the summary of a lock, with its counts, the owner (or else the principal)
-	 * and age of its first holder, and the age of its first waiter.
+	 * Creates the summary of a lock, with its kind, counts and scheduled task, the owner
+	 * (or else the principal) and age of its first holder, and the age of its first
+	 * waiter.
+	 * @param match the search result to include in the summary, if any
 	 */
 	private LockSummary summarize(LockQueue queue, LockSummary.@Nullable Match match) {
 		List<QueueNode> first = queue.firstHoldersAndWaiters(1);
@@ -260,10 +262,11 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Creates the view of one node. Only a holder has a fencing token. Values that are
-	 * not known yet are {@code null}.
+	 * Creates the view of one node, with its lease, owner, age and remaining TTL. Only a
+	 * holder has a fencing token. Values that are not known yet are {@code null}.
 	 * @param node the node
-	 * @param holds whether the node holds its lock
+	 * @param holds whether to show the node as a holder, whose age counts from the grant,
+	 * or as a waiter
 	 * @param position the number of nodes ahead of a waiter. A holder always gets
 	 * position 0
 	 */

@@ -75,8 +75,11 @@ final class Declarations {
 	}
 
 	/**
-	 * Declares a lock with the given configuration, and completes the future with the
-	 * result. Idempotent, so the caller may retry.
+	 * Declares a lock with the given configuration, creating or replacing its znode if
+	 * necessary. Completes the future as declared, or as in use if the lock has nodes
+	 * that forbid the change. A rejected write is attempted up to {@link #MAX_ATTEMPTS}
+	 * times, whereas a failed read or a lost reply fails the future. Idempotent, so the
+	 * caller may retry.
 	 */
 	void declare(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call) {
 		attemptDeclaration(lock, wanted, call, MAX_ATTEMPTS);

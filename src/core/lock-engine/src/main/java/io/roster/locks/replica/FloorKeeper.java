@@ -89,9 +89,10 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Records the revision of an event, and applies the part that concerns the floor. A
-	 * resync may also start a raise: see {@link #onResync}. Must be called before the
-	 * event is applied to the queues.
+	 * Records the revision of an event, and adds a created or written floor znode to the
+	 * history, or removes a deleted one. A resync reloads the history, and may start a
+	 * raise: see {@link #onResync}. Must be called before the event is applied to the
+	 * queues.
 	 * @return the event to pass on to the queues, without any znodes of the floor. The
 	 * event of a single floor znode is replaced by one that only carries the revision
 	 */
@@ -118,7 +119,8 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Adds a znode of the floor to the history from which tokens are computed.
+	 * Adds a znode of the floor to the history from which tokens are computed. If the
+	 * floor rises as a result, the current holders keep their tokens.
 	 */
 	private void addToHistory(StoreEvent.Znode znode) {
 		this.tokens = this.tokens.withHistory(this.tokens.history().with(relativePath(znode), znode.czxid()),
@@ -164,8 +166,10 @@ final class FloorKeeper {
 	}
 
 	/**
-	 * Determines the tokens of the current holders. Must be called after the resync has
-	 * been applied to the queues.
+	 * Infers and retains the tokens of the current holders, so that they match those of
+	 * the original grants. A token that is not known yet is based on the floor at the
+	 * last change of the holder's queue. Must be called after the resync has been applied
+	 * to the queues.
 	 */
 	void restoreHolderTokens(StoreEvent.Resynced event) {
 		Map<String, Long> changedAt = new HashMap<>();

@@ -333,11 +333,13 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * Passes a released lock to the next node before the delete has committed. When a
-	 * client releases its lease at this replica, the node stops counting here as soon as
-	 * its delete has been passed to the store. If the next waiter is waiting at this
-	 * replica, it is granted the lock immediately, so the throughput of a contended lock
-	 * is not limited to one handover per commit.
+	 * Passes a released lock to the next node before the delete has committed. Does
+	 * nothing unless the step releases a lease that this replica has granted, the
+	 * {@code handToHand} option is enabled, and this replica is connected and in sync.
+	 * <p>
+	 * The node stops counting here as soon as its delete has been passed to the store. If
+	 * the next waiter is waiting at this replica, it is granted the lock immediately, so
+	 * the throughput of a contended lock is not limited to one handover per commit.
 	 * <p>
 	 * Why that is safe: suppose that a node X is granted. All nodes in front of X were
 	 * created before X, so the queues, which have reached the creation of X, have seen

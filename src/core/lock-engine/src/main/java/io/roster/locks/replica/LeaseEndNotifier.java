@@ -63,8 +63,8 @@ final class LeaseEndNotifier {
 	}
 
 	/**
-	 * Notifies the listeners of all leases that have no nodes after a resync, because
-	 * their delete events may have been missed.
+	 * Notifies and removes the listeners of all leases that have no nodes after a resync,
+	 * because their delete events may have been missed.
 	 */
 	void onResync(Queues queues, SerialExecutor executor) {
 		Set<UUID> existing = new HashSet<>();
@@ -81,8 +81,9 @@ final class LeaseEndNotifier {
 	}
 
 	/**
-	 * Notifies the listeners of the changed nodes that have left their queues or been
-	 * revoked. Must be called at the very end of a task of the serial executor.
+	 * Notifies and removes the listeners of the changed nodes that have left their queues
+	 * or been revoked, and clears the recorded changes. Must be called at the very end of
+	 * a task of the serial executor.
 	 */
 	void notifyEndedLeases(Queues queues, SerialExecutor executor) {
 		for (QueueNode node : this.changedNodes) {

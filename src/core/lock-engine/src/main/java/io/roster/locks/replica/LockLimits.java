@@ -192,6 +192,10 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkLength(field, length, maxLength, "");
 	}
 
+	/**
+	 * Validates that a length does not exceed the maximum.
+	 * @param messageDetail the text that follows the limit in the error message
+	 */
 	private static void checkLength(String field, int length, int maxLength, String messageDetail) {
 		if (length > maxLength) {
 			throw new InvalidLockRequestException(field, "the %s has at most %d characters%s, this one has %d"
@@ -199,6 +203,9 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		}
 	}
 
+	/**
+	 * Returns the length of the text, or 0 for {@code null}.
+	 */
 	private static int length(@Nullable String text) {
 		return (text != null) ? text.length() : 0;
 	}

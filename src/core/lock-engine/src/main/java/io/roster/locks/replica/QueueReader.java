@@ -104,7 +104,9 @@ final class QueueReader implements NodeReader {
 	/**
 	 * Lists the known locks, including idle ones, optionally filtered by a part of an
 	 * owner or principal or, if requested, of the lock name. If more than the limit
-	 * match, returns those with the longest waits.
+	 * match, returns those with the longest waits. First reads the outdated lock
+	 * configurations and the unread leases that the list shows, or all unread leases if
+	 * there is a filter.
 	 */
 	CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
 		return readAndBuildView((views) -> views.unreadLeaseNodes(owner != null), null,

@@ -117,7 +117,8 @@ final class Replica {
 	}
 
 	/**
-	 * Passes a changed node to the components that track changes.
+	 * Records a changed node for the queue watches, the lease end listeners and the reset
+	 * of sequence counters, which act on it after the current task.
 	 */
 	private void onNodeChanged(QueueNode node) {
 		this.watches.onNodeChanged(node);
@@ -140,12 +141,16 @@ final class Replica {
 	/**
 	 * Applies an event of the ensemble to the floor of the tokens, the state and the
 	 * other components.
-	 * <p>
-	 * A disconnection marks this replica as out of sync and, if it was in sync, starts
-	 * delaying requests. A resync increments the resync count, marks this replica as
-	 * loaded and (unless it is closed) in sync, completes {@link #started}, and resumes
-	 * the requests. A deleted lock is restored if its declaration has recently replaced a
-	 * foreign znode, and a modified lock is read again if it has nodes.
+	 * <ul>
+	 * <li>A disconnection marks this replica as out of sync and, if it was in sync,
+	 * starts delaying requests.
+	 * <li>A resync increments the resync count, marks this replica as loaded and (unless
+	 * it is closed) in sync, completes {@link #started}, and resumes the requests. It
+	 * also restores the holders' tokens, may raise the floor, and lets the declarations,
+	 * the watches and the lease end listeners catch up with missed events.
+	 * <li>A deleted lock is restored if its declaration has recently replaced a foreign
+	 * znode, and a modified lock is read again if it has nodes.
+	 * </ul>
 	 */
 	private void handleEvent(StoreEvent received) {
 		StoreEvent event = this.floor.applyAndFilter(received);

@@ -187,10 +187,10 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Validates the request against the limits, throwing immediately if it is invalid,
-	 * and submits it. A request with a fencing token comes from a holder that asks for a
-	 * longer TTL, and is processed as a renewal. Cancelling the future abandons the
-	 * request.
+	 * Queues a lease for the requested locks, and waits up to the request's maximum wait
+	 * for the grant. Throws immediately if the request exceeds the limits. A request with
+	 * a fencing token comes from a holder that asks for a longer TTL, and is processed as
+	 * a renewal. Cancelling the future abandons the request.
 	 */
 	@Override
 	public CompletableFuture<AcquireResult> acquire(AcquireRequest request) {
@@ -238,9 +238,10 @@ public final class ZooKeeperLocks implements Locks {
 	 * if the client and this replica are gone by then. Throws immediately if an argument
 	 * is invalid.
 	 * @param claim identifies the lease and the caller
-	 * @param fencingToken as for {@link #renew(Claim, String)}
-	 * @param endAfter the time after which the lease ends, or {@code null} to renew it
-	 * for its TTL
+	 * @param fencingToken the holder's token, or {@code null} to renew a held or waiting
+	 * lease without that check. A token that does not match the lease is answered as gone
+	 * @param endAfter the time after which the lease ends without any further renewal, or
+	 * {@code null} to renew it for its TTL
 	 * @return the renewed lease, or the reason why it cannot be renewed
 	 */
 	public CompletableFuture<RenewResult> renew(Claim claim, @Nullable String fencingToken,
@@ -292,7 +293,8 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Revokes a lease, and records the operator in the audit trail.
+	 * Revokes a lease, and records the operator in the audit trail. The lease can no
+	 * longer be renewed, but stays in its queues until it is released or expires.
 	 * @param lock the name of the lock
 	 * @param lease the id of the lease
 	 * @param reason the reason, for the holder and the audit trail
@@ -353,7 +355,8 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Reads a page of the audit trail.
+	 * Reads a page of the audit trail, which merges the operator actions that the
+	 * ensemble stores with this replica's recent grants and expiries.
 	 * @param lock the lock whose records to return, or {@code null} for all locks
 	 * @param after the revision after which the page begins
 	 * @param limit the maximum number of records, which is exceeded if the last records
@@ -425,7 +428,8 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Returns the queue of a lock like {@link #view(String)}, but only its first entries.
+	 * Validates the name of a lock, and returns its first holders and waiters after
+	 * reading any outdated data. An unknown lock is shown as an empty mutex.
 	 * @param lock the name of the lock
 	 * @param limit the maximum number of holders, and the maximum number of waiters
 	 * @return the queue

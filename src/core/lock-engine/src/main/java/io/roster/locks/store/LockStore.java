@@ -263,7 +263,10 @@ public final class LockStore implements AutoCloseable {
 	 * <p>
 	 * The reply to a transaction has no czxid, so it is taken from the preceding event in
 	 * the mirror. Servers older than 3.9 omit it from events, in which case the first
-	 * node is read. The czxid remains unknown if that node has already been deleted.
+	 * node is read. The czxid remains unknown if that node has already been deleted. Any
+	 * other failure of that read is passed to the callback.
+	 * @param lockCreations the replies to the creation of lock znodes, which are included
+	 * in the reply
 	 */
 	private void completeCreate(List<Node> nodes, List<CompletableFuture<Reply>> lockCreations,
 			Consumer<StoreReply> reply) {

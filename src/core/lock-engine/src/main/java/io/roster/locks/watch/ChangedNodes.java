@@ -57,6 +57,10 @@ final class ChangedNodes {
 		this.alreadyRead.remove(node.key());
 	}
 
+	/**
+	 * Discards all queued nodes and the record of completed reads. A read in progress is
+	 * not cancelled.
+	 */
 	void clear() {
 		this.nodes.clear();
 		this.alreadyRead.clear();

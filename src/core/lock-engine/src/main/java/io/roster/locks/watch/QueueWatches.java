@@ -365,9 +365,10 @@ public final class QueueWatches {
 	}
 
 	/**
-	 * Reports the change of one node to the active watchers of its lock and of all locks.
-	 * For a watcher that started while the change was pending, the node is compared with
-	 * the state that the watcher started from.
+	 * Reports the change of one node to the active watchers of its lock and of all locks,
+	 * and records the node's current state as reported. For a watcher that started while
+	 * the change was pending, the node is compared with the state that the watcher
+	 * started from.
 	 */
 	private void publishChange(QueueNode lastKnown) {
 		NodeKey key = lastKnown.key();

@@ -84,6 +84,9 @@ final class WatchThread implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Interrupts the watch thread, and discards the events that have not been delivered.
+	 */
 	@Override
 	public void close() {
 		this.thread.close();

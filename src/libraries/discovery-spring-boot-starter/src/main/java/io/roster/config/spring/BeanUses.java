@@ -104,7 +104,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Inspects the bean's actual class, because a {@code @Bean} method may return a
-	 * subtype of its declared type.
+	 * subtype of its declared type. Returns {@code true}, so that Spring populates the
+	 * bean as usual.
 	 */
 	@Override
 	public boolean postProcessAfterInstantiation(Object bean, String name) {
@@ -143,9 +144,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Checks the values against all non-lazy beans before these are created. Then
-	 * discards the entries of the beans that do not exist yet, so that each is inspected
-	 * again on creation.
+	 * Inspects all non-lazy beans before they are created, so that {@link #onNewReaders}
+	 * checks the values against them and may change the values in use. Singletons without
+	 * a factory method go first. Then discards the entries of the beans that do not exist
+	 * yet, so that each is inspected again on creation.
 	 */
 	void checkEagerBeans() {
 		inspectAll((bean) -> bean.isSingleton() && !bean.isLazyInit() && bean.getFactoryMethodName() == null);
@@ -277,6 +279,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return isApplicationClass(definingClass);
 	}
 
+	/**
+	 * Returns whether the application is a gateway, and the property defines its routes
+	 * or default filters.
+	 */
 	private boolean isGatewayRouteProperty(ConfigurationPropertyName property) {
 		return GatewayRoutes.areBuiltFrom(property, this.beans);
 	}

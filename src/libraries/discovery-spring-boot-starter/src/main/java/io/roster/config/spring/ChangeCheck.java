@@ -156,6 +156,7 @@ final class ChangeCheck {
 	 * {@link #MAX_SINGLE_TRIALS} single transactions, and then all suspects. For a
 	 * non-lazy refresh-scoped bean, finally leaves out changes that are not suspects too.
 	 * @param suspects the changes that may have caused the failure
+	 * @param failure the reader's exception, which supplies the reason for the refusal
 	 * @return whether such transactions were found
 	 */
 	private boolean refuseByElimination(PropertyReader reader, List<PropertyChange> suspects,
@@ -213,7 +214,8 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Tries the changes with a reader, and returns its exception, or {@code null} if it
+	 * Runs a reader against the values of the previous check plus the given changes,
+	 * without changing the values in use. Returns its exception, or {@code null} if it
 	 * succeeds.
 	 */
 	private @Nullable RuntimeException runTrial(PropertyReader reader, List<PropertyChange> accepted) {

@@ -188,9 +188,9 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	}
 
 	/**
-	 * Decrypts a value with the application's {@link TextEncryptor}. Spring Cloud's own
-	 * decryption is not used, because its first result would override all later versions
-	 * of the value.
+	 * Decrypts a value with the {@link TextEncryptor} of the bootstrap context, and
+	 * throws if there is none. Spring Cloud's own decryption is not used, because its
+	 * first result would override all later versions of the value.
 	 */
 	private String decrypt(String text) {
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);

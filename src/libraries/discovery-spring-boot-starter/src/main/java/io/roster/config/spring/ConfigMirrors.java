@@ -114,10 +114,14 @@ public final class ConfigMirrors {
 	 * Reads the values from the mirrors. Blocks, and retries while changes are arriving,
 	 * to avoid a partial transaction in the result. After {@link #MAX_READ_ATTEMPTS}
 	 * attempts, accepts values that are still changing.
-	 * @param before the result of the previous read
-	 * @param onDenied callback that receives each context that cannot be read, and the
-	 * reason. The values of that context are retained
-	 * @throws IllegalStateException if the connection is lost or the read times out
+	 * @param before the result of the previous read. If ZooKeeper has lost its data, the
+	 * missing values are carried over from this result and marked as lost, until they are
+	 * written again
+	 * @param onDenied callback that receives the context and the reason for each
+	 * unreadable context, whose values are retained, and for each single unreadable or
+	 * oversized znode, which is skipped
+	 * @throws IllegalStateException if the connection is lost, the read times out or the
+	 * callback throws an exception
 	 */
 	StoredValues read(StoredValues before, BiConsumer<String, String> onDenied) {
 		try {
@@ -171,6 +175,10 @@ public final class ConfigMirrors {
 			.allMatch((mirror) -> mirror.handle() == handle || mirror.refusal() != null);
 	}
 
+	/**
+	 * Returns the current snapshot of each mirror by context path, without waiting for it
+	 * to load.
+	 */
 	private Map<String, Snapshot> snapshots() {
 		Map<String, Snapshot> snapshots = new HashMap<>();
 		this.mirrors.forEach((context, mirror) -> snapshots.put(context, mirror.snapshot()));
@@ -245,12 +253,19 @@ public final class ConfigMirrors {
 		return found;
 	}
 
+	/**
+	 * Returns all znodes below a path, each followed by its own descendants. The znode at
+	 * the path itself is not included.
+	 */
 	private static Stream<Node> descendants(Snapshot snapshot, String path) {
 		return snapshot.children(path)
 			.stream()
 			.flatMap((child) -> Stream.concat(Stream.of(child), descendants(snapshot, child.path())));
 	}
 
+	/**
+	 * Returns the path of a znode relative to the root, without a leading slash.
+	 */
 	private static String relativePath(String root, Node node) {
 		return StringUtils.trimLeadingCharacter(node.path().substring(root.length()), '/');
 	}

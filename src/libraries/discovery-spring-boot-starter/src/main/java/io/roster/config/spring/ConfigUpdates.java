@@ -266,8 +266,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Reads the stored values, checks the changes with all readers, and applies the
-	 * accepted changes. Blocks during the read, and records its session for the usage
-	 * report. Logs a warning if ZooKeeper has lost its data.
+	 * accepted changes to the environment, the rebindable beans and the log levels.
+	 * Blocks during the read, and records its session for the usage report. If ZooKeeper
+	 * has lost its data, keeps the missing values and logs a warning.
 	 * @return the applied changes; empty if there is no session or the stored values are
 	 * unchanged
 	 */

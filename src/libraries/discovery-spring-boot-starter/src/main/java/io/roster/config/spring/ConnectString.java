@@ -87,6 +87,10 @@ public final class ConnectString {
 		}
 	}
 
+	/**
+	 * Creates the exception that reports the text as an invalid value of
+	 * {@link #PROPERTY}, for the given reason.
+	 */
 	private static InvalidConfigurationPropertyValueException invalid(String text, String reason) {
 		return new InvalidConfigurationPropertyValueException(PROPERTY, text, reason + ".");
 	}

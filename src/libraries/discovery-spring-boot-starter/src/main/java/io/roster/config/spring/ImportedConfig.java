@@ -79,8 +79,9 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Puts all initial values into use without checking them. {@link StartCheck} reverts
-	 * invalid values later.
+	 * Records the initial values, decrypts them, and puts them all into use, as an
+	 * {@link #update} without any reader. {@link StartCheck} reverts invalid values
+	 * later.
 	 */
 	void start(StoredValues read) {
 		update(read, (key) -> 0, List.of(), () -> false);
@@ -205,7 +206,8 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Creates a check of the versions that differ from the result of an earlier check.
+	 * Creates, but does not run, a check of the changes that lead from the values of an
+	 * earlier result to the given versions, after decryption.
 	 */
 	ChangeCheck createCheck(CheckResult before, Map<ValueAddress, Version> versions) {
 		return new ChangeCheck(this.values, before, computeChanges(before.values(), decryptAll(versions), versions));
@@ -265,8 +267,9 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Enables the logging of refusals, and logs the existing ones. This is deferred
-	 * because Spring Boot discards messages until its logging system is initialized.
+	 * Enables the logging of refusals, and logs the existing ones as errors. This is
+	 * deferred because Spring Boot discards messages until its logging system is
+	 * initialized.
 	 */
 	void enableLogging() {
 		this.loggingEnabled = true;

@@ -34,6 +34,9 @@ final class ImportedValues {
 
 	private volatile Map<ValueAddress, String> used = Map.of();
 
+	/**
+	 * Creates an empty property source for each import path, named after that path.
+	 */
 	ImportedValues(List<String> paths) {
 		paths.forEach((path) -> this.sources.put(toContextPath(path), new Source(path)));
 	}
@@ -66,7 +69,8 @@ final class ImportedValues {
 	}
 
 	/**
-	 * Applies the changes to the values in use, for all threads.
+	 * Applies the changes to the values in use, for all threads, and updates the property
+	 * names of the sources.
 	 */
 	synchronized void apply(List<PropertyChange> changes) {
 		this.used = withChanges(this.used, changes);

@@ -173,8 +173,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Transfers the changed properties under the prefix that binding handles badly from
-	 * the copy to the bean.
+	 * Writes those changed properties under the prefix that binding handles badly from
+	 * the copy into the bean: deleted values, collections, map entries, arrays, and
+	 * immutable or missing nested objects.
 	 * @return the properties that must still be bound. Without a copy, these are all
 	 * changed properties under the prefix, with each list element replaced by its list
 	 */
@@ -203,7 +204,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Creates a copy of the named bean, or silently returns {@code null} if that fails.
+	 * Creates a new instance of the named bean from its definition and the current
+	 * properties, and runs its destruction callbacks. Silently returns {@code null} if
+	 * that fails.
 	 */
 	private @Nullable Object copyIfPossible(String name) {
 		try {

@@ -88,6 +88,10 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MAX_HINTS).toList();
 	}
 
+	/**
+	 * Converts a refusal to a report entry, with the wording of the reason that every
+	 * viewer may read.
+	 */
 	private static Refused toRefusedEntry(Refusal refusal) {
 		ValueAddress key = refusal.change().key();
 		return new Refused(key.context(), key.property(), refusal.reason().reported());

@@ -12,15 +12,24 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 record ValueAddress(String context, String property) {
 
-	/** Returns the address of a znode, given its path relative to the context. */
+	/**
+	 * Returns the address of a znode, given its path relative to the context. Slashes in
+	 * the path become dots, and escaped slashes are restored.
+	 */
 	static ValueAddress of(String context, String path) {
 		return new ValueAddress(context, ConfigZnodes.keyOf(path));
 	}
 
+	/**
+	 * Returns the property, without its context, as a name for relaxed binding.
+	 */
 	ConfigurationPropertyName name() {
 		return ConfigurationPropertyName.adapt(this.property, '.');
 	}
 
+	/**
+	 * Returns a description such as {@code ride.price in /config/bikesvc}.
+	 */
 	@Override
 	public String toString() {
 		return this.property + " in " + this.context;

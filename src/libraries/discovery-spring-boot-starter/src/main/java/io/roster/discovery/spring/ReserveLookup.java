@@ -84,7 +84,8 @@ public final class ReserveLookup implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether an instance is in another data centre. Such instances can appear in
+	 * Returns whether an instance is in another data centre, that is, whether its
+	 * metadata contains {@link ReserveFormat#CENTRE_KEY}. Such instances can appear in
 	 * the regular list: if a service has no local instances, registry-server also lists
 	 * the reserve under the service's name, for callers that do not support reserves.
 	 * @param instance the instance to check
@@ -129,7 +130,8 @@ public final class ReserveLookup implements AutoCloseable {
 
 	/**
 	 * Subscribes to changes of all instances that a call to a service may use: the local
-	 * instances, those in lanes and those in the reserve.
+	 * instances, those in lanes and those in the reserve. Does not start reading the
+	 * service or its reserve.
 	 * @param requestedName the service name as used by the caller
 	 * @param callback the callback to run on each change; must not block
 	 * @return a subscription that stops the notifications when closed

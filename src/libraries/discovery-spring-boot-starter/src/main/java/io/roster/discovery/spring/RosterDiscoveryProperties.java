@@ -55,8 +55,8 @@ public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @
 		@DefaultValue Health health, @DefaultValue Failover failover) {
 
 	/**
-	 * Returns whether all services are read, rather than only those that the application
-	 * calls.
+	 * Returns whether {@code services} contains {@code *}, which requests all services
+	 * rather than only those that the application calls.
 	 */
 	boolean readsAll() {
 		return this.services.contains("*");

@@ -39,8 +39,8 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 	}
 
 	/**
-	 * Converts the routable instances of the source, reusing the objects of the previous
-	 * list where possible.
+	 * Converts the instances of the source that are UP and have a host and a port. Reuses
+	 * the converted objects of the previous list, if any, for identical source instances.
 	 */
 	private static RoutableList of(List<Instance> source, @Nullable RoutableList previous) {
 		IdentityHashMap<Instance, ServiceInstance> converted = new IdentityHashMap<>();

@@ -215,7 +215,8 @@ public final class ServiceLookup {
 
 	/**
 	 * Returns the instances that can receive requests, that is, those that are UP and
-	 * have a host and a port. The same list is returned until the service changes.
+	 * have a host and a port. The same list is returned until the service changes. If the
+	 * service is not loaded, starts reading it and may block for a limited time.
 	 * @param requestedName the service name as used by the caller; the service need not
 	 * exist
 	 * @return an unmodifiable list, empty if there is no such instance
@@ -226,7 +227,8 @@ public final class ServiceLookup {
 
 	/**
 	 * Returns the instances that can receive requests, provided that they have been read.
-	 * Never blocks.
+	 * Never blocks. Once the service names are loaded, starts reading an unread service
+	 * in the background.
 	 * @param requestedName the service name as used by the caller; the service need not
 	 * exist
 	 * @return the result of {@link #routable(String)}, or {@code null} if the service is
@@ -315,7 +317,9 @@ public final class ServiceLookup {
 	}
 
 	/**
-	 * Explains why a service has no instance that can get requests. Does not block.
+	 * Explains why a service has no instance that can receive requests: it has not been
+	 * read, none of its instances accepts requests, or it does not exist, in which case a
+	 * similar name may be suggested. May start reading the service, but does not block.
 	 * @param requestedName the name that the caller uses
 	 * @return a sentence for the log
 	 */

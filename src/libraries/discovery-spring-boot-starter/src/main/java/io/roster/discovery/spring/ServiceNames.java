@@ -70,10 +70,11 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Resolves an alias, a path or a differently cased name to the name of a service.
+	 * Resolves an alias, a path or a differently cased name to the name of a service. An
+	 * exact match wins over one that ignores case.
 	 * @param requestedName the service name as used by the caller
 	 * @return the name of a matching service that has instances or, if there is none, the
-	 * name that such a service would have
+	 * requested name with any alias or path resolved, and its case unchanged
 	 */
 	String find(String requestedName) {
 		String path = this.dependencies.hasDependencies() ? this.dependencies.getPathForAlias(requestedName) : "";

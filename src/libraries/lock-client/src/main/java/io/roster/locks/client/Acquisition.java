@@ -91,7 +91,8 @@ final class Acquisition {
 	}
 
 	/**
-	 * Sends the next acquire request, unless this acquisition has completed.
+	 * Sends the next acquire request, unless this acquisition has completed, and passes
+	 * the response to {@link #handleResponse}.
 	 */
 	private void sendAcquireRequest() {
 		if (!this.result.isDone()) {
@@ -211,8 +212,9 @@ final class Acquisition {
 	}
 
 	/**
-	 * Registers the granted lock with the client and completes this acquisition with it.
-	 * Discards the lock if the acquisition was abandoned in the meantime.
+	 * Registers the granted lock with the client, which monitors its deadline and renews
+	 * it if the options say so, and completes this acquisition with it. If the
+	 * acquisition was abandoned in the meantime, closes the lock without another release.
 	 * @throws LockUnavailableException if the deadline of the lock has already passed
 	 */
 	private void completeWithLock(long token, ServiceResponse response) {

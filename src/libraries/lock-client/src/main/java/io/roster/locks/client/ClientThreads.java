@@ -130,7 +130,8 @@ final class ClientThreads implements Timer, Executor {
 	}
 
 	/**
-	 * Runs a task on the listener thread. The task is discarded after {@link #close()}.
+	 * Runs a task on the listener thread. If that thread cannot be started, keeps trying
+	 * in the background. The task is discarded after {@link #close()}.
 	 */
 	@Override
 	public void execute(Runnable listener) {

@@ -254,6 +254,8 @@ final class Connection implements WebSocket.Listener {
 	/**
 	 * Returns whether a call is pending on a silent connection, or has become overdue
 	 * without any message arriving since it was sent.
+	 * @param silent whether no message has arrived for {@link #MAX_SILENCE}
+	 * @param receivedCount the number of messages received so far
 	 */
 	private boolean hasStalledCall(boolean silent, long now, long receivedCount) {
 		for (InFlightCall sent : this.pendingCalls.values()) {
@@ -265,6 +267,9 @@ final class Connection implements WebSocket.Listener {
 		return false;
 	}
 
+	/**
+	 * Fails the call with a {@link TimeoutException}.
+	 */
 	private static void timeOut(InFlightCall sent) {
 		sent.response.completeExceptionally(new TimeoutException("no answer in time"));
 	}

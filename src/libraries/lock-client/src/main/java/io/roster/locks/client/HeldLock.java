@@ -203,8 +203,9 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Verifies the lease by renewing it in the background. If the response reports that
-	 * the lease has ended, the lock is marked as lost with the reported reason.
+	 * Verifies the lease by renewing it in the background, even if background renewal is
+	 * disabled. A success extends the deadline. If the response reports that the lease
+	 * has ended, the lock is marked as lost with the reported reason.
 	 */
 	void verifyLease() {
 		var unused = this.requests.tryRenew(this.fencingToken).thenAccept(this::applyRenewal);
@@ -259,8 +260,8 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Processes the response to a request for a longer TTL. On success, adopts the new
-	 * TTL and extends the deadline.
+	 * Processes the response to a request for a longer TTL like {@link #applyRenewal}. On
+	 * success, first adopts the new TTL if the lock is still held.
 	 * @return whether the lock is held for the new TTL
 	 * @throws LeaseLostException if the response has a different fencing token or reports
 	 * another holder. The original lease had then already ended, so this lock is marked
@@ -309,7 +310,8 @@ public final class HeldLock implements AutoCloseable {
 	/**
 	 * Returns the current deadline, until which a renewal may be retried.
 	 * @throws IllegalStateException if this lock was closed
-	 * @throws LeaseLostException if this lock was lost
+	 * @throws LeaseLostException if this lock was lost, or if the deadline has passed,
+	 * which marks it as lost
 	 */
 	private synchronized long deadlineToRenew() {
 		if (this.closed) {
@@ -423,7 +425,7 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Releases the lock without waiting for the response.
+	 * Closes the lock like {@link #close()}, but does not wait for the response.
 	 */
 	void closeInBackground() {
 		var unused = startRelease();

@@ -163,9 +163,10 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Acts as the leader until the leadership ends, and then releases the lock. Pauses
-	 * afterwards if the listener failed to take over. If the election is closed, only
-	 * releases the lock.
+	 * Makes the lock the current leadership, {@linkplain #serveTerm notifies the
+	 * listener} of its start and its end, and then releases the lock. Pauses afterwards
+	 * if the listener failed to take over. If the election is closed, only releases the
+	 * lock.
 	 */
 	private void lead(HeldLock held) {
 		Leadership leadership = new Leadership(held);
@@ -186,9 +187,9 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Notifies the listener of the grant, blocks until the leadership ends, and then
-	 * notifies the listener of the revocation. If the first notification fails, the
-	 * leadership ends immediately.
+	 * Notifies the listener of the grant, and blocks until the leadership ends or the
+	 * election is closed. Then resigns and notifies the listener of the revocation. If
+	 * the first notification fails, the revocation follows immediately.
 	 * @return whether {@link LeadershipListener#granted} returned normally
 	 */
 	private boolean serveTerm(Leadership leadership) {

@@ -156,9 +156,10 @@ final class LeaseRequestSender {
 
 	/**
 	 * Requests a longer TTL by repeating the acquire request with the holder's fencing
-	 * token. Without the token, a replica that still sees an earlier holder would refuse
-	 * the lease and delete it. The service never shortens a TTL, so an older request that
-	 * arrives late does no harm.
+	 * token and no wait. Without the token, a replica that still sees an earlier holder
+	 * would refuse the lease and delete it. The service never shortens a TTL, so an older
+	 * request that arrives late does no harm. Does not change {@link #ttl()}.
+	 * @param giveUpAt the time after which a failed request is not retried
 	 */
 	CompletableFuture<ServiceResponse> extend(Duration newTtl, long fencingToken, long giveUpAt) {
 		return this.client.replicas()
@@ -361,7 +362,8 @@ final class LeaseRequestSender {
 	}
 
 	/**
-	 * Returns the URL path of this lease, followed by the given suffix.
+	 * Returns the URL path of this lease at the single-lock or the multi-lock endpoint,
+	 * followed by the given suffix.
 	 */
 	private String path(String action) {
 		String collectionPath = this.multiLock ? MULTI_LOCKS_PATH : leasesPath(this.locks.get(0));

@@ -514,7 +514,8 @@ public final class LockClient implements AutoCloseable {
 
 	/**
 	 * Verifies a lease with a background renewal, after a replica has reported it as
-	 * ended or revoked. Ignores a lease that this client does not hold.
+	 * ended or revoked. The lock is marked as lost if the response confirms the report.
+	 * Ignores a lease that this client does not hold.
 	 */
 	private void verifyLease(String lease) {
 		LockReference reference = this.held.get(lease);

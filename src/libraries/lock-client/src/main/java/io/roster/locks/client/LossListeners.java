@@ -29,6 +29,9 @@ final class LossListeners {
 		this.listeners.add(listener);
 	}
 
+	/**
+	 * Removes all listeners for this lock, including those copied from the client.
+	 */
 	void clear() {
 		this.listeners.clear();
 	}

@@ -144,9 +144,10 @@ final class Renewal {
 	}
 
 	/**
-	 * Applies the result of a renewal to the lock, and schedules the next renewal: at the
-	 * regular interval after a success, or sooner after a failure if the lock is still
-	 * held. Logs the first failure and the recovery.
+	 * Applies the result of a renewal to the lock: a success extends the deadline, and a
+	 * lease that is gone or revoked marks the lock as lost. If the lock is still held,
+	 * schedules the next renewal, at the regular interval after a success and sooner
+	 * after a failure. Logs the first failure and the recovery.
 	 */
 	private void handleResult(HeldLock held, @Nullable ServiceResponse response, @Nullable Throwable failure) {
 		if (response != null && held.applyRenewal(response)) {

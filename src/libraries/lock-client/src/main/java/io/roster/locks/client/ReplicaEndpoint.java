@@ -194,6 +194,10 @@ final class ReplicaEndpoint {
 			});
 	}
 
+	/**
+	 * Returns whether the latest connection attempt has succeeded and the connection has
+	 * not been lost since.
+	 */
 	private synchronized boolean isConnected() {
 		Connection current = this.connection.getNow(null);
 		return current != null && current.isOpen();
@@ -245,6 +249,9 @@ final class ReplicaEndpoint {
 		return this.connection.isDone() ? this.connection : this.connectionOrTimeout;
 	}
 
+	/**
+	 * Returns whether the delay set by {@link #suspendConnecting} is still running.
+	 */
 	private synchronized boolean isConnectingSuspended() {
 		return this.context.ticker.getAsLong() - this.suspendedUntil < 0;
 	}
@@ -302,8 +309,9 @@ final class ReplicaEndpoint {
 	}
 
 	/**
-	 * Sends a call as an asynchronous HTTP request, unless the caller has given up. The
-	 * request is cancelled if it times out or the caller gives up later.
+	 * Sends a call as an asynchronous HTTP request, or fails it with a
+	 * {@link CancellationException} if the caller has given up. The request is cancelled
+	 * if it times out or the caller gives up later.
 	 * <p>
 	 * The JDK's HTTP client completes its futures in the common pool, which the
 	 * application may saturate while it holds a lock. The response is therefore taken

@@ -133,7 +133,7 @@ final class Replicas {
 	 * Handles the result of an attempt. An I/O error, a timeout, a server error or an
 	 * empty response causes a failover, and any other exception fails the call. All other
 	 * responses mark the service as reachable and complete the call, except that a
-	 * temporary 429 response is retried while time remains.
+	 * temporary 429 response is retried at the next replica while time remains.
 	 */
 	private void handleResult(SentRequest sent, @Nullable ServiceResponse response, @Nullable Throwable failure) {
 		if (response == null) {
@@ -228,6 +228,8 @@ final class Replicas {
 	 * Switches to the next replica, unless another call has already switched, and
 	 * schedules a retry. The retry has a backoff delay only at the end of each round of
 	 * all replicas.
+	 * @param retryAfter the delay in seconds that the service has requested, or 0. Up to
+	 * five seconds are added to the backoff delay
 	 * @return {@code false} if no time remains for a retry
 	 */
 	private boolean retryAtNextReplica(SentRequest sent, int retryAfter) {

@@ -208,9 +208,12 @@ public final class TaskClaims {
 
 	/**
 	 * Returns all claims of a task, of which there is at least one. Reads the claims by
-	 * sending an exclusive request, whose refusal lists the holders. Unlike a view of the
-	 * lock, that list is never older than the request. Repeats the request a limited
-	 * number of times while the list is empty or a claim lacks its owner.
+	 * sending an exclusive request for a new lease, whose refusal lists the holders.
+	 * Unlike a view of the lock, that list is never older than the request. Repeats the
+	 * request a limited number of times while the list is empty or a claim lacks its
+	 * owner.
+	 * @param ownLeaseId the id of the caller's claim, which is used only as the owner of
+	 * the request
 	 * @throws LockUnavailableException if the attempts are exhausted
 	 * @throws LockException if the response is anything but a {@code lock-held} refusal
 	 */

@@ -39,7 +39,7 @@ final class TaskLock extends AbstractSimpleLock {
 
 	/**
 	 * Renews the lease, and raises its TTL to the new {@code lockAtMostFor} if that is
-	 * longer.
+	 * longer. The new {@code lockAtLeastFor} replaces the old one, and counts from now.
 	 * @return a new lock for the same lease, or empty if the lease has been lost
 	 * @throws LockException if the thread is interrupted. The interrupt flag remains set
 	 */

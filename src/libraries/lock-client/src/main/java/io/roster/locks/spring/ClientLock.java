@@ -46,6 +46,9 @@ final class ClientLock implements RosterLock {
 		this.name = name;
 	}
 
+	/**
+	 * Acquires the lock like {@link #lock(Duration)}, with the client's default TTL.
+	 */
 	@Override
 	public void lock() {
 		lock(this.client.defaults().ttl());
@@ -67,6 +70,10 @@ final class ClientLock implements RosterLock {
 		acquireUninterruptibly(options);
 	}
 
+	/**
+	 * Acquires the lock like {@link #lock()}, but stops waiting if the thread is
+	 * interrupted.
+	 */
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		AcquireOptions options = createOptions(AcquireOptions.FOREVER, this.client.defaults().ttl());
@@ -85,6 +92,10 @@ final class ClientLock implements RosterLock {
 		return this.localLock.tryLock() && acquireUninterruptibly(options);
 	}
 
+	/**
+	 * Acquires the lock like {@link #tryLock(Duration, Duration)}, with the client's
+	 * default TTL.
+	 */
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
 		return tryLock(Duration.ofNanos(unit.toNanos(time)), this.client.defaults().ttl());
@@ -122,8 +133,9 @@ final class ClientLock implements RosterLock {
 	}
 
 	/**
-	 * Acquires the lease, waiting interruptibly, and returns whether it is held. The
-	 * caller must hold the local lock, which is released on failure.
+	 * Acquires the lease through {@link #completeAcquisition}, waiting interruptibly, and
+	 * returns whether it is held. The caller must hold the local lock, which is released
+	 * on failure.
 	 */
 	private boolean acquire(AcquireOptions options) throws InterruptedException {
 		return completeAcquisition(() -> this.client.tryAcquire(this.name, options));

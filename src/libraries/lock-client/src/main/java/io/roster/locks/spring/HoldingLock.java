@@ -94,6 +94,9 @@ final class HoldingLock implements Lock {
 		this.delegate.unlock();
 	}
 
+	/**
+	 * Returns a new condition of the delegate, if the delegate supports conditions.
+	 */
 	@Override
 	public Condition newCondition() {
 		return this.delegate.newCondition();

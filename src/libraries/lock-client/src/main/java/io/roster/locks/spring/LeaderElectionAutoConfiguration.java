@@ -26,6 +26,10 @@ import org.springframework.context.annotation.Import;
 @Import(ReleasedBeanNames.class)
 public final class LeaderElectionAutoConfiguration {
 
+	/**
+	 * Creates the elections with the configured names and TTL, without starting them.
+	 * Their events reach all application listeners, even if one of them fails.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	LeaderElections rosterLeaderElections(LockClient client, LeaderElectionProperties properties,

@@ -39,6 +39,9 @@ final class LockClientMetrics implements MeterBinder {
 		}
 	}
 
+	/**
+	 * Counts a lost lock under the reason for its loss.
+	 */
 	@EventListener
 	void onLost(LostLock lost) {
 		Objects.requireNonNull(this.losses.get(lost.reason())).incrementAndGet();

@@ -40,6 +40,10 @@ final class WithLockAotProcessor implements BeanRegistrationAotProcessor {
 		};
 	}
 
+	/**
+	 * Returns the method's annotation, which may be inherited or a meta-annotation, or
+	 * {@code null} if there is none.
+	 */
 	private static @Nullable WithLock findAnnotation(Method method) {
 		return AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class);
 	}

@@ -52,12 +52,20 @@ public final class WithLockAutoConfiguration {
 		return advisor;
 	}
 
+	/**
+	 * Creates the bean that tracks whether the application has any {@link WithLock}
+	 * method.
+	 */
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static WithLockUsage rosterWithLockUsage(ConfigurableListableBeanFactory beans) {
 		return new WithLockUsage(beans);
 	}
 
+	/**
+	 * Creates the post-processor that validates {@link WithLock} methods and makes
+	 * transactions retain their locks.
+	 */
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static WithLockPostProcessor rosterWithLockPostProcessor(BeanFactory beans, Environment environment,
@@ -65,6 +73,9 @@ public final class WithLockAutoConfiguration {
 		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment), usage);
 	}
 
+	/**
+	 * Creates the registry of scheduled {@link WithLock} methods.
+	 */
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LockedTasks rosterWithLockTasks(ConfigurableListableBeanFactory beans, Environment environment) {
@@ -90,11 +101,20 @@ public final class WithLockAutoConfiguration {
 		return new RunningCalls(client);
 	}
 
+	/**
+	 * Creates the listener that keeps the lock client open on shutdown until all
+	 * executors have been destroyed.
+	 */
 	@Bean
 	LockClientStopOrder rosterLockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
 		return new LockClientStopOrder(context, usage);
 	}
 
+	/**
+	 * Creates the post-processor that makes transaction managers report the start and the
+	 * commit of their transactions, once the application is known to have a
+	 * {@link WithLock} method.
+	 */
 	@Bean
 	@ConditionalOnClass(name = "org.springframework.transaction.TransactionExecutionListener")
 	static BeanPostProcessor rosterWithLockTransactionManagerPostProcessor(WithLockUsage usage) {

@@ -67,8 +67,9 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 	}
 
 	/**
-	 * Registers the gauge of an ejected instance, replacing any previous one, and then
-	 * removes the gauges of the service's unlisted instances.
+	 * Registers a gauge with the constant value 1 for an ejected instance, tagged with
+	 * the service, the instance id and the cause. Replaces any previous gauge of the
+	 * instance, and then removes the gauges of the service's unlisted instances.
 	 */
 	private synchronized void addGauge(MeterRegistry registry, ServiceInstance instance, Ejection ejection) {
 		readmitted(instance, "");

@@ -69,7 +69,8 @@ final class RosterEndpoint {
 	}
 
 	/**
-	 * Describes a service and its instances, reading them first if necessary.
+	 * Describes a service and all of its instances, including their ejections if there
+	 * are load balancers. May block while the service is first read.
 	 * @return the description, or {@code null} (a 404 response) if the service has no
 	 * instances
 	 */
@@ -92,6 +93,10 @@ final class RosterEndpoint {
 			Map<String, Map<String, Integer>> services) implements OperationResponseBody {
 	}
 
+	/**
+	 * The state of the ZooKeeper connection. {@code sinceMs} is the time that has passed
+	 * since {@code connected} last changed, or else since startup.
+	 */
 	record ConnectionView(boolean connected, long sinceMs, long reconnects, long sessionsLost, long elections,
 			long epoch) {
 

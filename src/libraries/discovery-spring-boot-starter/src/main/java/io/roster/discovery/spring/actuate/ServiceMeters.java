@@ -83,6 +83,10 @@ final class ServiceMeters implements ServiceListener {
 		}
 	}
 
+	/**
+	 * Registers a gauge that counts the service's current instances with the given status
+	 * each time it is read.
+	 */
 	private Gauge register(String service, String status) {
 		return Gauge
 			.builder("roster.discovery.instances", this.directory,

@@ -49,8 +49,9 @@ public final class CallReportConfiguration {
 	}
 
 	/**
-	 * Identifies this application by its first registration or, if it has none, by the
-	 * given name and its own host and port.
+	 * Identifies this application by the service and address of its first registration
+	 * or, if it has none, by the given name, the configured instance host and
+	 * {@code local.server.port}.
 	 */
 	private static ReportingApplication identifyCaller(List<Registrar> registrars, String name,
 			ZookeeperDiscoveryProperties properties, Environment environment) {

@@ -70,11 +70,13 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Records the final result of a request, after all attempts. Must not be called for a
-	 * request that its own caller has abandoned.
+	 * Counts the final result of a request, after all attempts, towards the failure rate
+	 * of the instance's service. Must not be called for a request that its own caller has
+	 * abandoned.
 	 * @param lastInstance the instance of the last attempt
 	 * @param failed whether the request received a server error or no response
-	 * @param status the HTTP status, or 0 if there was no response
+	 * @param status the HTTP status, or 0 if there was no response; used only as the
+	 * reason for a failure
 	 */
 	public void recordResult(ServiceInstance lastInstance, boolean failed, int status) {
 		FailureRateTracker share = statisticsFor(lastInstance).failureRate;
@@ -130,8 +132,9 @@ public final class CalledServices {
 	}
 
 	/**
-	 * Returns all services that have received a request, plus those for which no instance
-	 * was found during the last minute. Older misses are discarded.
+	 * Returns a new map of all services that have received a request. Any other service
+	 * for which no instance was found during the last minute is included with empty
+	 * statistics. Older misses are discarded.
 	 */
 	Map<String, ServiceStatistics> current() {
 		this.missed.values().removeIf((at) -> this.ticker.getAsLong() - at >= MISS_RETENTION_NANOS);

@@ -38,7 +38,8 @@ public final class RequestResult {
 	}
 
 	/**
-	 * Records the end of an attempt.
+	 * Replaces the stored outcome and status. The listener is not notified until
+	 * {@link #report()} is called.
 	 * @param outcome the outcome of the attempt
 	 * @param status the HTTP status, or 0 if there was no response
 	 */

@@ -85,7 +85,8 @@ final class CallTracer extends ClientStreamTracer {
 	}
 
 	/**
-	 * Reports a successful response.
+	 * Reports status 200 through {@link #reportResponse}. The first message therefore
+	 * counts as a success for the instance, whatever the final status of the call is.
 	 */
 	@Override
 	public void inboundMessage(int number) {

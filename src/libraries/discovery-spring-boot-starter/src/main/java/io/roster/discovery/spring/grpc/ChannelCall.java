@@ -77,8 +77,12 @@ final class ChannelCall {
 	}
 
 	/**
-	 * Returns the places (lane, local data centre, reserve) to search for an instance, in
-	 * order of preference.
+	 * Returns the places to search for an instance, in order of preference: normally the
+	 * lane, the local data centre, and then the reserve in other data centres.
+	 * @param inLane whether the call has a lane, even one without instances; if not, the
+	 * lane is omitted
+	 * @param registeredAtHome whether a local instance is still registered; if not, the
+	 * reserve precedes the local data centre
 	 */
 	synchronized List<Place> places(boolean inLane, boolean registeredAtHome) {
 		return this.attempts.places(inLane, registeredAtHome);
@@ -87,9 +91,11 @@ final class ChannelCall {
 	/**
 	 * Picks an instance from the given group and remembers the choice. An earlier choice
 	 * that has not been sent yet is kept if it is in the group. If the instance is not
-	 * connected, picks a connected and usable instance with the same zone and weight, or
-	 * else returns an empty result, which makes gRPC hold the call.
-	 * @param place the place of the group, or {@code null} for a last-resort pick
+	 * connected, but others with the same zone and weight are, chooses again and prefers
+	 * those. If the final choice is not connected, returns an empty result, which makes
+	 * gRPC hold the call.
+	 * @param place the place of the group, or {@code null} for a last-resort pick, which
+	 * may also yield an ejected or already tried instance
 	 * @return the result, or {@code null} if the next place should be tried
 	 */
 	synchronized @Nullable PickResult pick(Group group, @Nullable Place place) {
@@ -113,8 +119,15 @@ final class ChannelCall {
 	}
 
 	/**
-	 * Asks the load balancer to choose among the preferred instances of a group,
-	 * returning {@code null} if none is usable.
+	 * Asks the load balancer for an instance of the group, and records the choice in
+	 * {@link #attempts}. Skips the instances that this call has tried, and ejected
+	 * instances unless it may probe them.
+	 * @param preferred the instances that take precedence over the rest of the group if
+	 * any of them is usable
+	 * @param place the place of the group, or {@code null} to fall back to the skipped
+	 * instances as a last resort
+	 * @return the instance, or {@code null} if {@code preferred} is empty or the group
+	 * has no usable instance
 	 */
 	private @Nullable ServiceInstance choose(Group group, List<ServiceInstance> preferred, @Nullable Place place) {
 		if (preferred.isEmpty()) {

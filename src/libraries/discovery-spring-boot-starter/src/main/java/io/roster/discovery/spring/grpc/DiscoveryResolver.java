@@ -148,7 +148,8 @@ final class DiscoveryResolver extends NameResolver {
 	/**
 	 * Resolves the addresses of the routable local, lane and reserve instances, logs new
 	 * errors, and forgets the DNS results of unlisted hosts. A lane is omitted if it has
-	 * no such instances or all of them have lost their registration. May block.
+	 * no such instances or all of them have lost their registration. Blocks for DNS
+	 * lookups, and while the service, its lanes and its reserve are first read.
 	 * @return the local addresses, with all groups in the {@link ResolvedInstances}
 	 * attribute
 	 */

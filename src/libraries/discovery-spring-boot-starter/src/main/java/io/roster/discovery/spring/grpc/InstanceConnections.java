@@ -175,6 +175,10 @@ final class InstanceConnections extends LoadBalancer {
 		return new InstancePicker.Group(List.copyOf(instances), subchannels, connecting, null);
 	}
 
+	/**
+	 * Closes all connections, and drops the resolved instances so that pending updates
+	 * have no effect.
+	 */
 	@Override
 	public void shutdown() {
 		this.lists = null;
@@ -241,6 +245,10 @@ final class InstanceConnections extends LoadBalancer {
 			update();
 		}
 
+		/**
+		 * Marks this connection as shut down, cancels its timer and shuts down the
+		 * subchannel.
+		 */
 		void close() {
 			this.state = ConnectivityState.SHUTDOWN;
 			this.timer.cancel();

@@ -73,6 +73,11 @@ final class InstancePicker extends SubchannelPicker {
 		return pickLastResort(call, offered);
 	}
 
+	/**
+	 * Returns the group of a place, or {@code null} if the place has no resolved
+	 * instances.
+	 * @param lane the name of the call's lane, used only for {@link Place#LANE}
+	 */
 	private @Nullable Group findGroup(Place place, @Nullable String lane) {
 		if (place == Place.LANE) {
 			return this.groups.get(lane);
@@ -84,10 +89,10 @@ final class InstancePicker extends SubchannelPicker {
 	}
 
 	/**
-	 * Tries the given groups again, this time including ejected instances. If there is
-	 * still no instance, the call waits while one of these groups is connecting, and
-	 * otherwise fails with {@code UNAVAILABLE}. If there are no groups and no instance
-	 * has failed to resolve, also records a miss for the call report.
+	 * Tries the given groups again, this time including ejected and already tried
+	 * instances. If there is still no instance, the call waits while one of these groups
+	 * is connecting, and otherwise fails with {@code UNAVAILABLE}. If there are no groups
+	 * and no instance has failed to resolve, also records a miss for the call report.
 	 */
 	private PickResult pickLastResort(ChannelCall call, List<Group> offered) {
 		for (Group group : offered) {

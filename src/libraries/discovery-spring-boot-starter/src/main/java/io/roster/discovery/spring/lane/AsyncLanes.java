@@ -39,6 +39,10 @@ final class AsyncLanes implements BeanPostProcessor {
 		return bean;
 	}
 
+	/**
+	 * Creates an advisor that applies the advice to the same methods as the
+	 * {@code @Async} advisor.
+	 */
 	private static Advisor advisor(AsyncAnnotationAdvisor async, MethodInterceptor advice) {
 		return new DefaultPointcutAdvisor(async.getPointcut(), advice);
 	}

@@ -27,8 +27,9 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 	private static volatile boolean hookInstalled;
 
 	/**
-	 * Installs the global Reactor hook if necessary. This is deferred until a thread
-	 * first enters a lane, so that applications without lanes have no overhead.
+	 * Installs, once, a global Reactor hook that applies {@link #wrapIfInLane} to each
+	 * chain on subscription. This is deferred until a thread first enters a lane, so that
+	 * applications without lanes have no overhead.
 	 */
 	static void installHook() {
 		if (!hookInstalled) {
@@ -59,11 +60,18 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 		return Scannable.from(this.chain).scanUnsafe(key);
 	}
 
+	/**
+	 * Adapts the subscriber, and delegates to {@link #subscribe(CoreSubscriber)}.
+	 */
 	@Override
 	public void subscribe(Subscriber<? super Object> subscriber) {
 		subscribe(Operators.toCoreSubscriber(subscriber));
 	}
 
+	/**
+	 * Subscribes to the wrapped chain, adding the lane to the subscriber's context unless
+	 * that already has one.
+	 */
 	@Override
 	public void subscribe(CoreSubscriber<? super Object> subscriber) {
 		Context context = subscriber.currentContext();

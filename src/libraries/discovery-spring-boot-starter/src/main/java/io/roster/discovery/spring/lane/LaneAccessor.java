@@ -14,6 +14,10 @@ public final class LaneAccessor implements ThreadLocalAccessor<String> {
 		return CurrentLane.KEY;
 	}
 
+	/**
+	 * Returns the lane of the current thread, without falling back to
+	 * {@code roster.lane}.
+	 */
 	@Override
 	public @Nullable String getValue() {
 		return CurrentLane.getThreadLane();

@@ -39,11 +39,17 @@ final class LaneFilter extends OncePerRequestFilter {
 		this.entry = entry;
 	}
 
+	/**
+	 * Returns {@code false}, so that an asynchronous dispatch also runs in the lane.
+	 */
 	@Override
 	protected boolean shouldNotFilterAsyncDispatch() {
 		return false;
 	}
 
+	/**
+	 * Returns {@code false}, so that an error dispatch also runs in the lane.
+	 */
 	@Override
 	protected boolean shouldNotFilterErrorDispatch() {
 		return false;

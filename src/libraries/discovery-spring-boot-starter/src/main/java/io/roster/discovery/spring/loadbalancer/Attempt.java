@@ -220,7 +220,9 @@ public final class Attempt implements AutoCloseable {
 
 	/**
 	 * Moves the in-flight request to a new attempt and returns it, for an exchange that
-	 * outlasts the client's call. Ending this attempt then has no effect.
+	 * outlasts the client's call. The new attempt takes over the instance, the
+	 * observation and the reporting of the final result. Ending this attempt, or
+	 * reporting its result, then has no effect.
 	 */
 	synchronized Attempt takeOver() {
 		Attempt successor = new Attempt(this.attempts, this.parent);
@@ -444,9 +446,10 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the attempt because the response headers of the instance have arrived. If the
-	 * attempt has already ended, the status still updates the request's result and the
-	 * retry decision, but not the observation or the load balancer.
+	 * Ends the attempt because the response headers of the instance have arrived. A
+	 * status of 500 or above counts as a failure of the instance. If the attempt has
+	 * already ended, the status still updates the request's result and the retry
+	 * decision, but not the observation or the load balancer.
 	 * @param status the HTTP status code
 	 */
 	public void recordResponse(int status) {
@@ -556,6 +559,9 @@ public final class Attempt implements AutoCloseable {
 	 * first invocation has an effect. An attempt that has not begun is only marked as
 	 * ended.
 	 * @param tag the value of the observation's {@code outcome} tag
+	 * @param cause the error to add to the observation, if any
+	 * @param finalOutcome the outcome for the request's result and for the load balancer,
+	 * which may then eject or readmit the instance
 	 */
 	private void end(String tag, @Nullable Throwable cause, AttemptOutcome finalOutcome) {
 		Call running;

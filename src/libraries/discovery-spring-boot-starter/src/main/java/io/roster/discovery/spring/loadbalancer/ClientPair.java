@@ -96,6 +96,7 @@ abstract class ClientPair<C> implements DisposableBean {
 	/**
 	 * Returns a proxy for this pair that is an instance of the original client's class.
 	 * The proxy's setters and lifecycle methods apply to both clients.
+	 * @param contract the client interface, whose methods the proxy routes to this pair
 	 * @return the proxy, or this pair itself if that class cannot be proxied
 	 */
 	C withOriginalClass(Class<C> contract) {

@@ -152,11 +152,18 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 			store(this.cache, service, value);
 		}
 
+		/**
+		 * Evicts the entry from the underlying cache, and keeps the recorded directory
+		 * list.
+		 */
 		@Override
 		public void evict(Object service) {
 			this.cache.evict(service);
 		}
 
+		/**
+		 * Clears the underlying cache, and keeps the recorded directory lists.
+		 */
 		@Override
 		public void clear() {
 			this.cache.clear();

@@ -54,7 +54,9 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 
 	/**
 	 * Sends a request with a blocking client, retries it on other instances where
-	 * allowed, and reports the final result.
+	 * allowed, and records the final result for the call report.
+	 * @param service the service whose settings determine the retryable statuses, or
+	 * {@code null} for the default settings
 	 * @param discard releases the connection of a response that is not returned to the
 	 * caller
 	 */
@@ -95,8 +97,9 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	}
 
 	/**
-	 * Sends a request with a reactive client. Creates the first attempt on subscription,
-	 * with the client's observation from the subscriber's context as its parent.
+	 * Sends a request with a reactive client, retrying and recording it as {@link #send}
+	 * does. Creates the first attempt on subscription, with the client's observation from
+	 * the subscriber's context as its parent.
 	 */
 	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, AsyncAdapter<T> adapter) {
 		return Mono.deferContextual((context) -> {
@@ -108,6 +111,10 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	/**
 	 * Runs the given attempt and any retries, and reports the final result on termination
 	 * or cancellation.
+	 * @param service the service whose retry settings apply, or {@code null} for the
+	 * default settings
+	 * @param context the subscriber's context, used to detect that a gateway's caller has
+	 * disconnected
 	 */
 	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, AsyncAdapter<T> adapter, ContextView context) {
 		return Mono.using(() -> first.result,

@@ -75,6 +75,11 @@ class FailoverConfiguration {
 			return new FailoverInterceptor(client, requestFactory, failover, lane);
 		}
 
+		/**
+		 * Creates a {@link FailoverInterceptor.Deferring} in place of Spring Cloud's
+		 * deferring interceptor, so that the outcome is observed at the end of the
+		 * interceptor chain.
+		 */
 		@Bean
 		static DeferringLoadBalancerInterceptor rosterDeferringLoadBalancerInterceptor(
 				ObjectProvider<BlockingLoadBalancerInterceptor> interceptors) {
@@ -200,8 +205,9 @@ class FailoverConfiguration {
 		}
 
 		/**
-		 * Creates a customizer that applies {@link ReactorNettyClients#instrument} to the
-		 * gateway's HTTP client.
+		 * Creates a customizer that makes the gateway's HTTP client report its responses
+		 * and errors to the {@link Attempt}, and gives load-balanced connections a
+		 * default connect timeout.
 		 */
 		@Bean
 		HttpClientCustomizer rosterGatewayHttpClientCustomizer() {

@@ -95,8 +95,9 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	}
 
 	/**
-	 * Decorates a request so that the progress and any failure of reading its body are
-	 * recorded in the attempt.
+	 * Decorates a request so that reading its body updates the attempt. The attempt
+	 * awaits the body from subscription until completion, and cannot be retried after the
+	 * first buffer. A read error ends the attempt without counting against the instance.
 	 */
 	private static ServerHttpRequest withObservedBody(ServerHttpRequest request, Attempt attempt) {
 		return new ServerHttpRequestDecorator(request) {
@@ -135,6 +136,9 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	 */
 	static final class Exchange implements GlobalFilter, Ordered {
 
+		/**
+		 * Returns an order just before the gateway's WebSocket and HTTP routing filters.
+		 */
 		@Override
 		public int getOrder() {
 			return Ordered.LOWEST_PRECEDENCE - 2;

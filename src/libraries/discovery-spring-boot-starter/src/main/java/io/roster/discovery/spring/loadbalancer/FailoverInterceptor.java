@@ -117,6 +117,10 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	private record FirstInterceptor(ClientHttpRequestInterceptor loadBalancer,
 			@Nullable ClientHttpRequestInterceptor laterInterceptors) implements ClientHttpRequestInterceptor {
 
+		/**
+		 * Returns a new chain with the given interceptor appended to the later
+		 * interceptors.
+		 */
 		@Override
 		public FirstInterceptor andThen(ClientHttpRequestInterceptor next) {
 			if (this.laterInterceptors == null) {

@@ -118,9 +118,10 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	/**
-	 * Returns a proxy of the request whose body is an {@link ObservedServletInput}. A
-	 * copy of the request would have its own attributes, so the route's filters would not
-	 * find the response.
+	 * Returns a proxy of the request whose body is an {@link ObservedServletInput}:
+	 * reading it prevents retries, and a failed read does not count against the instance.
+	 * A copy of the request would have its own attributes, so the route's filters would
+	 * not find the response.
 	 */
 	private static ServerRequest withObservedBody(ServerRequest request, Attempt attempt) {
 		HttpServletRequest observedRequest = new HttpServletRequestWrapper(request.servletRequest()) {
@@ -141,6 +142,9 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 				new Class<?>[] { ServerRequest.class }, handler);
 	}
 
+	/**
+	 * Returns the request's target URI, and throws an exception if it has none.
+	 */
 	private static URI uri(Request request) {
 		return Objects.requireNonNull(request.getUri(), "the request has no URI");
 	}

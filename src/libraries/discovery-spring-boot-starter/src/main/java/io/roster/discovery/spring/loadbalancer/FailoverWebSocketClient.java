@@ -69,7 +69,8 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 
 	/**
 	 * Opens a WebSocket to one instance, and reports the outcome of the handshake to the
-	 * attempt.
+	 * attempt. A handshake that the instance rejects with an HTTP response counts as a
+	 * response with that status.
 	 */
 	private Mono<Void> connect(URI url, HttpHeaders headers, WebSocketHandler handler, Attempt attempt) {
 		return this.client.execute(url, headers, new ReportingHandler(handler, attempt))

@@ -68,9 +68,10 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	}
 
 	/**
-	 * Starts the request's attempt on the chosen instance, counts it as in flight, and
-	 * records from the headers whether it is an upload. Closes any earlier attempt of the
-	 * same request object. Does nothing if no instance was chosen.
+	 * Starts and observes the request's attempt on the chosen instance, creating an
+	 * attempt if the client has prepared none. Counts it as in flight and as sent for the
+	 * call report, and records from the headers whether it is an upload. Closes any
+	 * earlier attempt of the same request object. Does nothing if no instance was chosen.
 	 */
 	@Override
 	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {

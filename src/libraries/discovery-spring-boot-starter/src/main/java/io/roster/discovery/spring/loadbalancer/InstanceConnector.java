@@ -93,6 +93,10 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	 * redirected request omits the headers and the body that no longer apply, and its
 	 * cookies if it goes to another server. Uses the same client as the first request,
 	 * because that client may have received a cookie.
+	 * @param headers the headers of the previous request, used only to check for
+	 * credentials; those that no longer apply are removed
+	 * @param request the callback that writes the request, invoked again for each
+	 * redirect
 	 */
 	private Mono<ClientHttpResponse> followRedirects(ClientHttpResponse response, HttpMethod method, URI uri,
 			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int remainingRedirects) {
@@ -139,8 +143,9 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	}
 
 	/**
-	 * Request decorator that passes the headers to a callback just before they are sent,
-	 * and optionally omits the body.
+	 * Request decorator that passes the headers to a callback just before they are sent.
+	 * If {@code withBody} is {@code false}, a write ignores the body and only completes
+	 * the request.
 	 */
 	private static final class AdaptedRequest extends ClientHttpRequestDecorator {
 

@@ -142,10 +142,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * Determines the order in which to search the lane, the home instances and the
-	 * reserve, and chooses an instance. The order depends on the earlier attempts, and on
-	 * whether all home instances are suspects. A lane that has only suspects counts as
-	 * empty.
+	 * Chooses an instance from the lane, the home instances or the reserve, normally in
+	 * that order. Skips a lane without registered instances, and tries the reserve before
+	 * the home instances if none of those is still registered. On the last retry, the
+	 * places in which the request has failed at least twice come last.
 	 */
 	private Mono<Response<ServiceInstance>> choose(Search search) {
 		boolean inLane = !search.lane().isEmpty() && !this.reserves.areSuspects(search.lane());
@@ -185,10 +185,13 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * Chooses one of the given instances, or returns empty if none is usable. The
-	 * supplier's preferences and callback apply only to the home instances and to the
+	 * Chooses one of the given instances and records the choice in the request's
+	 * attempts, or returns empty if none is usable. Skips the instances that the request
+	 * has tried, and ejected instances unless it may probe them. The supplier's
+	 * preferences and {@link #onSelected} apply only to the home instances and to the
 	 * last resort.
-	 * @param place the place of the instances, or {@code null} for the last resort
+	 * @param place the place of the instances, or {@code null} for the last resort, which
+	 * falls back to the skipped instances
 	 */
 	private Optional<Response<ServiceInstance>> chooseAmong(Search search, List<ServiceInstance> candidates,
 			@Nullable Place place) {

@@ -31,8 +31,8 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 	}
 
 	/**
-	 * Inserts the body. A failure before writing has started is attributed to the
-	 * application.
+	 * Inserts the body into an {@link ObservedRequest}. A failure before writing has
+	 * started ends the attempt without counting against the instance.
 	 */
 	@Override
 	public Mono<Void> insert(ClientHttpRequest request, Context context) {
@@ -83,6 +83,9 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 			return super.writeAndFlushWith(observe(content, getHeaders()));
 		}
 
+		/**
+		 * Marks writing as started, and completes the request without a body.
+		 */
 		@Override
 		public Mono<Void> setComplete() {
 			this.written = true;

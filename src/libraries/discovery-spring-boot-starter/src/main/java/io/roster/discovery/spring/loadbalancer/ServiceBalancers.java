@@ -81,10 +81,12 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Counts a request as in flight, and records the call to its service.
+	 * Counts a request as in flight in its service's load balancer, and as sent for the
+	 * call report.
 	 * @param instance the instance that receives the request
 	 * @param routing the reason why this instance was chosen
-	 * @param grpc {@code true} for gRPC, {@code false} for HTTP
+	 * @param grpc whether to use the service's gRPC load balancer instead of the one for
+	 * HTTP
 	 * @return the call, which must be ended when the request completes
 	 */
 	public Call begin(ServiceInstance instance, Routing routing, boolean grpc) {
@@ -95,7 +97,8 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Records a request for which no instance was found.
+	 * Records for the call report that a request found no instance. This also counts
+	 * towards the failure rate of a service that has been called before.
 	 * @param service the name under which instances would register
 	 */
 	public void recordMiss(String service) {
@@ -103,7 +106,8 @@ public final class ServiceBalancers {
 	}
 
 	/**
-	 * Records the final result of a request for its service.
+	 * Counts the final result of a request towards its service's failure rate in the call
+	 * report. Does not affect ejections.
 	 * @param instance the instance of the last attempt
 	 * @param failed whether the request received a server error or no response
 	 * @param status the HTTP status code, or 0 if there was no response

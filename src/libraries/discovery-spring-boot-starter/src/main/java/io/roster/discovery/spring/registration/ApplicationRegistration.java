@@ -133,7 +133,8 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Removes an instance, and deregisters it if it is registered.
+	 * Removes the instance with the same id, and starts to deregister it if it is
+	 * registered. Does not wait for ZooKeeper.
 	 */
 	synchronized void remove(ServiceInstance<ZookeeperInstance> instance) {
 		AddedInstance added = this.instances.remove(instance.getId());
@@ -197,6 +198,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return this.hasServer && this.servingContext.isActive();
 	}
 
+	/**
+	 * Returns whether the given object is the serving context.
+	 */
 	synchronized boolean isServedBy(Object context) {
 		return context == this.servingContext;
 	}
@@ -359,9 +363,9 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	}
 
 	/**
-	 * Registers an instance, or updates its registration if its data or status has
-	 * changed. Does nothing before the application is ready and its health is known, or
-	 * after it has stopped.
+	 * Registers an instance, as {@code service@lane} if the application is in a lane, or
+	 * updates its registration if its data or status has changed. Does nothing before the
+	 * application is ready and its health is known, or after it has stopped.
 	 */
 	private void reconcile(AddedInstance added) {
 		if (!this.ready || !this.healthKnown || this.stopped) {

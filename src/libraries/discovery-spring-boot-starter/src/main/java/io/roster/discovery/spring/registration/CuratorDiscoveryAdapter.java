@@ -43,7 +43,9 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 
 	/**
 	 * Adds the instance to the application's registration, or updates it if its id is
-	 * known. The instance is written to ZooKeeper once the application is ready.
+	 * known. The instance is validated immediately, and written to ZooKeeper once the
+	 * application is ready.
+	 * @throws IllegalArgumentException if the name or the data is not valid
 	 */
 	@Override
 	public void registerService(ServiceInstance<ZookeeperInstance> service) {
@@ -72,6 +74,11 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 				service.getUriSpec());
 	}
 
+	/**
+	 * Removes the instance with the same id from the application's registration, and
+	 * starts to deregister it without waiting for ZooKeeper. Ignores an instance that
+	 * this application has not added.
+	 */
 	@Override
 	public void unregisterService(ServiceInstance<ZookeeperInstance> service) {
 		this.registration.remove(service);
@@ -93,6 +100,10 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 		return RosterServiceInstance.toCurator(this.lookup.all(name));
 	}
 
+	/**
+	 * Returns the instance from {@link #queryForInstances} that has the given id, or
+	 * {@code null} if there is none.
+	 */
 	@Override
 	public @Nullable ServiceInstance<ZookeeperInstance> queryForInstance(String name, String id) {
 		return queryForInstances(name).stream()

@@ -79,8 +79,9 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	/**
 	 * Reports a started web server, other than the management server, to the
-	 * registration. Logs a message if the server belongs to this bean's own context and
-	 * another server has been registered instead.
+	 * registration. The server's context then controls the registration, unless another
+	 * context already does so with a server of its own. Logs a message if the server
+	 * belongs to this bean's own context and another server has been registered instead.
 	 */
 	@Override
 	public void onApplicationEvent(WebServerInitializedEvent event) {
@@ -165,9 +166,10 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	/**
-	 * Deregisters from Roster. The future completes with {@code true} if an instance was
-	 * removed, and with {@code false} if there was none or the attempt failed or timed
-	 * out.
+	 * Deregisters from Roster, and suspends registration until a restart. The future
+	 * completes with {@code true} if an instance was removed, and with {@code false} if
+	 * there was none or the attempt failed or timed out. A failure is logged as a
+	 * warning.
 	 */
 	private CompletableFuture<Boolean> deregisterFromRoster() {
 		return this.registration.deregisterAll().exceptionally((failure) -> {

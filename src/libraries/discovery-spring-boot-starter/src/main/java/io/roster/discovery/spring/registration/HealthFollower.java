@@ -177,6 +177,10 @@ public final class HealthFollower
 		this.timerThread.repeat(this::tick, this.interval);
 	}
 
+	/**
+	 * Stops the timer and check threads, if they are running. The last reported health
+	 * stays in effect.
+	 */
 	@Override
 	public synchronized void stop() {
 		if (this.timerThread != null && this.checkThread != null) {

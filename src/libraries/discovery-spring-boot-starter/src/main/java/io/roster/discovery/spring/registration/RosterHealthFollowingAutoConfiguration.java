@@ -28,7 +28,8 @@ public final class RosterHealthFollowingAutoConfiguration {
 
 	/**
 	 * Creates the follower that checks the configured health group at the configured
-	 * interval. Fails if the group does not exist, unless it is the readiness group.
+	 * interval, and defers the registration until its first result. Fails if the group
+	 * does not exist, unless it is the readiness group.
 	 */
 	@Bean
 	@ConditionalOnMissingBean

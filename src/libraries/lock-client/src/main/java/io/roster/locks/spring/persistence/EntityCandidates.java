@@ -27,8 +27,9 @@ final class EntityCandidates {
 	}
 
 	/**
-	 * Returns the candidates in all arguments. This includes the fields of an argument
-	 * that is not an entity, such as a command or an event.
+	 * Returns the {@linkplain #findIn candidates} in all arguments. For an argument that
+	 * is neither an entity nor a Hibernate collection, such as a command or an event,
+	 * also returns the values of its fields, without searching them further.
 	 */
 	static List<Object> findInArguments(@Nullable Object[] arguments, Predicate<Object> isEntity) {
 		List<Object> candidates = new ArrayList<>();

@@ -38,6 +38,10 @@ final class EntityRefresh {
 	/** The outdated entities and the targets of their cascades, before the refresh. */
 	private final Map<EntityKey, ManagedEntity> affected = new LinkedHashMap<>();
 
+	/**
+	 * Creates an empty refresh.
+	 * @param method the name of the locked method, for exception messages
+	 */
 	EntityRefresh(SessionImplementor session, String method) {
 		this.session = session;
 		this.method = method;
@@ -75,9 +79,10 @@ final class EntityRefresh {
 
 	/**
 	 * Returns the keys of the given entity and of the entities to which its refresh may
-	 * cascade. Does not traverse entities that are already part of this refresh. Eager
-	 * associations are traversed too, because Hibernate 7.4 also follows the cascades of
-	 * the entities that it joins for them.
+	 * cascade, following the associations both in the session and in the database. Does
+	 * not traverse entities that are already part of this refresh. Eager associations are
+	 * traversed too, because Hibernate 7.4 also follows the cascades of the entities that
+	 * it joins for them, but being joined does not make an entity a target.
 	 */
 	private Set<EntityKey> findCascadeTargets(ManagedEntity root, StoredEntities stored) {
 		Set<EntityKey> targets = new LinkedHashSet<>(List.of(root.key()));

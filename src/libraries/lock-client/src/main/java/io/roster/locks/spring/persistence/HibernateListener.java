@@ -40,8 +40,10 @@ final class HibernateListener
 	}
 
 	/**
-	 * Checks whether the entity returned by {@code find} or {@code getReference} is
-	 * outdated. Makes {@code find} return {@code null} if the row has been deleted.
+	 * Refreshes the entity returned by {@code find} or {@code getReference} if it is
+	 * outdated and a refresh is safe, and fails if it has conflicting changes. Makes
+	 * {@code find} return {@code null} if the row has been deleted. Ignores other kinds
+	 * of load.
 	 */
 	@Override
 	public void onLoad(LoadEvent event, LoadType type) {
@@ -71,8 +73,8 @@ final class HibernateListener
 	}
 
 	/**
-	 * Inspects the elements of a newly loaded collection for outdated entities, without
-	 * refreshing them.
+	 * Records the outdated entities in a newly loaded collection for a later warning,
+	 * without refreshing them.
 	 */
 	@Override
 	public void onInitializeCollection(InitializeCollectionEvent event) {

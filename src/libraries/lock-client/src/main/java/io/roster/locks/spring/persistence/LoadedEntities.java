@@ -144,8 +144,9 @@ public final class LoadedEntities {
 	}
 
 	/**
-	 * Passes the possible entities in the invocation's arguments to the check of every
-	 * session.
+	 * {@linkplain #check Checks} the possible entities in the invocation's arguments,
+	 * including the elements of collections and the fields of arguments that are not
+	 * entities.
 	 */
 	private void checkArguments(MethodInvocation invocation) {
 		for (SessionCheck check : this.checksBySession.values()) {
@@ -154,7 +155,9 @@ public final class LoadedEntities {
 	}
 
 	/**
-	 * Passes the given possible entities to the check of every session.
+	 * Compares the candidates that a session loaded before the call with the database.
+	 * Refreshes outdated entities where that is safe, and throws an exception if one has
+	 * conflicting changes.
 	 */
 	private void check(List<Object> candidates) {
 		for (SessionCheck check : this.checksBySession.values()) {

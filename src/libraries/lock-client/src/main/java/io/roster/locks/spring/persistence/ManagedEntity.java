@@ -65,7 +65,7 @@ final class ManagedEntity {
 
 	/**
 	 * Returns a view of the given value, or {@code null} if the value is not a loaded
-	 * entity of the session.
+	 * entity of the session. Unwraps an initialized proxy, but never initializes one.
 	 */
 	static @Nullable ManagedEntity of(SessionImplementor session, @Nullable Object value) {
 		if (value == null || !Hibernate.isInitialized(value)) {

@@ -86,8 +86,9 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Returns whether the application has made a change that has not reached the
-	 * database, and that a refresh would therefore discard.
+	 * Returns whether a refresh would discard a change by the application: the value
+	 * {@linkplain #isChanged() has changed}, and has not been
+	 * {@linkplain #isSavedByOwningSide saved by the owning side} of an association.
 	 */
 	boolean isUnsaved(@Nullable Object stored) {
 		return isChanged() && !isSavedByOwningSide(stored);
@@ -182,6 +183,10 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 				&& this.mapping.getAttributeMetadata().getCascadeStyle().doCascade(CascadingActions.REFRESH);
 	}
 
+	/**
+	 * Returns whether this property refers to entities and is mapped to be fetched
+	 * eagerly.
+	 */
 	boolean isEagerAssociation() {
 		return refersToEntities() && this.mapping.getMappedFetchOptions().getTiming() == FetchTiming.IMMEDIATE;
 	}

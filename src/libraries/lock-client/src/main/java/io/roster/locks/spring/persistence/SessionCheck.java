@@ -90,6 +90,10 @@ final class SessionCheck {
 		forgetDetachedEntities();
 	}
 
+	/**
+	 * Records the tables of a query that ran outside a repository, for
+	 * {@link #findProblem()}.
+	 */
 	void recordQuery(Set<String> tables) {
 		this.queriedTables.addAll(tables);
 	}
@@ -277,7 +281,7 @@ final class SessionCheck {
 	 * call, or {@code null} if there is none or the session is closed. Discards the
 	 * problems of detached entities, and returns any remaining problem. Failing that,
 	 * looks for an unprotected entity in a table that the call has queried outside
-	 * repositories.
+	 * repositories. Does not read the database.
 	 */
 	@Nullable String findProblem() {
 		if (!this.session.isOpen()) {
@@ -346,6 +350,9 @@ final class SessionCheck {
 		}
 	}
 
+	/**
+	 * Returns whether the session's persistence context has no entry for the entity.
+	 */
 	private boolean isDetached(Object entity) {
 		return !this.session.getPersistenceContext().isEntryFor(entity);
 	}

@@ -183,6 +183,9 @@ enum ValueComparison {
 		return true;
 	}
 
+	/**
+	 * Returns the {@linkplain #keyOf entity keys} of the elements' values.
+	 */
 	private static Set<@Nullable Object> keysOf(EntityValuedModelPart type, Collection<Element> elements) {
 		Set<@Nullable Object> keys = new HashSet<>();
 		for (Element element : elements) {

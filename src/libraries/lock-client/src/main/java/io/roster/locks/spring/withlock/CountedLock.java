@@ -52,6 +52,10 @@ final class CountedLock {
 
 	private final AtomicInteger referenceCount = new AtomicInteger(1);
 
+	/**
+	 * Wraps a granted lock, with one reference and the next grant number.
+	 * @param observation the observation of the hold time, which has already been started
+	 */
 	CountedLock(LockClient client, HeldLock lock, AcquireOptions options, Observation observation) {
 		this.client = client;
 		this.lock = lock;
@@ -77,7 +81,7 @@ final class CountedLock {
 	/**
 	 * Releases one reference to the lock of each queue.
 	 * @return a future that completes when all locks that lost their last reference have
-	 * been released
+	 * been released, or after five seconds
 	 */
 	static CompletableFuture<Void> releaseAll(Collection<CallQueue> locks) {
 		List<CompletableFuture<?>> releases = new ArrayList<>();

@@ -65,17 +65,29 @@ final class DueTimeScheduler implements TaskScheduler {
 		return schedule;
 	}
 
+	/**
+	 * Schedules a single run. A locked task is wrapped, but has no due time.
+	 */
 	@Override
 	public ScheduledFuture<?> schedule(Runnable task, Instant start) {
 		return submit(task, () -> null, (work) -> this.scheduler.schedule(work, start));
 	}
 
+	/**
+	 * Schedules a task with the given start and period, both unchanged. The runs of a
+	 * locked task receive {@linkplain #createFixedRateDueTimes due times} that all
+	 * instances share.
+	 */
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
 		return submit(task, createFixedRateDueTimes(start, period),
 				(work) -> this.scheduler.scheduleAtFixedRate(work, start, period));
 	}
 
+	/**
+	 * Schedules a task like {@link #scheduleAtFixedRate(Runnable, Instant, Duration)},
+	 * starting now.
+	 */
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
 		return submit(task, createFixedRateDueTimes(getClock().instant(), period),
@@ -93,8 +105,9 @@ final class DueTimeScheduler implements TaskScheduler {
 	}
 
 	/**
-	 * Schedules a task, first wrapping it in a {@link LockedTask} if it calls a locked
-	 * method.
+	 * Schedules a task. If the task calls a locked method, first wraps it in a
+	 * {@link LockedTask}, which also receives the returned future in order to detect
+	 * cancellation.
 	 * @param dueTimes supplies the due time of each run, or {@code null} for a run that
 	 * has none
 	 * @param submission the function that passes the runnable to the application's

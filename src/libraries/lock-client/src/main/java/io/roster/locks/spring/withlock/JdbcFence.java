@@ -24,8 +24,10 @@ final class JdbcFence {
 
 	/**
 	 * Checks the fencing token in every database that has a transaction on the current
-	 * thread.
-	 * @param beganBeforeGrant whether a transaction began before the lock was granted
+	 * thread. Throws a {@code StaleTokenException} if a database has accepted a greater
+	 * token. Otherwise stores the token, which locks its row until the transaction ends.
+	 * @param beganBeforeGrant whether a transaction began before the lock was granted, in
+	 * which case an outdated snapshot is also rejected
 	 * @throws IllegalStateException if there is no transactional JDBC connection
 	 */
 	static void check(String lock, long token, boolean beganBeforeGrant) {

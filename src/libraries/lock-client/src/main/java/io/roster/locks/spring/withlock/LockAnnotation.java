@@ -29,6 +29,10 @@ public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans
 		return new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, this.type, true), advice);
 	}
 
+	/**
+	 * Returns whether the method, or a method that it overrides, has the annotation,
+	 * directly or as a meta-annotation.
+	 */
 	boolean isPresentOn(Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, this.type);
 	}

@@ -235,9 +235,10 @@ public final class LockInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * Waits for the call's locks, and returns whether the method may run. Rethrows the
-	 * cause of a failure, adding a hint about the connection pool to a timeout within a
-	 * transaction.
+	 * Waits for the call's locks, and returns whether the method may run. The first
+	 * attempt of a scheduled task is postponed, and yields {@code false}, if the lock
+	 * service becomes unreachable. Rethrows the cause of a failure, adding a hint about
+	 * the connection pool to a timeout within a transaction.
 	 * @throws IllegalStateException if the thread is interrupted
 	 */
 	private static boolean awaitLocks(CompletableFuture<Boolean> granted, LockedCall call) throws Throwable {

@@ -248,8 +248,8 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Reports the occurrence as skipped if this call is the first attempt of a scheduled
-	 * task.
+	 * Logs and counts the occurrence as skipped, if this call is the first attempt of a
+	 * scheduled task and this instance has claimed the occurrence.
 	 */
 	private void reportSkip(Reason reason, String detail) {
 		if (this.occurrence != null && this.isFirstTaskAttempt) {

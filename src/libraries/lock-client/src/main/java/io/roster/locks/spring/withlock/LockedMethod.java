@@ -100,9 +100,18 @@ final class LockedMethod {
 	}
 
 	/**
-	 * Validates that a proxy can intercept the method, and that the annotation's
-	 * attributes are compatible with each other and with the return type.
-	 * @throws IllegalArgumentException if the annotation cannot work on this method
+	 * Validates that the annotation can work on this method:
+	 * <ul>
+	 * <li>The method must be overridable, and must not be a lifecycle callback.
+	 * <li>There must be one annotation with 1 to 16 names, or with one name if the lock
+	 * is shared.
+	 * <li>The method must not return a stream, or a primitive value if it may be skipped.
+	 * A returned {@link Future} must be a {@link CompletableFuture}, unless the method is
+	 * {@link Async}.
+	 * <li>Fencing needs an exclusive lock, a non-reactive method, the fencing guard and
+	 * Spring JDBC.
+	 * </ul>
+	 * @throws IllegalArgumentException if a rule is violated
 	 */
 	private void validate(Class<? extends Annotation> annotationType) {
 		int modifiers = this.method.getModifiers();
@@ -220,13 +229,18 @@ final class LockedMethod {
 		return this.isScheduled;
 	}
 
+	/**
+	 * Returns whether the method has at least one {@link Scheduled} annotation, directly
+	 * or as a meta-annotation.
+	 */
 	static boolean isScheduled(Method method) {
 		return !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class).isEmpty();
 	}
 
 	/**
-	 * Returns whether a call is skipped, rather than failed, when its lock is busy. By
-	 * default, only the scheduler's first attempt is skipped.
+	 * Returns whether a call is skipped, rather than failed, when its lock is busy. This
+	 * depends on {@code ifBusy}: always for {@code SKIP}, never for {@code FAIL}, and by
+	 * default only for the scheduler's first attempt.
 	 * @param isFirstTaskAttempt whether the call is the scheduler's first attempt to run
 	 * the task
 	 */
@@ -234,6 +248,10 @@ final class LockedMethod {
 		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isFirstTaskAttempt);
 	}
 
+	/**
+	 * Returns the annotation's {@code fenced} attribute, which requests a check of the
+	 * fencing token in the database.
+	 */
 	boolean isFenced() {
 		return this.annotation.getBoolean("fenced");
 	}
@@ -246,6 +264,9 @@ final class LockedMethod {
 		return String.join(",", this.annotation.getStringArray("value"));
 	}
 
+	/**
+	 * Returns the fully qualified class name and the method name, for use in messages.
+	 */
 	@Override
 	public String toString() {
 		return ClassUtils.getQualifiedMethodName(this.method);

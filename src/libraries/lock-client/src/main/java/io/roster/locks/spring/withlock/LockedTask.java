@@ -100,6 +100,10 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return occurrence.equals(this.latestOccurrence);
 	}
 
+	/**
+	 * Returns whether the future passed to {@link #setSchedule} has been cancelled, or
+	 * {@code false} if there is none.
+	 */
 	boolean isCancelled() {
 		Future<?> scheduledFuture = this.schedule;
 		return scheduledFuture != null && scheduledFuture.isCancelled();
@@ -121,6 +125,9 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return (this.work instanceof SchedulingAwareRunnable aware) ? aware.getQualifier() : null;
 	}
 
+	/**
+	 * Returns the description of the wrapped runnable unchanged.
+	 */
 	@Override
 	public String toString() {
 		return this.work.toString();

@@ -154,6 +154,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
+	/**
+	 * Returns the locked tasks that the type declares or inherits, without using the
+	 * cache.
+	 */
 	private Set<Method> findTasks(Class<?> type) {
 		if (!AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
 			return Set.of();
@@ -162,6 +166,9 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return Set.copyOf(MethodIntrospector.selectMethods(type, lookup).keySet());
 	}
 
+	/**
+	 * Returns whether the method has both {@code @WithLock} and {@code @Scheduled}.
+	 */
 	private boolean isTask(Method method) {
 		return this.annotation.isPresentOn(method) && LockedMethod.isScheduled(method);
 	}
@@ -208,6 +215,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 				+ List.of(attributes.getStringArray("value"));
 	}
 
+	/**
+	 * Returns the bean name without the {@code scopedTarget.} prefix that Spring gives to
+	 * the target of a scoped proxy.
+	 */
 	private static String withoutScopePrefix(String beanName) {
 		if (ScopedProxyUtils.isScopedTarget(beanName)) {
 			return ScopedProxyUtils.getOriginalBeanName(beanName);

@@ -72,7 +72,9 @@ final class Occurrence {
 	}
 
 	/**
-	 * Binds this occurrence to the given method, unless it is already bound.
+	 * Binds this occurrence to the given method, unless it is already bound. The bean
+	 * name and the lock names serve to derive the name under which the occurrence is
+	 * claimed.
 	 * @return {@code true} if the occurrence is bound to the given method, or
 	 * {@code false} for any other method that the task goes on to call
 	 */
@@ -155,10 +157,11 @@ final class Occurrence {
 	}
 
 	/**
-	 * Claims the occurrence at the lock service or, if no claim is needed, waits until
-	 * the service is reachable. Blocks and retries for as long as the occurrence
-	 * {@linkplain #shouldKeepTrying() is still wanted}.
-	 * @return whether this instance runs the occurrence
+	 * Claims the occurrence at the lock service and records the result or, if no claim is
+	 * needed, waits until the service is reachable. Blocks and retries for as long as the
+	 * occurrence {@linkplain #shouldKeepTrying() is still wanted}, and then throws a
+	 * {@code LockUnavailableException}.
+	 * @return {@code true} if this instance has won the claim or needs none
 	 */
 	private boolean decideWhetherToRun() {
 		LockClient client = target().client();
@@ -229,11 +232,13 @@ final class Occurrence {
 	}
 
 	/**
-	 * Submits the postponed occurrence to the scheduler. A claimed occurrence is instead
-	 * reported as skipped: as {@code STOPPED} if the task has been cancelled or the
-	 * scheduler rejects it, and as {@code LATE} if a newer occurrence has started. An
-	 * unclaimed occurrence is dropped in these cases, with a warning if it was superseded
-	 * while it still needed a claim.
+	 * Submits the postponed occurrence to the scheduler, unless the task has been
+	 * cancelled or a newer occurrence has started.
+	 * <p>
+	 * If a claimed occurrence cannot be submitted, it is reported as skipped: as
+	 * {@code STOPPED} if the task has been cancelled or the scheduler rejects it, and
+	 * otherwise as {@code LATE}. An unclaimed occurrence is just dropped, with a warning
+	 * if it was superseded while it still needed a claim.
 	 */
 	private void resume() {
 		if (this.task.isCancelled()) {

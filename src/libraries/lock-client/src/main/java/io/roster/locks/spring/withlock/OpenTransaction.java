@@ -117,10 +117,13 @@ final class OpenTransaction implements TransactionSynchronization {
 
 	/**
 	 * Retains the call's locks until this transaction completes, except for names that it
-	 * already retains. If Spring JDBC is present, the method is not fenced and the
-	 * transaction began before the call's own grant, first checks whether the
-	 * transaction's snapshot may be older than the lock. That
-	 * {@linkplain UnfencedSnapshots#check check} may log a warning or throw an exception.
+	 * already retains.
+	 * <p>
+	 * If Spring JDBC is present, the method is not fenced and the transaction began
+	 * before the call's own grant, first {@linkplain UnfencedSnapshots#check checks}
+	 * whether the transaction's snapshot may be older than the lock. Such a snapshot
+	 * causes an exception if {@link #writesOnSnapshot} is set, and otherwise at most a
+	 * warning.
 	 */
 	private void retainLocks(LockedCall call) {
 		boolean beganBeforeGrant = call.grantNumber() > this.lastGrantBeforeStart;
@@ -133,9 +136,12 @@ final class OpenTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Records this transaction as the one that has checked the lock, and checks the
-	 * fencing token in the database, which locks the token's row. The check is repeated
-	 * for every call, because a rollback to a savepoint undoes an earlier check.
+	 * Records this transaction as the one that has checked the lock, and checks and
+	 * stores the fencing token in the database, which locks the token's row. A stale
+	 * token causes an exception. The check is repeated for every call, because a rollback
+	 * to a savepoint undoes an earlier check.
+	 * @param beganBeforeGrant whether a transaction began before the lock was granted, in
+	 * which case an outdated snapshot is also rejected
 	 * @throws IllegalStateException if another open transaction has checked the same
 	 * token, because this check would wait for that transaction forever
 	 */

@@ -50,9 +50,11 @@ final class TransactionHolds implements MethodInterceptor {
 
 	/**
 	 * Makes the open transactions retain the current call's locks, and then invokes the
-	 * method. For a non-reactive method, also checks the fencing tokens if requested,
-	 * clears the MyBatis caches after a new grant, and checks Hibernate entities that
-	 * were loaded before the lock.
+	 * method. For a reactive method, this happens on subscription. For any other method,
+	 * also checks the fencing tokens if requested, clears the MyBatis caches after a new
+	 * grant, and checks Hibernate entities that were loaded before the lock, which may
+	 * refresh them. A transaction whose snapshot may be older than the lock can cause a
+	 * warning or an exception.
 	 * @throws IllegalStateException if the method is fenced and there is no transaction
 	 */
 	@Override

@@ -39,6 +39,10 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 
 	private final transient WithLockUsage usage;
 
+	/**
+	 * Creates a post-processor whose advisor applies {@link TransactionHolds} to the
+	 * annotated methods.
+	 */
 	public WithLockPostProcessor(LockAnnotation annotation, WithLockUsage usage) {
 		this.usage = usage;
 		this.annotation = annotation;
