@@ -19,7 +19,7 @@ class DocumentationTests {
 
 	/** Where a meter gets its name. */
 	private static final Pattern METER = Pattern.compile(
-			"(?:builder|gauge|counter|timer|gaugeMapSize|OBSERVATION =)\\(?\\s*(?:registry, )?\"(roster[.a-z]+)\"");
+			"(?:builder|[gG]auge|[cC]ounter|[tT]imer|gaugeMapSize|OBSERVATION =)\\(?\\s*(?:registry, )?\"(roster[.a-z]+)\"");
 
 	private static final Pattern METER_ROW = Pattern.compile("(?m)^\\| `(roster[.a-z]+)`");
 
