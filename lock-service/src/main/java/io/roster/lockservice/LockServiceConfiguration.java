@@ -57,8 +57,9 @@ class LockServiceConfiguration {
 
 	/**
 	 * Creates the limit that waiting calls and event streams share, per principal and in
-	 * total. A limit of 0 per principal means no limit. Unless a total is configured, the
-	 * limit admits as many requests as fit into half of the heap.
+	 * total. A limit of 0 per principal means no limit. The total is
+	 * {@code streams.maxOpen()} if positive, or else the number of requests that fit into
+	 * half of the heap, including their buffers if the server uses TLS.
 	 */
 	@Bean
 	OpenRequestLimit openRequestLimit(LockServiceProperties properties, StreamProperties streams,

@@ -156,8 +156,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Returns the URLs of the lock service's replicas, after verifying that one of them
-	 * responds. Uses {@code --lock-service} or the environment if set. Otherwise uses the
-	 * server's URLs or, if the server responds with 404, port 8770 of the same hosts.
+	 * responds. Uses {@code --lock-service} or the variables {@code ROSTER_LOCKS_URL} and
+	 * {@code ROSTER_CONSOLE_LOCKSERVICE} if set. Otherwise uses the server's URLs or, if
+	 * the server responds with 404, port 8770 of the same hosts.
 	 * @throws Failure if no lock service responds successfully
 	 */
 	private List<URI> findLockServices() throws InterruptedException {

@@ -127,7 +127,7 @@ final class MemberChanges {
 
 	/**
 	 * Returns the stored changes merged with the pending and unconfirmed ones, oldest
-	 * first.
+	 * first for each member.
 	 */
 	synchronized List<MemberChange> all() {
 		return merge(parse(storedZnode()), Stream.concat(this.pending.stream(), this.unconfirmed.stream()).toList());

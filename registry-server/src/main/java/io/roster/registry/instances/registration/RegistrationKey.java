@@ -54,8 +54,8 @@ public record RegistrationKey(String client, String scope, String id) {
 	}
 
 	/**
-	 * Derives the registration id from the client type and a hash of the scope and the
-	 * id. Equal keys produce the same id, so that every replica finds the record.
+	 * Returns the id {@code rest-<client>-<hash>}, with a hash of the scope and the id.
+	 * Equal keys produce the same id, so that every replica finds the record.
 	 * @return the registration id
 	 */
 	public String registrationId() {
@@ -85,8 +85,8 @@ public record RegistrationKey(String client, String scope, String id) {
 	}
 
 	/**
-	 * Returns whether an instance was registered over HTTP, judging by the format of its
-	 * registration id.
+	 * Returns whether the id has the form {@code rest-<uuid>} or
+	 * {@code rest-<client>-<hash>}, which marks a registration over HTTP.
 	 * @param registrationId the registration id in the data of the instance
 	 * @return {@code true} if the id has a format that this class generates
 	 */

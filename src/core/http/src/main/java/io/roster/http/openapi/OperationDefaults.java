@@ -78,7 +78,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	}
 
 	/**
-	 * Returns the members of a problem in the order of RFC 9457, followed by its
+	 * Returns the problem's type, title, status, detail and instance, followed by its
 	 * extension members.
 	 */
 	private static Map<String, Object> members(ProblemDetail problem) {

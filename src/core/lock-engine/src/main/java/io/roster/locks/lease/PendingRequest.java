@@ -374,8 +374,8 @@ public abstract sealed class PendingRequest<R> {
 		}
 
 		/**
-		 * Returns whether the nodes were created for this request and, as far as this
-		 * replica knows, no other call has written to them.
+		 * Returns whether the nodes were created for this request, and the request still
+		 * has an {@link #ownVersion}. Does not compare versions.
 		 */
 		boolean owns(LeaseNodes nodes) {
 			return hasWrittenTo(nodes) && this.ownVersion != NOT_OWN;

@@ -140,8 +140,8 @@ public final class StoreEventHandler {
 	}
 
 	/**
-	 * Returns the node that matches both the path and the czxid of the given znode, or
-	 * {@code null} if there is none.
+	 * Returns the node at the znode's path, or {@code null} if there is none or its czxid
+	 * differs. An unknown czxid counts as a match.
 	 */
 	private @Nullable QueueNode find(StoreEvent.Znode znode) {
 		QueueNodeName name = (znode.node() != null) ? QueueNodeName.parse(znode.node()) : null;
@@ -156,8 +156,9 @@ public final class StoreEventHandler {
 	}
 
 	/**
-	 * Rebuilds the queues after events may have been missed, marks all pending requests
-	 * as synced, and reports the steps that took effect although their replies were lost.
+	 * Rebuilds the queues after events may have been missed, and marks all pending
+	 * requests as synced. Reports this replica's deletions that took effect although
+	 * their replies were lost, and forgets all operations with lost replies.
 	 */
 	private void onResynced(StoreEvent.Resynced event) {
 		this.state.replaceQueues(Resync.rebuildQueues(queues(), event, this.lastContactAt, this.state.now()));
