@@ -14,7 +14,7 @@ final class Acquisition {
 
 	private final LockClient client;
 
-	private final LeaseRequestSender requests;
+	private final LeaseCalls requests;
 
 	/**
 	 * The ticker value at which the maximum wait ends.
@@ -43,7 +43,7 @@ final class Acquisition {
 	 * for the maximum wait or the client's patience, whichever is longer. Nothing is sent
 	 * until {@link #start()} is called.
 	 */
-	Acquisition(LockClient client, LeaseRequestSender requests) {
+	Acquisition(LockClient client, LeaseCalls requests) {
 		this.client = client;
 		this.requests = requests;
 		long wait = requests.options().maxWait().toNanos();

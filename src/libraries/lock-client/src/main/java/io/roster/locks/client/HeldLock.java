@@ -37,7 +37,7 @@ public final class HeldLock implements AutoCloseable {
 
 	private static final String UNANSWERED = "no renewal was answered before the deadline";
 
-	private final LeaseRequestSender requests;
+	private final LeaseCalls requests;
 
 	private final long fencingToken;
 
@@ -75,7 +75,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	private @Nullable CompletableFuture<?> release;
 
-	HeldLock(LeaseRequestSender requests, long fencingToken, long deadline, LossListeners listeners) {
+	HeldLock(LeaseCalls requests, long fencingToken, long deadline, LossListeners listeners) {
 		this.requests = requests;
 		this.fencingToken = fencingToken;
 		this.deadline = deadline;
@@ -411,7 +411,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		LeaseRequestSender.awaitRelease(startRelease(), "lease " + lease() + " of lock " + lock());
+		LeaseCalls.awaitRelease(startRelease(), "lease " + lease() + " of lock " + lock());
 	}
 
 	/**

@@ -45,7 +45,7 @@ public final class LeaseLimit {
 	 * response.
 	 */
 	private static ServiceResponse renewUnknownLease(LockClient client, Duration endAfter) throws InterruptedException {
-		String path = LeaseRequestSender.leasesPath("lease-limit") + "/" + UUID.randomUUID() + "/renew";
+		String path = LeaseCalls.leasesPath("lease-limit") + "/" + UUID.randomUUID() + "/renew";
 		Request request = new Request("POST", path, Json.write(Map.of("endAfter", endAfter)), TIMEOUT);
 		return LockClient.await(client.replicas().send(() -> request, client.now() + TIMEOUT.toNanos()));
 	}

@@ -262,7 +262,7 @@ public final class LockClient implements AutoCloseable {
 	 * the queue
 	 */
 	public Optional<HeldLock> tryAcquire(String lock, AcquireOptions options) throws InterruptedException {
-		return awaitAcquisition(startAcquisition(new LeaseRequestSender(this, List.of(lock), false, options)));
+		return awaitAcquisition(startAcquisition(new LeaseCalls(this, List.of(lock), false, options)));
 	}
 
 	/**
@@ -302,7 +302,7 @@ public final class LockClient implements AutoCloseable {
 	 * @throws IllegalStateException if the client is already closed
 	 */
 	public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(String lock, AcquireOptions options) {
-		return completeOnWorker(startAcquisition(new LeaseRequestSender(this, List.of(lock), false, options)));
+		return completeOnWorker(startAcquisition(new LeaseCalls(this, List.of(lock), false, options)));
 	}
 
 	/**
@@ -355,7 +355,7 @@ public final class LockClient implements AutoCloseable {
 	 * can abort it.
 	 * @throws IllegalStateException if the client is closed
 	 */
-	private CompletableFuture<Optional<HeldLock>> startAcquisition(LeaseRequestSender requests) {
+	private CompletableFuture<Optional<HeldLock>> startAcquisition(LeaseCalls requests) {
 		Acquisition acquisition = new Acquisition(this, requests);
 		this.acquisitions.add(acquisition);
 		if (this.closed.get()) {
@@ -399,7 +399,7 @@ public final class LockClient implements AutoCloseable {
 	 * @throws LockException as {@link #tryAcquire(String, AcquireOptions)}
 	 */
 	public Optional<HeldLock> tryAcquireAll(List<String> locks, AcquireOptions options) throws InterruptedException {
-		return awaitAcquisition(startAcquisition(new LeaseRequestSender(this, locks, true, options)));
+		return awaitAcquisition(startAcquisition(new LeaseCalls(this, locks, true, options)));
 	}
 
 	/**
@@ -410,7 +410,7 @@ public final class LockClient implements AutoCloseable {
 	 * wait has passed
 	 */
 	public CompletableFuture<Optional<HeldLock>> tryAcquireAllAsync(List<String> locks, AcquireOptions options) {
-		return completeOnWorker(startAcquisition(new LeaseRequestSender(this, locks, true, options)));
+		return completeOnWorker(startAcquisition(new LeaseCalls(this, locks, true, options)));
 	}
 
 	/**
@@ -497,8 +497,7 @@ public final class LockClient implements AutoCloseable {
 		}
 		this.threads.close();
 		pending.addAll(this.releases.values());
-		LeaseRequestSender.awaitRelease(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)),
-				"all locks");
+		LeaseCalls.awaitRelease(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)), "all locks");
 		this.replicas.close();
 	}
 
@@ -580,7 +579,7 @@ public final class LockClient implements AutoCloseable {
 	 * checks and, if enabled, its background renewals. If the client was closed in the
 	 * meantime, the lock is ended immediately.
 	 */
-	HeldLock registerLock(LeaseRequestSender requests, long fencingToken, ServiceResponse response) {
+	HeldLock registerLock(LeaseCalls requests, long fencingToken, ServiceResponse response) {
 		HeldLock granted = new HeldLock(requests, fencingToken, requests.deadline(response),
 				new LossListeners(this.threads, this.lossListeners));
 		String lease = granted.lease().toString();

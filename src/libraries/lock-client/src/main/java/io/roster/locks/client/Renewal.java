@@ -33,7 +33,7 @@ final class Renewal {
 	 */
 	private final Runnable unregister;
 
-	private final LeaseRequestSender requests;
+	private final LeaseCalls requests;
 
 	private final Timer timer;
 
@@ -49,7 +49,7 @@ final class Renewal {
 
 	private boolean stopped;
 
-	Renewal(LockReference reference, Runnable unregister, LeaseRequestSender requests, Timer timer) {
+	Renewal(LockReference reference, Runnable unregister, LeaseCalls requests, Timer timer) {
 		this.reference = reference;
 		this.unregister = unregister;
 		this.requests = requests;
@@ -163,7 +163,7 @@ final class Renewal {
 		}
 		if (!this.failing.getAndSet(true)) {
 			log.warn("Lock {} (lease {}) could not be renewed and is held for {} more: {}", held.lock(), held.lease(),
-					remaining, LeaseRequestSender.describeFailure(response, failure));
+					remaining, LeaseCalls.describeFailure(response, failure));
 		}
 		scheduleRenewal(this.requests.ttl().dividedBy(RETRIES_PER_TTL));
 	}

@@ -95,7 +95,7 @@ public final class TaskClaims {
 	public static void awaitService(LockClient client, String task, BooleanSupplier isWanted)
 			throws InterruptedException {
 		requireWanted(task, isWanted);
-		String leasePath = LeaseRequestSender.leasesPath(task) + "/" + UUID.randomUUID();
+		String leasePath = LeaseCalls.leasesPath(task) + "/" + UUID.randomUUID();
 		ServiceResponse unused = retryWhileUnavailable(client, isWanted,
 				() -> LockClient.await(send(client, "DELETE", leasePath, "")));
 	}
@@ -140,7 +140,7 @@ public final class TaskClaims {
 	 */
 	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier shouldRetry)
 			throws InterruptedException {
-		String leasesPath = LeaseRequestSender.leasesPath(task) + "/";
+		String leasesPath = LeaseCalls.leasesPath(task) + "/";
 		String ownLeaseId = UUID.randomUUID().toString();
 		List<String> obsolete = List.of(ownLeaseId);
 		try {

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * Sends the requests that acquire, renew and release a single lease. All points in time
  * are values of the client's ticker, in nanoseconds.
  */
-final class LeaseRequestSender {
+final class LeaseCalls {
 
-	private static final Logger log = LoggerFactory.getLogger(LeaseRequestSender.class);
+	private static final Logger log = LoggerFactory.getLogger(LeaseCalls.class);
 
 	private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -73,7 +73,7 @@ final class LeaseRequestSender {
 	 * @throws IllegalArgumentException if that endpoint is combined with a mode that is
 	 * not exclusive
 	 */
-	LeaseRequestSender(LockClient client, List<String> locks, boolean multiLock, AcquireOptions options) {
+	LeaseCalls(LockClient client, List<String> locks, boolean multiLock, AcquireOptions options) {
 		if (multiLock && options.mode() != Mode.EXCLUSIVE) {
 			throw new IllegalArgumentException("several locks at once need the mode EXCLUSIVE, not " + options.mode());
 		}
