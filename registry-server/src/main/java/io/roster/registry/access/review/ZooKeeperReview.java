@@ -156,8 +156,9 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	}
 
 	/**
-	 * Returns whether ZooKeeper has an address other than loopback. An embedded member
-	 * listens on loopback unless a list of members is configured.
+	 * Returns whether ZooKeeper counts as reachable over the network. An embedded
+	 * ZooKeeper does if any members are configured. An external ZooKeeper does if the
+	 * connect string has an address other than loopback.
 	 */
 	private boolean isOnNetwork() {
 		if (isEmbedded()) {

@@ -74,7 +74,7 @@ final class ZnodeStream implements StreamSource {
 	}
 
 	/**
-	 * Returns {@code created}, {@code deleted} or, for any other change, {@code changed}.
+	 * Returns "created", "deleted" or, for any other change, "changed".
 	 */
 	private static String eventName(NodeChange change) {
 		if (change instanceof NodeChange.Created) {

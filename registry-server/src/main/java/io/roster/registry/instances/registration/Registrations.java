@@ -118,7 +118,8 @@ public final class Registrations {
 
 	/**
 	 * Registers or updates an instance, unless the stored registration is newer than the
-	 * request. In that case, the stored registration is only renewed for another TTL.
+	 * request. In that case, the stored registration is only renewed for another TTL. If
+	 * the stored registration is incomplete, the older request replaces it.
 	 * @param key the client's key for the instance
 	 * @param requested the submitted data
 	 * @param isStoredNewer tests whether the stored fields are newer than the submitted

@@ -164,7 +164,8 @@ final class RunningMember {
 	}
 
 	/**
-	 * Blocks until the run has ended.
+	 * Blocks until the member's thread has terminated, even if {@link #stop} has given up
+	 * waiting.
 	 * @return {@code true} if {@link #stop} was called, or {@code false} if ZooKeeper
 	 * failed
 	 */

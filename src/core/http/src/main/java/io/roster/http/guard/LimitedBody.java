@@ -19,8 +19,8 @@ import org.springframework.http.ProblemDetail;
  * budget. The budget is needed because a body stays in memory until its request has been
  * served, and the sender may be arbitrarily slow.
  * <p>
- * The beginning of a body is not charged, so ordinary requests are never rejected.
- * Closing the wrapper returns the memory to the budget.
+ * A small body is not charged, so ordinary requests are never rejected. Closing the
+ * wrapper returns the memory to the budget.
  */
 public final class LimitedBody extends HttpServletRequestWrapper implements AutoCloseable {
 
@@ -30,7 +30,7 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 	public static final String REFUSED = LimitedBody.class.getName() + ".refused";
 
 	/**
-	 * The number of initial bytes that are not charged against the budget. Nearly all
+	 * The size in bytes up to which a body is not charged against the budget. Nearly all
 	 * requests are smaller.
 	 */
 	public static final int UNCOUNTED = 8 * 1024;

@@ -39,7 +39,8 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		int maxNameChars, int maxOwnerChars, int maxMetadataChars) {
 
 	/**
-	 * Validates the limits.
+	 * Validates the limits. The minimum TTL must be at least 1 ms, and not above the
+	 * maximum TTL. Only the limits for the wait, the owner and the metadata may be zero.
 	 * @throws IllegalArgumentException if a limit is out of range
 	 */
 	public LockLimits {

@@ -110,7 +110,8 @@ final class WriteBatch {
 
 		/**
 		 * Returns whether this transaction is empty, or can accept the write within its
-		 * limits. Raced writes often fail, so they are never mixed with other writes.
+		 * limits. Raced writes often fail, so they share a transaction only with other
+		 * raced writes.
 		 */
 		boolean hasRoomFor(NodeWrite write) {
 			if (this.writes.isEmpty()) {
