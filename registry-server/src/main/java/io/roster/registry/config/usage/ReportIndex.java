@@ -38,8 +38,9 @@ final class ReportIndex {
 	}
 
 	/**
-	 * Indexes a report under its application, and under each context that it imports or
-	 * mentions.
+	 * Indexes a report by its application, and as complete or incomplete under each
+	 * context that it imports. Also indexes its entries by context and property, and
+	 * keeps the largest number of hidden elements for each list.
 	 */
 	private void add(Report report) {
 		if (report.application() != null) {

@@ -277,9 +277,10 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the services assigned to this replica, smallest first. If a list of znodes
-	 * in ZooKeeper is nearly full, the services with the most copies come first instead,
-	 * because they must make room.
+	 * Returns the services assigned to this replica, smallest first. The size of a
+	 * service is its registered or its desired number of instances, whichever is larger.
+	 * If a list of znodes in ZooKeeper is nearly full, the services with the most copies
+	 * come first instead, because they must make room.
 	 */
 	private List<String> sortAssignedServices(Set<String> services, Function<String, Map<String, InstanceData>> lists,
 			Map<String, Set<RegistrationKey>> registered) {

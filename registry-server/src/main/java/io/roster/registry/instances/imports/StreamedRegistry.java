@@ -297,7 +297,8 @@ final class StreamedRegistry implements RemoteRegistry {
 
 		/**
 		 * Applies a snapshot, or an added, updated or removed instance, to the list of a
-		 * service. An empty list is dropped once all snapshots have arrived.
+		 * service. Leaves out instances that have no address, or that the remote registry
+		 * has itself imported. An empty list is dropped once all snapshots have arrived.
 		 */
 		private void updateInstances(String service, JsonNode data) {
 			Map<String, InstanceData> list = new HashMap<>();

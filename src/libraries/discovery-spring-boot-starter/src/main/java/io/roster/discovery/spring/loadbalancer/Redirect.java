@@ -110,7 +110,8 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 
 	/**
 	 * Returns whether this redirect would take an {@code Authorization} or {@code Cookie}
-	 * header to another server. Apache's client does not follow such a redirect.
+	 * header to another server. Returns {@code false} if this redirect drops all headers.
+	 * Apache's client does not follow such a redirect.
 	 * @param headers the headers of the original request
 	 */
 	boolean exposesCredentials(HttpHeaders headers) {

@@ -111,11 +111,10 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 	}
 
 	/**
-	 * Determines the address to register on startup. A specific, non-loopback
-	 * {@code server.address} takes precedence, because the server may listen on only one
-	 * of several networks. Otherwise, the address is chosen once and remembered, unless
-	 * the proposed address does not belong to this machine, in which case it is used as
-	 * is.
+	 * Returns the address to register. A specific, non-loopback {@code server.address}
+	 * takes precedence, followed by the address from an earlier call, and then by a
+	 * proposed address that does not belong to this machine. Otherwise, chooses and
+	 * remembers a reachable address, falling back to the proposed address.
 	 * @param proposed the address that Spring Cloud proposes
 	 */
 	private String determineInitialAddress(String proposed) {
