@@ -130,20 +130,29 @@ public final class FencingGuard {
 	 * @param connection a connection with an open transaction. This method does not
 	 * commit or close, and undoes none of your statements
 	 * @param resource the name of the protected resource, 1 to 255 characters, for
-	 * example the name of its lock. Never pass an empty name: it is not rejected, and
-	 * raises the floor that {@link #removeBelow} stores. Other resources may then reject
-	 * valid tokens
+	 * example the name of its lock
 	 * @param token the fencing token of the writer. A token equal to the last one is
 	 * accepted, so a holder can write several times
 	 * @throws StaleTokenException if the resource has accepted a greater token, or if
 	 * {@link #removeBelow} was called with a greater token. Roll back the transaction
 	 * @throws IllegalStateException if the connection is in auto-commit mode, because the
 	 * check would then end before the write
-	 * @throws IllegalArgumentException if the token is negative
+	 * @throws IllegalArgumentException if the name is empty or the token is negative
 	 * @throws SQLException if the database reports an error, or if other transactions
 	 * keep changing the row (SQLSTATE 40001): repeat the transaction
 	 */
 	public void check(Connection connection, String resource, long token) throws SQLException {
+		if (FLOOR_KEY.equals(resource)) {
+			throw new IllegalArgumentException("the name of the resource must not be empty");
+		}
+		checkAndRaise(connection, resource, token);
+	}
+
+	/**
+	 * Checks and raises a token as {@link #check} describes, but also accepts the key of
+	 * the floor.
+	 */
+	private void checkAndRaise(Connection connection, String resource, long token) throws SQLException {
 		if (isMySql(connection)) {
 			raiseInMySql(connection, resource, token);
 			rejectStaleToken(connection, resource, token, SHARE_LOCK);
@@ -246,7 +255,7 @@ public final class FencingGuard {
 							"no resource has accepted the token " + token + " or a greater one");
 				}
 			}
-			check(connection, FLOOR_KEY, token);
+			checkAndRaise(connection, FLOOR_KEY, token);
 			return statement.executeUpdate("delete from " + this.row.table() + " where last_token < " + token);
 		}
 	}

@@ -37,10 +37,21 @@ class FencingGuardTests {
 			statement.execute("create table account (id int primary key, last_token bigint not null)");
 			statement.execute("insert into account values (1, 10)");
 			connection.commit();
+			anEmptyNameIsRefusedAndAffectsNoOtherResource(database);
 			similarNamesAreOtherResources(database);
 			firstWritesDoNotHinderEachOther(database);
 			anOldSnapshotHidesNoToken(database);
 			aStaleHolderDoesNotMakeARemovedRowAgain(database);
+		}
+	}
+
+	private void anEmptyNameIsRefusedAndAffectsNoOtherResource(Database database) throws SQLException {
+		try (Connection connection = database.connect()) {
+			assertThatIllegalArgumentException().isThrownBy(() -> this.guard.check(connection, "", 500))
+				.withMessageContaining("empty");
+			this.guard.check(connection, "other", 1);
+			assertThat(this.guard.lastToken(connection, "other")).hasValue(1);
+			connection.rollback();
 		}
 	}
 
