@@ -249,19 +249,16 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
 		/**
-		 * Replaces a {@link RetryableFeignBlockingLoadBalancerClient}, including any
-		 * subclass, and a bean whose class is exactly
-		 * {@link FeignBlockingLoadBalancerClient}. The replacement uses the same
-		 * delegate. Subclasses of the non-retrying client, and all other beans, are
-		 * returned unchanged.
+		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient}
+		 * or {@link RetryableFeignBlockingLoadBalancerClient}. The replacement uses the
+		 * same delegate. Returns all other beans unchanged, including subclasses, which
+		 * would lose their overrides.
 		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
-			if (bean instanceof RetryableFeignBlockingLoadBalancerClient client) {
-				return createFailoverClient(client.getDelegate(), name);
+			if (bean.getClass() == RetryableFeignBlockingLoadBalancerClient.class) {
+				return createFailoverClient(((RetryableFeignBlockingLoadBalancerClient) bean).getDelegate(), name);
 			}
-			// A subclass of the non-retrying client belongs to the application, and is
-			// not replaced.
 			if (bean.getClass() == FeignBlockingLoadBalancerClient.class) {
 				return createFailoverClient(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
 			}

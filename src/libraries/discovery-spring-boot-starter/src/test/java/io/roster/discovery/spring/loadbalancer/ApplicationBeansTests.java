@@ -30,6 +30,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
 import org.springframework.cloud.client.loadbalancer.RequestData;
@@ -44,6 +45,7 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
+import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -153,6 +155,18 @@ class ApplicationBeansTests {
 	void feignClientsWithAUrlGetTheOriginalHttpClient() {
 		FeignBlockingLoadBalancerClient balanced = (FeignBlockingLoadBalancerClient) context.getBean(Client.class);
 		assertThat(balanced.getDelegate().getClass().getName()).startsWith("feign.");
+	}
+
+	@Test
+	void aSubclassOfTheRetryingFeignClientIsKept() {
+		Client delegate = ((FeignBlockingLoadBalancerClient) context.getBean(Client.class)).getDelegate();
+		LoadBalancedRetryFactory retries = new LoadBalancedRetryFactory() {
+		};
+		Client subclass = new RetryableFeignBlockingLoadBalancerClient(delegate,
+				context.getBean(LoadBalancerClient.class), retries, context.getBean(LoadBalancerClientFactory.class),
+				List.of()) {
+		};
+		assertThat(context.getAutowireCapableBeanFactory().initializeBean(subclass, "ownClient")).isSameAs(subclass);
 	}
 
 	@Test
