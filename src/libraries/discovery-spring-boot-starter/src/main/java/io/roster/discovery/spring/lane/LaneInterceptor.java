@@ -11,8 +11,8 @@ import io.grpc.ServerInterceptor;
 
 /**
  * A gRPC server interceptor that runs a call in its lane and corrects the call's lane
- * headers. The lane is bound separately for each message, half-close and ready event,
- * because events may arrive on different threads.
+ * headers. The lane is bound separately for each event of the call, because events may
+ * arrive on different threads.
  */
 record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 
@@ -50,9 +50,8 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 	}
 
 	/**
-	 * A listener that binds the lane to the current thread while its delegate handles a
-	 * message, half-close or ready event. Cancellation and completion are forwarded
-	 * without binding the lane.
+	 * A listener that binds the lane to the current thread while its delegate handles an
+	 * event.
 	 */
 	private static final class LaneBindingListener<Q>
 			extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
@@ -77,6 +76,16 @@ record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 		@Override
 		public void onReady() {
 			runInLane(super::onReady);
+		}
+
+		@Override
+		public void onCancel() {
+			runInLane(super::onCancel);
+		}
+
+		@Override
+		public void onComplete() {
+			runInLane(super::onComplete);
 		}
 
 		private void runInLane(Runnable event) {
