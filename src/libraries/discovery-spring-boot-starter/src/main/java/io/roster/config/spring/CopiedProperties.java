@@ -90,8 +90,7 @@ final class CopiedProperties {
 	 * Returns a new map with the old entries, except that each entry whose key starts the
 	 * given name, in any spelling, is taken from the copy, or removed if the copy lacks
 	 * it. If no key matches the name, the result has only the entries of the copy.
-	 * Entries are added in the order of the copy, and those with a {@code null} value are
-	 * omitted.
+	 * Entries are added in the order of the copy.
 	 */
 	private static Map<?, ?> withEntry(Map<?, ?> old, Map<?, ?> copy, ConfigurationPropertyName name) {
 		Set<String> spellings = IntStream.rangeClosed(1, name.getNumberOfElements())
@@ -106,8 +105,9 @@ final class CopiedProperties {
 		for (Object key : keys) {
 			boolean takeFromCopy = matchingKeys.isEmpty() || matchingKeys.contains(key);
 			Map<?, ?> source = takeFromCopy ? copy : old;
-			// A key that has no value in the source is left out.
-			merged.compute(key, (sameKey, previous) -> source.get(key));
+			if (source.containsKey(key)) {
+				merged.put(key, source.get(key));
+			}
 		}
 		return merged;
 	}
