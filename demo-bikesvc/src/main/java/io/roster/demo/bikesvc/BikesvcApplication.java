@@ -43,6 +43,9 @@ public class BikesvcApplication {
 		return new Sickness(System::nanoTime);
 	}
 
+	/**
+	 * Returns the system clock in UTC.
+	 */
 	@Bean
 	Clock clock() {
 		return Clock.systemUTC();

@@ -199,7 +199,8 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	/**
 	 * Looks up the lease of an interrupted acquire call. The answer has status 202 if the
-	 * lease is still waiting, and otherwise asks the client to retry.
+	 * lease is still waiting, and otherwise, or if the lookup fails, is a 503 that asks
+	 * the client to retry.
 	 */
 	private CompletableFuture<LockApiResponse> answerInterruptedCall(AcquireRequest request) {
 		return this.locks.find(request.claim())
@@ -244,7 +245,8 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	/**
 	 * Converts the outcome of any operation of the lock engine to an HTTP response. A
-	 * failure or a timeout becomes an error response.
+	 * failure or a timeout becomes an error response. Restarts {@link #earliestTimeout}
+	 * if it has elapsed.
 	 * @param extraTime the time to add to the usual timeout
 	 * @return a future that never fails
 	 */

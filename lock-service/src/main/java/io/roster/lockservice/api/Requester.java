@@ -29,6 +29,10 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 		return Caller.of(request).map(Requester::of).orElseGet(() -> new Requester(null, null, false));
 	}
 
+	/**
+	 * Returns the identity of a caller. If the service requires no credentials, the
+	 * caller has no principal and is an operator.
+	 */
 	static Requester of(Caller caller) {
 		return new Requester(caller.principal().orElse(null), caller.type(), caller.role() == Role.OPERATOR);
 	}
@@ -38,6 +42,7 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 	 * {@link Claim}.
 	 * @param lock the name of the lock, or {@code null} for a call to
 	 * {@code /multi-locks}
+	 * @throws io.roster.locks.InvalidLockRequestException if the lease id is not a UUID
 	 */
 	Claim createClaim(@Nullable String lock, String lease) {
 		return new Claim(lock, LockNames.parseLease(lease), this.principal, this.type);
@@ -53,8 +58,9 @@ record Requester(@Nullable String principal, @Nullable String type, boolean oper
 
 	/**
 	 * Returns the queue entry without its lease id, node name and fencing token, unless
-	 * this requester owns the entry or is an operator. A lease without a principal is
-	 * also concealed, because anyone who knows its id could use it.
+	 * this requester owns the entry or is an operator. An owner has the entry's principal
+	 * and, if the entry stores a credential type, also that type. A lease without a
+	 * principal is also concealed, because anyone who knows its id could use it.
 	 */
 	Place conceal(Place place) {
 		boolean own = this.principal != null && this.principal.equals(place.principal())

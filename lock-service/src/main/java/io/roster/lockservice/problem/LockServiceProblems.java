@@ -52,7 +52,7 @@ class LockServiceProblems implements ProblemCatalog {
 
 	/**
 	 * Returns the suffix of an error message that names the expected JSON value: an
-	 * object for a map, and a string for any other type.
+	 * object for a map, and a string for any other type or for {@code null}.
 	 */
 	@Override
 	public String describeExpectedType(@Nullable Class<?> type) {

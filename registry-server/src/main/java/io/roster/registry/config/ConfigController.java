@@ -65,6 +65,10 @@ class ConfigController {
 		return respondAfterCatchUp((isBehind) -> this.views.applications(valid, isBehind));
 	}
 
+	/**
+	 * Returns the stored and the deleted properties of an application, with their usage.
+	 * An unknown application is not an error, and has no properties.
+	 */
 	@Operation(summary = "Get the configuration of an application",
 			description = "The field usage says which instances use a value, and why others do not. "
 					+ "Its warnings name side effects, such as a stored list that hides the application's own list.")

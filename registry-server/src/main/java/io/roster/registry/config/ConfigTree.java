@@ -331,6 +331,7 @@ public class ConfigTree {
 
 	/**
 	 * Returns the path of the znode that contains the history records of a property.
+	 * Slashes in the property name are escaped.
 	 */
 	static String historyPathOf(PropertyKey key) {
 		return HISTORY_ROOT + "/" + key.application() + "/" + key.znodeName();

@@ -68,9 +68,10 @@ class ConfigWriter {
 
 	/**
 	 * Deletes surplus versions of the edited properties, and then lets the mirrors catch
-	 * up, so that a client can read its own write from this replica. A failure can be
-	 * ignored, because the change is already committed, and the next change deletes any
-	 * leftover versions.
+	 * up, so that a client can read its own write from this replica. A failed deletion is
+	 * ignored, whereas a failed catch-up or a timeout fails the future. The caller can
+	 * ignore that too, because the change is already committed, and the next change
+	 * deletes any leftover versions.
 	 */
 	private CompletableFuture<Void> trimHistoryAndCatchUp(Znodes znodes, List<Edit> edits) {
 		List<CompletableFuture<Void>> trims = new ArrayList<>();

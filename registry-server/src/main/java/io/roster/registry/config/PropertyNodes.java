@@ -36,7 +36,9 @@ record PropertyNodes(Node node, List<Node> duplicates) {
 	}
 
 	/**
-	 * Recursively adds the properties below the path to the map.
+	 * Recursively adds the properties below the path to the map. If several znodes map to
+	 * one property, a direct child of the application's znode provides the value, or else
+	 * the znode visited last.
 	 * @param prefixLength the number of characters in a znode's path that precede the
 	 * property name
 	 */

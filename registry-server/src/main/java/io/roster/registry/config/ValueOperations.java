@@ -89,8 +89,8 @@ final class ValueOperations {
 
 	/**
 	 * Adds an operation that deletes the znode, and adds its path to the deleted paths.
-	 * If the znode still has children, only empties its data, and makes the transaction
-	 * check that a child still exists.
+	 * If the znode still has children, only empties its data, if it has any, and makes
+	 * the transaction check that a child still exists.
 	 */
 	private void addRemoval(Node node, Set<String> deleted, List<Op> operations) {
 		List<Node> children = excludeDeleted(deleted, this.snapshot.children(node.path()));

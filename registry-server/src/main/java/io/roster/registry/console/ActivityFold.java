@@ -42,7 +42,9 @@ public final class ActivityFold {
 	}
 
 	/**
-	 * Groups similar events that occurred in close succession into lines.
+	 * Groups events into lines. The events of a line follow each other within ten
+	 * minutes, and have the same grouping key: kind, subject, change, cause, principal
+	 * and reason.
 	 * @param events the events, in any order
 	 * @return the lines, newest first: the newest 500, or up to 5,000 if they belong to
 	 * the hour before the newest event
@@ -95,7 +97,8 @@ public final class ActivityFold {
 
 		/**
 		 * Adds an event as the oldest so far, and updates the counts in total and per
-		 * place. Only the events of the line's last hour are also counted per minute.
+		 * place, which is the affected address or lease owner. Only the events of the
+		 * line's last hour are also counted per minute.
 		 */
 		void add(ActivityEvent event) {
 			this.oldest = event;

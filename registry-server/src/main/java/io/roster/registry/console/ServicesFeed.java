@@ -33,7 +33,7 @@ class ServicesFeed implements ConsoleFeed {
 	/**
 	 * Sends a snapshot immediately and again once the directory has been read from the
 	 * ensemble, and forwards changes of instances and of the staleness until the
-	 * subscription is closed.
+	 * subscription is closed. The authorization is ignored.
 	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {

@@ -54,7 +54,8 @@ public record ZnodeRoots(String instances, String services, String locks, String
 
 	/**
 	 * Normalizes a configured root by adding a missing leading slash and removing a
-	 * trailing slash. Spring Cloud accepts roots in these forms.
+	 * trailing slash. Spring Cloud accepts roots in these forms. The root {@code /} is
+	 * returned unchanged.
 	 * @param root the configured root
 	 * @return the absolute path
 	 */

@@ -64,7 +64,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 	/**
 	 * Downloads a backup and writes it to the target. The download goes to a temporary
 	 * file next to the target, so that an older backup is kept until the new backup is
-	 * complete.
+	 * complete. The temporary file is removed even after a failure.
 	 * @param target the backup file, or {@code null} for standard output
 	 * @return a summary with the size and the numbers of saved and omitted znodes
 	 */

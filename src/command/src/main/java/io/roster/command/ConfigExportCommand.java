@@ -82,8 +82,9 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Formats a property as a line. Comments out activation properties, because in a file
-	 * they would be a condition for the whole document.
+	 * Formats a property as a line. Comments out {@code spring.config.activate.*} and
+	 * {@code spring.profiles}, because in a file they would be a condition for the whole
+	 * document.
 	 */
 	private String formatProperty(String key, String value) {
 		String line = this.format.formatProperty(key, value);

@@ -49,9 +49,10 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 
 	/**
 	 * Prints the differences between the file and the stored values, and any warnings. A
-	 * dry run then returns 0. Otherwise writes the changes, if any, and waits for the
-	 * running instances to report their use. The use of unchanged values is checked too
-	 * if nothing has changed or {@code --require-use} is set.
+	 * dry run then warns if no running instance imports the configuration, and returns 0.
+	 * Otherwise writes the changes, if any, and waits for the running instances to report
+	 * their use. The use of unchanged values is checked too if nothing has changed or
+	 * {@code --require-use} is set.
 	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
 	 * rejects a value, and otherwise 75
 	 * @throws Failure if the file has no properties

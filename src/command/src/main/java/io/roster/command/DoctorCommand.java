@@ -249,7 +249,8 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints a finding as a note or, for any other severity, as "OPEN", and adds it to
-	 * the JSON output with its code. Does not affect the exit code.
+	 * the JSON output with its code. The field {@code ok} is true only for a note. Does
+	 * not affect the exit code.
 	 */
 	private void reportAccessFinding(JsonObject finding) {
 		boolean isNote = finding.getString("severity", "").equals("note");

@@ -21,7 +21,7 @@ record ProblemMessage(String headline, @Nullable String detail) {
 		return (this.detail != null) ? List.of(first, "  " + this.detail) : List.of(first);
 	}
 
-	/** Returns the whole text in one line, for JSON. */
+	/** Returns the headline and any detail, separated by a space, for JSON. */
 	String text() {
 		return (this.detail != null) ? this.headline + " " + this.detail : this.headline;
 	}

@@ -13,7 +13,8 @@ import io.roster.command.terminal.Terminal;
 
 /**
  * The part of {@code roster status} that covers imported services and the reserves in
- * other data centres.
+ * other data centres. The reserve of a service consists of its instances in another data
+ * centre, which are used when no local instance is up.
  *
  * @param centres the other data centres, as listed by the server
  * @param failing the imports that the server cannot read

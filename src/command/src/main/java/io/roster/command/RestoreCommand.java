@@ -206,8 +206,9 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints the plan or the result of a restore: the backup's number of znodes and
-	 * latest change, whether the fencing tokens are raised, any skipped installations,
-	 * and the created, changed and refused znodes.
+	 * latest change, whether the fencing tokens are raised, the paths that are skipped
+	 * because they belong to other Roster installations, and the created, changed and
+	 * refused znodes.
 	 * @param isPlan the value of the field {@code dryRun}, which is added to the given
 	 * JSON
 	 * @param tense the verb for the messages: "would be", "will be" or "were"

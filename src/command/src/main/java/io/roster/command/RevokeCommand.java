@@ -80,8 +80,9 @@ final class RevokeCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Revokes the holder or waiter at the given path or, with {@code --force}, removes it
-	 * immediately.
+	 * Revokes the holder or waiter at the given path with a POST or, with
+	 * {@code --force}, removes it immediately with a DELETE. Returns the server's
+	 * response.
 	 */
 	private JsonObject revokeOrRemove(Api api, String path) {
 		if (this.force) {

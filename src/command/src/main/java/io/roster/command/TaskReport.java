@@ -81,6 +81,10 @@ record TaskReport(List<Task> tasks, int count) {
 			return "%s: last due %s".formatted(this.name, Terminal.formatTime(this.due));
 		}
 
+		/**
+		 * Returns a JSON object with the fields {@code name}, {@code due} (in ISO 8601)
+		 * and {@code lock}.
+		 */
 		JsonObject json() {
 			return JsonObject.builder()
 				.value("name", this.name)

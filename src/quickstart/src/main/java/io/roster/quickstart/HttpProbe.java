@@ -34,7 +34,8 @@ final class HttpProbe {
 	}
 
 	/**
-	 * Returns the number of instances of a service that the consumer lists as {@code UP}.
+	 * Returns the number of instances of a service that the consumer lists as {@code UP}
+	 * at {@code /servers}, or 0 if the request fails.
 	 */
 	long instancesSeenByConsumer(int port, String service) throws InterruptedException {
 		return get(port, "/servers").path("instances")

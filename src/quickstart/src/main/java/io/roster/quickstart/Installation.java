@@ -60,7 +60,8 @@ record Installation(Path home, List<String> launchArguments) {
 	}
 
 	/**
-	 * Returns the executable jar in the {@code target} folder of the given module.
+	 * Returns the executable jar in the {@code target} folder of the given module, which
+	 * is the file that matches {@code <module>-*.jar}.
 	 * @throws DemoException if there is not exactly one such jar
 	 */
 	Path findApplicationJar(String module) {

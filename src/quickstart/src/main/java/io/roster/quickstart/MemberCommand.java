@@ -128,7 +128,8 @@ final class MemberCommand {
 	/**
 	 * Runs the member in the current process, from its existing configuration file, until
 	 * the process is terminated. SIGINT and SIGHUP are ignored.
-	 * @return the exit code
+	 * @return the exit code: {@link MemberProcess#STOPPED} after a normal stop, or
+	 * {@link MemberProcess#FAILED} if the member could not start or ZooKeeper failed
 	 */
 	int run() throws IOException, InterruptedException {
 		DemoTether.ignoreTerminalSignals();

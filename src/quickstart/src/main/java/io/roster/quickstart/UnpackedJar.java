@@ -119,8 +119,9 @@ final class UnpackedJar {
 
 	/**
 	 * Returns the libraries that all applications have in common, followed by the tether
-	 * jar. Each application's class path begins with these entries, because a class
-	 * archive is only used if its own class path is a prefix of the JVM's.
+	 * jar. The quickstart program does not count as an application. Each application's
+	 * class path begins with these entries, because a class archive is only used if its
+	 * own class path is a prefix of the JVM's.
 	 */
 	private Set<String> sharedClassPath(Map<String, Set<String>> libraries) {
 		Map<String, Set<String>> applications = new LinkedHashMap<>(libraries);

@@ -77,7 +77,8 @@ class AclConfiguration {
 	}
 
 	/**
-	 * Returns a copy of the plan in which the team's user owns the team's znode.
+	 * Returns a copy of the plan in which the team's user owns the team's znode. Does not
+	 * add the team's path to the reserved paths.
 	 * @throws InvalidConfigurationPropertyValueException if the team's settings are
 	 * invalid, or its path is {@code /} or overlaps a reserved path
 	 */

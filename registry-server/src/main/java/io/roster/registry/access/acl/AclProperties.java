@@ -45,7 +45,10 @@ public record AclProperties(@DefaultValue("false") boolean ownEnsemble, @Default
 		}
 
 		/**
-		 * Returns the ZooKeeper credentials of the team's own Roster servers.
+		 * Returns the ZooKeeper credentials of the team's own Roster servers. A missing
+		 * user name or password is treated as empty.
+		 * @throws IllegalArgumentException if the user name is blank or contains a colon,
+		 * or if the password is empty and the user name is not a certificate subject
 		 */
 		public DigestCredentials user() {
 			return new DigestCredentials(Objects.toString(this.username, ""), Objects.toString(this.password, ""));

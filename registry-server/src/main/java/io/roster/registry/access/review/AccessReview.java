@@ -74,8 +74,9 @@ class AccessReview {
 	}
 
 	/**
-	 * Logs the warnings about the HTTP and ZooKeeper settings, except for those that
-	 * other components log.
+	 * Logs the warnings about the HTTP and ZooKeeper settings, except for a weak session
+	 * key and a missing JWT audience, which are already logged when these settings are
+	 * read.
 	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void logSettingsWarnings() {

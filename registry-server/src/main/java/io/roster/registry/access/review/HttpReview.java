@@ -33,8 +33,8 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 
 	/**
 	 * Returns a single note if the server requires no credentials. Otherwise reports the
-	 * use of the public demo key, a weak session key, a missing JWT audience, and
-	 * unencrypted HTTP on the network.
+	 * use of the public demo key, a session key with too few distinct characters, a
+	 * missing JWT audience, and unencrypted HTTP on the network.
 	 */
 	List<Finding> findings() {
 		if (this.isOpen) {

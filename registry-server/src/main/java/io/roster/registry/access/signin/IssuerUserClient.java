@@ -125,7 +125,8 @@ final class IssuerUserClient {
 
 	/**
 	 * Redeems a refresh token, which verifies that the issuer still accepts the user. The
-	 * result contains the current user if the issuer returns an ID token.
+	 * result contains the current user if the issuer returns an ID token. Loading that
+	 * user may call the user info endpoint.
 	 */
 	TokenResult refresh(ClientRegistration registration, String refreshToken) {
 		// Spring Security requires the previous access token, but does not send it.

@@ -18,8 +18,8 @@ record NewPasswords(
 	}
 
 	/**
-	 * Returns a description that omits the passwords, because Spring MVC logs response
-	 * bodies at DEBUG level.
+	 * Returns a description with only the name of the servers' user. It omits the
+	 * passwords, because Spring MVC logs response bodies at DEBUG level.
 	 */
 	@Override
 	public String toString() {

@@ -45,10 +45,11 @@ final class PasswordReplacement {
 
 	/**
 	 * Returns the team's new credentials, and resets the ACL of the team's znode to this
-	 * server's users and the old and new owner, while holding the {@link TeamLock}.
-	 * Passwords are generated and stored, with a change log entry, only if the record has
-	 * no new ones that can be decrypted. Repeated calls therefore return the same
-	 * credentials until {@link #finish} is called, so a lost response is harmless.
+	 * server's users and the user of the team's servers, with both its old and its new
+	 * password, while holding the {@link TeamLock}. Passwords are generated and stored,
+	 * with a change log entry, only if the record has no new ones that can be decrypted.
+	 * Repeated calls therefore return the same credentials until {@link #finish} is
+	 * called, so a lost response is harmless.
 	 */
 	TeamUsers begin() throws KeeperException, InterruptedException {
 		try (SeparateSession session = openSession()) {

@@ -73,7 +73,8 @@ final class TeamLock {
 
 	/**
 	 * Tries once to create the ephemeral znode of the lock, and waits for the outcome,
-	 * which is {@code EXISTS} if the lock is taken.
+	 * which is {@code EXISTS} if the lock is taken. Does not check whether the team's
+	 * record has changed.
 	 */
 	private static RequestOutcome tryCreateLockNode(Znodes session, StoredTeam team)
 			throws KeeperException, InterruptedException {

@@ -38,14 +38,15 @@ record TeamName(String text) {
 	}
 
 	/**
-	 * Returns the path of the team's top-level znode.
+	 * Returns the path of the team's top-level znode, such as {@code /team-a}.
 	 */
 	String path() {
 		return "/" + this.text;
 	}
 
 	/**
-	 * Returns the path of the znode that stores the {@link TeamRecord}.
+	 * Returns the path of the znode that stores the {@link TeamRecord}, such as
+	 * {@code /roster/teams/team-a}.
 	 */
 	String recordPath() {
 		return ZnodeRoots.TEAMS + path();

@@ -71,7 +71,8 @@ class TeamRounds {
 	 * Synchronizes the added teams that are not being removed, copies the fencing token
 	 * floor to the configured teams, and publishes the roots of this server if it uses a
 	 * chroot. A failure ends the run, and is only logged. Schedules the next run after
-	 * the ACL interval, or after a short delay if a team could not be checked.
+	 * the ACL interval, or after a short delay if the run failed before all teams were
+	 * processed.
 	 */
 	private void maintainTeams() {
 		Duration pause = RETRY_DELAY;

@@ -84,8 +84,9 @@ record TeamStore(Znodes znodes) {
 	/**
 	 * Returns the fencing token floor, the offset that is added to each token, from the
 	 * floor znodes that were created before the given transaction. Returns
-	 * {@link FencingFloor#NONE} if there are none. Only the base of the floor is read,
-	 * not its epoch.
+	 * {@link FencingFloor#NONE} if there are none. The result has the highest base (the
+	 * part derived from the clock) in their names. The epoch (the configured
+	 * {@code fencing-epoch}) is not read.
 	 * @param locks the path of the lock root, whose children include the floor znodes
 	 */
 	FencingFloor readFencingFloor(String locks, long zxid) throws KeeperException, InterruptedException {

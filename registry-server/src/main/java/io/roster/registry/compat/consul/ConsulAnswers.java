@@ -172,6 +172,9 @@ class ConsulAnswers {
 
 		private final List<byte[]> parts;
 
+		/**
+		 * Returns a fixed description that does not depend on the content.
+		 */
 		@Override
 		public String getDescription() {
 			return "an answer to a client of Consul";

@@ -115,10 +115,11 @@ class ConsulClients implements ClientStates.Listener {
 	}
 
 	/**
-	 * Stores a state and returns the previous one. A {@code null} state moves the
-	 * registration to {@link #removedStates}, evicting the oldest entry if that map is
-	 * full, or drops it from there if it was already removed. During the move, a
-	 * concurrent reader finds the state in one of the two maps.
+	 * Stores a state, discarding any removed state of the registration, and returns the
+	 * previous one. A {@code null} state moves the registration to
+	 * {@link #removedStates}, evicting the oldest entry if that map is full, or drops it
+	 * from there if it was already removed. The move happens under the monitor of that
+	 * map, so {@link #state(Instance)} finds the state in one of the two maps.
 	 */
 	private @Nullable ClientState replace(String registrationId, @Nullable ClientState current) {
 		synchronized (this.removedStates) {

@@ -184,7 +184,8 @@ class ConsulIndex {
 
 	/**
 	 * Returns the highest index that this replica knows: that of the latest change, or
-	 * the revision of the mirrored instances if it is greater.
+	 * the revision of the mirrored instances if it is greater. Calls
+	 * {@link #ensureInitialIndex} first.
 	 */
 	synchronized long newest() {
 		ensureInitialIndex();

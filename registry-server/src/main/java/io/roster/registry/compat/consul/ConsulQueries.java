@@ -156,7 +156,7 @@ class ConsulQueries {
 
 	/**
 	 * Returns whether a flag parameter is set, that is, present with no value or with any
-	 * value other than Go's spellings of {@code false}.
+	 * value other than {@code false}, {@code f} or {@code 0}, ignoring case.
 	 */
 	static boolean isSet(@Nullable String value) {
 		return value != null && !Set.of("false", "f", "0").contains(value.toLowerCase(Locale.ROOT));

@@ -93,8 +93,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Marks this registration as imported from a real Consul agent, and returns a copy
-	 * without checks.
+	 * Marks this registration as imported from a real Consul agent, by modifying its
+	 * fields in place. Returns a copy that has the same mark and no checks.
 	 * @param healthy whether the checks pass in Consul, which selects the status
 	 * {@code UP} or {@code OUT_OF_SERVICE}
 	 * @param ttl the time after which the instance expires if no replica renews it
@@ -124,7 +124,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	/**
 	 * Builds the instance's metadata from {@code Meta}, any {@code Tags}, and
 	 * {@code Weights.Passing}. That weight is added only if it is not 1 and {@code Meta}
-	 * has no weight. Rejects the reserved status key.
+	 * has no weight. The tags form one entry, separated by commas or, if that is
+	 * ambiguous, as a JSON array. Rejects the reserved status key.
 	 */
 	private static Map<String, String> readMetadata(ConsulBody body) {
 		Map<String, String> metadata = new LinkedHashMap<>(body.map("Meta"));

@@ -36,8 +36,9 @@ final class ConsulTags {
 
 	/**
 	 * Parses the tags in the metadata from a JSON array or a comma-separated list, or
-	 * returns an empty list if there are none. A value that begins with a bracket but is
-	 * not valid JSON counts as a single tag.
+	 * returns an empty list if there are none. Whitespace around comma-separated tags is
+	 * removed. A value that begins with a bracket but is not valid JSON counts as a
+	 * single tag.
 	 */
 	static List<String> read(Map<String, String> metadata) {
 		String text = metadata.getOrDefault(KEY, "").strip();

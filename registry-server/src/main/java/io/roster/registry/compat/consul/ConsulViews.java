@@ -205,8 +205,9 @@ class ConsulViews {
 
 	/**
 	 * Returns an instance in the format in which an agent lists its services.
-	 * {@code Meta} omits the entry for the tags, and has {@code secure=true} if the
-	 * instance uses TLS. A missing port becomes 0.
+	 * {@code Meta} omits the entries for the tags and for an operator's
+	 * {@link StatusSetting}, and has {@code secure=true} if the instance uses TLS. A
+	 * missing port becomes 0.
 	 */
 	ObjectNode toServiceJson(Entry entry) {
 		ObjectNode service = JSON.objectNode();

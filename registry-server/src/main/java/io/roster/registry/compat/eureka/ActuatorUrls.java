@@ -20,7 +20,9 @@ record ActuatorUrls(String health, String info) {
 	private static final int MAX_PORT = 65_535;
 
 	/**
-	 * Returns the URLs, with Spring Boot's defaults for missing or invalid metadata.
+	 * Returns the URLs, with Spring Boot's defaults for missing or invalid metadata. The
+	 * key {@code management.context-path} sets the base path, and {@code health.path} the
+	 * path of the health endpoint below it.
 	 * @param host the instance's host, with brackets around an IPv6 address
 	 * @param port the instance's own port
 	 */

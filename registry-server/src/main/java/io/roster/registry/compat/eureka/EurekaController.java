@@ -96,7 +96,8 @@ class EurekaController {
 
 	/**
 	 * Creates the {@link #AS_OF_COOKIE} cookie for a response that brings the client up
-	 * to date.
+	 * to date. Its value is the time of the last contact with ZooKeeper, in milliseconds
+	 * since the epoch.
 	 */
 	private Cookie createAsOfCookie() {
 		Cookie cookie = new Cookie(AS_OF_COOKIE, String.valueOf(this.applications.asOf()));
@@ -108,7 +109,8 @@ class EurekaController {
 	/**
 	 * Responds with one application, or with 404 if it has no instances. If the name is
 	 * {@code delta}, responds with the recent changes instead, and renews the
-	 * {@link #AS_OF_COOKIE} cookie unless the changes are unknown.
+	 * {@link #AS_OF_COOKIE} cookie unless the changes are unknown. Unknown changes yield
+	 * an empty delta without a hash code, which makes the client fetch the whole list.
 	 * @param asOf the time from which a delta is needed, or {@code null} for the last
 	 * three minutes
 	 */

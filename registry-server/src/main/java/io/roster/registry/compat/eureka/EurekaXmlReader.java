@@ -67,7 +67,8 @@ final class EurekaXmlReader {
 
 	/**
 	 * Reads the current element up to its end tag. Returns an object if the element has
-	 * children or attributes, or else a string.
+	 * children or attributes, or else a string. The text of an element with children is
+	 * discarded.
 	 * @throws XMLStreamException if the element is malformed, or is nested too deeply
 	 */
 	private JsonNode readElement(int depth) throws XMLStreamException {

@@ -81,7 +81,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 
 	/**
 	 * Returns the Actuator's {@code host:port}, using the instance's own port if there is
-	 * no valid management port.
+	 * no valid management port. An IPv6 address is enclosed in brackets.
 	 */
 	private static String target(Instance instance) {
 		String port = instance.metadata().getOrDefault(MANAGEMENT_PORT, "");

@@ -90,8 +90,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	/**
-	 * Returns warnings about maps that an application may bind differently from Roster
-	 * than from the file, because keys are reordered or are replaced by another spelling.
+	 * Returns a warning for each unsorted map with a {@code *} in a key, because Roster
+	 * sorts the keys and the order of patterns may matter. Also warns about each property
+	 * that is left out because a later document spells its name differently.
 	 * @param application the name of the application, for the messages
 	 * @return a message for each difference
 	 */
@@ -313,6 +314,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return profile;
 	}
 
+	/**
+	 * Creates an exception for the request field "text", with the given reason.
+	 */
 	private static InvalidRequestException invalid(String fact) {
 		return new InvalidRequestException("text", fact);
 	}

@@ -152,8 +152,9 @@ public final class RepositoryFiles {
 	}
 
 	/**
-	 * Returns a predicate that tests whether the file sets or overrides a property in the
-	 * given profile.
+	 * Returns a predicate that tests whether the file sets a property in exactly the
+	 * given profile, ignoring inherited values. Another spelling of the name also counts,
+	 * as does a list that replaces the property.
 	 */
 	private static Predicate<String> setBy(ConfigFile file, String profile) {
 		return file.replacedBy(file.valuesOf(profile).keySet());
@@ -191,6 +192,9 @@ public final class RepositoryFiles {
 		return merged;
 	}
 
+	/**
+	 * Creates an exception with the given message for the request field {@code files}.
+	 */
 	private static InvalidRequestException invalid(String fact) {
 		return new InvalidRequestException("files", fact);
 	}

@@ -16,9 +16,10 @@ import java.util.TreeMap;
  * value that they do not use, sorted by revision
  * @param incomplete the reports of the other instances that import the context, sorted by
  * revision
- * @param mentions the report entries, by property name
- * @param hiddenElements the largest number of elements that a stored list hides in any
- * instance, by the name of the list
+ * @param mentions the report entries, each about a value that an instance refuses or has
+ * a note about, by property name
+ * @param hiddenElements the largest number of elements of an instance's own list that are
+ * missing from the stored list that replaces it, by the name of the list
  */
 record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<String, List<Mention>> mentions,
 		Map<String, Integer> hiddenElements) {
@@ -50,6 +51,10 @@ record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<
 			return this.report.contexts().contains(this.entry.context());
 		}
 
+		/**
+		 * Returns whether the instance refuses the stored value, and keeps its previous
+		 * one.
+		 */
 		boolean isRefusal() {
 			return this.entry.state() == UseState.REFUSED;
 		}

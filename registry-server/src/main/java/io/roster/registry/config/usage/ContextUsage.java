@@ -161,7 +161,8 @@ public final class ContextUsage {
 	 * older than the version count as pending, and the rest count towards the given
 	 * state.
 	 * @param byRevision the reports, sorted by revision
-	 * @param counted all reports that the tally already includes
+	 * @param counted the reports that the tally already includes, none of which is older
+	 * than the version
 	 * @param countedHere the number of those reports that are in the given list
 	 */
 	private static void addRemainingReports(Tally tally, List<Report> byRevision, long version, Set<Report> counted,

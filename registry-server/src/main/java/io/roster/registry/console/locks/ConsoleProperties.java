@@ -40,8 +40,8 @@ record ConsoleProperties(@DefaultValue("http://127.0.0.1:8770") String lockServi
 	}
 
 	/**
-	 * Returns the base URL of the lock service's API, or {@code null} if no lock service
-	 * is configured.
+	 * Returns the base URL of the lock service's API, which ends in {@code /api/v1}, or
+	 * {@code null} if no lock service is configured.
 	 */
 	@Nullable URI api() {
 		return this.lockService.isEmpty() ? null : URI.create(this.lockService + "/api/v1");

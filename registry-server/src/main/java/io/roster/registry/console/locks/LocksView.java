@@ -36,8 +36,8 @@ record LocksView(boolean available, @Nullable FailureKind trouble, @Nullable Str
 	 * @param locks the number of locks
 	 * @param holders the number of holders
 	 * @param waiters the number of waiters
-	 * @param tasks the number of scheduled tasks with a claim, which the other totals
-	 * exclude
+	 * @param tasks the number of scheduled tasks with a claim (a lease that reserves a
+	 * due run for one instance), which the other totals exclude
 	 */
 	record Counts(int locks, int holders, int waiters, int tasks) {
 

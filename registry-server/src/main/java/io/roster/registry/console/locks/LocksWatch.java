@@ -236,7 +236,8 @@ final class LocksWatch {
 
 	/**
 	 * Returns the totals that the lock service reported, or else computes them from the
-	 * queues. The lock service only reports totals if its list is incomplete.
+	 * queues, counting the locks of scheduled tasks separately. The lock service only
+	 * reports totals if its list is incomplete.
 	 */
 	private static LocksView.Counts counts(JsonNode totals, Collection<LocksView.Queue> queues) {
 		if (totals.isObject()) {
@@ -282,6 +283,9 @@ final class LocksWatch {
 		this.subscribers.forEach((subscriber) -> subscriber.accept(event(name, data)));
 	}
 
+	/**
+	 * Creates an event without an id.
+	 */
 	private static StreamEvent event(String name, Object data) {
 		return new StreamEvent(name, null, () -> data);
 	}

@@ -25,7 +25,10 @@ final class BackupSurvey {
 	 */
 	final CheckedInstances instances;
 
-	/** The znodes directly below the root, without their data. */
+	/**
+	 * The znodes directly below the root, except for ZooKeeper's built-in ones, without
+	 * their data and ACLs.
+	 */
 	final List<StoredZnode> topLevelZnodes = new ArrayList<>();
 
 	/** The records of the teams, by name. */

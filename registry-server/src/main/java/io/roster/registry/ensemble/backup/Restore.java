@@ -200,8 +200,8 @@ final class Restore {
 
 	/**
 	 * Returns the report of this restore: the backup's statistics, the created, changed
-	 * and refused znodes, and the other installations. Both flags are only copied into
-	 * the report.
+	 * and refused znodes, and the paths of other installations of Roster in the backup,
+	 * which are not restored. Both flags are only copied into the report.
 	 */
 	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,

@@ -122,8 +122,8 @@ final class SnapshotReader {
 
 	/**
 	 * Reads the data, ACL and stat of the znode whose path has just been read, and
-	 * validates the path. An empty name denotes the root, and an unknown ACL number
-	 * yields the open ACL.
+	 * validates the path. An empty name denotes the root, a {@code null} name is rejected
+	 * as damage, and an unknown ACL number yields the open ACL.
 	 */
 	private static StoredZnode readZnode(@Nullable String name, InputArchive archive, Map<Long, List<ACL>> acls)
 			throws IOException {

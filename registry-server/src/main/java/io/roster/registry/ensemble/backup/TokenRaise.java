@@ -17,7 +17,8 @@ import org.apache.zookeeper.Op;
 
 /**
  * An operation that raises the floor, the stored lower bound for new fencing tokens, for
- * this installation and for its teams.
+ * this installation and for its teams. A floor consists of a configured epoch and a base,
+ * which each raise derives from the clock in seconds.
  *
  * @param now the current time on this server
  * @param lastWriteTime the latest timestamp of a znode, in the ensemble or in the backup
@@ -31,7 +32,7 @@ record TokenRaise(Instant now, Instant lastWriteTime, long zxid, String ownLockR
 
 	/**
 	 * The tolerated clock skew. Even correctly set clocks differ, and each raise adds at
-	 * least one second to the floor.
+	 * least one second to the time that the floor's base represents.
 	 */
 	private static final int SKEW_SECONDS = 60;
 

@@ -176,10 +176,11 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Returns whether the given znode holds a lock declaration. Outside this
-	 * installation's shared roots, the data must be exactly what a lock-service with a
-	 * different root would write. Configuration, and data of more than 100 bytes, never
-	 * qualify.
+	 * Returns whether the given znode holds a lock declaration. In this installation's
+	 * tree of locks, and at its roots of instances and services, any data that parses as
+	 * a declaration qualifies. Elsewhere, the data must be exactly what a lock-service
+	 * with a different root would write. Configuration, and data of more than 100 bytes,
+	 * never qualify.
 	 */
 	private boolean isLock(StoredZnode znode) {
 		if (znode.size() == 0 || znode.size() > 100 || this.scope.isConfiguration(znode.path())) {
@@ -213,8 +214,8 @@ final class ZnodeRestore {
 
 	/**
 	 * Returns the ACL with which the given znode is created. A read-only parent gets an
-	 * additional entry that lets Roster create its children, until {@link #applyFinalAcl}
-	 * removes that entry.
+	 * additional entry that lets Roster create and delete its children and change its
+	 * ACL, until {@link #applyFinalAcl} removes that entry.
 	 */
 	private List<ACL> getInitialAcl(StoredZnode znode) {
 		List<ACL> acl = getFinalAcl(znode);

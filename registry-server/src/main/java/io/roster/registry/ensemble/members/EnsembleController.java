@@ -58,6 +58,11 @@ class EnsembleController {
 		return this.configurations.read();
 	}
 
+	/**
+	 * Returns the result of a hypothetical election, which has no winner if the
+	 * candidates are not a strict majority. Responds with 400 if a field is missing or
+	 * invalid.
+	 */
 	@Operation(summary = "Simulate an election",
 			description = "Returns the winner and the reason. The candidate with the greatest epoch wins, then "
 					+ "the greatest zxid, then the greatest id. The candidates must be a strict majority of "

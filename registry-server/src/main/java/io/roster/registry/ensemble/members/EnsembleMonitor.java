@@ -233,9 +233,9 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Returns the state of this server's own connection to ZooKeeper. Omits a refusal
-	 * while this server is disconnected from its embedded member, which reports its own
-	 * reason.
+	 * Returns the state of this server's own connection to ZooKeeper. Omits the refusal,
+	 * which explains why ZooKeeper denies access, while this server is disconnected from
+	 * its embedded member, which reports its own reason.
 	 */
 	private Diagnosis.ServerState serverState() {
 		boolean isConnected = this.coordination.sessionId().isPresent();

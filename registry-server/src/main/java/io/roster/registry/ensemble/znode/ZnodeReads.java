@@ -28,7 +28,8 @@ class ZnodeReads {
 	private long availablePermits;
 
 	/**
-	 * Creates an instance that lets reads use up to half of the heap.
+	 * Creates an instance that lets reads use up to half of the heap, but allows at least
+	 * one read.
 	 */
 	ZnodeReads() {
 		this(Math.max(1, Runtime.getRuntime().maxMemory() / 2 / BYTES_PER_READ));

@@ -171,7 +171,7 @@ class ZnodeRequests {
 
 	/**
 	 * Rejects data that does not fit into one ZooKeeper request together with its change
-	 * log record.
+	 * log record, by throwing the problem {@link Problem#TOO_LARGE_FOR_ZOOKEEPER}.
 	 */
 	private static void checkRequestSize(String path, byte[] data, Author author) {
 		// The change log record repeats the path and adds the author.

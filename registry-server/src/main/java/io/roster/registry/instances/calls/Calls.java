@@ -51,7 +51,9 @@ public class Calls {
 	private volatile @Nullable SingletonSupplier<CallsView> view;
 
 	/**
-	 * Whether the view is marked as stale. Guarded by {@code this}.
+	 * Whether the reports or the directory were possibly out of sync with ZooKeeper, for
+	 * example because of a lost connection, when the view was last replaced. Guarded by
+	 * {@code this}.
 	 */
 	private boolean stale;
 

@@ -10,6 +10,10 @@ import io.swagger.v3.oas.annotations.media.Schema;
 /**
  * The API representation of the calls between applications and services. Each list has
  * its problems first, so that they survive truncation.
+ * <p>
+ * A service in a lane is never listed among the failures, and its instances are never
+ * sick. Callers in a lane count toward neither verdict. A cut-off caller is left out of
+ * the ejections, both as a caller and as a vote against an instance.
  */
 @Schema(name = "Calls", description = "What applications report on their calls.")
 public record CallsView(@Schema(description = "Who calls whom, trouble first.") List<CallView> calls,

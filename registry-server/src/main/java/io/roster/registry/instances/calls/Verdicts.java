@@ -114,8 +114,9 @@ final class Verdicts {
 	 * other callers do not confirm these failures: either nobody shares any of its
 	 * ejections, or one of the instances is ejected by at most half of its callers.
 	 * <p>
-	 * The report must not be truncated, and at least two services must be affected: a
-	 * single service is no evidence, because its other callers may just have become idle.
+	 * The report must not be truncated, and must contain ejections for at least two
+	 * services, whether active or idle: a single service is no evidence, because its
+	 * other callers may just have become idle.
 	 */
 	private boolean isCutOff(CallReport report) {
 		if (report.truncated() || !report.activeCalls().stream().allMatch(Call::allInstancesUnreachable)) {
@@ -153,9 +154,9 @@ final class Verdicts {
 	}
 
 	/**
-	 * Returns the failing services, worst first, ignoring lanes. The threshold applies to
-	 * each application separately, so that callers of working routes do not hide the
-	 * failures of other callers.
+	 * Returns the failing services, worst first, excluding services and callers that are
+	 * in a lane. The threshold applies to each application separately, so that callers of
+	 * working routes do not hide the failures of other callers.
 	 */
 	private List<FailureView> findFailingServices() {
 		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();

@@ -129,7 +129,7 @@ public final class CheckingReplicas implements AutoCloseable {
 			}
 			return;
 		}
-		// Retry at the next connection.
+		// Forget the session, so that the next mirror event retries.
 		this.session.set(0);
 		log.debug("{} was not created", znodeName, reply.failure());
 		if (reply.isOverQuota()) {

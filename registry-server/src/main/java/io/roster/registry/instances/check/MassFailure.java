@@ -31,8 +31,8 @@ final class MassFailure<C> {
 	private static final int TOLERATED_FAILURES = 2;
 
 	/**
-	 * Failures are also tolerated up to the number of healthy checks divided by this
-	 * value.
+	 * Failures are also tolerated up to the number of tracked checks, passing or recently
+	 * failing, divided by this value.
 	 */
 	private static final int TOLERATED_SHARE_DIVISOR = 4;
 

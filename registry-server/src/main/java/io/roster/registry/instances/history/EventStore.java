@@ -92,9 +92,9 @@ final class EventStore {
 	private static final long JITTER_MILLIS = 800;
 
 	/**
-	 * The delay for an event that this replica did not observe directly, so that a
-	 * replica that did can write it first. Also the delay before a failed write is
-	 * retried.
+	 * The delay for an event that this replica did not observe directly and that
+	 * therefore has no zxid, so that a replica that did can write it first. Also the
+	 * delay before a failed write is retried.
 	 */
 	private static final long UNSEEN_MILLIS = 3_000;
 
@@ -174,7 +174,8 @@ final class EventStore {
 	 * Returns the highest zxid of any deleted event, or 0 if none was deleted. Roster
 	 * 0.1.0 stores the registered instances when it deletes events, but not the last
 	 * deleted event. In that case, everything before the oldest stored event is
-	 * considered deleted.
+	 * considered deleted. If no event is stored, the last write of the state znode takes
+	 * its place.
 	 */
 	static long findLastDeletedZxid(Snapshot snapshot) {
 		long trimmed = getModifiedZxid(snapshot, STATE);
@@ -423,7 +424,7 @@ final class EventStore {
 	}
 
 	/**
-	 * Closes the journal, without writing the pending events.
+	 * Stops mirroring the history's znodes, without writing the pending events.
 	 */
 	void close() {
 		this.journal.close();

@@ -162,11 +162,11 @@ final class InstanceEvents {
 	}
 
 	/**
-	 * Removes the instance of a deleted znode, if it is known, and adds its departure to
-	 * the list. The cause is {@code UNSEEN} if the deletion has no zxid, and
-	 * {@code CLOSED} if the instance was draining or wrote a deregistration marker.
-	 * Otherwise it is {@code EXPIRED}, which is provisional until {@link #determineCause}
-	 * is called.
+	 * Removes the instance of a deleted znode, if it is known with the same czxid, and
+	 * adds its departure to the list. The cause is {@code UNSEEN} if the deletion has no
+	 * zxid, and {@code CLOSED} if the instance was draining or wrote a deregistration
+	 * marker. Otherwise it is {@code EXPIRED}, which is provisional until
+	 * {@link #determineCause} is called.
 	 */
 	private void onDeleted(NodeChange.Deleted deleted, Instant now, List<Observation> observations) {
 		KnownInstance known = this.knownInstances.get(deleted.node().path());

@@ -93,8 +93,10 @@ record Predecessors(List<StoredRegistration> all, List<StoredRegistration> repla
 
 	/**
 	 * Plans the transaction that registers the successor and deletes the replaced
-	 * registrations. The transaction fails if the newest predecessor has changed, so that
-	 * the retry picks up a concurrent edit by an operator.
+	 * registrations. The successor inherits the edits of the newest predecessor only if
+	 * it has no record with client data yet, and otherwise keeps its own. The transaction
+	 * fails if the newest predecessor has changed, so that the retry picks up a
+	 * concurrent edit by an operator.
 	 * @param found the current state of the successor
 	 * @param requested the data that the client has submitted
 	 * @param caller the caller that registers the instance

@@ -299,9 +299,10 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 
 	/**
 	 * Runs the periodic work. Extends the deadlines if the process was stalled, runs due
-	 * repairs, and removes unconfirmed registrations. Then expires the registrations and
-	 * fails the checks whose deadlines have passed. Such a deadline is rescheduled, so
-	 * that the action is retried every second until it has taken effect.
+	 * repairs, and withdraws the registrations with checks whose clients received an
+	 * error because ZooKeeper's reply was lost. Then expires the registrations and fails
+	 * the checks whose deadlines have passed. Such a deadline is rescheduled, so that the
+	 * action is retried every second until it has taken effect.
 	 */
 	void tick() {
 		long now = this.ticker.getAsLong();

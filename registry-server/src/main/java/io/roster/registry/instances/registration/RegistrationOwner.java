@@ -64,8 +64,10 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 	 * The owner and operators may do so.
 	 * <p>
 	 * A registration without an owner is open to other principals only if it has no
-	 * client data, because ids that clients have chosen can be guessed. Its client can
-	 * become the owner by registering it again.
+	 * {@linkplain RegistrationRecord#client() client data}, that is, if it was made
+	 * through Roster's own API without checks. Other registrations may have ids that
+	 * their clients have chosen, which can be guessed. Its client can become the owner by
+	 * registering it again.
 	 * @param id the name of the instance in error messages
 	 * @param record the record of the registration, or {@code null} if there is none
 	 * @throws ProblemException if the caller is not permitted

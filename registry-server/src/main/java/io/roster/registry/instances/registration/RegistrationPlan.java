@@ -14,7 +14,8 @@ import org.apache.zookeeper.Op;
  * @param ops the operations, empty if there is nothing to write. If the instance is new,
  * the first operation creates it
  * @param plainDeletes the operations to send instead if a quota rejects an
- * {@link Kind#END}
+ * {@link Kind#END}. They only delete znodes, whereas the regular operations may also
+ * write a deregistration marker or a retained record
  * @param result the registration after the transaction. Znodes with new data have no
  * stat, and the path of a new sequential znode lacks its number
  */

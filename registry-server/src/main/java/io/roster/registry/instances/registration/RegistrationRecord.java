@@ -61,6 +61,10 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	 */
 	private static final Duration LONGEST_UPGRADE = Duration.ofDays(30);
 
+	/**
+	 * The longest TTL of the placeholder for an unreadable record. Does not limit other
+	 * records.
+	 */
 	private static final long MAX_TTL_MS = Duration.ofDays(3_650).toMillis();
 
 	/**
@@ -92,7 +96,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
-	 * Returns whether the record path belongs to a registration through Roster's own API.
+	 * Returns whether the record path belongs to a registration through Roster's own API,
+	 * whose ids do not name a type of client such as Eureka or Consul.
 	 */
 	static boolean isOfOwnApi(String path) {
 		return RegistrationKey.clientOf(id(path)).equals(RegistrationKey.REST);
@@ -177,7 +182,8 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 
 	/**
 	 * Creates a placeholder that determines when an unreadable record expires. The TTL is
-	 * at least a day, and longer if the data specifies a longer TTL or has checks.
+	 * at least a day, and longer if the data specifies a longer TTL (up to
+	 * {@link #MAX_TTL_MS}) or has checks (at least {@link #LONGEST_UPGRADE}).
 	 * <p>
 	 * A live client that sends heartbeats registers again, because its heartbeats find no
 	 * record. But a later version of Roster may have written a record that needs no

@@ -86,7 +86,7 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 		 * Returns the growth compared with an earlier size, which is never negative.
 		 * @param before the earlier size
 		 * @param guaranteedDataSize the total data size up to which a growth of the data
-		 * counts as zero
+		 * counts as zero. Above this size, the whole growth counts
 		 */
 		Size growthSince(Size before, long guaranteedDataSize) {
 			long moreData = (this.data <= guaranteedDataSize) ? 0 : Math.max(0, this.data - before.data);

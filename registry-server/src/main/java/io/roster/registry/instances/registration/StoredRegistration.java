@@ -192,7 +192,8 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 	 * that has client data and was created together with its record is updated in place,
 	 * and keeps its owner if it has one. Otherwise, both znodes are created with the
 	 * caller as the owner, and any old ones are deleted. Operators' edits are preserved.
-	 * A new record of Roster's own API without checks stores no client data.
+	 * A new record of Roster's own API without checks stores no client data. The caller's
+	 * permissions are not checked here.
 	 * @param requested the data that the client has submitted
 	 * @param inherited the operators' edits of the {@link Predecessors}, used only if
 	 * there is no record with client data yet
@@ -415,6 +416,10 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return Op.setData(String.valueOf(this.recordPath), requireData(result.recordNode), version(this.recordNode));
 	}
 
+	/**
+	 * Returns the data of a node, or throws a {@link NullPointerException} if the node or
+	 * its data is missing.
+	 */
 	private static byte[] requireData(@Nullable Node node) {
 		return Objects.requireNonNull(Objects.requireNonNull(node).data());
 	}
@@ -573,14 +578,15 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 	}
 
 	/**
-	 * Creates the exception for an instance that was not registered over HTTP.
+	 * Creates the 409 (Conflict) exception for an instance that was not registered over
+	 * HTTP.
 	 */
 	private static ProblemException foreignInstance(String id) {
 		return Problem.FOREIGN_INSTANCE.exception("Instance '" + id + "' was not registered over REST.");
 	}
 
 	/**
-	 * Creates the exception for a registration that does not exist.
+	 * Creates the 410 (Gone) exception for a registration that does not exist.
 	 */
 	static ProblemException instanceGone(String id) {
 		return Problem.INSTANCE_GONE.exception("There is no registration '" + id + "'.");

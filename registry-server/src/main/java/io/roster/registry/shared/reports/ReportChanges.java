@@ -44,7 +44,8 @@ public final class ReportChanges {
 
 	/**
 	 * Removes the buffered changes, parses them and passes them to the given consumer.
-	 * Must not be called on ZooKeeper's event thread.
+	 * Each change is removed just before it is passed on, so it is not delivered again if
+	 * the consumer throws an exception. Must not be called on ZooKeeper's event thread.
 	 * @param consumer receives the latest state of each changed znode, with a
 	 * {@code null} report if the znode was deleted
 	 */

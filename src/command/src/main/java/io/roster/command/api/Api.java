@@ -92,7 +92,9 @@ public final class Api {
 		return String.format(template, encoded);
 	}
 
-	/** Adds the reason of a change to the query, if there is a reason. */
+	/**
+	 * Adds the reason of a change as the query parameter "reason", if there is a reason.
+	 */
 	public static String withReason(String call, @Nullable String reason) {
 		if (reason == null) {
 			return call;
@@ -127,6 +129,7 @@ public final class Api {
 
 	/**
 	 * Reads a list page by page and passes each entry to the consumer, oldest first.
+	 * Starts after revision 0, and continues while the page's {@code more} field is true.
 	 * Fails as {@link #get} does.
 	 * @param template the path, with {@code %s} for the last revision that was read
 	 */

@@ -61,8 +61,9 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	}
 
 	/**
-	 * Describes the event with the same wording as the console: "registered", the new
-	 * status after an update, or the cause of a departure, such as "session expired".
+	 * Describes the event with the same wording as the console: "registered", a text such
+	 * as "changed, status DOWN" after an update, or the cause of a departure, such as
+	 * "session expired".
 	 */
 	public String text() {
 		if (!hasLeft()) {

@@ -65,7 +65,10 @@ public record ValueUsage(JsonObject json) {
 		return groups().stream().map(this::summarizeGroup).collect(Collectors.joining(", "));
 	}
 
-	/** Returns the side effects of the value, such as a list that it hides. */
+	/**
+	 * Returns the server's warnings about the value, for example that a stored list hides
+	 * elements of the application's own list.
+	 */
 	List<String> warnings() {
 		return this.json.getArray("warnings", new JsonArray()).stream().map(String::valueOf).toList();
 	}

@@ -49,7 +49,9 @@ final class JobProcesses {
 
 	/**
 	 * Returns a regular expression that matches the mark in a process's {@code limits}
-	 * and {@code environ} files. The expression is also valid for {@code grep -E}.
+	 * and {@code environ} files: as the value of {@code Max file locks}, or in the
+	 * variable name {@code ROSTER_JOB_<mark>}. The expression is also valid for
+	 * {@code grep -E}.
 	 */
 	String markPattern() {
 		return "Max file locks +" + this.mark + " |" + VARIABLE + this.mark + "=";

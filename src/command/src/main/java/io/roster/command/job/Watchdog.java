@@ -14,10 +14,11 @@ final class Watchdog implements AutoCloseable {
 
 	/**
 	 * The shell script. Its arguments are the pattern of the job's mark, and the
-	 * heartbeat timeout and grace period in seconds. A heartbeat is a line with the known
-	 * process ids. The function {@code search} mirrors {@link JobProcesses#search()}. The
-	 * shell ignores the signals that ask the job to stop, because the job may keep
-	 * running for a while.
+	 * heartbeat timeout and grace period in seconds. The mark is a random number that the
+	 * job's processes inherit in their limits and environment. A heartbeat is a line with
+	 * the known process ids. The function {@code search} mirrors
+	 * {@link JobProcesses#search()}. The shell ignores the signals that ask the job to
+	 * stop, because the job may keep running for a while.
 	 */
 	private static final String SCRIPT = """
 			trap '' HUP INT TERM PIPE

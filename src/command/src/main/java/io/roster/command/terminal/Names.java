@@ -14,7 +14,10 @@ public final class Names {
 	private Names() {
 	}
 
-	/** Returns the names that fit into a line, and the number of the others. */
+	/**
+	 * Returns the names that fit into a line, and the number of any others, such as "a, b
+	 * and 3 more".
+	 */
 	public static String abbreviated(List<String> names) {
 		List<String> shown = fitting(names);
 		String text = String.join(", ", shown);

@@ -150,8 +150,9 @@ public final class Terminal {
 	}
 
 	/**
-	 * Returns the number of terminal columns that the escaped text occupies. Chinese,
-	 * Japanese and Korean characters take two columns.
+	 * Returns the number of terminal columns that the given raw text occupies once it is
+	 * {@linkplain #escape escaped}. Chinese, Japanese and Korean characters take two
+	 * columns.
 	 */
 	static int width(String text) {
 		return escape(text).codePoints().map(Terminal::characterWidth).sum();

@@ -35,7 +35,8 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	}
 
 	/**
-	 * Creates settings that use the JVM's default protocols and cipher suites.
+	 * Creates settings that use the JVM's default protocols and cipher suites. Messages
+	 * refer to them as "the SSLContext of this client".
 	 * @param contexts the supplier of the keys and trusted certificates for each
 	 * connection
 	 * @return the settings
@@ -46,7 +47,8 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 
 	/**
 	 * Configures a client to connect over TLS. If the builder already has a
-	 * {@code ZKClientConfig}, its other settings are retained.
+	 * {@code ZKClientConfig}, it is not modified, but replaced by one that falls back to
+	 * it for all other settings.
 	 * @param builder the builder of the client
 	 * @throws IllegalStateException if this version of ZooKeeper's client does not accept
 	 * an {@code SSLContext}

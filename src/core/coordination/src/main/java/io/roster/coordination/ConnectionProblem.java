@@ -208,7 +208,8 @@ public final class ConnectionProblem {
 
 	/**
 	 * Returns whether the server uses TLS, regardless of whether its certificate is
-	 * trusted.
+	 * trusted. A handshake must succeed, or fail with a certificate error or any fatal
+	 * TLS alert.
 	 */
 	private boolean speaksTls() {
 		try {

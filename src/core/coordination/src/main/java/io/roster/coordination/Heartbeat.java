@@ -60,8 +60,9 @@ final class Heartbeat {
 
 	/**
 	 * Sends all probes in one request and passes each result to its watch. If results are
-	 * missing, each watch ends on an error code and otherwise checks the server
-	 * separately. In every case, the handle is then free for the next heartbeat.
+	 * missing, each watch checks the server separately if the request's result code is
+	 * {@code OK}, and is detached from its mirror otherwise. In every case, the handle is
+	 * then free for the next heartbeat.
 	 */
 	private void send(Map<SubtreeWatch, List<Op>> probes, ZooKeeper handle) {
 		List<Op> operations = probes.values().stream().flatMap(List::stream).toList();

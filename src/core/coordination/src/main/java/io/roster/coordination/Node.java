@@ -55,9 +55,10 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 	}
 
 	/**
-	 * Returns whether this node's data has been written since the given earlier state. If
-	 * only one state has a stat, the node counts as changed. If neither has a stat, the
-	 * czxids are compared.
+	 * Returns whether this node's data has been written since the given earlier state, as
+	 * shown by a different mzxid or version. If only one state has a stat, the node
+	 * counts as changed. If neither has a stat, the czxids are compared exactly, so
+	 * {@link #UNKNOWN} differs from any known czxid.
 	 */
 	boolean isChangedSince(Node before) {
 		Stat old = before.stat;

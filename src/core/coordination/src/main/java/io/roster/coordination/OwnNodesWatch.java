@@ -52,7 +52,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	private volatile List<String> paths = List.of();
 
 	/**
-	 * The value of the announcement counter when the last listing was requested.
+	 * The value of the announcement counter when the last listing was requested. An
+	 * {@linkplain Mirror#announceOwnNodes() announcement} signals that this session may
+	 * have created ephemeral nodes.
 	 */
 	private volatile long announcements;
 
@@ -81,10 +83,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Returns the path of a znode that is never created and only serves to register the
-	 * watcher. The root cannot be used: servers older than 3.9 keep one kind of watch per
-	 * path and session, so a second watch on the root would replace the watch of another
-	 * mirror.
+	 * Returns the path of the root's child {@code .connection}, which is never created
+	 * and only serves to register the watcher. The root cannot be used: servers older
+	 * than 3.9 keep one kind of watch per path and session, so a second watch on the root
+	 * would replace the watch of another mirror.
 	 */
 	private String connectionPath() {
 		return Paths.child(root(), ".connection");
@@ -93,7 +95,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	/**
 	 * Asynchronously lists the session's ephemeral nodes below the root, and reads those
 	 * that are new or changed unless the snapshot is up to date. Marks all announcements
-	 * so far as handled, and records the response for the detection of elections.
+	 * so far as handled, and records the response's zxid, whose epoch may reveal an
+	 * election.
 	 * <p>
 	 * Unlike other requests, {@code getEphemerals} ignores the chroot, so this method
 	 * adds the chroot to the request and strips it from the results.
@@ -126,6 +129,10 @@ final class OwnNodesWatch extends SubtreeWatch {
 		return path;
 	}
 
+	/**
+	 * Returns whether the snapshot's nodes, excluding the root, have exactly the given
+	 * paths.
+	 */
 	private static boolean containsExactly(TreeSnapshot snapshot, List<String> paths) {
 		return paths.size() == snapshot.size() && paths.stream().allMatch((path) -> snapshot.find(path) != null);
 	}
@@ -237,9 +244,9 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	/**
-	 * Handles the result of one probe read, and records the response for the detection of
-	 * elections. Lists the session's nodes again if a known node is missing. Denied
-	 * access is tolerated, and any other error ends this watch.
+	 * Handles the result of one probe read, and records the response's zxid, whose epoch
+	 * may reveal an election. Lists the session's nodes again if a known node is missing.
+	 * Denied access is tolerated, and any other error ends this watch.
 	 */
 	@Override
 	void onProbeResult(OpResult result) {

@@ -91,7 +91,8 @@ final class ReadRetry {
 	/**
 	 * Records that the connection was lost during a read. Up to {@link #QUICK_ATTEMPTS}
 	 * failures since the last success, including error responses, this adds no delay,
-	 * because smaller reads may solve the problem. Later retries are delayed.
+	 * because smaller reads may solve the problem. Later retries are delayed. Nothing is
+	 * logged in either case.
 	 */
 	void recordConnectionLoss() {
 		this.failures++;
@@ -171,8 +172,8 @@ final class ReadRetry {
 	/**
 	 * Delays the next attempt. The delay doubles on each call, up to the given number of
 	 * times.
-	 * @return whether this is the first delay since the last success, in which case the
-	 * caller should log the cause
+	 * @return whether this is the first delay since the last success, which allows a
+	 * caller to log the cause only once
 	 */
 	private boolean backOff(int maxDoublings) {
 		long pauseNanos = FIRST_PAUSE.toNanos() << Math.min(this.pauses, maxDoublings);

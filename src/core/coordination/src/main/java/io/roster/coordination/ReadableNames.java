@@ -66,8 +66,10 @@ public final class ReadableNames {
 	}
 
 	/**
-	 * Returns whether a character is visible. For example, spaces and characters that
-	 * change the text direction are not.
+	 * Returns whether a character is visible. Spaces, separators, surrogates, variation
+	 * selectors up to U+FE0F, characters that are rendered as blank, and control, format
+	 * and private-use characters are not. All others, even unassigned ones, count as
+	 * visible.
 	 * @param character a code point
 	 * @return {@code true} if the character is visible
 	 */

@@ -74,7 +74,8 @@ final class SubtreeMirror implements Mirror {
 	private volatile boolean getsAnnouncements;
 
 	/**
-	 * The parts that have been requested through {@link #read}.
+	 * The parts that have been requested through {@link #read}. A part is a named group
+	 * of the root's children with their subtrees, such as the znodes of one service.
 	 */
 	private final Set<String> parts = ConcurrentHashMap.newKeySet();
 
@@ -90,6 +91,10 @@ final class SubtreeMirror implements Mirror {
 	 */
 	private long placeholderRevision = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE / 2, Node.UNKNOWN);
 
+	/**
+	 * Creates a mirror with an empty, unread snapshot. Nothing is watched or read until
+	 * {@link #attach} is called.
+	 */
 	SubtreeMirror(Coordination coordination, String root, MirrorOptions options,
 			CoordinationOptions coordinationOptions) {
 		this.coordination = coordination;
@@ -115,8 +120,8 @@ final class SubtreeMirror implements Mirror {
 
 	/**
 	 * Records the part as requested and schedules its read. Does nothing if the part has
-	 * already been requested, if this is not an on-demand mirror, or if parts are watched
-	 * separately and the name is not a valid znode name.
+	 * already been requested, if this is not an on-demand mirror, or if each part is a
+	 * child of the root with its own watch and the name is not a valid znode name.
 	 */
 	@Override
 	public void read(String part) {
@@ -132,8 +137,10 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Marks this mirror as relying on announcements, and increments the connection's
-	 * announcement counter, so that mirrors of the session's own nodes list them again.
+	 * Announces that this session may have created ephemeral nodes by incrementing the
+	 * connection's announcement counter, so that mirrors of the session's own nodes list
+	 * them again. From then on, this mirror may skip that listing in heartbeats without a
+	 * new announcement.
 	 */
 	@Override
 	public void announceOwnNodes() {
@@ -252,6 +259,10 @@ final class SubtreeMirror implements Mirror {
 		return subscription;
 	}
 
+	/**
+	 * Registers an observer that receives the nanoseconds from the arrival of an event
+	 * until all listeners have been notified.
+	 */
 	@Override
 	public Subscription observePublications(LongConsumer observer) {
 		return this.publicationDelays.add(observer);
@@ -381,8 +392,8 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
-	 * Advances the newest known zxid if the given one is higher, and passes it on for the
-	 * detection of elections.
+	 * Advances the newest known zxid if the given one is higher. In either case, passes
+	 * the given zxid on for the detection of elections.
 	 */
 	void recordZxid(long zxid) {
 		this.newestZxid = Math.max(this.newestZxid, zxid);

@@ -122,7 +122,8 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Returns whether the mirror reads the data of the given node.
+	 * Returns whether the mirror reads the data of the given node, which it does if it
+	 * keeps data and the node is not in an unrequested part.
 	 */
 	boolean readsDataOf(String path) {
 		return keepsData() && !keepsOnlyName(path);
@@ -255,7 +256,8 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Discards the reader and clears the paths suspected of oversized responses.
+	 * Discards the reader and clears the paths suspected of oversized responses, which
+	 * are those that were being read when a connection was lost.
 	 */
 	void endReading() {
 		this.reader = null;
@@ -271,9 +273,10 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Resets the mirror's age for a node event and passes the event to
-	 * {@link #onNodeEvent}. Ends this watch if the event reports a lost connection or
-	 * failed authentication, and ignores other connection events.
+	 * Resets the mirror's age (the time since it last heard from the server) for a node
+	 * event and passes the event to {@link #onNodeEvent}. Ends this watch if the event
+	 * reports a lost connection or failed authentication, and ignores other connection
+	 * events.
 	 */
 	private void onEvent(WatchedEvent event) {
 		if (event.getType() != EventType.None) {

@@ -56,9 +56,11 @@ final class TlsClientConfig extends ZKClientConfig {
 	}
 
 	/**
-	 * Returns whether SASL is enabled and a usable JAAS login is configured. With SASL
-	 * enabled, ZooKeeper's client 3.9 resolves an IP address to a host name even if there
-	 * is no login. It then expects that name in the certificate instead of the address.
+	 * Returns whether SASL is enabled, a JAAS login {@linkplain #hasLogin() may be
+	 * configured}, and that login is not {@linkplain JaasLogin#isUnusable known to be
+	 * unusable}, as a password login in FIPS mode is. With SASL enabled, ZooKeeper's
+	 * client 3.9 resolves an IP address to a host name even if there is no login. It then
+	 * expects that name in the certificate instead of the address.
 	 */
 	@Override
 	public boolean isSaslClientEnabled() {

@@ -89,11 +89,17 @@ public sealed interface AcquireResult {
 		 */
 		public static final int MOST_HOLDERS = 100;
 
+		/**
+		 * Returns {@code REFUSED}.
+		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.REFUSED;
 		}
 
+		/**
+		 * Makes an immutable copy of the holders.
+		 */
 		public Refused {
 			holders = List.copyOf(holders);
 		}

@@ -30,9 +30,9 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 	static final String ENABLED = "roster.test.embedded";
 
 	/**
-	 * Adds the lazy property source directly after the test's inlined properties, if
-	 * {@code roster.test.embedded} is {@code true}. Does nothing during AOT processing,
-	 * or if the source is already present.
+	 * Adds the lazy property source directly after the test's inlined properties, which
+	 * must be present, if {@code roster.test.embedded} is {@code true}. Does nothing
+	 * during AOT processing, or if the source is already present.
 	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

@@ -37,7 +37,8 @@ public final class TestServicesAutoConfiguration {
 	 * Creates the {@link TestConfig} for the znode that
 	 * {@code spring.cloud.zookeeper.config.root} and {@code .name} specify. The root
 	 * defaults to {@code config}, and the name to the application's name or else
-	 * {@code application}.
+	 * {@code application}. The imported configuration only supplies the logged reason for
+	 * a rejected value.
 	 */
 	@Bean
 	@Lazy

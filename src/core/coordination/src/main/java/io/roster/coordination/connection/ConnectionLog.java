@@ -42,8 +42,8 @@ public final class ConnectionLog {
 	}
 
 	/**
-	 * Records the initial state without logging. Does not override a connection that has
-	 * already been reported.
+	 * Records the initial state without logging, and without resetting the time of the
+	 * last change. Does not override a connection that has already been reported.
 	 */
 	public synchronized void recordInitialState(boolean connected) {
 		this.connected = this.connected || connected;

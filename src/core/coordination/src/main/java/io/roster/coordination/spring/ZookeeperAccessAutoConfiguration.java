@@ -52,8 +52,9 @@ public final class ZookeeperAccessAutoConfiguration {
 
 	/**
 	 * Creates the customizer that applies the credentials and ACLs, and disables a JAAS
-	 * login that cannot work. It runs first, so that the application's customizers can
-	 * override it.
+	 * password login, which cannot work while ZooKeeper's client is in FIPS mode. The
+	 * login is left alone outside that mode, or if SASL is configured explicitly. The
+	 * customizer runs first, so that the application's customizers can override it.
 	 */
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)

@@ -100,6 +100,10 @@ final class SessionZnodes implements Znodes {
 		});
 	}
 
+	/**
+	 * Asks the connected server to catch up with the leader, by syncing the root. The
+	 * reply contains no znodes.
+	 */
 	@Override
 	public CompletableFuture<Reply> sync() {
 		return execute(
@@ -107,8 +111,9 @@ final class SessionZnodes implements Znodes {
 	}
 
 	/**
-	 * Sets a one-time watch on the znode. The future completes on the first watch event,
-	 * or as soon as the request fails, for example because the znode does not exist.
+	 * Sets a one-time watch on the znode. The future completes normally on the first
+	 * watch event, or as soon as the request fails, for example because the znode does
+	 * not exist.
 	 */
 	@Override
 	public CompletableFuture<Void> awaitChange(String path) {
@@ -138,9 +143,9 @@ final class SessionZnodes implements Znodes {
 
 	/**
 	 * Converts the response to a batch read into one reply per path. If results are
-	 * missing, all replies fail, but never with {@code NoNode}. Such a response may be
-	 * caused by the number or size of the znodes, and does not prove that a znode is
-	 * missing.
+	 * missing, all replies fail with the result code, or with {@code SystemError} in
+	 * place of {@code OK} and {@code NoNode}. Such a response may be caused by the number
+	 * or size of the znodes, and does not prove that a znode is missing.
 	 */
 	private static List<Reply> toReplies(List<String> paths, int rc, @Nullable List<OpResult> results) {
 		if (results == null || results.size() != paths.size()) {

@@ -11,6 +11,9 @@ import io.roster.discovery.balance.AttemptOutcome.Verdict;
 /**
  * Decides which instances of one service are ejected. Guarded by the lock of its
  * {@link LeastRequests}. All times are nanoseconds.
+ * <p>
+ * An ejected instance is <em>paused</em> until it is due for a <em>probe</em>, a request
+ * that tests whether it has recovered. It remains ejected until it is readmitted.
  *
  * @param <T> the type of an instance
  */
@@ -66,9 +69,9 @@ final class Ejector<T> {
 	/**
 	 * Records the outcome of an attempt, and ejects or readmits its instance if
 	 * necessary. Ignores attempts that began before the current pause of the instance.
-	 * Other attempts lift the delay on probes, but are not evaluated if the outcome is
-	 * unknown, an early cancellation, or a dropped connection of a repeated request to an
-	 * instance in use.
+	 * Other attempts remove the delay that a request in flight imposes on the next probe,
+	 * but are not evaluated if the outcome is unknown, an early cancellation, or a
+	 * dropped connection of a repeated request to an instance in use.
 	 * <p>
 	 * A normal response or a client error, including 429, counts as a success. So does
 	 * {@link AttemptOutcome#FAILED} if failures are ignored.
@@ -313,7 +316,8 @@ final class Ejector<T> {
 
 	/**
 	 * Ends the ejection of the instance, and queues a notification for the listener. An
-	 * instance that was ejected for failed requests is put on probation.
+	 * instance that was ejected for failed requests is put on probation: for a while,
+	 * half the usual evidence is enough to eject it as an outlier.
 	 */
 	private void readmit(T instance, InstanceLoad load, String reason, long now) {
 		load.ejectionState().readmit(now);

@@ -98,7 +98,8 @@ final class FailureStreak {
 
 	/**
 	 * Returns the streak as a symptom, or {@code null} if the streak has ended, has
-	 * expired or has not lasted long enough. An ejected instance is reported with the
+	 * expired or has not lasted long enough. The symptom has the status of the last
+	 * failure and the start time of the streak. An ejected instance is reported with the
 	 * cause of its ejection. An instance in use is only reported after
 	 * {@link #MIN_FAILURES} failures, with the cause {@link Cause#FAILURES}.
 	 * @param ejectedFor the cause of the current ejection, or {@code null} if the

@@ -59,8 +59,9 @@ final class InstanceLoad {
 	private AttemptOutcome lastOutcome = AttemptOutcome.ANSWERED;
 
 	/**
-	 * Creates the state of an idle instance that is not ejected. Derives its registration
-	 * time from the given age, which is limited to one day.
+	 * Creates the state of an idle instance that is not ejected, and counts as last
+	 * chosen and reached now. Derives its registration time from the given age, which is
+	 * limited to one day.
 	 */
 	InstanceLoad(Duration age, RoundRobinSchedule.Turn turn, RecentFailures failures, long now) {
 		this.turn = turn;
@@ -118,7 +119,8 @@ final class InstanceLoad {
 
 	/**
 	 * Records that the instance was chosen for a request, which briefly delays further
-	 * probes.
+	 * probes. A probe is a single request that tests whether an ejected instance has
+	 * recovered.
 	 */
 	void recordChoice(long now) {
 		this.chosenAt = now;

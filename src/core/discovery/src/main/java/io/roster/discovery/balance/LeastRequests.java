@@ -96,8 +96,10 @@ public final class LeastRequests<T> {
 	/**
 	 * Chooses the instance for the next attempt of a request, and records the choice in
 	 * the given attempts. Skips instances that the request has tried, and ejected
-	 * instances unless it may probe them. Also updates the known instances from the list,
-	 * and discards the state of those that have long been absent.
+	 * instances unless they are due for a probe, which tests whether they have recovered.
+	 * A request may probe until one of its probes has failed in the same place. Also
+	 * updates the known instances from the list, and discards the state of those that
+	 * have long been absent.
 	 * <p>
 	 * An immutable list created by {@link List#of} or {@link List#copyOf} is only grouped
 	 * on first use, so the cost of further calls hardly depends on its size.
@@ -106,9 +108,10 @@ public final class LeastRequests<T> {
 	 * @param preferred a subset of the instances that takes precedence if any of them is
 	 * usable
 	 * @param attempts the previous attempts of the request
-	 * @param place the place of the instances, or {@code null} if they are the last
-	 * resort, in which case an ejected or already tried instance is chosen if there is no
-	 * other
+	 * @param place the pool that the instances belong to (the request's lane, the local
+	 * data centre or the reserve), under which the choice is recorded, or {@code null} if
+	 * they are the last resort, in which case an ejected or already tried instance is
+	 * chosen if there is no other
 	 * @return the chosen instance, or empty if the request should try its next place
 	 */
 	public synchronized Optional<T> choose(List<T> instances, List<T> preferred, Attempts attempts,
@@ -219,7 +222,8 @@ public final class LeastRequests<T> {
 
 	/**
 	 * Groups a subset of the current list. Omits unknown instances, and omits suspects
-	 * unless the current list contains only suspects.
+	 * unless the current list contains only suspects. A suspect is an instance that is
+	 * still listed although its registration is gone.
 	 */
 	private InstanceGroups<T> groupSubset(List<T> instances) {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
@@ -255,7 +259,7 @@ public final class LeastRequests<T> {
 	 * instances are not counted
 	 * @param routing the reason why the request is sent to this instance. A sticky
 	 * request is left out of the failure rates, and a dropped connection of a repeated
-	 * request does not count against an instance in use
+	 * request does not count against an instance unless it is already ejected
 	 * @return the handle with which to report the end of the request. Only the first
 	 * report counts, and it may eject or readmit instances and notify the listener
 	 */

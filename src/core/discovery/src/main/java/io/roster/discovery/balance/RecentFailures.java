@@ -72,9 +72,9 @@ final class RecentFailures {
 	/**
 	 * Records the result of a request to this instance, and adds it to the totals of the
 	 * service. During a comparison, also counts the other instances' results since the
-	 * last call. Restarts the comparison if the instance is no worse than the others, or
-	 * has had 64 consecutive successes. Otherwise halves the counts above
-	 * {@link #MAX_REQUESTS} requests.
+	 * last call. Ends the comparison and clears its counts if the instance is no worse
+	 * than the others, or has had 64 consecutive successes. Otherwise halves the counts
+	 * above {@link #MAX_REQUESTS} requests.
 	 */
 	void recordResult(boolean failed, long now) {
 		if (this.failures > 0) {

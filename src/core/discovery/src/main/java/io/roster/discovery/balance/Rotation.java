@@ -89,11 +89,12 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Returns whether an instance is stalled, or its recent requests in flight exceed
-	 * twice the weighted load of a sample by a margin of at least one request. The sample
-	 * consists of the eligible, healthy instances among the next {@link #SAMPLE_SIZE} in
-	 * the list. Returns {@code false} if the instance has no recent requests in flight,
-	 * or if the sample is empty.
+	 * Returns whether an instance is stalled, or its recent requests in flight reach
+	 * twice those of a sample, scaled by the ratio of its weight to the sample's total
+	 * weight, plus a margin. The margin is that ratio, but at least 1. A request counts
+	 * as recent for 15 to 30 seconds. The sample consists of the eligible, healthy
+	 * instances among the next {@link #SAMPLE_SIZE} in the list. Returns {@code false} if
+	 * the instance has no recent requests in flight, or if the sample is empty.
 	 */
 	private boolean isBusy(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();

@@ -222,7 +222,7 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Marks a service as being loaded, and asks all mirrors to read and watch it.
+	 * Adds a service to {@link #pendingReads}, and asks all mirrors to read and watch it.
 	 */
 	private void watchService(String service) {
 		CompletableFuture<Void> unused = getOrCreatePendingRead(service);
@@ -424,8 +424,9 @@ public final class Directory implements AutoCloseable {
 	}
 
 	/**
-	 * Performs periodic maintenance: removes expired suspects, stops waiting for overdue
-	 * mirrors, checks for staleness, and updates the snapshot file.
+	 * Performs periodic maintenance: removes expired suspects, checks for staleness, and
+	 * updates the snapshot file. Also publishes the lists that have waited too long for
+	 * the second layout, without that layout's instances.
 	 */
 	private void tick() {
 		publish(this.indexBuilder::tick);

@@ -79,7 +79,8 @@ final class OnDemandServices {
 	 * Records that a mirror has read the given services, and starts or restarts their
 	 * wait for the other mirrors. To avoid incomplete lists, a service is only listed
 	 * once all mirrors have read it.
-	 * @param services the names of the services
+	 * @param services the names of the services, which are recorded even if they are
+	 * already listed
 	 * @param fromEnsemble whether the initial load has finished, after which roots that
 	 * have never been read are no longer awaited
 	 * @param now the current time, in nanoseconds

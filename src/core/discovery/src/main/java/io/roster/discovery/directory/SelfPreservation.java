@@ -94,7 +94,9 @@ final class SelfPreservation {
 
 	/**
 	 * Records the losses in the given changes, and determines which instances become or
-	 * cease to be suspects. No losses are recorded if the grace period is zero.
+	 * cease to be suspects. Losses that an added or updated instance replaces, including
+	 * those just recorded, are discarded before the suspects are selected. No losses are
+	 * recorded if the grace period is zero.
 	 * @param changes the changes to the instance lists
 	 * @param registeredNodes the znodes that exist after the changes
 	 * @param now the current time, in nanoseconds

@@ -51,8 +51,8 @@ final class StalenessTracker {
 	}
 
 	/**
-	 * Returns whether the lists still come from the snapshot file, or any relevant mirror
-	 * is stale.
+	 * Returns whether lists were restored from the snapshot file and are still in use, or
+	 * any relevant mirror is stale.
 	 */
 	boolean stale() {
 		if (this.restored && !this.fromEnsemble.getAsBoolean()) {

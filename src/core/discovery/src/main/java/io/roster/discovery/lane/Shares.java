@@ -157,8 +157,10 @@ public final class Shares {
 
 	/**
 	 * Chooses the lane for a user by hashing, with the same result at every gateway. A
-	 * user remains in a lane when its share grows. Each lane uses an independent hash, so
-	 * changing one share moves few users of other lanes.
+	 * user remains in a lane when its share grows. The lanes are tried in alphabetical
+	 * order, and the first one whose hash of the user falls within its part of the
+	 * remaining percentage is chosen. Each lane uses an independent hash, so changing one
+	 * share moves few users of other lanes.
 	 * @param user any text that identifies the user
 	 * @return the lane, or {@code null} for none
 	 */

@@ -27,8 +27,8 @@ record InstanceWriter(String service, String registrationId, Instant since, UriS
 	}
 
 	/**
-	 * Returns whether the data contains the id of this registration, even if another
-	 * client has modified the data since.
+	 * Returns whether the data is a JSON object whose registration id equals this
+	 * registration's, even if another client has modified the data since.
 	 */
 	boolean matchesRegistration(byte @Nullable [] bytes) {
 		return bytes != null && InstanceFormat.registrationId(bytes).filter(this.registrationId::equals).isPresent();

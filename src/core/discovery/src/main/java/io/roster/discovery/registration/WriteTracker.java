@@ -41,9 +41,11 @@ final class WriteTracker {
 	}
 
 	/**
-	 * Returns whether the znode already contains the desired data. A znode that still
-	 * marks the status as set by an operator is outdated if that override has been
-	 * cleared through the znode in the other layout.
+	 * Returns whether the znode already contains the desired data. A znode whose metadata
+	 * still has the {@code instance_status_set} marker of an operator's override is
+	 * outdated once that override has been cleared. This happens if the instance is
+	 * registered in both the sequential and Curator's layout, and the operator clears the
+	 * override in its other znode.
 	 */
 	boolean isUpToDate(OwnNode node) {
 		boolean hasOutdatedMarker = node.version() == this.markedVersion && !this.desiredData.isStatusOverridden();

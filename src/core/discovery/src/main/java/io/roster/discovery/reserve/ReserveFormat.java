@@ -31,8 +31,9 @@ public final class ReserveFormat {
 	public static final String CENTRE_KEY = "roster-reserve";
 
 	/**
-	 * The size limit of a znode's data. Half of ZooKeeper's limit, and enough for several
-	 * thousand instances.
+	 * The size limit of a znode's data, not counting the JSON punctuation around ids and
+	 * between instances. Half of ZooKeeper's limit, and enough for several thousand
+	 * instances.
 	 */
 	private static final int MAX_BYTES = 500_000;
 

@@ -150,7 +150,8 @@ public final class Reserves implements AutoCloseable {
 
 	/**
 	 * Parses the instances that are stored in the znode of one data centre. Each has the
-	 * id {@code <centre>/<id>} and the service name {@code <service>@reserve}.
+	 * id {@code <centre>/<id>} and the service name {@code <service>@reserve}. The result
+	 * is empty if the data or any instance is invalid.
 	 */
 	private static Stream<Instance> parseInstances(String service, Node centre) {
 		return ReserveFormat.read(centre).entrySet().stream().map((each) -> {

@@ -33,7 +33,7 @@ final class AuditFilter extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Skips requests with a safe HTTP method.
+	 * Skips requests with a safe HTTP method: GET, HEAD, OPTIONS or TRACE.
 	 */
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
@@ -43,7 +43,8 @@ final class AuditFilter extends OncePerRequestFilter {
 	/**
 	 * Runs the chain and then writes the audit entry, or defers it until an asynchronous
 	 * request completes. If the chain throws an exception, logs status 500 and rethrows
-	 * the exception.
+	 * the exception. A successful request that the {@link AccessRules} classify as a
+	 * renewal goes to the separate logger for renewals.
 	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)

@@ -131,8 +131,8 @@ public final class Sessions {
 
 	/**
 	 * Issues a short-lived bearer token and a renewal token. If the session cannot be
-	 * renewed or is about to end, issues only a bearer token that lasts until the end of
-	 * the session.
+	 * renewed or ends within {@link #TOKEN_LIFE}, issues only a bearer token that lasts
+	 * until the end of the session.
 	 * @param session the session
 	 * @param issuerData the data needed to query the issuer again, which the browser
 	 * cannot read, or {@code null} if the session cannot be renewed

@@ -36,7 +36,7 @@ public interface ProblemType {
 
 	/**
 	 * Creates a problem of this type whose detail is the given reason followed by the
-	 * advice.
+	 * advice. A period is added to a reason that lacks one.
 	 * @param reason a sentence that states what is wrong
 	 * @return the response body
 	 */

@@ -150,8 +150,8 @@ final class EventStream {
 	}
 
 	/**
-	 * Creates the data of the {@code overflow} event, which states that the client reads
-	 * too slowly.
+	 * Creates the data of the {@code overflow} event: a problem with status 503, which
+	 * states that the client reads too slowly.
 	 */
 	private ProblemDetail createOverflowProblem() {
 		return StreamProblem.READER_TOO_SLOW.because("More than " + this.capacity + " events waited for it.");

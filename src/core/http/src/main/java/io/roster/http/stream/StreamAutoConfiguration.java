@@ -30,7 +30,8 @@ public final class StreamAutoConfiguration {
 
 	/**
 	 * Creates the limit of open streams and waiting calls, which is derived from the heap
-	 * size unless it is configured.
+	 * size unless it is configured. The derived limit allows for the buffers of TLS if
+	 * the server uses it.
 	 */
 	@Bean
 	@ConditionalOnMissingBean

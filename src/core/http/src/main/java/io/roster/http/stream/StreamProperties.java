@@ -49,6 +49,8 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 	/**
 	 * Creates the limit of open requests, replacing each setting of 0 with its computed
 	 * default.
+	 * @param server determines whether the port uses TLS, whose buffers add to the memory
+	 * budgeted for each request
 	 */
 	OpenRequestLimit toLimit(ServerProperties server) {
 		int max = this.maxOpen;

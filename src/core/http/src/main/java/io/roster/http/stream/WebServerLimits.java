@@ -99,7 +99,8 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 
 	/**
 	 * Limits idle connections according to the heap size: directly on a TLS port, and
-	 * through the total connection limit on a plain port.
+	 * through the total connection limit on a plain port. That total is
+	 * {@link #maxRequests()} plus the number of idle connections that fit into the heap.
 	 */
 	private void limitIdle(ProbedHttpProtocol protocol) {
 		if (protocol.isSSLEnabled()) {

@@ -47,8 +47,8 @@ public sealed interface LockApiResponse {
 		}
 
 		/**
-		 * Returns a copy with the given {@code Retry-After} value, which must fit into an
-		 * {@code int}.
+		 * Returns a copy with the given {@code Retry-After} value.
+		 * @throws ArithmeticException if the value does not fit into an {@code int}
 		 */
 		Refusal retryAfter(long seconds) {
 			return new Refusal(this.problem, this.description, this.members, Math.toIntExact(seconds));

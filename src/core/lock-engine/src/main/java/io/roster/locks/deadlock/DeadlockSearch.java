@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * A periodic scan examines the nodes that have waited for a minimum time, so that every
  * replica reports a deadlock within a second. The owner of a node is read only once, and
  * only in queues that have such a waiter. Nodes of ZooKeeper sessions have no owner, so
- * it is unknown which other queues their clients are in.
+ * it is unknown which other queues their clients are in. A <em>line</em> is a selection
+ * of the nodes of one lock, in queue order.
  */
 public final class DeadlockSearch {
 
@@ -80,10 +81,10 @@ public final class DeadlockSearch {
 	/**
 	 * Scans the queues for deadlocks, stores the result, and logs the deadlocks that have
 	 * appeared or disappeared. Ignores nodes that have not yet been queued for the
-	 * minimum time, and treats a waiter behind a node of the same owner as an independent
-	 * thread. Also starts reading missing owners and lock configurations for a later
-	 * scan, unless such a read is in progress. Must be called by a single thread, outside
-	 * of the serial executor.
+	 * minimum time. A waiter behind a node of the same owner is assumed to be an
+	 * independent thread, so its wait is not attributed to that owner. Also starts
+	 * reading missing owners and lock configurations for a later scan, unless such a read
+	 * is in progress. Must be called by a single thread, outside of the serial executor.
 	 */
 	public void scan() {
 		Queues queues = this.queues.get();
@@ -263,7 +264,8 @@ public final class DeadlockSearch {
 	}
 
 	/**
-	 * The identity of a deadlock across scans.
+	 * The identity of a deadlock across scans: its owners and locks, in the order in
+	 * which it lists them.
 	 */
 	private record Key(List<String> owners, List<String> locks) {
 

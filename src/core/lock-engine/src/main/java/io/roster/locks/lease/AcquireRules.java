@@ -126,7 +126,8 @@ final class AcquireRules {
 	 * <p>
 	 * A request needs the kinds of its locks, unless its token proves that the lease was
 	 * granted. In that case it only needs the number of permits, and only if the lease
-	 * would be waiting with a single permit.
+	 * does not appear to hold its locks, because a lock whose configuration is unread is
+	 * assumed to have a single permit.
 	 */
 	static @Nullable Step readLocks(RuleInput input) {
 		LeaseNodes leaseNodes = input.leaseNodes();
@@ -247,9 +248,10 @@ final class AcquireRules {
 	}
 
 	/**
-	 * Lists the nodes of a queue that may contain hidden nodes, if an acquire is open.
-	 * This replica neither grants a lock nor reports its holders until it knows the names
-	 * of all nodes in the queue.
+	 * Lists the nodes of a queue that may contain hidden nodes, if an acquire is open. A
+	 * node is hidden if this replica is not allowed to read it, and therefore receives no
+	 * events for it. This replica neither grants a lock nor reports its holders until it
+	 * knows the names of all nodes in the queue.
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		return input.openAcquires().isEmpty() ? null : input.listNames(leaseNodes);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of the {@link LeaseProtocol} for nodes whose kind differs from the kind of
  * their lock. Each rule returns the next step, or {@code null} if the rule does not
- * apply.
+ * apply. An open acquire is a pending acquire that has not been refused.
  * <p>
  * Clients of one kind of lock ignore the nodes of other kinds: in a single queue,
  * Curator's mutex, write lock and read lock are all granted at the same time.
@@ -99,7 +99,8 @@ final class KindRules {
 	/**
 	 * Refuses the request if the older node is known not to be a lease, and otherwise
 	 * reads that node. Curator names its nodes like leases, so only a read can
-	 * distinguish them. A node that is still hidden after the read is not a lease.
+	 * distinguish them. A node that is still hidden after the read (known only by name,
+	 * because this replica may not read it) is not a lease.
 	 */
 	private static Step readOrRefuse(QueueNode older, PendingRequest.Acquire request) {
 		if (older.lease() == null || (older.isHidden() && request.holdersRead)) {

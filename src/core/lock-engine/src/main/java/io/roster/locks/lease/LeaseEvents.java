@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Factory for the {@link LockEvent events} that notify listeners of what this replica has
  * done for a lease.
+ * <p>
+ * A {@linkplain ClaimedTask claim} is a shared lease with which an application reserves
+ * one due time of a scheduled task.
  */
 public final class LeaseEvents {
 
@@ -148,7 +151,8 @@ public final class LeaseEvents {
 
 	/**
 	 * Returns the longest time that a node of the lease was queued before it held its
-	 * lock, or 0 if no wait was measured, as for a standby. A long wait consists of
+	 * lock, or 0 if no wait was measured, as for a standby: a lease that is marked as
+	 * expecting a long wait, such as a candidate for leadership. A long wait consists of
 	 * several calls, so the last call does not show it.
 	 */
 	private static long nanosInQueue(LeaseNodes nodes) {

@@ -347,7 +347,8 @@ public final class LeaseProtocol {
 
 			/**
 			 * Returns one transaction that creates a node with the lease data in each
-			 * lock. A missing lock is created as undeclared.
+			 * lock. The znode of a missing lock is created with {@link LockConfig#NONE},
+			 * which declares neither a kind nor permits.
 			 */
 			@Override
 			public StoreRequest toStoreRequest(Queues queues) {
@@ -396,7 +397,8 @@ public final class LeaseProtocol {
 			/**
 			 * Returns one transaction that deletes all nodes, and checks only the version
 			 * of the first. An expiry is marked as raced, because all replicas attempt it
-			 * and only one succeeds.
+			 * and only one succeeds. A raced write is batched only with other raced
+			 * writes.
 			 */
 			@Override
 			public StoreRequest toStoreRequest(Queues queues) {

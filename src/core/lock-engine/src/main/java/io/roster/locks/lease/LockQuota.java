@@ -57,7 +57,7 @@ public final class LockQuota {
 
 	/**
 	 * Creates a quota with the given limits. Each principal is limited to three quarters
-	 * of the locks.
+	 * of the locks, rounded up.
 	 * @param maxLocks the maximum number of locks that are in use or declared
 	 * @param maxWaiters the maximum number of waiters for one lock
 	 */

@@ -37,9 +37,10 @@ final class RenewalRules {
 
 	/**
 	 * Lists the nodes of a queue that may contain hidden nodes, if a find or a renewal
-	 * without a token is pending. The answer to such a request reports whether the lease
-	 * holds the lock, which requires the names of all nodes. A caller that presents its
-	 * token is already known to be a holder.
+	 * without a token is pending. A node is hidden if this replica may not read it, and
+	 * therefore receives no events for it. The answer to such a request reports whether
+	 * the lease holds the lock, which requires the names of all nodes. A caller that
+	 * presents its token is already known to be a holder.
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		boolean needsAllNames = !input.lease().finds.isEmpty();
@@ -145,8 +146,9 @@ final class RenewalRules {
 	}
 
 	/**
-	 * Answers a renewal as soon as its write is confirmed. A later call may find that
-	 * this write has ended the lease.
+	 * Answers a renewal as soon as its write is confirmed. This includes a final renewal,
+	 * whose write schedules the end of the lease, so that later renewals are answered as
+	 * gone.
 	 */
 	static @Nullable Step answerRenewed(RuleInput input, LeaseNodes leaseNodes) {
 		for (PendingRequest.Renew request : input.lease().renewals) {

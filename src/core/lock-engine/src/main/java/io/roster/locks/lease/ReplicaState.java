@@ -222,7 +222,7 @@ public final class ReplicaState {
 	/**
 	 * Records that a client has released its lease or let it end, so that nodes that
 	 * appear for the lease later are released as well.
-	 * @param claim the claim to the lease
+	 * @param claim the lease and the principal that has released it
 	 */
 	public void recordRelease(Claim claim) {
 		this.releasedLeases.add(claim);
@@ -309,8 +309,8 @@ public final class ReplicaState {
 	/**
 	 * Adds a new node to its queue and its lease, wakes the affected leases, and reports
 	 * the change. A lease that was released before is released again.
-	 * @param numbering the new numbering of the queue, or {@code null} to keep the
-	 * current one
+	 * @param numbering the new state of the queue's sequence numbers, whose gaps reveal
+	 * hidden nodes, or {@code null} to keep the current one
 	 */
 	void add(QueueNode node, @Nullable Numbering numbering) {
 		assignToLease(node);
@@ -382,7 +382,8 @@ public final class ReplicaState {
 	/**
 	 * Removes a node whose deletion an event or a reply has confirmed, reports the
 	 * change, and wakes its lease and the new holders. Does nothing if the queue does not
-	 * contain this very node.
+	 * contain a node with the same name and a {@linkplain QueueNode#matchesCzxid matching
+	 * czxid}.
 	 * <p>
 	 * A lease whose client had scheduled its end is recorded as released, and is released
 	 * again if it has another node in the same lock. Removing a hidden node marks the
@@ -423,9 +424,9 @@ public final class ReplicaState {
 	 * Stops counting released nodes while their deletes are still in flight, reports them
 	 * as changed, and wakes the next holders.
 	 * <p>
-	 * A queue with nodes of different kinds is skipped and waits for the deletes, because
-	 * a replica up to 0.1.0-preview.3 that still sees such a node in front might move the
-	 * next holder to the end.
+	 * A queue with both mutex and read-write nodes is skipped and waits for the deletes,
+	 * because a replica up to 0.1.0-preview.3 that still sees such a node in front might
+	 * move the next holder to the end.
 	 * @param nodes the nodes that their clients have released
 	 */
 	public void handOver(Collection<QueueNode> nodes) {

@@ -32,8 +32,9 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		List<LeaseNodes> nodesByTransaction, List<PendingRequest.Acquire> openAcquires) {
 
 	/**
-	 * Collects the current nodes and the open acquires of a lease. Nodes that are only
-	 * named like the lease are ignored.
+	 * Collects the current nodes and the open acquires of a lease. Ignores a node that
+	 * has the lease id in its name but has turned out to belong to a ZooKeeper session or
+	 * another client.
 	 */
 	static RuleInput of(TrackedLease lease, Queues queues, Conditions conditions) {
 		List<QueueNode> nodes = new ArrayList<>(lease.nodes.size());
@@ -115,7 +116,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 
 	/**
 	 * Returns a step that lists the first queue that may contain hidden nodes, or
-	 * {@code null} if all queues of the lease are fully known.
+	 * {@code null} if all queues of the lease are fully known. A node is hidden if this
+	 * replica is not allowed to read it, and therefore receives no events for it.
 	 */
 	Step.@Nullable ListNames listNames(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {

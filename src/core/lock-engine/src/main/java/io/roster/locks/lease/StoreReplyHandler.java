@@ -94,8 +94,9 @@ public final class StoreReplyHandler {
 	 * nothing until then.
 	 * <p>
 	 * If the ensemble has refused the step, expiry is paused and the failure is returned,
-	 * except for a read that only serves to explain a refusal. A failure is also returned
-	 * if created nodes are missing from the queues although the connection was not lost.
+	 * except for a read that only fetches the holders to name in the answer to a rejected
+	 * acquire. A failure is also returned if created nodes are missing from the queues
+	 * although the connection was not lost.
 	 * @param lease the lease
 	 * @param reply the reply
 	 * @param wasDisconnected whether the connection has been lost since the step was
@@ -298,6 +299,10 @@ public final class StoreReplyHandler {
 		return true;
 	}
 
+	/**
+	 * Returns the time at which the most recent of the requests arrived, on the replica's
+	 * monotonic clock.
+	 */
 	private static long latestArrival(List<? extends PendingRequest<?>> requests) {
 		return requests.stream()
 			.map(PendingRequest::arrival)
@@ -343,9 +348,10 @@ public final class StoreReplyHandler {
 	 * to delete several nodes. A lost reply is not a failure: its releases count as
 	 * successful.
 	 * <p>
-	 * If the delete of refused or duplicate nodes fails, this replica no longer regards
-	 * them as its own. After a delete of misplaced nodes, the acquires start over
-	 * regardless of the outcome.
+	 * If this replica fails to delete the nodes of a rejected acquire, or nodes that
+	 * duplicate another replica's older nodes for the lease, it no longer regards them as
+	 * its own. After a delete of nodes that were named before the kind of the lock
+	 * changed, the acquires start over regardless of the outcome.
 	 */
 	private void afterDelete(TrackedLease lease, Step.Delete step, StoreReply reply) {
 		boolean isSingleNode = step.nodes().size() == 1;
@@ -403,7 +409,8 @@ public final class StoreReplyHandler {
 
 	/**
 	 * Publishes an event for each node that was released or has expired, except for the
-	 * claims of tasks. An expiry that the client had scheduled is reported as a release.
+	 * leases with which applications claim a run of a scheduled task. An expiry that the
+	 * client had scheduled is reported as a release.
 	 */
 	private void reportEnd(Step.Delete step) {
 		boolean isExpired = step.reason() == Step.Reason.EXPIRED;

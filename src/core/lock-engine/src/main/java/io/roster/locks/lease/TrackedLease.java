@@ -60,18 +60,21 @@ public final class TrackedLease {
 
 	/**
 	 * This replica's last confirmed create or renewal of the lease. Acquires can rely on
-	 * this value, because this replica writes first for each of them.
+	 * this value, because this replica creates or renews the nodes for each acquire
+	 * before granting it or letting it wait.
 	 */
 	OwnWrite lastOwnWrite = OwnWrite.NONE;
 
 	/**
-	 * The czxid of the nodes that this replica created last. Reset once it is known that
-	 * they must not be deleted as duplicates.
+	 * The czxid of the nodes that this replica created last. This replica deletes them as
+	 * duplicates if the lease also has older nodes. Reset if another replica has adopted
+	 * them.
 	 */
 	long czxidCreatedHere = NEVER;
 
 	/**
-	 * The czxid of the incomplete group of nodes for which a sync has completed.
+	 * The czxid of nodes that cover only some of the lease's locks, set once a sync has
+	 * ruled out late events for the missing nodes.
 	 */
 	long czxidSynced = NEVER;
 
@@ -179,7 +182,8 @@ public final class TrackedLease {
 
 	/**
 	 * Returns whether the request may delete the lease's nodes, because they are still
-	 * being created or no other call has written to them.
+	 * being created, or because its {@code ownVersion} shows that they were created for
+	 * it and no other call has written to them.
 	 */
 	private boolean mayDelete(PendingRequest.Acquire request) {
 		boolean isBeingCreated = this.stepInFlight != null && this.stepInFlight.step() instanceof Step.Create;

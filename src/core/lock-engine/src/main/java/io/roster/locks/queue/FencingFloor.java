@@ -111,7 +111,8 @@ public record FencingFloor(int epoch, long base) {
 	 * @param zxid a transaction of this ensemble, preferably the latest
 	 * @param before the highest known earlier floor, which protects against a wrong clock
 	 * @param zxidBefore the latest known transaction under that earlier floor
-	 * @return the new floor. The base is not raised if the tokens would exceed 63 bits
+	 * @return the new floor, with the higher of the two known epochs. If the tokens would
+	 * exceed 63 bits, its base is just the higher of the two known bases
 	 */
 	public FencingFloor raised(Instant now, long zxid, FencingFloor before, long zxidBefore) {
 		long requiredByClock = Duration.between(CLOCK_ORIGIN, now).toSeconds() + ELECTIONS_PER_EPOCH;
@@ -123,9 +124,9 @@ public record FencingFloor(int epoch, long base) {
 	}
 
 	/**
-	 * Returns the instant that the base represents. This is a lower bound for the clock
-	 * time at which the floor was raised, provided that it was raised less than once per
-	 * second.
+	 * Returns the instant that the base represents: {@code base - ELECTIONS_PER_EPOCH}
+	 * seconds after the start of 2026 (UTC). This is a lower bound for the clock time at
+	 * which the floor was raised, provided that it was raised less than once per second.
 	 */
 	public Instant date() {
 		return CLOCK_ORIGIN.plusSeconds(this.base - ELECTIONS_PER_EPOCH);

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes fencing tokens. A token is the czxid of a node plus the {@link FencingFloor
- * floor}, an offset that never decreases, at the time of the grant. Tokens increase from
- * each exclusive holder to the next, even if the lock's znode is deleted and recreated,
- * because every node is created by a later transaction.
+ * floor}, an offset that never decreases, at the time of the grant. The floor is
+ * {@code epoch * 2^48 + base * 2^32}, so a token has the same lower 32 bits as its czxid.
+ * Tokens increase from each exclusive holder to the next, even if the lock's znode is
+ * deleted and recreated, because every node is created by a later transaction.
  *
  * @param floor the current floor
  * @param history the floor znodes that the ensemble stores
@@ -113,10 +114,10 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 
 	/**
 	 * Returns whether a token could have been issued for a node, which means that it is
-	 * the czxid plus a floor. That floor need not be stored any more. But it must not be
-	 * below the floor at the node's creation, which excludes the tokens of older nodes
-	 * whose czxid has the same lower half. A floor of whole epochs, as 0.1.0-preview
-	 * used, is always accepted.
+	 * the czxid plus a floor. That floor need not be stored any more, and has no upper
+	 * bound. But it must not be below the floor at the node's creation, which excludes
+	 * the tokens of older nodes whose czxid has the same lower half. A floor of whole
+	 * epochs, as 0.1.0-preview used, is always accepted.
 	 * @param token the token to check
 	 * @param czxid the transaction that created the node
 	 */

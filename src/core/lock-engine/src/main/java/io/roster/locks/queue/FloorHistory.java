@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable set of the {@link FencingFloor} znodes that an ensemble stores, used to
- * determine the floor at an earlier transaction.
+ * determine the floor at an earlier transaction. A floor is the offset of the fencing
+ * tokens, and consists of a configured epoch and a base that is derived from the clock.
+ * The znodes store these values in their names.
  */
 public final class FloorHistory {
 
@@ -52,7 +54,8 @@ public final class FloorHistory {
 
 	/**
 	 * Returns the floor that the ensemble stores now.
-	 * @return the highest floor of all znodes
+	 * @return the highest epoch and the highest base of all znodes, or
+	 * {@link FencingFloor#NONE} if there are none
 	 */
 	public FencingFloor highest() {
 		return this.znodes.values().stream().map(FloorZnode::floor).reduce(FencingFloor.NONE, FencingFloor::atLeast);
@@ -61,7 +64,8 @@ public final class FloorHistory {
 	/**
 	 * Returns a floor that the ensemble had certainly reached at a transaction.
 	 * @param zxid the transaction
-	 * @return the highest floor of the znodes that are known to be older
+	 * @return the highest epoch and the highest base of the znodes that are known to have
+	 * been created in or before that transaction
 	 */
 	public FencingFloor lowerBoundAt(long zxid) {
 		FencingFloor floor = FencingFloor.NONE;
@@ -89,10 +93,11 @@ public final class FloorHistory {
 	}
 
 	/**
-	 * Returns the bases that can be deleted: those below the base that was in effect when
-	 * the oldest lease was created, and the lowest ones in excess of {@link #MAX_BASES}.
-	 * The others must stay, because the releases up to 0.1.0-preview.4 renew a lease only
-	 * if they have seen the base of its token.
+	 * Returns the bases that can be deleted: those below the base that had
+	 * {@linkplain #lowerBoundAt certainly been reached} when the oldest lease was
+	 * created, and the lowest ones in excess of {@link #MAX_BASES}. The others must stay,
+	 * because the releases up to 0.1.0-preview.4 renew a lease only if they have seen the
+	 * base of its token.
 	 * @param oldestLease the czxid of the oldest lease, or {@link Long#MAX_VALUE} if
 	 * there is none
 	 * @return the names of the znodes, lowest base first, which is the order in which

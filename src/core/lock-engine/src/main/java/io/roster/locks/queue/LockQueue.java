@@ -71,9 +71,9 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
-	 * Returns a copy with the given configuration, and with the holders adjusted to its
-	 * permits. Called after the lock's znode has been read or created. Returns this queue
-	 * if the czxid belongs to a different znode.
+	 * Returns a copy with the given configuration, marked as current, and with the
+	 * holders adjusted to its permits. Called after the lock's znode has been read or
+	 * created. Returns this queue if the czxid belongs to a different znode.
 	 * @param znodeCzxid the transaction that created the znode
 	 * @param newConfig the configuration in the znode
 	 * @param now the current time

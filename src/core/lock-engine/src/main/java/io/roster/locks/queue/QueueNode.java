@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param lock the name of the lock
  * @param name the name of the znode
  * @param czxid the transaction that created the node, or {@link #UNKNOWN_CZXID}, which
- * occurs briefly with servers older than 3.9
+ * occurs briefly with servers older than 3.9, and lasts for a node that this replica may
+ * not read
  * @param firstSeenAt the time at which this replica first saw the node
  * @param ttlStart the time from which the TTL counts. This is the arrival of the node's
  * last event, or an earlier time if a read has shown that the lease was not renewed
@@ -59,8 +60,10 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 
 	/**
 	 * Returns whether the meters count the time that this node spends in the queue. They
-	 * leave out standbys and ZooKeeper clients, which may be candidates for leadership. A
-	 * replica knows the data of each lease whose calls it answers.
+	 * leave out standbys (leases marked with {@link AcquireRequest#STANDBY} as expected
+	 * to wait) and ZooKeeper clients, which may be candidates for leadership. Unread
+	 * nodes are left out too, but a lease is still measured by the replica that answers
+	 * its calls, which knows its data.
 	 * @return whether the node is known to be a lease, and is no standby
 	 */
 	public boolean isWaitMeasured() {
@@ -83,9 +86,9 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 	}
 
 	/**
-	 * Returns whether only the name of the node is known, and not its czxid. This
-	 * indicates that the replica is not allowed to read the node, and receives no events
-	 * for it.
+	 * Returns whether only the name of the node is known, and not its czxid. Apart from a
+	 * brief period with servers older than 3.9, this indicates that the replica is not
+	 * allowed to read the node, and receives no events for it.
 	 */
 	public boolean isHidden() {
 		return this.czxid == UNKNOWN_CZXID;

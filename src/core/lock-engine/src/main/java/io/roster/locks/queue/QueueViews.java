@@ -181,8 +181,9 @@ public final class QueueViews {
 	 * Returns the lease nodes whose owners are unknown, because the nodes have never been
 	 * read.
 	 * @param all whether to consider all nodes, or only the first holder and the first
-	 * waiter of each lock. Possible claims of a task are always included, because any of
-	 * them may have the last due time
+	 * waiter of each lock. All nodes are considered if a lock is named like that of a
+	 * {@linkplain ClaimedTask scheduled task}, because each may claim a run of the task,
+	 * and only its owner reveals which run was due last
 	 */
 	public List<QueueNode> unreadLeaseNodes(boolean all) {
 		List<QueueNode> unread = new ArrayList<>();
@@ -227,6 +228,9 @@ public final class QueueViews {
 		return nodes.stream().limit(limit).toList();
 	}
 
+	/**
+	 * Returns the revision of the snapshot as a decimal string.
+	 */
 	private String revision() {
 		return Long.toString(this.queues.revision());
 	}

@@ -15,7 +15,8 @@ import org.pcollections.TreePMap;
  * @param revision the latest transaction that this replica has seen, which identifies the
  * snapshot
  * @param locks the queues by lock name
- * @param used the number of locks that count toward the limit
+ * @param used the number of locks that have nodes or are declared, and so count toward
+ * the maximum number of locks
  * @param listed the size of all lock names in a ZooKeeper listing
  * @param shares for each principal, the size of the names of the locks whose first node
  * it owns

@@ -149,8 +149,8 @@ final class Declarations {
 
 	/**
 	 * Returns the changes that create the znode of a lock. The znode of a declared lock
-	 * is also updated in the same transaction, so that no replica mistakes it for an idle
-	 * lock.
+	 * is also updated in the same transaction, because the cleanup of idle locks deletes
+	 * only empty locks whose znodes still have version 0.
 	 */
 	private List<Change> changesToCreate(String lock, LockConfig config) {
 		Change create = new Change.CreateLock(path(lock), config.bytes());

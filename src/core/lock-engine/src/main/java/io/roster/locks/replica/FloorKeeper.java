@@ -54,6 +54,8 @@ final class FloorKeeper {
 
 	/**
 	 * The latest transaction seen before the reconnections that the pending raise covers.
+	 * The raise puts new tokens above those of this transaction, even if the ensemble's
+	 * zxid has gone back.
 	 */
 	private long zxidBeforeReconnect;
 
@@ -196,10 +198,11 @@ final class FloorKeeper {
 	 * Cancels any scheduled retry, and writes a higher floor if a raise is pending. The
 	 * ensemble stores the floor before any node that this replica creates afterwards.
 	 * <p>
-	 * If a floor from the clock would overflow the tokens, the floor rises by the
-	 * smallest step. If that would overflow as well, logs a warning and writes the
-	 * current floor. Logs an error and writes nothing if the configured epoch is too
-	 * large.
+	 * The new floor is derived from the wall-clock time, so that it also exceeds tokens
+	 * of which no record remains. If that time is implausible or would overflow the
+	 * tokens, the floor rises only far enough to exceed the known tokens. If that would
+	 * overflow as well, logs a warning and writes the current floor. Logs an error and
+	 * writes nothing if the configured epoch is too large.
 	 */
 	private void raiseIfPending() {
 		if (this.retry != null) {

@@ -232,8 +232,9 @@ final class LeaseDriver {
 
 	/**
 	 * Removes a request from its lease, publishes its events, and completes its future
-	 * outside of the serial executor. Also records a release, unless the lease belongs to
-	 * another principal.
+	 * outside of the serial executor. A release is remembered, unless the lease belongs
+	 * to another principal, so that nodes that appear for the lease later are released as
+	 * well.
 	 */
 	private <R> void answer(TrackedLease lease, Step.Answer<R> step) {
 		PendingRequest<R> request = step.request();

@@ -37,9 +37,9 @@ public record LockOptions(String root, int fencingEpoch, Duration answerWithin, 
 	}
 
 	/**
-	 * Returns the default options: the root {@code /locks}, answers within 4 seconds, the
-	 * {@linkplain LockLimits#defaults() default limits}, early handovers and batched
-	 * writes.
+	 * Returns the default options: the root {@code /locks}, the fencing epoch 0, answers
+	 * within 4 seconds, the {@linkplain LockLimits#defaults() default limits}, early
+	 * handovers and batched writes.
 	 * @return the default options
 	 */
 	public static LockOptions defaults() {

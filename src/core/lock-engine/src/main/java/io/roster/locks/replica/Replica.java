@@ -106,8 +106,9 @@ final class Replica {
 	}
 
 	/**
-	 * Drives the leases that are awake, resets high sequence counters, and notifies the
-	 * watchers of queues and the clients whose leases have ended.
+	 * Drives the leases that have been woken to choose their next step, resets high
+	 * sequence counters, and notifies the watchers of queues and the clients whose leases
+	 * have ended.
 	 */
 	private void afterEachTask() {
 		this.driver.driveAllAwake();
@@ -139,15 +140,16 @@ final class Replica {
 	}
 
 	/**
-	 * Applies an event of the ensemble to the floor of the tokens, the state and the
-	 * other components.
+	 * Applies an event of the ensemble to the floor (the stored offset of the fencing
+	 * tokens), the state and the other components.
 	 * <ul>
 	 * <li>A disconnection marks this replica as out of sync and, if it was in sync,
 	 * starts delaying requests.
 	 * <li>A resync increments the resync count, marks this replica as loaded and (unless
 	 * it is closed) in sync, completes {@link #started}, and resumes the requests. It
-	 * also restores the holders' tokens, may raise the floor, and lets the declarations,
-	 * the watches and the lease end listeners catch up with missed events.
+	 * also infers the tokens that the current holders were granted, may raise the floor,
+	 * and lets the declarations, the watches and the lease end listeners catch up with
+	 * missed events.
 	 * <li>A deleted lock is restored if its declaration has recently replaced a foreign
 	 * znode, and a modified lock is read again if it has nodes.
 	 * </ul>
@@ -210,8 +212,9 @@ final class Replica {
 	}
 
 	/**
-	 * Runs a call that does not belong to a single lease. The call fails if this replica
-	 * is unavailable or the call times out. Thread-safe.
+	 * Runs a call that does not belong to a single lease. The call is never delayed: it
+	 * fails immediately if this replica is out of sync or closed. It also fails if it
+	 * times out. Thread-safe.
 	 * @param <T> the type of the answer
 	 * @param body runs in the serial executor, and must complete the given future there
 	 * @return a future that completes outside of the serial executor
@@ -307,6 +310,9 @@ final class Replica {
 		return this.resyncCount;
 	}
 
+	/**
+	 * Returns the calculator of fencing tokens for the current floor.
+	 */
 	FencingTokenCalculator tokens() {
 		return this.floor.tokens();
 	}

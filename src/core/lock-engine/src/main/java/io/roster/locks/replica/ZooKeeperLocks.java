@@ -224,6 +224,10 @@ public final class ZooKeeperLocks implements Locks {
 		return submit(request.lease(), new PendingRequest.Acquire(request.withoutWait(), true));
 	}
 
+	/**
+	 * Submits a request for a lease with a deadline for its answer. The future fails if
+	 * this replica is unavailable, and cancelling it abandons the request.
+	 */
 	private <R> CompletableFuture<R> submit(UUID lease, PendingRequest<R> request) {
 		return this.replica.driver.submit(lease, request);
 	}
@@ -422,6 +426,10 @@ public final class ZooKeeperLocks implements Locks {
 		this.replica.leaseEndNotifier.removeListener(listener);
 	}
 
+	/**
+	 * Returns all holders and waiters of a lock, like {@link #view(String, int)} without
+	 * a limit.
+	 */
 	@Override
 	public CompletableFuture<LockView> view(String lock) {
 		return view(lock, Integer.MAX_VALUE);

@@ -78,6 +78,10 @@ public final class LockStore implements AutoCloseable {
 
 	private final WriteBatcher batches;
 
+	/**
+	 * The serial executor. Until {@link #open} is called, it rejects every task with an
+	 * {@link IllegalStateException}.
+	 */
 	private Executor executor = (task) -> {
 		throw new IllegalStateException("the store is not open");
 	};
@@ -156,8 +160,9 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a znode and its ancestors if they do not exist. The creation is ordered
-	 * before any node that this replica creates later.
+	 * Creates a znode and its ancestors if they do not exist. An existing znode keeps its
+	 * data and counts as a success. The creation is ordered before any node that this
+	 * replica creates later.
 	 * @param path the path of the znode
 	 * @param data the data of the znode
 	 * @param reply the callback, which is called once with the reply
@@ -167,8 +172,9 @@ public final class LockStore implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes a znode, after all requests that this replica has already sent. The reply
-	 * is ignored.
+	 * Deletes a znode, after all requests that this replica has already sent. The
+	 * deletion is not batched, so it may overtake writes that are still waiting for their
+	 * batch. The reply is ignored.
 	 */
 	public void delete(String path) {
 		CompletableFuture<Reply> unused = znodes().delete(path);
@@ -180,9 +186,9 @@ public final class LockStore implements AutoCloseable {
 
 	/**
 	 * Passes a reply to the callback in the serial executor, after all events that
-	 * preceded the reply. This method also runs in the executor, and so blocks the event
-	 * thread at its next event. A reply that is already complete therefore cannot have
-	 * overtaken an event.
+	 * preceded the reply. This method also runs in the executor, and so holds the
+	 * executor's lock, which the event thread needs to deliver its next event. A reply
+	 * that is already complete therefore cannot have overtaken an event.
 	 */
 	private <T> void deliverReply(CompletableFuture<T> reply, Consumer<T> replyHandler) {
 		CompletableFuture<Void> unused = reply
@@ -350,7 +356,7 @@ public final class LockStore implements AutoCloseable {
 	 * reply.
 	 * <p>
 	 * The observed data sizes limit later groups, and the znodes of a group whose reply
-	 * was lost are next read individually.
+	 * was lost are read individually until a reply for them arrives.
 	 * @param paths the paths that remain to be read
 	 * @param results the znodes read so far, to which this method adds
 	 * @param earlierFailure the last failed reply so far, or {@code null}

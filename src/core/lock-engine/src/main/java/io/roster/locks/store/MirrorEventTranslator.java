@@ -108,7 +108,8 @@ record MirrorEventTranslator(Mirror mirror) {
 	 * The result is {@code null} if the lock's data has ever been modified. That write
 	 * may have happened while the queues were being read. The lock's stat would then have
 	 * been read again after its children were listed, and a hidden node may have been
-	 * created in between.
+	 * created in between. A node is hidden if this replica may not read it, and so
+	 * receives no events for it.
 	 */
 	private static @Nullable Long countCreatedChildren(@Nullable Stat stat) {
 		if (stat == null || stat.getMzxid() != stat.getCzxid()) {

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * take longer. This class is confined to the serial executor.
  * <p>
  * A large batch indicates that the number of transactions limits the replica, and many of
- * its clients write again as soon as they get their reply. The next batch therefore waits
- * longer for that reply, and then waits for half of those clients. The other half have
- * acquired a lock and are using it. This second wait lasts at most twice as long as the
- * reply took. Small batches skip these waits, which would only slow down a light load.
+ * its clients write again as soon as they get their reply. The next batch therefore has a
+ * longer delay, to give that reply time to arrive. After the reply, it waits for half as
+ * many new writes as were answered. The other clients have acquired a lock and are using
+ * it. This second wait lasts at most twice as long as the reply took. Small batches skip
+ * these waits, which would only slow down a light load.
  * <p>
  * A {@link WriteBatch} consists of one transaction, directly followed by the writes that
  * must not be part of it. All nodes of a transaction share one czxid, which determines
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteBatcher implements AutoCloseable {
 
 	/**
-	 * The number of outstanding writes up to which a write is sent without delay.
+	 * The total of queued and in-flight writes up to which a write is sent without delay.
 	 */
 	private static final int MAX_UNBATCHED_WRITES = 4;
 
@@ -163,7 +164,8 @@ final class WriteBatcher implements AutoCloseable {
 	/**
 	 * Returns whether the next batch can be sent now. After a large batch, the awaited
 	 * writes must have arrived or the deadline must have passed. Otherwise, no writes
-	 * must be in flight, or only a few outstanding.
+	 * must be in flight, or the queued and in-flight writes must total at most
+	 * {@link #MAX_UNBATCHED_WRITES}.
 	 */
 	private boolean isBatchReady() {
 		if (this.awaitedWrites > 0) {

@@ -22,7 +22,8 @@ final class WatchThread implements AutoCloseable {
 	private final AtomicInteger queuedEvents = new AtomicInteger();
 
 	/**
-	 * Returns whether no events are queued for delivery.
+	 * Returns whether no events are queued for delivery. An event that is being delivered
+	 * no longer counts as queued.
 	 */
 	boolean isIdle() {
 		return this.queuedEvents.get() == 0;

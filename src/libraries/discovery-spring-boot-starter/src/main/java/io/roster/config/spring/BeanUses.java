@@ -157,8 +157,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Finds and records the readers of a bean, and passes them, if any, to
-	 * {@link #onNewReaders}. Also records the values in use, and marks the properties in
-	 * the bean's placeholders as requested.
+	 * {@link #onNewReaders}. Also records the values in use, and adds the properties in
+	 * the bean's placeholders to {@link ImportedConfig#requestedNames}. A bean's verdict
+	 * is reported only for the names in that set.
 	 * <p>
 	 * A bean is inspected again only if the given class is more specific than the
 	 * recorded class. A bean without a definition is skipped.
@@ -196,7 +197,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * one that creates a trial copy of the whole bean if it is refresh-scoped or has
 	 * {@code @ConfigurationProperties}. For a properties bean outside the refresh scope,
 	 * the trial also checks any gateway routes in the copy. This method records whether
-	 * such a bean can be rebound, and marks its properties as requested if it cannot.
+	 * such a bean can be rebound, and adds its properties to
+	 * {@link ImportedConfig#requestedNames} if it cannot.
 	 */
 	private List<PropertyReader> createReaders(String name, Class<?> type, RootBeanDefinition definition,
 			Injections injections) {
@@ -303,9 +305,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Returns the names of the beans that must also be copied if a copy depends on them:
-	 * non-lazy refresh-scoped beans, and rebindable beans that have pushed values. The
-	 * result does not depend on the values being tried, so that a trial and its control
-	 * run differ only in these values.
+	 * non-lazy refresh-scoped beans, and rebindable beans for which an imported value
+	 * affects a property under their prefix. The result does not depend on the values
+	 * being tried, so that a trial and its control run, which repeats it without them,
+	 * differ only in these values.
 	 */
 	private List<String> changeableBeans() {
 		List<String> names = new ArrayList<>();
@@ -377,8 +380,9 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	}
 
 	/**
-	 * Returns the keys of the values that beans were created with or may have retained,
-	 * including values that have since been deleted.
+	 * Returns the keys of the values that were in use when each inspected bean was
+	 * created, and of those in {@link #uncertainBeans}, which a rebound bean may have
+	 * retained, including values that have since been deleted.
 	 */
 	Stream<ValueAddress> heldValues() {
 		Stream<ValueAddress> initialKeys = this.inspectedBeans.values()

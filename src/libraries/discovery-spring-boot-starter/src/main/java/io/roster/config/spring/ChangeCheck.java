@@ -154,7 +154,8 @@ final class ChangeCheck {
 	 * Searches for transactions without which the reader succeeds, and refuses the first
 	 * such set. Leaves out the previously refused suspects first, then up to
 	 * {@link #MAX_SINGLE_TRIALS} single transactions, and then all suspects. For a
-	 * non-lazy refresh-scoped bean, finally leaves out changes that are not suspects too.
+	 * non-lazy refresh-scoped bean, finally leaves out all previously refused changes,
+	 * and then all changes.
 	 * @param suspects the changes that may have caused the failure
 	 * @param failure the reader's exception, which supplies the reason for the refusal
 	 * @return whether such transactions were found

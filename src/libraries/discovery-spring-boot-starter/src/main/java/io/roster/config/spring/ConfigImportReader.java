@@ -138,8 +138,10 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Connects to ZooKeeper, reads the imported values into the environment, and checks
-	 * the values that are needed before any bean exists. Once the application context is
-	 * prepared, the client becomes a bean and {@link ConfigUpdates} is created.
+	 * that encrypted values can be decrypted and that log levels are valid, because both
+	 * are needed before any bean exists. Values that fail are reverted to earlier ones,
+	 * if the history has any that pass. Once the application context is prepared, the
+	 * client becomes a bean and {@link ConfigUpdates} is created.
 	 * <p>
 	 * Reuses the client of the bootstrap context if there is one, and otherwise registers
 	 * a new client there. The first address in an import overrides the configured connect
@@ -306,7 +308,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/**
 	 * Blocks until the client is connected. Returns {@code false} if the connection
-	 * timeout expires or the thread is interrupted.
+	 * timeout expires or the thread is interrupted. The interrupt flag is preserved.
 	 */
 	private static boolean awaitConnection(CuratorFramework client, ZookeeperProperties properties) {
 		try {

@@ -22,8 +22,8 @@ import org.springframework.web.util.UriComponents;
 /**
  * Resolves {@code spring.config.import=zookeeper:} to znodes. Follows the rules of Spring
  * Cloud ZooKeeper's resolver, and takes precedence over it. Profile-specific files are
- * not loaded at this point, so {@link ConfigImportReader} decides later whether the
- * import is enabled.
+ * not loaded at this point, so {@link ConfigImportReader} makes the final decision on
+ * whether the import is enabled.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConfigResource> {
@@ -57,8 +57,8 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 
 	/**
 	 * Returns the znodes to import for the location and the profiles. An invalid location
-	 * causes an {@link IllegalArgumentException} if the import is enabled, and yields an
-	 * empty list if it is disabled.
+	 * causes an {@link IllegalArgumentException} unless the properties loaded so far
+	 * disable the import, in which case the list is empty.
 	 */
 	@Override
 	public List<ZnodeConfigResource> resolveProfileSpecific(ConfigDataLocationResolverContext context,

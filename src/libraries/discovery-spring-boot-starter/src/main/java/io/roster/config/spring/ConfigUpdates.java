@@ -114,9 +114,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Checks all non-lazy beans in advance if a transaction may have changed several
-	 * values. Otherwise a bean could be created with values of a transaction that a later
-	 * bean refuses.
+	 * Checks all non-lazy beans in advance if a ZooKeeper transaction before startup may
+	 * have changed several values, that is, if two stored values share a zxid or the
+	 * history has a deleted value. Otherwise a bean could be created with values of a
+	 * transaction that a later bean refuses.
 	 */
 	private void checkBeansInAdvance() {
 		if (this.check.mayHaveMultiValueTransactions()) {
@@ -127,7 +128,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	/**
 	 * Runs the {@link StartCheck} for the readers of a newly inspected bean. If the check
 	 * reverts values, applies them and schedules an update. Does nothing for a bean that
-	 * is created during an update, because that bean is part of the update's trial.
+	 * is created during an update, because the update itself is testing the new values.
 	 */
 	private void checkNewReaders(List<PropertyReader> readers) {
 		if (Thread.holdsLock(this)) {
@@ -145,9 +146,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	/**
 	 * Redirects the events of Spring Cloud's {@link ConfigWatcher}, so that each
 	 * schedules an update, and replaces Spring Cloud's refresh and logging listeners (but
-	 * not their subclasses) with ones that ignore pushed changes. Spring Cloud would
-	 * otherwise refresh the whole application for each znode. The application's own
-	 * listeners still receive the watcher's latest event, after the update.
+	 * not their subclasses) with ones that ignore the watcher's events and the change
+	 * events of {@link #refresh}, respectively. Spring Cloud would otherwise refresh the
+	 * whole application for each znode. The application's own listeners still receive the
+	 * watcher's latest event, after the update.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {

@@ -197,9 +197,9 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Returns whether an imported value affects a property under the prefix, directly or
-	 * through placeholders. This includes refused values, and those that the last update
-	 * found deleted.
+	 * Returns whether an imported value affects a property strictly below the prefix,
+	 * directly or through placeholders. This includes refused values, and those that the
+	 * last update found deleted.
 	 */
 	boolean hasValuesBelow(ConfigurationPropertyName prefix) {
 		return this.pushedNames.stream().anyMatch(prefix::isAncestorOf);
@@ -258,8 +258,8 @@ public final class ImportedConfig {
 	}
 
 	/**
-	 * Returns whether a value is absent, or equals the stored text and is not encrypted
-	 * with jasypt's {@code ENC(…)}.
+	 * Returns whether a value is absent, or equals the stored text and does not contain
+	 * jasypt's encryption marker {@code ENC(}.
 	 */
 	private boolean isLiteral(ValueAddress key, @Nullable String value) {
 		StoredValues.StoredValue stored = this.stored.values().get(key);

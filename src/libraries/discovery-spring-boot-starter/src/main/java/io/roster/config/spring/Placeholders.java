@@ -55,7 +55,8 @@ final class Placeholders {
 	}
 
 	/**
-	 * Records the named property as a referrer of each placeholder in its value.
+	 * Records the named property as a referrer of each placeholder in the string form of
+	 * its value.
 	 */
 	private void addReferences(String name, @Nullable Object value) {
 		for (ConfigurationPropertyName target : namesIn(String.valueOf(value))) {

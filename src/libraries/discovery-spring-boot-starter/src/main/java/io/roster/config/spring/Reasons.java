@@ -83,8 +83,9 @@ final class Reasons {
 	 * only if it is {@link #UNDECRYPTABLE}.
 	 * <p>
 	 * Without such an error, returns the class name of the root cause. The log gets the
-	 * root cause's message instead, unless a suspected value is not literal or has a
-	 * placeholder, and so may expose a secret.
+	 * root cause's message instead, unless a suspected value differs from its stored
+	 * text, contains jasypt's encryption marker or has a placeholder, and so may expose a
+	 * secret.
 	 */
 	private String describe(Throwable failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -237,7 +238,9 @@ final class Reasons {
 	}
 
 	/**
-	 * Describes the values that a type accepts, for example "true or false".
+	 * Describes the values that a type accepts: the constants of an enum, the phrase in
+	 * {@link #EXPECTED}, a number for the {@link #DECIMALS}, or a whole number for other
+	 * numeric types. Any other type is described by its simple name.
 	 */
 	private static String describeType(Class<?> type) {
 		if (type.isEnum()) {
@@ -252,6 +255,10 @@ final class Reasons {
 		return EXPECTED.getOrDefault(type, kind + type.getSimpleName());
 	}
 
+	/**
+	 * Cuts a text that exceeds the given length to that length, and then appends an
+	 * ellipsis.
+	 */
 	private static String truncate(String text, int maxLength) {
 		if (text.length() <= maxLength) {
 			return text;

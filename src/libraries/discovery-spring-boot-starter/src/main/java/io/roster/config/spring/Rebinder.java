@@ -113,7 +113,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			.anyMatch((method) -> isDestroyMethod(method, definition));
 	}
 
-	/** Returns whether a type can be closed or stopped, or is a thread or an executor. */
+	/**
+	 * Returns whether a type is an {@link AutoCloseable}, a {@link DisposableBean}, a
+	 * {@link Lifecycle}, an {@link Executor} or a {@link Thread}.
+	 */
 	private static boolean isResourceType(Class<?> type) {
 		return Stream.of(AutoCloseable.class, DisposableBean.class, Lifecycle.class, Executor.class, Thread.class)
 			.anyMatch((resource) -> resource.isAssignableFrom(type));
@@ -132,8 +135,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 * Applies the changes to the named singleton, by binding them or by transferring them
 	 * from a newly created copy. Runs all before-initialization post-processors,
 	 * including the bean's {@code @PostConstruct} methods, and {@code afterPropertiesSet}
-	 * again, and then aligns its changed simple values with the copy. On failure, logs
-	 * the exception and restores the bean's simple values.
+	 * again. Each simple value, such as a string or a number, that the rebinding has
+	 * changed is then set to the copy's value. On failure, logs the exception and
+	 * restores the bean's simple values.
 	 * @return how the bean now compares with the copy: {@code SAME_AS_NEW_BEAN} also if
 	 * the singleton does not exist yet, {@code UNCERTAIN} also if no copy can be created,
 	 * and {@code FAILED} after an exception
@@ -219,10 +223,11 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	}
 
 	/**
-	 * Returns a handler that records each requested property name. During a rebinding,
-	 * the handler also skips the final validation and all properties that are unrelated
-	 * to the changes. Clears {@link #NAMES_TO_BIND}, so that only one binding is
-	 * restricted.
+	 * Returns a handler that adds each property name that the binder asks for to
+	 * {@link ImportedConfig#requestedNames}, to track which properties the application
+	 * uses. During a rebinding, the handler also skips the final validation and all
+	 * properties that are unrelated to the changes. Clears {@link #NAMES_TO_BIND}, so
+	 * that only one binding is restricted.
 	 */
 	@Override
 	public BindHandler apply(BindHandler handler) {

@@ -64,8 +64,8 @@ final class TestEnvironment {
 	}
 
 	/**
-	 * Returns whether a source is a configuration file whose name contains no active
-	 * profile.
+	 * Returns whether a source is a configuration file whose name has no suffix for an
+	 * active profile, such as {@code -test} in {@code application-test.yml}.
 	 */
 	private boolean isFileForAllProfiles(ConfigurationPropertySource source) {
 		return source.getUnderlyingSource() instanceof OriginTrackedMapPropertySource file

@@ -53,8 +53,9 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * Returns the report as JSON, with the application, instance, revision, contexts,
 	 * refusals and hidden lists, and a note for each value that is not known to be used.
 	 * If there are more than {@link #MAX_ENTRIES} refusals or notes, the report is
-	 * truncated and marked as incomplete, and its notes start with the newest values,
-	 * even if these are used.
+	 * truncated and marked as incomplete, and up to half of that limit goes to notes on
+	 * the newest values. These come first and are listed even if they are used, because
+	 * the state of an omitted value is then unknown.
 	 */
 	String toJson() {
 		Collection<Refusal> refused = this.config.refusals().values();
@@ -103,9 +104,11 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 
 	/**
 	 * Returns a verdict for each value in use, newest first, followed by the deleted
-	 * values that beans may still hold. A verdict from precedence wins over one from the
-	 * readers. A value in use that has neither is {@code UNREAD}, possibly with a
-	 * suggested name. A value that ZooKeeper has lost always gets {@code RESTART}.
+	 * values that beans may still hold. A value is in use once it has been applied to the
+	 * environment, whether or not anything reads it. A verdict from precedence wins over
+	 * one from the readers. A value in use that has neither is {@code UNREAD}, possibly
+	 * with a suggested name. A value that the instance retains after ZooKeeper has lost
+	 * its data always gets {@code RESTART}.
 	 */
 	private Map<ValueAddress, Verdict> verdicts() {
 		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();

@@ -63,6 +63,9 @@ final class ZnodeConfigResource extends ConfigDataResource {
 		return this.path.hashCode();
 	}
 
+	/**
+	 * Returns the word "znode", followed by the path.
+	 */
 	@Override
 	public String toString() {
 		return "znode " + this.path;

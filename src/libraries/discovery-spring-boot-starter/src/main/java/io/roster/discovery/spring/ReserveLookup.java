@@ -51,7 +51,7 @@ public final class ReserveLookup implements AutoCloseable {
 	 * @param requestedName the service name as used by the caller
 	 * @return a {@code Mono} that completes when the reserve has been read or after one
 	 * second, and never fails. It completes immediately if the directory is stale or has
-	 * not loaded the service
+	 * not loaded the service, although the read is still started
 	 */
 	public Mono<Void> read(String requestedName) {
 		String service = this.lookup.name(requestedName);

@@ -92,7 +92,8 @@ public final class RosterDiscoveryAutoConfiguration {
 
 	/**
 	 * Opens a mirror of the given root. If {@code follow} is off, the mirror contains
-	 * only this application's own znodes, which the registrar is asked to announce.
+	 * only this application's own znodes, and looks for new ones only after a reconnect
+	 * or when a registration {@linkplain Mirror#announceOwnNodes() announces} them.
 	 * Otherwise it reads all services if {@code services} contains {@code *}, or else
 	 * each service on demand.
 	 */

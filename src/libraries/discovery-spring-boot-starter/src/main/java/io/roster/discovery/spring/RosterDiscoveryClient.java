@@ -42,7 +42,8 @@ public final class RosterDiscoveryClient extends ZookeeperDiscoveryClient {
 	}
 
 	/**
-	 * Returns the names of the services that have instances of any status, without lanes.
+	 * Returns the names of the services that have instances of any status. Names that
+	 * include a lane, such as {@code orders@canary}, are omitted.
 	 */
 	@Override
 	public List<String> getServices() {

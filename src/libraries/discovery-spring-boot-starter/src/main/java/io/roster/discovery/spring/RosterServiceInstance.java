@@ -53,7 +53,8 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	}
 
 	/**
-	 * Parses a warm-up duration, returning zero if the text is missing or invalid.
+	 * Parses a warm-up duration such as {@code 30s} or {@code PT30S}, returning zero if
+	 * the text is missing or invalid.
 	 */
 	private static Duration parseWarmUp(@Nullable String text) {
 		if (text == null) {

@@ -36,7 +36,8 @@ final class UnsupportedBootWarning implements ApplicationContextInitializer<Conf
 	}
 
 	/**
-	 * Returns a message that states the required and the actual Spring Boot version.
+	 * Returns a message that states the required Spring Boot version (4.0 or newer) and
+	 * the actual one.
 	 */
 	static String describeRequirement(String bootVersion) {
 		return "roster-discovery-spring-boot-starter needs Spring Boot 4.0 or newer, and this application has "

@@ -149,9 +149,9 @@ final class Acquisition {
 	}
 
 	/**
-	 * Handles a refused request. Releases the lease if it is known to be queued, or if
-	 * the response is a conflict or is retryable and an earlier request may have left a
-	 * place in the queue. Then completes with an empty result if the lock is held by
+	 * Handles a refused request. Releases the lease if it is known to be queued, or if an
+	 * earlier request may have left a place in the queue and the response is either a
+	 * conflict or retryable. Then completes with an empty result if the lock is held by
 	 * another lease, and throws the corresponding {@link LockException} for any other
 	 * refusal.
 	 */

@@ -389,8 +389,8 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	/**
-	 * Counts an incoming message or pong and completes the pending ping, if any. Any
-	 * incoming traffic counts as the response to a ping.
+	 * Counts an incoming message or pong and completes the pending ping, if any, with an
+	 * empty 200 response. Any incoming traffic counts as the response to a ping.
 	 */
 	private void recordActivity() {
 		this.receivedMessages.incrementAndGet();

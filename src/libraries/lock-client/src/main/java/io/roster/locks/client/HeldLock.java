@@ -481,6 +481,10 @@ public final class HeldLock implements AutoCloseable {
 		return startRelease();
 	}
 
+	/**
+	 * Describes the lock by its name, lease id, fencing token and remaining time. Like
+	 * {@link #remaining()}, marks the lock as lost if the deadline has passed.
+	 */
 	@Override
 	public String toString() {
 		return "HeldLock[lock=%s, lease=%s, fencingToken=%d, remaining=%s]".formatted(lock(), lease(),

@@ -24,7 +24,8 @@ public final class LeaseLimit {
 	 * @param client the lock client to use
 	 * @param duration the lease duration to check
 	 * @return the explanation of the lock service, or empty if it accepts the duration
-	 * @throws LockException if the result is unknown
+	 * @throws LockException if the result is unknown, because a request fails or the zero
+	 * duration is rejected too
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static Optional<String> findViolation(LockClient client, Duration duration) throws InterruptedException {

@@ -152,7 +152,8 @@ final class ReplicaEndpoint {
 	/**
 	 * Sends a call over HTTP. If a connection opens while the call is in flight,
 	 * announces the held locks afterwards, because the call may have acquired a lock that
-	 * is unknown to the connection.
+	 * is unknown to the connection. Nothing is announced if a connection was already open
+	 * when the call began.
 	 */
 	private CompletableFuture<ServiceResponse> fallBackToHttp(Request request, String authorization,
 			Replicas.ResponseFuture result) {
@@ -221,9 +222,9 @@ final class ReplicaEndpoint {
 	/**
 	 * Returns the current connection, or starts opening a new one unless connecting is
 	 * suspended or this object is closed. The held locks are announced once a new
-	 * connection is open. Suspends connecting if consecutive connections have ended
-	 * without a message. An open connection is kept when the token changes, because the
-	 * principal stays the same.
+	 * connection is open. Suspends connecting if two or more consecutive connections have
+	 * ended without a message. An open connection is kept when the token changes, because
+	 * the principal stays the same.
 	 * @return a future that completes with the connection, or with {@code null} if there
 	 * is none or the handshake takes too long
 	 */

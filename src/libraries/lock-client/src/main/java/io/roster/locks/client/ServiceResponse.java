@@ -157,7 +157,8 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 	}
 
 	/**
-	 * Returns whether the body is a problem detail whose type has the given name.
+	 * Returns whether the body is a problem detail whose type ends with a colon and the
+	 * given name, regardless of its prefix.
 	 */
 	boolean hasProblemType(String name) {
 		return text("type").endsWith(":" + name);

@@ -208,10 +208,10 @@ public final class TaskClaims {
 
 	/**
 	 * Returns all claims of a task, of which there is at least one. Reads the claims by
-	 * sending an exclusive request for a new lease, whose refusal lists the holders.
-	 * Unlike a view of the lock, that list is never older than the request. Repeats the
-	 * request a limited number of times while the list is empty or a claim lacks its
-	 * owner.
+	 * sending an exclusive PUT request for a random lease id, whose refusal lists the
+	 * holders. Unlike a view of the lock, that list is never older than the request.
+	 * Repeats the request a limited number of times while the list is empty or a claim
+	 * lacks its owner.
 	 * @param ownLeaseId the id of the caller's claim, which is used only as the owner of
 	 * the request
 	 * @throws LockUnavailableException if the attempts are exhausted
@@ -236,7 +236,8 @@ public final class TaskClaims {
 
 	/**
 	 * Sends a request asynchronously, with failover between the replicas. Both the
-	 * client's answer timeout and its patience are extended by {@link #WAIT}.
+	 * client's answer timeout and its patience, the time for which it keeps trying to
+	 * reach a replica, are extended by {@link #WAIT}.
 	 */
 	private static CompletableFuture<ServiceResponse> send(LockClient client, String method, String path, String body) {
 		Request request = new Request(method, path, body, WAIT.plus(client.answerTimeout()));
@@ -244,7 +245,8 @@ public final class TaskClaims {
 	}
 
 	/**
-	 * Returns the due time of a claim, which is stored as its owner.
+	 * Returns the due time of a claim, which is stored as its owner. Throws a
+	 * {@code DateTimeParseException} if the owner is not an ISO-8601 instant.
 	 */
 	private static Instant dueOf(Json claim) {
 		return Instant.parse(claim.field("owner").text());

@@ -102,6 +102,10 @@ final class HoldingLock implements Lock {
 		return this.delegate.newCondition();
 	}
 
+	/**
+	 * Returns the class name and the name of the lock, such as
+	 * {@code HoldingLock[invoice-42]}.
+	 */
 	@Override
 	public String toString() {
 		return "HoldingLock[" + this.name + "]";

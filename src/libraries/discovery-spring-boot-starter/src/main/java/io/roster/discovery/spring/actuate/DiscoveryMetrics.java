@@ -57,7 +57,8 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 	/**
 	 * Registers gauges for the number of services and for the age and staleness of the
 	 * lists. Subscribes to the mirrors and the directory to keep the publication timer
-	 * and the per-service gauges up to date.
+	 * and the per-service gauges up to date. The timer measures the time from a ZooKeeper
+	 * event until all listeners have the new list.
 	 */
 	private void bindLists(Directory directory, MeterRegistry registry) {
 		Gauge.builder("roster.discovery.services", directory, (each) -> each.services().services().size())

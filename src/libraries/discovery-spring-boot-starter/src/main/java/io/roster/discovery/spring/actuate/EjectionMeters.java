@@ -50,7 +50,8 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 
 	/**
 	 * Increments the service's counter, and adds a gauge if this is the first pause of a
-	 * Roster instance's ejection. Does nothing without a meter registry.
+	 * Roster instance's ejection. A pause is a period without requests, and is repeated
+	 * if the instance still fails afterwards. Does nothing without a meter registry.
 	 */
 	@Override
 	public void ejected(ServiceInstance instance, Ejection ejection) {

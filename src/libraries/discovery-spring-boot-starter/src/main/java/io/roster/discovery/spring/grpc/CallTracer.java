@@ -106,9 +106,12 @@ final class CallTracer extends ClientStreamTracer {
 	 * attempt never started, or if a stream has received only headers and was not ended
 	 * by the server.
 	 * <p>
-	 * A cancelled unary call ends as {@code CANCELLED}. A cancelled stream ends as
-	 * {@code UNKNOWN} and does not count as a timeout, because many servers send no
-	 * headers before the first event.
+	 * A cancelled unary call ends as {@link AttemptOutcome#CANCELLED}, which counts as a
+	 * timeout if the caller has waited long enough. A cancelled stream ends as
+	 * {@link AttemptOutcome#UNKNOWN} and does not count as a timeout, because many
+	 * servers send no headers before the first event. Any other status, including a
+	 * transport failure or an exceeded deadline, is reported as a response with the
+	 * corresponding {@linkplain #httpStatus HTTP status}.
 	 */
 	@Override
 	public synchronized void streamClosed(Status status) {

@@ -40,7 +40,8 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 
 	/**
 	 * Wraps a {@code Mono} or {@code Flux} if the current thread is in a lane, and
-	 * otherwise returns the publisher unchanged.
+	 * otherwise returns the publisher unchanged. The wrapper itself is only a
+	 * {@link CorePublisher}.
 	 */
 	private static Publisher<Object> wrapIfInLane(Publisher<Object> chain) {
 		String lane = CurrentLane.getThreadLane();

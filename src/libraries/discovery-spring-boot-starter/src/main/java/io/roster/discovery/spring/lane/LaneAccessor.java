@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LaneAccessor implements ThreadLocalAccessor<String> {
 
+	/**
+	 * Returns the key of the lane in a context, which is the class name of
+	 * {@link CurrentLane}.
+	 */
 	@Override
 	public Object key() {
 		return CurrentLane.KEY;

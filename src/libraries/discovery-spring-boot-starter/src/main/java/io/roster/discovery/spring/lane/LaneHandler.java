@@ -11,9 +11,10 @@ import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
 /**
- * Stores the lane of a WebFlux request in the Reactor context and corrects the request's
- * lane headers. A {@code WebFilter} is not used, because it would run after the trace has
- * started.
+ * Stores the lane of a WebFlux request in the Reactor context and makes the request's
+ * headers consistent with it: the baggage header is rewritten to name that lane, and
+ * values of the lane header that could select another lane are removed. A
+ * {@code WebFilter} is not used, because it would run after the trace has started.
  */
 record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 

@@ -17,8 +17,10 @@ import io.grpc.ServerInterceptor;
 record LaneInterceptor(LaneEntry entry) implements ServerInterceptor {
 
 	/**
-	 * Determines the lane without cookies, and corrects the headers in place. If there is
-	 * a lane, starts the call in that lane and wraps its listener.
+	 * Determines the lane without cookies, and corrects the headers in place, so that the
+	 * baggage names that lane and the {@code lane} header cannot move the call into
+	 * another one. If there is a lane, starts the call in that lane and wraps its
+	 * listener.
 	 */
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,

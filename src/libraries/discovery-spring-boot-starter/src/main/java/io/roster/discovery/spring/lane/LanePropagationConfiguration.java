@@ -38,9 +38,11 @@ import org.springframework.util.function.SingletonSupplier;
 final class LanePropagationConfiguration {
 
 	/**
-	 * Creates the {@link LaneEntry}. It removes a conflicting value of the {@code lane}
-	 * header if that header is a remote field of tracing, or if this application is a
-	 * gateway and the value names another lane that has instances.
+	 * Creates the {@link LaneEntry}, which in a gateway starts watching the lanes'
+	 * traffic shares in ZooKeeper. It removes a value of the {@code lane} header that
+	 * differs from the lane chosen for the request if that header is a remote field of
+	 * tracing, or if this application is a gateway and the value names another lane that
+	 * has instances.
 	 */
 	@Bean
 	LaneEntry rosterLaneEntry(LaneProperties properties, ApplicationContext context, Coordination coordination,

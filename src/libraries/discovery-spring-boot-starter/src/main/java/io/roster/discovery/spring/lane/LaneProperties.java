@@ -23,7 +23,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 
 	/**
-	 * Returns the validated lane of this instance, or {@code null} if none is set.
+	 * Returns the validated lane of this instance, or {@code null} if the property is
+	 * missing or blank.
 	 */
 	@Nullable String ownLane() {
 		if (this.lane == null || this.lane.isBlank()) {

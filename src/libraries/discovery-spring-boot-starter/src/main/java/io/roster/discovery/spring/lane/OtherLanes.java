@@ -54,9 +54,10 @@ final class OtherLanes {
 	}
 
 	/**
-	 * Logs a warning for each service that runs only in a lane, unless the previous call
-	 * already found it. The gateway's discovery locator creates no route for such a
-	 * service, because that route would also take normal requests away from other routes.
+	 * Logs a warning for each service that runs only in a lane, including this instance's
+	 * own lane, unless the previous call already found it. The gateway's discovery
+	 * locator creates no route for such a service, because that route would also take
+	 * normal requests away from other routes.
 	 */
 	synchronized void logMissingRoutes() {
 		Set<String> names = registeredNames().collect(Collectors.toSet());

@@ -44,6 +44,7 @@ final class AnyServiceClientFactory extends CachingClientFactory {
 	/**
 	 * Creates and refreshes the child context of a service, using the service's
 	 * initializer or else the initializer of {@link #ANY}.
+	 * @throws NullPointerException if neither initializer exists
 	 */
 	@Override
 	@SuppressWarnings("unchecked") // the initializers are declared as Object

@@ -39,12 +39,14 @@ final class ApacheClients {
 
 	/**
 	 * Adds an interceptor that marks a request to the instance of the current
-	 * {@link Attempt} as a direct exchange, and reports its response status. Other
-	 * requests pass unchanged.
+	 * {@link Attempt} as a direct exchange, and reports its response status. A direct
+	 * exchange includes no redirects, so its failure cannot come from another server.
+	 * Other requests pass unchanged.
 	 * <p>
-	 * The blocking client runs this interceptor between redirects. Its builder therefore
-	 * need not be replaced, and Spring Boot's {@code TestRestTemplate} can still set
-	 * options on it.
+	 * The blocking client runs this interceptor between redirects, so it sees the
+	 * instance's own response even if redirects are followed. The client's builder
+	 * therefore need not be replaced, and Spring Boot's {@code TestRestTemplate} can
+	 * still set options on it.
 	 */
 	static void observe(HttpClientBuilder client) {
 		client.addExecInterceptorAfter(ChainElement.REDIRECT.name(), Attempt.class.getName(),
@@ -62,8 +64,8 @@ final class ApacheClients {
 
 	/**
 	 * Prevents the client from retrying a load-balanced, non-idempotent request after an
-	 * error status. Replaces the body of the sent request with a stream, because the
-	 * client never retries such a request.
+	 * error status. If the status is 400 or higher, replaces the body of the sent request
+	 * with a stream, because the client never retries such a request.
 	 * <p>
 	 * Used for a builder that the application defines. Its retry strategy cannot be read,
 	 * and must remain in effect for other calls.
@@ -187,8 +189,9 @@ final class ApacheClients {
 
 		/**
 		 * Returns whether a request is load-balanced. The attempt of a blocking request
-		 * is bound to the thread. The attempt of a reactive request is an attribute,
-		 * which Spring copies into the context.
+		 * is bound to the thread, and counts only if the route leads to its instance. The
+		 * attempt of a reactive request is an attribute, which Spring copies into the
+		 * context.
 		 */
 		private static boolean isBalanced(HttpContext context) {
 			return context.getAttribute(Attempt.ATTRIBUTE) != null

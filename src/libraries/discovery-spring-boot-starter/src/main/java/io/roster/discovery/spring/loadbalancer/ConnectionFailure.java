@@ -123,8 +123,9 @@ public final class ConnectionFailure {
 	}
 
 	/**
-	 * Returns whether an exception results from an interrupt. A socket on a virtual
-	 * thread indicates this only in the message.
+	 * Returns whether an exception is an {@link InterruptedException} or a
+	 * {@link ClosedByInterruptException}, or has the message "Closed by interrupt". A
+	 * socket on a virtual thread indicates an interrupt only in this way.
 	 */
 	private static boolean isInterrupt(Throwable cause) {
 		return cause instanceof InterruptedException || cause instanceof ClosedByInterruptException

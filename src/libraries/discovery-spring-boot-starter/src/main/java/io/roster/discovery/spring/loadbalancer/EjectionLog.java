@@ -39,6 +39,9 @@ record EjectionLog(
 		notifyListeners((listener) -> listener.ejected(instance, ejection));
 	}
 
+	/**
+	 * Logs the readmission at INFO level and notifies the listeners.
+	 */
 	@Override
 	public void readmitted(ServiceInstance instance, String reason) {
 		log.info("{} of {} gets requests again: {}", displayName(instance), instance.getServiceId(), reason);

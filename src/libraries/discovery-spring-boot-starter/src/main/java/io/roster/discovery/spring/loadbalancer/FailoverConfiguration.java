@@ -122,6 +122,11 @@ class FailoverConfiguration {
 	@ConditionalOnClass({ ClientHttpRequestFactoryBuilder.class, HttpClientBuilder.class })
 	static class ApacheConfiguration {
 
+		/**
+		 * Creates a customizer that gives load-balanced requests of Apache's blocking
+		 * client a default connect timeout, and keeps the client from retrying them after
+		 * a response.
+		 */
 		@Bean
 		ApacheClients.Blocking rosterApacheCustomizer() {
 			return new ApacheClients.Blocking();
@@ -134,6 +139,10 @@ class FailoverConfiguration {
 			name = "org.apache.hc.core5.reactive.ReactiveResponseConsumer")
 	static class ReactiveApacheConfiguration {
 
+		/**
+		 * Creates a customizer that keeps Apache's reactive client from retrying a
+		 * load-balanced request after a response.
+		 */
 		@Bean
 		ApacheClients.Reactive rosterReactiveApacheCustomizer() {
 			return new ApacheClients.Reactive();
@@ -145,6 +154,10 @@ class FailoverConfiguration {
 	@ConditionalOnClass({ FeignBlockingLoadBalancerClient.class, HttpClientBuilder.class })
 	static class FeignApacheConfiguration {
 
+		/**
+		 * Creates a customizer that keeps OpenFeign's Apache client from retrying a
+		 * load-balanced request after a response.
+		 */
 		@Bean
 		ApacheClients.Feign rosterFeignApacheCustomizer() {
 			return new ApacheClients.Feign();
@@ -178,6 +191,10 @@ class FailoverConfiguration {
 			return new FailoverProxyExchange.Replacement(beans);
 		}
 
+		/**
+		 * Creates the load balancer callback that stores the first {@link Attempt} of a
+		 * request for {@link FailoverProxyExchange}.
+		 */
 		@Bean
 		GatewayAttempts rosterGatewayAttempts(Failover failover) {
 			return new GatewayAttempts(failover);
@@ -194,11 +211,19 @@ class FailoverConfiguration {
 			return new FailoverGatewayFilter(failover);
 		}
 
+		/**
+		 * Creates the decorator that distinguishes a client's disconnect from an expired
+		 * time limiter, both of which cancel a request.
+		 */
 		@Bean
 		ClientDisconnectHandler rosterClientDisconnectHandler() {
 			return new ClientDisconnectHandler();
 		}
 
+		/**
+		 * Creates the filter that reports the outcome of the exchange with an instance to
+		 * the {@link Attempt}.
+		 */
 		@Bean
 		FailoverGatewayFilter.Exchange rosterGatewayExchange() {
 			return new FailoverGatewayFilter.Exchange();

@@ -122,8 +122,8 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	 * Returns a {@code Mono} that reports a failure to the attempt if one of its causes
 	 * is a failed request to the instance. Later filters may fail because of calls to
 	 * other servers, or may wrap the exception of the exchange. Unless the exchange is
-	 * direct, the reporting runs on a worker thread, because it may block to test whether
-	 * the instance accepts connections.
+	 * direct (it follows no redirects), the reporting runs on a worker thread, because it
+	 * may block to test whether the instance accepts connections.
 	 */
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -17,7 +17,7 @@ import org.springframework.http.client.reactive.ClientHttpConnector;
 /**
  * Post-processes Spring Boot's HTTP client builders, so that their clients send
  * load-balanced requests through an {@link InstanceRequestFactory} or an
- * {@link InstanceConnector}.
+ * {@link InstanceConnector}. These follow a redirect as a separate request.
  * <p>
  * A builder that the application defines is not decorated in this way. A builder that the
  * application customizes may handle redirects differently from Spring Boot's settings, so
@@ -31,7 +31,10 @@ record HttpClientReplacement(ConfigurableListableBeanFactory beans) implements B
 
 	/**
 	 * Instruments the builders of Apache's blocking client and of Reactor Netty's
-	 * connector, even if the application defines them. An Apache builder that the
+	 * connector, even if the application defines them, so that their clients report an
+	 * instance's response to the load-balanced {@link Attempt}. Reactor Netty's client
+	 * also reports request errors, and applies the default connect timeout to
+	 * load-balanced requests unless it has its own. An Apache builder that the
 	 * application defines is also kept from retrying load-balanced, non-idempotent
 	 * requests.
 	 * <p>

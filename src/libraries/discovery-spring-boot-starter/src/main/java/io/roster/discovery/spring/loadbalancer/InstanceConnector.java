@@ -66,9 +66,11 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 	}
 
 	/**
-	 * Sends a request to the instance as a direct exchange, reports the response or
-	 * failure to the attempt, and then follows redirects. A customized client follows
-	 * them by itself, and only its final response is reported here, not a failure.
+	 * Sends a request to the instance, reports the response or failure to the attempt,
+	 * and then follows redirects. Marks the attempt as a direct exchange, which means
+	 * that a failure cannot come from the target of a redirect. A client that the
+	 * application has customized instead follows redirects by itself, and only its final
+	 * response is reported here, not a failure.
 	 */
 	private Mono<ClientHttpResponse> exchange(Attempt attempt, HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {

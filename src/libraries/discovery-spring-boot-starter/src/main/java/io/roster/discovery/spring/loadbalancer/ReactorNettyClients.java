@@ -42,8 +42,10 @@ final class ReactorNettyClients {
 
 	/**
 	 * Returns a client that reports the responses, redirects and errors of requests to an
-	 * attempt's instance. A request error also marks the exchange as direct. Applies the
-	 * default connect timeout to these requests, unless the client has its own.
+	 * attempt's instance. A request error also sets {@link Attempt#directExchange},
+	 * because it is known to come from the instance and not from the target of a
+	 * redirect. Applies the default connect timeout to these requests, unless the client
+	 * has its own.
 	 */
 	static HttpClient instrument(HttpClient client) {
 		return withConnectTimeout(client)

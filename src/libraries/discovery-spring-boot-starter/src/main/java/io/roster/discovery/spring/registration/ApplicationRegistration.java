@@ -399,7 +399,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 
 	/**
 	 * Returns why the application is out of service (paused, refusing traffic or
-	 * unhealthy), or {@code null} if it is in service.
+	 * unhealthy, in that order of precedence), or {@code null} if it is in service.
 	 */
 	private @Nullable String reasonForOutOfService() {
 		if (this.paused) {

@@ -63,6 +63,8 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	/**
 	 * Returns the instance with its name converted from a path to a service name, if
 	 * necessary. The name is a path when {@code spring.cloud.zookeeper.prefix} is set.
+	 * The leading slash is dropped and the others become dots, so {@code /shop/orders}
+	 * becomes {@code shop.orders}.
 	 */
 	private static ServiceInstance<ZookeeperInstance> withServiceName(ServiceInstance<ZookeeperInstance> service) {
 		String name = ServiceNames.ofPath(service.getName());
@@ -85,7 +87,8 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	}
 
 	/**
-	 * Returns the names of the services that have instances, without lanes.
+	 * Returns the names of the services that have instances. Names that include a lane,
+	 * such as {@code orders@canary}, are omitted.
 	 */
 	@Override
 	public Collection<String> queryForNames() {
@@ -112,6 +115,9 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 			.orElse(null);
 	}
 
+	/**
+	 * Returns a new builder for caches that are backed by the in-memory lists.
+	 */
 	@Override
 	public ServiceCacheBuilder<ZookeeperInstance> serviceCacheBuilder() {
 		return new DirectoryServiceCache.Builder(this.lookup);

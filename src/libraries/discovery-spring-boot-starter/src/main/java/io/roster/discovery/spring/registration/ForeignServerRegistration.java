@@ -71,10 +71,12 @@ final class ForeignServerRegistration {
 	}
 
 	/**
-	 * Reports the server to the application's registration, and starts Spring Cloud's
-	 * auto-registration with the configured port or, failing that, the gRPC port.
-	 * Registers nothing if there is no port, if the context is not the serving context,
-	 * or if auto-registration is disabled or already running.
+	 * Records in the {@link ApplicationRegistration} that a server has started, and
+	 * starts Spring Cloud's auto-registration with the configured port or, failing that,
+	 * the gRPC port. Does neither if there is no port, if the context is not the serving
+	 * context, or if auto-registration is disabled or already running. The serving
+	 * context is the first context with discovery, until the server of another context
+	 * takes over.
 	 * @param ready whether this is the last attempt, in which case a missing port is
 	 * logged
 	 */

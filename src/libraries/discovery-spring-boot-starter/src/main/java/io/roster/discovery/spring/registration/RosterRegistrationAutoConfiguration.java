@@ -78,6 +78,10 @@ public final class RosterRegistrationAutoConfiguration {
 		return coordination.mirror(root, MirrorOptions.ownNodes());
 	}
 
+	/**
+	 * Creates the bean that registers the application once it is ready, and keeps its
+	 * status in line with its readiness and health.
+	 */
 	@Bean
 	@ConditionalOnMissingBean
 	ApplicationRegistration rosterApplicationRegistration(ConfigurableApplicationContext context, Registrar registrar,
@@ -98,6 +102,10 @@ public final class RosterRegistrationAutoConfiguration {
 		return new CuratorDiscoveryAdapter(registration, lookup);
 	}
 
+	/**
+	 * Creates the post-processor that, by default, makes an application without TLS
+	 * register with its IP address instead of its host name.
+	 */
 	@Bean
 	static InstanceAddress rosterInstanceAddress(Environment environment) {
 		return new InstanceAddress(environment);
@@ -123,6 +131,10 @@ public final class RosterRegistrationAutoConfiguration {
 	@ConditionalOnWarDeployment
 	static class TomcatConfiguration {
 
+		/**
+		 * Creates the listener that deregisters a WAR when its Tomcat begins to stop, and
+		 * delays the shutdown for the grace period.
+		 */
 		@Bean
 		TomcatStop rosterTomcatStop(ServletContext servletContext, GracefulDeregistration deregistration) {
 			return new TomcatStop(servletContext, deregistration);

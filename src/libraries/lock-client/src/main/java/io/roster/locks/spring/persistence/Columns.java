@@ -35,8 +35,9 @@ final class Columns {
 	}
 
 	/**
-	 * Returns whether a property only reads columns that another property writes, such as
-	 * the id of an association. The session's own writes leave such a property outdated.
+	 * Returns whether a property is not writable and has columns that are all written by
+	 * other properties, such as the id of an association. The session's own writes leave
+	 * such a property outdated.
 	 */
 	static boolean isReadOnlyDuplicate(AttributeMapping property, List<Property> allProperties) {
 		if (isWritable(property)) {

@@ -50,7 +50,9 @@ final class EntityRefresh {
 	/**
 	 * Adds an entity to this refresh, and remembers the state of the loaded entities to
 	 * which the refresh can cascade. Adds nothing if the entity is read-only, or if it or
-	 * a cascade target has a filtered collection or cannot be refreshed safely.
+	 * a cascade target has a filtered collection or is not
+	 * {@linkplain ManagedEntity#isRefreshable refreshable}, for example because a refresh
+	 * would discard its unsaved changes or change its version.
 	 * @return whether the entity was added
 	 */
 	boolean tryAdd(ManagedEntity root, StoredEntities stored) {

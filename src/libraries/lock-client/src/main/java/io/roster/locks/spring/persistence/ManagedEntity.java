@@ -113,6 +113,10 @@ final class ManagedEntity {
 		return this.entry.getLockMode() == LockMode.WRITE;
 	}
 
+	/**
+	 * Returns whether the session treated the entity as read-only when this view was
+	 * created. Hibernate also loads immutable entities as read-only.
+	 */
 	boolean isReadOnly() {
 		return this.readOnly;
 	}
@@ -185,8 +189,9 @@ final class ManagedEntity {
 	}
 
 	/**
-	 * Returns whether an SQL update of the entity would write the property. With dynamic
-	 * updates, only changed properties are written.
+	 * Returns whether the property has changed or the entity does not use dynamic
+	 * updates, which write only changed properties. Does not check whether the property
+	 * is updatable.
 	 */
 	private boolean isPartOfUpdate(Property property) {
 		return !this.entry.getPersister().isDynamicUpdate() || property.isChanged();
@@ -195,8 +200,9 @@ final class ManagedEntity {
 	/**
 	 * Returns whether the entity can be refreshed without discarding unsaved changes and
 	 * without changing its version. The entity must have a row and one of the
-	 * {@link #REFRESHABLE_MODES}. A mutable entity that was loaded read-only never
-	 * qualifies, because its changes cannot be detected.
+	 * {@link #REFRESHABLE_MODES}, and the copy must not {@linkplain #hasOtherVersionThan
+	 * have another version}. A mutable entity that was loaded read-only never qualifies,
+	 * because its changes cannot be detected.
 	 * @param copy the entity as read from the database, or {@code null} if its row was
 	 * not found, in which case every change counts as unsaved
 	 */

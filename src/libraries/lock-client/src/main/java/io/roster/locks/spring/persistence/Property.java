@@ -116,7 +116,8 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	 * the value has changed in the database, and the current value differs from it. A
 	 * conflict fails the call, so a difference is ignored if it may have another cause: a
 	 * restriction on a collection or, if neither the loaded nor the stored value is
-	 * {@code null}, a column that alters values.
+	 * {@code null}, a column whose values may be read back differently than they were
+	 * written, such as a rounded number or time.
 	 */
 	boolean conflictsWith(@Nullable Object stored) {
 		if (!isChangedInDatabase(stored) || ValueComparison.AS_STORED.isSame(this.mapping, this.current, stored)) {

@@ -337,9 +337,9 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Removes detached entities from any tracking set that has grown to more than twice
-	 * the size of the session. This frees the entities of a batch job that clears its
-	 * session periodically.
+	 * Removes detached entities from each of {@link #readDuringCall}, {@link #checked}
+	 * and {@link #inspected} that has grown to more than twice the size of the session.
+	 * This frees the entities of a batch job that clears its session periodically.
 	 */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();

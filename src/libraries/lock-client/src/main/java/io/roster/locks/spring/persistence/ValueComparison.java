@@ -159,8 +159,9 @@ enum ValueComparison {
 	/**
 	 * Returns whether two collections or maps, or Hibernate's snapshots of them, have
 	 * equal non-null elements. Positions and keys matter only if the mapping has an
-	 * index. If the second value has not been fetched, they are equal only under
-	 * {@link #AS_STORED}.
+	 * index. Without an index, collections of entities are compared only by their size
+	 * and their set of entity keys. If the second value has not been fetched, they are
+	 * equal only under {@link #AS_STORED}.
 	 */
 	boolean hasSameElements(PluralAttributeMapping mapping, @Nullable Object first, @Nullable Object second) {
 		if (!isFetched(second)) {

@@ -23,7 +23,7 @@ final class CallOrigin {
 
 	private static final String BEAN_NAME_ATTRIBUTE = ORIGIN_ATTRIBUTE + ".beanName";
 
-	/** The occurrence, if the call comes from a locked task. */
+	/** The scheduled run that makes the call, if it comes from a locked task. */
 	final @Nullable Occurrence occurrence;
 
 	/** Whether the call is known to come from a scheduled task. */

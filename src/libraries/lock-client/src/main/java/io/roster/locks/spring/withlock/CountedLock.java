@@ -44,7 +44,8 @@ final class CountedLock {
 	final Map<String, Object> fencedBy = new ConcurrentHashMap<>();
 
 	/**
-	 * A future that completes when the last reference has been released.
+	 * A future that completes when the last reference has been released. Its value is
+	 * always {@code true}.
 	 */
 	final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 

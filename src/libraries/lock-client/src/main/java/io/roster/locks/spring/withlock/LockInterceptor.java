@@ -103,11 +103,12 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * and claims the occurrence, which may block. Warns if a task may run in every
 	 * instance.
 	 * <p>
-	 * Standby mode affects only scheduled methods, and methods with {@code ifBusy = SKIP}
-	 * that a task calls.
+	 * In standby mode, this instance leaves scheduled tasks to other instances. This
+	 * affects only scheduled methods, and methods with {@code ifBusy = SKIP} that a task
+	 * calls.
 	 * @return the call, or {@code null} if the method must not run now because of standby
 	 * mode, because another instance has claimed the occurrence, or because the
-	 * occurrence is postponed
+	 * occurrence is postponed until the lock service responds
 	 * @throws IllegalStateException if a scheduled method is called directly in standby
 	 * mode and may not be skipped
 	 */
@@ -140,8 +141,9 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	/**
 	 * Binds the origin's occurrence to the method and returns it, if the method is the
-	 * scheduled task itself. Returns {@code null} if there is no occurrence or the method
-	 * is merely called by the task.
+	 * scheduled task itself. An occurrence is one due run of a task, and its first
+	 * binding determines the name under which it is claimed. Returns {@code null} if
+	 * there is no occurrence or the method is merely called by the task.
 	 */
 	private @Nullable Occurrence bindOccurrence(LockedMethod method, MethodInvocation invocation, CallOrigin origin,
 			List<String> names) {

@@ -134,7 +134,9 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 
 	/**
 	 * Registers each locked task of a bean, recording the bean name and every description
-	 * that Spring may give to the task's runnable.
+	 * that Spring may give to the task's runnable: the method name qualified by the
+	 * declaring class, the bean's class and, for an interface method, the interface and
+	 * {@link #JDK_PROXY}.
 	 */
 	private void registerTasks(String beanName, Class<?> beanClass) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
@@ -176,7 +178,8 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	/**
 	 * Returns whether a runnable calls a locked task. Spring's runnables expose their
 	 * method only through {@code toString()}, which the Actuator also shows. For a
-	 * reactive method, that text names the class of the proxy.
+	 * reactive method, that text names the class of the proxy, so a CGLIB suffix is
+	 * ignored and the class of a JDK proxy is matched as {@link #JDK_PROXY}.
 	 */
 	boolean contains(Runnable task) {
 		String description = task.toString()
@@ -186,11 +189,12 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	}
 
 	/**
-	 * Returns the name of the lock that stores the claims of a task. The name consists of
-	 * the simple class name, the method name, and a hash of the lock names and the rate.
-	 * Instances of all releases must compute the same name, so the bean name replaces the
-	 * class name, and enters the hash, only if several beans have the same
-	 * {@linkplain #getTaskKey task key}.
+	 * Returns the name of the lock that stores the claims of a task, which decide which
+	 * instance runs each scheduled occurrence. The name consists of the simple class
+	 * name, the method name, and a hash of the lock names and the rate. Instances of all
+	 * releases must compute the same name, so the bean name replaces the class name, and
+	 * enters the hash, only if several beans have the same {@linkplain #getTaskKey task
+	 * key}.
 	 */
 	String claimName(Method method, String beanName, List<String> locks, Duration rate) {
 		String owner = method.getDeclaringClass().getSimpleName();

@@ -274,8 +274,9 @@ final class Occurrence {
 
 	/**
 	 * Returns the minimum time to keep a lock that is granted now. For a claimed
-	 * occurrence, the declared time may be shortened so that the lock is free for the
-	 * next occurrence.
+	 * occurrence, the declared time is shortened if necessary to end two seconds before
+	 * the next occurrence, so that the lock is free by then. A time that is longer than
+	 * the interval is meant to skip occurrences, and is not shortened.
 	 */
 	Duration keepAtLeast() {
 		Duration declared = target().method().keepAtLeast();

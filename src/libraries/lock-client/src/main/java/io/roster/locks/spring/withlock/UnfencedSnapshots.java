@@ -33,8 +33,8 @@ final class UnfencedSnapshots {
 	/**
 	 * Checks each JDBC connection among the resources of a transaction.
 	 * @param failOnSnapshot {@code true} to fail if the transaction may already have a
-	 * snapshot, or {@code false} to warn, once per method, if the isolation level is
-	 * {@code REPEATABLE_READ} or higher
+	 * snapshot, without checking its isolation level, or {@code false} to warn, once per
+	 * method, if the isolation level is {@code REPEATABLE_READ} or higher
 	 * @throws IllegalStateException if the transaction is rejected or a connection cannot
 	 * be checked
 	 */

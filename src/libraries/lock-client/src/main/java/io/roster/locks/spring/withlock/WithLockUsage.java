@@ -63,9 +63,10 @@ public final class WithLockUsage {
 	}
 
 	/**
-	 * Searches the types of lazy and scoped beans, and calls {@link #markFound()} if one
-	 * of them has a locked method. Waiting for their creation could be too late, because
-	 * they may be created inside a transaction.
+	 * Searches the types of all beans that have no singleton instance yet, such as lazy
+	 * and scoped beans, and calls {@link #markFound()} if one of them has a locked
+	 * method. Waiting for their creation could be too late, because they may be created
+	 * inside a transaction.
 	 */
 	void searchUncreatedBeans(Predicate<Class<?>> hasLockedMethod) {
 		for (String name : this.beans.getBeanNamesForType(Object.class, true, false)) {
