@@ -19,7 +19,10 @@ import feign.Response;
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -248,11 +251,14 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 */
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
+		private static final Logger logger = LoggerFactory.getLogger(FailoverFeignClient.class);
+
 		/**
 		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient}
 		 * or {@link RetryableFeignBlockingLoadBalancerClient}. The replacement uses the
-		 * same delegate. Returns all other beans unchanged, including subclasses, which
-		 * would lose their overrides.
+		 * same delegate. Returns all other beans unchanged. A subclass or an AOP proxy of
+		 * these clients would lose its overrides or its advice, so it is kept with a
+		 * warning.
 		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
@@ -262,7 +268,21 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			if (bean.getClass() == FeignBlockingLoadBalancerClient.class) {
 				return createFailoverClient(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
 			}
+			if (bean instanceof Client && isLoadBalancing(AopUtils.getTargetClass(bean))) {
+				logger.warn("The Feign client '{}' is a subclass or has AOP advice, so Roster leaves it unchanged. "
+						+ "Its calls have no failover by Roster, and do not forward lanes. "
+						+ "To get both, move your code into a RequestInterceptor or a Capability", name);
+			}
 			return bean;
+		}
+
+		/**
+		 * Returns whether a class is, or extends, one of Spring Cloud's two
+		 * load-balancing clients.
+		 */
+		private static boolean isLoadBalancing(Class<?> type) {
+			return FeignBlockingLoadBalancerClient.class.isAssignableFrom(type)
+					|| RetryableFeignBlockingLoadBalancerClient.class.isAssignableFrom(type);
 		}
 
 		/**

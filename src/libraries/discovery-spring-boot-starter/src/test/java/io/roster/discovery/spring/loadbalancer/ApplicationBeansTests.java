@@ -18,13 +18,17 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -167,6 +171,22 @@ class ApplicationBeansTests {
 				List.of()) {
 		};
 		assertThat(context.getAutowireCapableBeanFactory().initializeBean(subclass, "ownClient")).isSameAs(subclass);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	@ExtendWith(OutputCaptureExtension.class)
+	void anAdvisedFeignClientIsKeptWithAWarning(boolean proxyTargetClass, CapturedOutput log) {
+		Client delegate = ((FeignBlockingLoadBalancerClient) context.getBean(Client.class)).getDelegate();
+		LoadBalancedRetryFactory retries = new LoadBalancedRetryFactory() {
+		};
+		ProxyFactory factory = new ProxyFactory(
+				new RetryableFeignBlockingLoadBalancerClient(delegate, context.getBean(LoadBalancerClient.class),
+						retries, context.getBean(LoadBalancerClientFactory.class), List.of()));
+		factory.setProxyTargetClass(proxyTargetClass);
+		Object proxy = factory.getProxy();
+		assertThat(context.getAutowireCapableBeanFactory().initializeBean(proxy, "advised")).isSameAs(proxy);
+		assertThat(log).contains("The Feign client 'advised'", "no failover");
 	}
 
 	@Test
