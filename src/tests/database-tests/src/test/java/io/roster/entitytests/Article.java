@@ -13,6 +13,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.JoinColumn;
 import jakarta.persistence.Lob;
+import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MappedSuperclass;
 import jakarta.persistence.OneToMany;
@@ -40,6 +41,15 @@ abstract class Article {
 	@Entity(name = "Dynamic")
 	@DynamicUpdate
 	static class Dynamic extends Article {
+
+	}
+
+	/** A list without an order, which may contain an entity several times. */
+	@Entity(name = "Kit")
+	static class Kit extends Article {
+
+		@ManyToMany
+		List<Dynamic> parts = new ArrayList<>();
 
 	}
 

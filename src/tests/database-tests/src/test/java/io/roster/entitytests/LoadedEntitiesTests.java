@@ -343,6 +343,24 @@ class LoadedEntitiesTests {
 		assertThat(this.store.number("select stock from shelf")).isEqualTo(2);
 	}
 
+	@Test
+	void aListWithOtherRepetitionsOfTheSameEntitiesIsRefreshed() {
+		Article.Dynamic pen = persist(new Article.Dynamic());
+		Article.Dynamic ink = persist(new Article.Dynamic());
+		Article.Kit saved = new Article.Kit();
+		saved.parts.addAll(List.of(pen, pen, ink));
+		withLoaded(saved, (kit) -> {
+			assertThat(kit.parts).hasSize(3);
+			this.store.asOtherWriter(() -> {
+				List<Article.Dynamic> parts = find(saved).parts;
+				parts.remove(find(pen));
+				parts.add(find(ink));
+			});
+			this.store.methods.locked(kit, NOTHING);
+			assertThat(kit.parts).extracting((part) -> part.id).containsExactlyInAnyOrder(pen.id, ink.id, ink.id);
+		});
+	}
+
 	/** Saves an entity, and runs a request that has loaded it again. */
 	private <T> void withLoaded(T entity, Consumer<T> request) {
 		persist(entity);

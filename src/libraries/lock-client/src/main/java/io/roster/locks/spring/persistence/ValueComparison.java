@@ -6,12 +6,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityKey;
@@ -159,9 +158,8 @@ enum ValueComparison {
 	/**
 	 * Returns whether two collections or maps, or Hibernate's snapshots of them, have
 	 * equal non-null elements. Positions and keys matter only if the mapping has an
-	 * index. Without an index, collections of entities are compared only by their size
-	 * and their set of entity keys. If the second value has not been fetched, they are
-	 * equal only under {@link #AS_STORED}.
+	 * index. Entities are compared by key. If the second value has not been fetched, the
+	 * two are equal only under {@link #AS_STORED}.
 	 */
 	boolean hasSameElements(PluralAttributeMapping mapping, @Nullable Object first, @Nullable Object second) {
 		if (!isFetched(second)) {
@@ -174,7 +172,7 @@ enum ValueComparison {
 		}
 		if (mapping.getIndexDescriptor() == null
 				&& mapping.getElementDescriptor() instanceof EntityValuedModelPart type) {
-			return keysOf(type, expected).equals(keysOf(type, unmatched));
+			return countKeys(type, expected).equals(countKeys(type, unmatched));
 		}
 		for (Element element : expected) {
 			if (!removeMatch(mapping, element, unmatched)) {
@@ -185,14 +183,14 @@ enum ValueComparison {
 	}
 
 	/**
-	 * Returns the {@linkplain #keyOf entity keys} of the elements' values.
+	 * Returns how often each {@linkplain #keyOf entity key} occurs among the elements.
 	 */
-	private static Set<@Nullable Object> keysOf(EntityValuedModelPart type, Collection<Element> elements) {
-		Set<@Nullable Object> keys = new HashSet<>();
+	private static Map<@Nullable Object, Integer> countKeys(EntityValuedModelPart type, Collection<Element> elements) {
+		Map<@Nullable Object, Integer> counts = new HashMap<>();
 		for (Element element : elements) {
-			keys.add(keyOf(type, element.value()));
+			counts.merge(keyOf(type, element.value()), 1, Integer::sum);
 		}
-		return keys;
+		return counts;
 	}
 
 	/**
