@@ -33,7 +33,8 @@ class CallReports {
 
 	/**
 	 * Starts to time a call.
-	 * @param route the route of the call, or {@code null} if the API has no such call
+	 * @param route the route of the call, or {@code null} if the API has no such call, in
+	 * which case the timer's {@code uri} tag is {@code UNKNOWN}
 	 * @return a callback that accepts the response status, records the duration, and
 	 * writes the audit log
 	 */

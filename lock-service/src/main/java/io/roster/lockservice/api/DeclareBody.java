@@ -32,6 +32,7 @@ record DeclareBody(
 
 	/**
 	 * Returns the number of permits, which defaults to 1 unless the lock is a semaphore.
+	 * Does not check the range.
 	 * @throws InvalidRequestException if the value is not an integer, or is missing for a
 	 * semaphore
 	 */

@@ -60,8 +60,8 @@ final class LeaseResponses {
 	}
 
 	/**
-	 * Returns the error response to a declaration that was rejected because the lock is
-	 * in use. The response includes the current kind and permits.
+	 * Returns the 409 response to a declaration that was rejected because the lock is in
+	 * use. The response includes the current kind and permits.
 	 */
 	static ResponseEntity<Object> inUse(DeclareResult.InUse inUse) {
 		String fact;

@@ -170,7 +170,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	/**
 	 * Warns about each excluded file whose name begins with the application's name and a
 	 * dot or a hyphen, because {@code --prune} deletes the values that only this file
-	 * defines.
+	 * defines. Does not check whether the diff has deletions.
 	 */
 	private void warnOfExcludedFiles(ConfigDiff diff) {
 		for (String name : this.excluded) {

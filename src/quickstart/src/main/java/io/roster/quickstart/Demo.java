@@ -55,8 +55,8 @@ final class Demo {
 
 	/**
 	 * Prepares the folder, unpacks the jars, starts all members and applications, waits
-	 * up to three minutes until they are ready, and prints their addresses. Also starts
-	 * printing changes of the members' roles and of the registrations.
+	 * up to three minutes until they are ready, and prints their addresses. While
+	 * waiting, starts printing changes of the members' roles and of the registrations.
 	 * @param archiveClasses whether to write a class archive in the background, which
 	 * speeds up the next start
 	 * @throws DemoException if a jar is missing, a port is in use, or a process does not

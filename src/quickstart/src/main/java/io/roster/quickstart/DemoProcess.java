@@ -73,8 +73,9 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	}
 
 	/**
-	 * Describes how the process exited, for example "was killed (SIGKILL)". As in shells,
-	 * the exit code after a signal is 128 plus the signal number.
+	 * Describes how the process exited, for example "was killed (SIGKILL)". Names the
+	 * signal for SIGKILL and SIGTERM, and the exit code otherwise. As in shells, the exit
+	 * code after a signal is 128 plus the signal number.
 	 */
 	String describeExit() {
 		int code = this.process.exitValue();

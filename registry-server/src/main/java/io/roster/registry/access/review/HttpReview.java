@@ -34,7 +34,8 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 	/**
 	 * Returns a single note if the server requires no credentials. Otherwise reports the
 	 * use of the public demo key, a session key with too few distinct characters, a
-	 * missing JWT audience, and unencrypted HTTP on the network.
+	 * missing JWT audience, and unencrypted HTTP on the network. HTTP counts as
+	 * unencrypted if TLS is disabled or {@code roster.access.plain-port} is set.
 	 */
 	List<Finding> findings() {
 		if (this.isOpen) {

@@ -109,7 +109,8 @@ final class DnsAnswers {
 	 * Answers a query received over UDP.
 	 * @param query the encoded query
 	 * @return the encoded response, truncated and flagged TC if it exceeds the size that
-	 * the client accepts, or {@code null} if the message must be ignored
+	 * the client accepts (its EDNS payload size, clamped to between 512 and 8192 bytes,
+	 * or 512 without EDNS), or {@code null} if the message must be ignored
 	 */
 	byte @Nullable [] answerUdp(byte[] query) {
 		return answer(query, (parsedQuery) -> {
@@ -133,7 +134,7 @@ final class DnsAnswers {
 	/**
 	 * Parses a query and returns the encoded response, truncated to the size limit. As in
 	 * BIND, Unbound and CoreDNS, a malformed query receives an error response if its
-	 * header is readable.
+	 * header is readable: FORMERR, or NOTIMP if the opcode is not QUERY.
 	 * <p>
 	 * Returns {@code null} if the message has no header or is itself a response.
 	 * Answering responses could make two servers exchange errors forever.

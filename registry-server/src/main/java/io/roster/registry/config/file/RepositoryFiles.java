@@ -74,7 +74,8 @@ public final class RepositoryFiles {
 
 	/**
 	 * Returns whether a file name without its extension is the name of the application,
-	 * optionally followed by a dash and a profile.
+	 * optionally followed by a dash and a profile. The profile must not be empty or end
+	 * with a dash.
 	 */
 	private static boolean belongsTo(String application, String stem) {
 		return stem.equals(application) || (stem.startsWith(application + "-") && !stem.endsWith("-"));

@@ -83,7 +83,8 @@ final class ZnodeRestore {
 	/**
 	 * Creates the znode if it is missing, or updates it if its data differs from the
 	 * backup and the scope allows overwriting it. The current data may be large, so it is
-	 * read only if it has the same length.
+	 * read only if it has the same length. If the stat could not be read, returns that
+	 * failure without writing.
 	 * @param current the reply to the request for the znode's current stat
 	 */
 	private CompletableFuture<ZnodeResult> createOrUpdate(StoredZnode znode, Reply current) {
@@ -176,11 +177,11 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Returns whether the given znode holds a lock declaration. In this installation's
-	 * tree of locks, and at its roots of instances and services, any data that parses as
-	 * a declaration qualifies. Elsewhere, the data must be exactly what a lock-service
-	 * with a different root would write. Configuration, and data of more than 100 bytes,
-	 * never qualify.
+	 * Returns whether the given znode holds a lock declaration. Any data that parses as a
+	 * declaration qualifies where applications may write: in this installation's tree of
+	 * locks, and at its roots of instances and services, but not below those two.
+	 * Elsewhere, the data must be exactly what a lock-service with a different root would
+	 * write. Configuration, and data of more than 100 bytes, never qualify.
 	 */
 	private boolean isLock(StoredZnode znode) {
 		if (znode.size() == 0 || znode.size() > 100 || this.scope.isConfiguration(znode.path())) {

@@ -117,7 +117,8 @@ class EnsembleConfigurations {
 
 	/**
 	 * Parses a {@code server.N} line into its view. If the format is not supported, the
-	 * view has no host, ports or role.
+	 * view has no host, ports or role, and its description states that the format is not
+	 * supported.
 	 */
 	private static ConfigurationView.Server parseServer(String line, List<String> sources) {
 		int equals = line.indexOf('=');

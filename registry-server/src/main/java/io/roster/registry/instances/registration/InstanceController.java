@@ -100,8 +100,9 @@ class InstanceController {
 	/**
 	 * Applies the edit in one transaction with the change log entry. Uses
 	 * {@link Registrations} if the edit must also be stored in the registration record,
-	 * and otherwise writes the instance znode directly. Completes with the edited
-	 * instance once this replica sees the change.
+	 * which is the case if a client of another protocol or a health check can overwrite
+	 * the instance znode. Otherwise writes the instance znode directly. Completes with
+	 * the edited instance once this replica sees the change.
 	 */
 	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op changeLogEntry) {
 		if (this.clientStates.keepsOperatorEdits(instance)) {

@@ -55,7 +55,7 @@ public final class UsageWait {
 
 	/**
 	 * Returns whether the server that sent this application's configuration supports
-	 * usage reports.
+	 * usage reports, as shown by the presence of the {@code instances} field.
 	 */
 	public static boolean isSupported(JsonObject application) {
 		return application.has("instances");
@@ -184,8 +184,8 @@ public final class UsageWait {
 
 	/**
 	 * Prints the usage summary of one property or deletion, in yellow unless all
-	 * instances use it, followed by the instances that do not. Names the application if
-	 * several were edited.
+	 * instances use it, followed by examples of the instances that do not. Names the
+	 * application if several were edited.
 	 */
 	private void print(ConfigEdit edit, ValueUsage usage) {
 		String subject = (edit.value() == null) ? "The deletion of " + edit.key() : edit.key();

@@ -20,7 +20,8 @@ final class CallerEnvironment {
 
 	/**
 	 * The prefix of the variables, numbered from 1, in which the start script saves the
-	 * original environment.
+	 * original environment. Their concatenated values are the Base64 encoding of
+	 * NUL-separated {@code NAME=value} entries.
 	 */
 	private static final String SAVED_PREFIX = "ROSTER_ENVIRONMENT_";
 

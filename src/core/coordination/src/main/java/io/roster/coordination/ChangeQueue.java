@@ -286,7 +286,8 @@ final class ChangeQueue {
 	 * deleted and created, and an unchanged node is not reported.
 	 * <p>
 	 * A creation or write is skipped if the node has since been deleted, if its part of
-	 * the tree has since been requested, or if access to a known node was denied. The
+	 * an on-demand mirror has since been {@linkplain Mirror#read(String) requested} (the
+	 * node is then read with that part), or if access to a known node was denied. The
 	 * last case causes a warning about outdated data. A write to a known node just before
 	 * its deletion is remembered in {@link #finalWrites}.
 	 */

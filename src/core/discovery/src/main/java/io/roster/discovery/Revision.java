@@ -42,8 +42,8 @@ public final class Revision {
 	}
 
 	/**
-	 * Scrambles the bits of a value with the finalizer of SplitMix64 (Steele, Lea, Flood:
-	 * OOPSLA 2014).
+	 * Scrambles the bits of a value with the increment and the finalizer of SplitMix64
+	 * (Steele, Lea, Flood: OOPSLA 2014).
 	 */
 	private static long mix(long value) {
 		long mixed = value + 0x9e3779b97f4a7c15L;

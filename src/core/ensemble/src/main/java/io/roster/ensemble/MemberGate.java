@@ -113,7 +113,7 @@ final class MemberGate implements AutoCloseable {
 	 * users have stored nothing in it, moves it aside, deletes {@code myid} and returns
 	 * {@link MemberData#NONE}.
 	 * @throws MemberStartException if such data has been used and this is not the first
-	 * member
+	 * voting member in the configured server list
 	 */
 	private MemberData inspectData() throws IOException {
 		MemberData found = this.folder.read();

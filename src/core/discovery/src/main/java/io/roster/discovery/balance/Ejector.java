@@ -13,7 +13,9 @@ import io.roster.discovery.balance.AttemptOutcome.Verdict;
  * {@link LeastRequests}. All times are nanoseconds.
  * <p>
  * An ejected instance is <em>paused</em> until it is due for a <em>probe</em>, a request
- * that tests whether it has recovered. It remains ejected until it is readmitted.
+ * that tests whether it has recovered. It remains ejected until it is readmitted. A
+ * request in flight delays the next probe, so that probes do not pile up. A request is
+ * <em>sticky</em> if a sticky session has bound it to its instance.
  *
  * @param <T> the type of an instance
  */
@@ -71,7 +73,7 @@ final class Ejector<T> {
 	 * necessary. Ignores attempts that began before the current pause of the instance.
 	 * Other attempts remove the delay that a request in flight imposes on the next probe,
 	 * but are not evaluated if the outcome is unknown, an early cancellation, or a
-	 * dropped connection of a repeated request to an instance in use.
+	 * dropped connection of a retry to an instance in use.
 	 * <p>
 	 * A normal response or a client error, including 429, counts as a success. So does
 	 * {@link AttemptOutcome#FAILED} if failures are ignored.

@@ -23,7 +23,9 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 
 	/**
 	 * Queues the initial snapshot event for each subscribed service. A subscription to a
-	 * single service receives no event until that service is loaded.
+	 * single service receives no event until that service is loaded. A subscription to
+	 * all services receives one for each service in the index, whether or not it is
+	 * loaded.
 	 * @param index the current instance lists
 	 * @param snapshotFactory the function that creates the snapshot event of a service
 	 */
@@ -44,7 +46,8 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 	 * Otherwise, a subscriber to one service receives only that service's individual
 	 * events. A subscriber to all services receives a snapshot instead of individual
 	 * events for each service that has just been loaded, or whose name-only entry has
-	 * appeared or disappeared.
+	 * appeared or disappeared. Such an entry stands for a service whose name is known,
+	 * but whose instances have not been read.
 	 * @param before the index before the update
 	 * @param update the new index and its events
 	 * @param snapshotFactory the function that creates the snapshot event of a service

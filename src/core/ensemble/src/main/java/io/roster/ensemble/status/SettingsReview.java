@@ -134,7 +134,7 @@ public final class SettingsReview {
 
 	/**
 	 * Adds a warning for each member whose allowed range excludes the requested session
-	 * timeout.
+	 * timeout. Skips members that do not report both bounds.
 	 */
 	private void checkSessionTimeout(Duration requested) {
 		for (MemberSettings member : reportingMembers()) {

@@ -203,8 +203,8 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Returns the viewer role for a safe HTTP method, and the operator role for any
-	 * other.
+	 * Returns the viewer role for a safe HTTP method (GET, HEAD, OPTIONS or TRACE), and
+	 * the operator role for any other.
 	 */
 	private static Role defaultRole(String method) {
 		return ForeignSiteFilter.isSafeMethod(method) ? Role.VIEWER : Role.OPERATOR;

@@ -160,8 +160,10 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 
 	/**
 	 * Closes the least recently active connections with a partly received request, so
-	 * that such requests use at most half of the free capacity. They are also limited to
-	 * half of the threads, because an incomplete body blocks a thread.
+	 * that such requests use at most half of the free capacity: the lower of the request
+	 * limit and the connection limit, minus the other busy connections. These requests
+	 * are also limited to half of the threads, because an incomplete body blocks a
+	 * thread.
 	 */
 	private void closeExcessIncompleteRequests(int maxConnections) {
 		List<NioSocketWrapper> incomplete = awaitingClient(this.busy.stream());
@@ -223,7 +225,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 
 	/**
 	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had
-	 * disconnected. A request that has just been read still gets its response.
+	 * disconnected. A request that has just been read still gets its response. An I/O
+	 * failure is only logged.
 	 */
 	private static void shutdownInput(NioSocketWrapper connection) {
 		SocketChannel channel = connection.getSocket().getIOChannel();

@@ -208,14 +208,14 @@ public final class LeaseResultMapper {
 	}
 
 	/**
-	 * Creates the error response for a lease that belongs to another principal.
+	 * Creates the 403 response for a lease that belongs to another principal.
 	 */
 	private static LockApiResponse notYours() {
 		return LockProblem.NOT_YOUR_LEASE.because("The lease was created by another principal.");
 	}
 
 	/**
-	 * Creates the error response for a lease that no longer exists.
+	 * Creates the 410 response for a lease that no longer exists.
 	 */
 	private static LockApiResponse gone() {
 		return LockProblem.LEASE_GONE.because("The lease has expired, or was released or removed.");

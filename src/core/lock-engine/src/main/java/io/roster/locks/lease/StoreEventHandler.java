@@ -65,9 +65,9 @@ public final class StoreEventHandler {
 
 	/**
 	 * Adds the queue of a new lock, or adds a new node to its queue. If a new lock
-	 * already has a queue, its configuration is marked as outdated and its numbering
-	 * restarts. A child znode whose name is not that of a node only advances the queue's
-	 * numbering.
+	 * already has a queue, its configuration is marked as outdated and its
+	 * {@link Numbering}, which detects gaps in the sequence numbers, restarts. A child
+	 * znode whose name is not that of a node only advances the queue's numbering.
 	 */
 	private void onCreated(StoreEvent.Znode znode) {
 		LockQueue queue = queues().find(znode.lock());
@@ -121,8 +121,8 @@ public final class StoreEventHandler {
 
 	/**
 	 * Removes a deleted node from its queue, unless it must stay until a reply arrives.
-	 * For a deleted lock, removes its retained and hidden nodes, and then the queue if it
-	 * is empty.
+	 * For a deleted lock, removes the nodes that were kept for a reply and those that
+	 * this replica may not read, and then the queue if it is empty.
 	 */
 	private void onDeleted(StoreEvent.Znode znode) {
 		QueueNode node = find(znode);
@@ -167,8 +167,9 @@ public final class StoreEventHandler {
 	}
 
 	/**
-	 * Marks the requests of a lease as synced. If the ensemble was rebuilt, also discards
-	 * all recorded writes and czxids of the lease.
+	 * Marks the requests of a lease as synced, meaning that the queues reflect everything
+	 * that existed when they arrived. If the ensemble has lost its data or was restored,
+	 * also discards all recorded writes and czxids of the lease.
 	 */
 	private static void markSynced(TrackedLease lease, boolean isRebuilt) {
 		lease.requests().forEach((request) -> request.isSynced = true);

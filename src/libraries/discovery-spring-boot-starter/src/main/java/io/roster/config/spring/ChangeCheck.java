@@ -108,9 +108,9 @@ final class ChangeCheck {
 	}
 
 	/**
-	 * Returns the changes that are not refused yet and that the reader is known to read.
-	 * If there are none and the reader is a non-lazy refresh-scoped bean, returns all
-	 * changes that are not refused, because the bean may read any of them.
+	 * Returns the changes that this check has not refused yet and that the reader is
+	 * known to read. If there are none and the reader is a non-lazy refresh-scoped bean,
+	 * returns all changes that are not refused, because the bean may read any of them.
 	 */
 	private List<PropertyChange> findSuspects(PropertyReader reader) {
 		List<PropertyChange> accepted = remainingChangesExcept(Set.of());
@@ -152,10 +152,10 @@ final class ChangeCheck {
 
 	/**
 	 * Searches for transactions without which the reader succeeds, and refuses the first
-	 * such set. Leaves out the previously refused suspects first, then up to
+	 * such set. Leaves out first the suspects that the previous check refused, then up to
 	 * {@link #MAX_SINGLE_TRIALS} single transactions, and then all suspects. For a
-	 * non-lazy refresh-scoped bean, finally leaves out all previously refused changes,
-	 * and then all changes.
+	 * non-lazy refresh-scoped bean, finally leaves out all changes that the previous
+	 * check refused, and then all changes.
 	 * @param suspects the changes that may have caused the failure
 	 * @param failure the reader's exception, which supplies the reason for the refusal
 	 * @return whether such transactions were found

@@ -80,7 +80,8 @@ final class ImportedValues {
 	/**
 	 * Runs a reader's check while the current thread sees the given values with the
 	 * changes applied. Other threads see only the names of these values, because Spring
-	 * Boot caches one list of names for all threads.
+	 * Boot caches one list of names for all threads. Afterwards the thread sees its
+	 * previous values again, which may be those of an enclosing trial.
 	 * @return the reader's exception, or {@code null} if the check succeeds
 	 */
 	@Nullable RuntimeException runTrial(Map<ValueAddress, String> before, List<PropertyChange> changes, PropertyReader reader) {
@@ -102,7 +103,7 @@ final class ImportedValues {
 
 	/**
 	 * Sets the values that the current thread sees, and updates the property names of the
-	 * sources to match.
+	 * sources to match. Does nothing if the thread already has equal trial values.
 	 * @param values the trial values, or {@code null} for the values in use
 	 */
 	private synchronized void setTrialValues(@Nullable Map<ValueAddress, String> values) {

@@ -59,7 +59,8 @@ record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> los
 	}
 
 	/**
-	 * Returns a new, mutable map with the current version of each value.
+	 * Returns a new, mutable map with the current version of each value, including the
+	 * lost ones. A version consists of the text and the zxid.
 	 */
 	Map<ValueAddress, Version> versions() {
 		Map<ValueAddress, Version> versions = new HashMap<>();

@@ -155,8 +155,9 @@ final class ClientLock implements RosterLock {
 	 * the local lock on failure.
 	 * @param leaseRequest the callback that requests the lease
 	 * @return whether the thread now holds the lock
-	 * @throws CannotAcquireLockException if the request fails, or if the thread re-enters
-	 * a lock that it has lost
+	 * @throws CannotAcquireLockException if the request fails with a
+	 * {@link LockException} or an {@link IllegalStateException}, or if the thread
+	 * re-enters a lock that it has lost
 	 */
 	private <E extends Exception> boolean completeAcquisition(CheckedCallable<Optional<HeldLock>, E> leaseRequest)
 			throws E {
@@ -319,6 +320,9 @@ final class ClientLock implements RosterLock {
 		return this.localLock.isLocked() || this.localLock.hasQueuedThreads();
 	}
 
+	/**
+	 * Returns the name of the lock in the form {@code RosterLock[orders]}.
+	 */
 	@Override
 	public String toString() {
 		return "RosterLock[" + this.name + "]";

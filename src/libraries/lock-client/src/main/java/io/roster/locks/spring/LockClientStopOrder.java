@@ -119,7 +119,8 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 	}
 
 	/**
-	 * Adds the named bean and its transitive dependencies to the given set.
+	 * Adds the named bean and its transitive dependencies to the given set. Does not
+	 * resolve aliases.
 	 */
 	private void addWithDependencies(String name, Set<String> names) {
 		if (names.add(name)) {

@@ -50,7 +50,9 @@ import org.springframework.core.annotation.Order;
  * phase. For a WAR, {@link TomcatStop} triggers the first two steps earlier.
  * <p>
  * Every context in a hierarchy has a bean of this class, because any of them may own the
- * web server. The steps are performed only when the application itself stops.
+ * web server. The steps are performed only when the application itself stops. The
+ * <em>serving context</em> is the one whose server is registered or, until a server
+ * starts, the one that defines the {@link ApplicationRegistration} bean.
  */
 // Runs before Spring Cloud, which adds the instance on the same event.
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -79,9 +81,11 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	/**
 	 * Reports a started web server, other than the management server, to the
-	 * registration. The server's context then controls the registration, unless another
-	 * context already does so with a server of its own. Logs a message if the server
-	 * belongs to this bean's own context and another server has been registered instead.
+	 * registration. The server's context becomes the serving context, unless another
+	 * active context already serves with a server of its own. Even then, it takes over if
+	 * the application was registered at this port before any web server was listening
+	 * there. Logs a message if the server belongs to this bean's own context and another
+	 * server has been registered instead.
 	 */
 	@Override
 	public void onApplicationEvent(WebServerInitializedEvent event) {
@@ -140,9 +144,9 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 
 	/**
 	 * Starts deregistering from all registries if the application has not done so yet,
-	 * and either this bean's context owns the registration or the first context with
-	 * discovery is closing. The returned future completes after any grace period, or at
-	 * once if this bean has never started a deregistration.
+	 * and either this bean's context is the serving context or the context that defines
+	 * the {@link ApplicationRegistration} bean is closing. The returned future completes
+	 * after any grace period, or at once if this bean has never started a deregistration.
 	 * <p>
 	 * Later calls return the same future, so that the lifecycle stop waits for a
 	 * deregistration in progress even if the application publishes its events on other

@@ -105,9 +105,9 @@ final class LockedMethod {
 	 * <li>The method must be overridable, and must not be a lifecycle callback.
 	 * <li>There must be one annotation with 1 to 16 names, or with one name if the lock
 	 * is shared.
-	 * <li>The method must not return a stream, or a primitive value if it may be skipped.
-	 * A returned {@link Future} must be a {@link CompletableFuture}, unless the method is
-	 * {@link Async}.
+	 * <li>The method must not return a {@link BaseStream}, or a primitive value if it may
+	 * be skipped. A returned {@link Future} must be a {@link CompletableFuture}, unless
+	 * the method is {@link Async}.
 	 * <li>Fencing needs an exclusive lock, a non-reactive method, the fencing guard and
 	 * Spring JDBC.
 	 * </ul>
@@ -242,7 +242,7 @@ final class LockedMethod {
 	 * depends on {@code ifBusy}: always for {@code SKIP}, never for {@code FAIL}, and by
 	 * default only for the scheduler's first attempt.
 	 * @param isFirstTaskAttempt whether the call is the scheduler's first attempt to run
-	 * the task
+	 * the task, rather than a retry of the same invocation or a direct call
 	 */
 	boolean skipsIfBusy(boolean isFirstTaskAttempt) {
 		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isFirstTaskAttempt);

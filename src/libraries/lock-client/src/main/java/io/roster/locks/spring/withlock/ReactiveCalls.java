@@ -34,8 +34,8 @@ final class ReactiveCalls {
 	 * method, and releases the locks on termination or cancellation. Implements the outer
 	 * advice, which runs outside the transaction.
 	 * @param callFactory creates the call for a subscription, or returns {@code null} to
-	 * skip the method. A {@link Callable} creates the call immediately, so that the call
-	 * cannot be lost to a cancellation
+	 * skip the method. It is a {@link Callable} because Reactor then creates the call
+	 * synchronously on subscription, so that the call cannot be lost to a cancellation
 	 */
 	static Object invokeUnderLock(Callable<@Nullable LockedCall> callFactory, ProxyMethodInvocation invocation) {
 		Flux<Object> values = Flux.usingWhen(Mono.fromCallable(callFactory),
