@@ -2,6 +2,7 @@ package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +42,8 @@ final class ScriptLines {
 			"config set maps zoom 4 --require-use --wait 1s --json", "config export maps --format properties",
 			"lanes share unknown 0%", "events maps --json", "restore script.snapshot /config/maps --dry-run --json",
 			"inspect script.snapshot --list", "teams add red", "teams passwords red --json",
-			"teams passwords red --finish --json", "completion");
+			"teams passwords red --finish --json", "completion", "config apply repository --check --json",
+			"config apply repository --prune --json", "config apply repository --check");
 
 	private final SortedSet<String> lines = new TreeSet<>();
 
@@ -60,6 +62,8 @@ final class ScriptLines {
 		ScriptLines script = new ScriptLines(roster, server);
 		script.registerAndAcquire();
 		Files.writeString(roster.folder().resolve("maps.properties"), "zoom=3\nstyle=dark\n");
+		Path repository = Files.createDirectories(roster.folder().resolve("repository"));
+		Files.writeString(repository.resolve("orders.yml"), "limit: 5\n");
 		for (String command : COMMANDS) {
 			script.run(command);
 		}

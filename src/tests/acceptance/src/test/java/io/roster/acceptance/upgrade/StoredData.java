@@ -245,13 +245,14 @@ final class StoredData {
 					.get(0)
 					.path("path")
 					.asString());
-				Http.get(consumer.uri("/rides"));
-				Awaitility.await("the report of the calls")
-					.atMost(Duration.ofMinutes(1))
-					.until(() -> send("GET", CALLS, "").path("calls").toString().contains("rider"));
+				String dead = register("bikesvc",
+						"{\"address\":\"127.0.0.1\",\"port\":" + FreePorts.next() + ",\"ttl\":\"" + TTL + "\"}");
+				callUntilFailuresAreReported(consumer);
 				callReport = report("rider", "\"calls\"");
 				calls = data(callReport);
 				consumer.stop();
+				send("DELETE", "/api/v1/services/bikesvc/instances/" + dead, "");
+				Awaitility.await("the deregistration").until(() -> instances("bikesvc").size() == 1);
 			}
 			String sequential = data(instances("bikesvc").get(0).path("path").asString());
 			String id = children("/services/bikesvc").get(0).asString();
@@ -269,6 +270,14 @@ final class StoredData {
 			create("/services/bikesvc/" + id, "PERSISTENT", byService);
 		}
 		this.reads.addAll(List.of("/api/v1/services/bikesvc", CALLS));
+	}
+
+	private void callUntilFailuresAreReported(RunningApplication consumer) {
+		Awaitility.await("the failure rate in the report").atMost(Duration.ofMinutes(2)).until(() -> {
+			Http.get(consumer.uri("/rides"));
+			return below("/roster/reports").flatMap(this::below)
+				.anyMatch((path) -> data(path).contains("\"percent\":100"));
+		});
 	}
 
 	/** Returns the path of a report that contains all the words. */
