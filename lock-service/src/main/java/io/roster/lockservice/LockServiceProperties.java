@@ -33,7 +33,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxMetadataChars the maximum length of all keys and values of the metadata
  * together, in characters
  * @param handToHand whether a released lock is granted to the next waiter at this replica
- * before ZooKeeper has committed the release. Disable it only to analyse a fault
+ * before ZooKeeper has committed the release. Disable it to analyse a fault, or if the
+ * machine's clock can stand still
  * @param writesTogether whether concurrent writes share a ZooKeeper transaction. Disable
  * it only to analyse a fault
  */

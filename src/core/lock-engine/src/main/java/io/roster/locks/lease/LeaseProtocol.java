@@ -75,10 +75,11 @@ public final class LeaseProtocol {
 			// The lease has no nodes
 			AcquireRules::answerRemoved, AcquireRules::create, RenewalRules::answerAbsent,
 			// The lease has nodes
-			withNodes(RenewalRules::listNames), withNodes(RenewalRules::find),
-			withNodes(OwnershipRules::deleteIncomplete), withNodes(KindRules::recreateAsOtherKind),
-			withNodes(RenewalRules::refuseOtherTokenOrMode), withNodes(RenewalRules::answerRenewed),
-			withNodes(RenewalRules::renew), withNodes(AcquireRules::answerRevoked), withNodes(AcquireRules::listNames),
+			withNodes(HandOverRules::awaitOtherReplicas), withNodes(RenewalRules::listNames),
+			withNodes(RenewalRules::find), withNodes(OwnershipRules::deleteIncomplete),
+			withNodes(KindRules::recreateAsOtherKind), withNodes(RenewalRules::refuseOtherTokenOrMode),
+			withNodes(RenewalRules::answerRenewed), withNodes(RenewalRules::renew),
+			withNodes(AcquireRules::answerRevoked), withNodes(AcquireRules::listNames),
 			withNodes(KindRules::refuseWrongKind),
 			// An acquire holds its locks, or waits for them
 			withNodes(AcquireRules::grant), withNodes(AcquireRules::refuseToWait), withNodes(AcquireRules::beginWait),
@@ -185,11 +186,13 @@ public final class LeaseProtocol {
 	 * @param resyncCount the number of times that the queues have been fully reloaded
 	 * @param quota the limits for new nodes
 	 * @param tokens the source of the fencing tokens
+	 * @param floorRaisedAt the time at which this replica saw the floor of the tokens
+	 * rise
 	 * @param isRefused tests whether this replica has refused the request of a node, and
 	 * is deleting the node
 	 */
 	public record Conditions(long time, boolean isInSync, int resyncCount, LockQuota quota,
-			FencingTokenCalculator tokens, Predicate<QueueNodeName> isRefused) {
+			FencingTokenCalculator tokens, long floorRaisedAt, Predicate<QueueNodeName> isRefused) {
 
 		/**
 		 * Returns whether the given time has been reached. Compares by difference,

@@ -47,6 +47,8 @@ final class FloorKeeper {
 
 	private volatile FencingTokenCalculator tokens;
 
+	private long raisedAt;
+
 	/**
 	 * The latest transaction of the ensemble that an event has reported.
 	 */
@@ -84,6 +86,11 @@ final class FloorKeeper {
 		this.replica = replica;
 		this.clock = new FloorClock(clock);
 		this.tokens = new FencingTokenCalculator(epoch);
+		this.raisedAt = replica.now();
+	}
+
+	long raisedAt() {
+		return this.raisedAt;
 	}
 
 	FencingTokenCalculator tokens() {
@@ -111,8 +118,7 @@ final class FloorKeeper {
 			addToHistory(written.znode());
 		}
 		else if (event instanceof StoreEvent.Deleted deleted && isFloorZnode(deleted.znode())) {
-			this.tokens = this.tokens.withHistory(this.tokens.history().without(relativePath(deleted.znode())),
-					this.replica.queues());
+			setHistory(this.tokens.history().without(relativePath(deleted.znode())));
 		}
 		else {
 			return event;
@@ -125,8 +131,15 @@ final class FloorKeeper {
 	 * floor rises as a result, the current holders keep their tokens.
 	 */
 	private void addToHistory(StoreEvent.Znode znode) {
-		this.tokens = this.tokens.withHistory(this.tokens.history().with(relativePath(znode), znode.czxid()),
-				this.replica.queues());
+		setHistory(this.tokens.history().with(relativePath(znode), znode.czxid()));
+	}
+
+	private void setHistory(FloorHistory history) {
+		FencingFloor before = this.tokens.floor();
+		this.tokens = this.tokens.withHistory(history, this.replica.queues());
+		if (!this.tokens.floor().equals(before)) {
+			this.raisedAt = this.replica.now();
+		}
 	}
 
 	/**
@@ -147,7 +160,7 @@ final class FloorKeeper {
 				locks.add(znode);
 			}
 		}
-		this.tokens = this.tokens.withHistory(history, this.replica.queues());
+		setHistory(history);
 		FencingFloor stored = history.highest();
 		if (event.isRebuilt() || !stored.equals(this.tokens.floor())) {
 			this.isLossKnown = true;

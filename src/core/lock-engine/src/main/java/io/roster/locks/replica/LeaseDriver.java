@@ -11,6 +11,7 @@ import io.roster.locks.LockEvent;
 import io.roster.locks.OnDeadlock;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.audit.AuditRecords;
+import io.roster.locks.lease.HandOverRules;
 import io.roster.locks.lease.LeaseEvents;
 import io.roster.locks.lease.LockQuota;
 import io.roster.locks.lease.TrackedLease;
@@ -67,6 +68,12 @@ final class LeaseDriver {
 	 * The timers that wake the sleeping leases.
 	 */
 	private final Map<TrackedLease, SerialExecutor.Timer> wakeTimers = new HashMap<>();
+
+	/**
+	 * When the last confirmed write was sent. Each grant follows a write, so the value is
+	 * set before the first handover.
+	 */
+	private long lastWriteSentAt;
 
 	LeaseDriver(Replica replica, StoreReplyHandler replyHandler, LockOptions options, AuditRecords auditRecords,
 			Protocol protocol) {
@@ -198,7 +205,7 @@ final class LeaseDriver {
 	private Step chooseNextStep(TrackedLease lease) {
 		return this.protocol.next(lease, this.state.queues(),
 				new LeaseProtocol.Conditions(this.replica.now(), this.replica.isInSync(), this.replica.resyncCount(),
-						this.quota, this.replica.tokens(), this.state::isRefused));
+						this.quota, this.replica.tokens(), this.replica.floorRaisedAt(), this.state::isRefused));
 	}
 
 	/**
@@ -303,11 +310,15 @@ final class LeaseDriver {
 		}
 		int resyncs = this.replica.resyncCount();
 		this.replyHandler.beforeSend(lease, step, resyncs);
+		long sentAt = this.replica.now();
 		this.replica.store.send(request, (reply) -> {
 			if (step instanceof Step.Create create) {
 				this.quota.endCreate(create);
 			}
 			boolean wasDisconnected = !this.replica.isInSync() || this.replica.resyncCount() != resyncs;
+			if (reply.isDone() && isWrite(step)) {
+				this.lastWriteSentAt = sentAt;
+			}
 			RuntimeException failure = this.replyHandler.handle(lease, reply, wasDisconnected);
 			if (failure != null) {
 				failAll(lease, failure);
@@ -317,6 +328,10 @@ final class LeaseDriver {
 			}
 		});
 		handOverIfReleased(lease, step);
+	}
+
+	private static boolean isWrite(Step step) {
+		return step instanceof Step.Create || step instanceof Step.Renew || step instanceof Step.Delete;
 	}
 
 	/**
@@ -373,16 +388,17 @@ final class LeaseDriver {
 	 * and cannot delete X, because a call only deletes a node that no other call has
 	 * written to.
 	 * <p>
-	 * Only a lease that this replica has granted is handed over. Another replica may have
-	 * granted the lease after a raise of the floor that this replica has not seen yet,
-	 * and X would then receive a lower token.
+	 * The {@link HandOverRules} give X a higher token than the released lease had.
+	 * Replicas up to 0.1.0-preview.5 do not follow those rules, so a lease that only
+	 * another replica has granted is not handed over.
 	 */
 	private void handOverIfReleased(TrackedLease lease, Step.StoreStep step) {
 		if (!(step instanceof Step.Delete delete) || delete.reason() != Step.Reason.RELEASED) {
 			return;
 		}
 		boolean mayHandOver = this.options.handToHand() && this.replica.isInSync() && this.replica.store.isConnected();
-		if (mayHandOver && delete.nodes().stream().allMatch(lease::wasGrantedHere)) {
+		boolean knowsFloor = this.protocol.knowsFloor(this.replica.now() - this.lastWriteSentAt);
+		if (mayHandOver && knowsFloor && delete.nodes().stream().allMatch(lease::wasGrantedHere)) {
 			this.state.handOver(delete.nodes());
 		}
 	}
@@ -423,6 +439,10 @@ final class LeaseDriver {
 	interface Protocol {
 
 		Step next(TrackedLease lease, Queues queues, LeaseProtocol.Conditions conditions);
+
+		default boolean knowsFloor(long nanosSinceWrite) {
+			return HandOverRules.knowsFloor(nanosSinceWrite);
+		}
 
 	}
 

@@ -317,4 +317,11 @@ final class Replica {
 		return this.floor.tokens();
 	}
 
+	/**
+	 * Returns the time at which this replica started, or last saw the floor rise.
+	 */
+	long floorRaisedAt() {
+		return this.floor.raisedAt();
+	}
+
 }

@@ -83,7 +83,7 @@ abstract class AbstractOneLeaseTests {
 
 	Step next() {
 		return LeaseProtocol.next(this.lease, this.state.queues(), new LeaseProtocol.Conditions(this.now, this.isInSync,
-				this.resyncs, this.quota, new FencingTokenCalculator(0), this.state::isRefused));
+				this.resyncs, this.quota, new FencingTokenCalculator(0), 0, this.state::isRefused));
 	}
 
 	<S extends Step.StoreStep> S ask(Class<S> type) {

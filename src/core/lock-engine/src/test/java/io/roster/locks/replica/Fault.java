@@ -104,8 +104,9 @@ enum Fault implements LeaseDriver.Protocol {
 		@Override
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			Step step = super.next(lease, queues, now);
-			Step soon = super.next(lease, queues, new Conditions(now.time() + Simulation.TTL.toNanos() / 2,
-					now.isInSync(), now.resyncCount(), now.quota(), now.tokens(), now.isRefused()));
+			Step soon = super.next(lease, queues,
+					new Conditions(now.time() + Simulation.TTL.toNanos() / 2, now.isInSync(), now.resyncCount(),
+							now.quota(), now.tokens(), now.floorRaisedAt(), now.isRefused()));
 			return (step instanceof Step.Sleep && isExpiry(soon)) ? soon : step;
 		}
 	},
@@ -124,8 +125,10 @@ enum Fault implements LeaseDriver.Protocol {
 	OTHER_EPOCH {
 		@Override
 		public Step next(TrackedLease lease, Queues queues, Conditions now) {
-			return super.next(lease, queues, new Conditions(now.time(), now.isInSync(), now.resyncCount(), now.quota(),
-					new FencingTokenCalculator(Objects.hashCode(lease.id()) & 1), now.isRefused()));
+			return super.next(lease, queues,
+					new Conditions(now.time(), now.isInSync(), now.resyncCount(), now.quota(),
+							new FencingTokenCalculator(Objects.hashCode(lease.id()) & 1), now.floorRaisedAt(),
+							now.isRefused()));
 		}
 	},
 

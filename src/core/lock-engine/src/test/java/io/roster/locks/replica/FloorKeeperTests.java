@@ -135,6 +135,49 @@ class FloorKeeperTests {
 		assertThat(token(Results.held(TestReplica.get(third)))).isGreaterThan(before);
 	}
 
+	/** The second holder gets its grant from both replicas, with different floors. */
+	@Test
+	void tokensRiseWhenACutOffReplicaHasGrantedTheReleasedLeaseToo() throws Exception {
+		TestReplica cutOff = start();
+		UUID second = UUID.randomUUID();
+		cutOff.time.stop();
+		cutOff.held("lock", this.holder);
+		CompletableFuture<AcquireResult> lostAnswer = cutOff.acquire("lock", second, TestReplica.LONG);
+		CompletableFuture<AcquireResult> third = cutOff.acquire("lock", UUID.randomUUID(), TestReplica.LONG);
+		cutOff.awaitPlaces("lock", 3);
+		cutOff.awaitReplies();
+		cutOff.link.holdAnswers();
+
+		TestReplica other = start();
+		CompletableFuture<?> released = cutOff.locks.release("lock", this.holder);
+		long lower = token(Results.held(TestReplica.get(lostAnswer)));
+		long higher = token(Results.held(TestReplica.get(other.acquire("lock", second, TestReplica.LONG))));
+		assertThat(higher).isGreaterThan(lower);
+		cutOff.time.resume();
+		CompletableFuture<?> releasedToo = cutOff.locks.release("lock", second);
+		cutOff.link.passAnswers();
+		TestReplica.get(CompletableFuture.allOf(released, releasedToo));
+		assertThat(token(Results.held(TestReplica.get(third)))).isGreaterThan(higher);
+	}
+
+	@Test
+	void aRaiseDelaysOnlyTheGrantsOfOlderLeases() throws Exception {
+		TestReplica replica = start();
+		replica.time.stop();
+		String token = replica.held("lock", this.holder).fencingToken();
+		CompletableFuture<AcquireResult> older = replica.acquire("lock", UUID.randomUUID(), TestReplica.LONG);
+		replica.awaitPlaces("lock", 2);
+		start();
+
+		replica.held("other", UUID.randomUUID());
+		Results.renewed(replica.renew("lock", this.holder, token));
+		replica.release("lock", this.holder);
+		replica.awaitReplies();
+		assertThat(older).isNotDone();
+		replica.time.advance(Duration.ofSeconds(1));
+		Results.held(TestReplica.get(older));
+	}
+
 	@Test
 	void basesAreDeletedWhenNoLeaseCanUseThem() throws Exception {
 		start();

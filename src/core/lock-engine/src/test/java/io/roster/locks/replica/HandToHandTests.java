@@ -39,6 +39,8 @@ class HandToHandTests extends AbstractReplicasTests {
 
 	@BeforeEach
 	void knowTheLock() throws Exception {
+		// A replica hands over only shortly after its last write.
+		this.a.time.stop();
 		UUID before = UUID.randomUUID();
 		this.a.held(this.lock, before);
 		this.a.release(this.lock, before);
@@ -169,6 +171,7 @@ class HandToHandTests extends AbstractReplicasTests {
 		assertThat(nodes()).hasSize(2);
 		assertThat(Results.renewed(this.b.renew(this.lock, this.second, held.fencingToken())).state())
 			.isEqualTo(LeaseState.HELD);
+		this.a.time.resume();
 		this.a.link.accepting();
 		assertThat(TestReplica.get(release)).isEqualTo(ReleaseResult.RELEASED);
 		assertThat(nodes()).singleElement().asString().contains(this.second.toString());
@@ -331,7 +334,8 @@ class HandToHandTests extends AbstractReplicasTests {
 	void aWaiterThatLeavesCountsUntilItsDeleteIsCommitted() throws Exception {
 		this.b.held(this.lock, this.first);
 		this.a.awaitPlaces(this.lock, 1);
-		this.a.waiting(this.lock, this.second);
+		CompletableFuture<AcquireResult> unusedCall = waiter(this.a, this.second, 2);
+		this.a.awaitReplies();
 		CompletableFuture<AcquireResult> next = waiter(this.a, this.third, 3);
 		CompletableFuture<ReleaseResult> unused = releaseAndHold(this.second);
 		assertThat(next).isNotDone();
@@ -352,7 +356,7 @@ class HandToHandTests extends AbstractReplicasTests {
 		this.a.time.advance(Duration.ofSeconds(11));
 		this.a.awaitRequest(Link.WRITE);
 		CompletableFuture<ReleaseResult> release = this.a.locks.release(this.lock, this.first);
-		assertShows(this.a, this.second, 0);
+		assertShows(this.a, this.first, 1);
 		assertThat(next).isNotDone();
 		this.a.link.passRequests();
 		TestReplica.get(release);

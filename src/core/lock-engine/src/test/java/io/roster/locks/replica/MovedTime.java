@@ -23,6 +23,11 @@ final class MovedTime implements LongSupplier {
 		this.base = () -> now;
 	}
 
+	/** Continues as if the clock had never stopped. */
+	void resume() {
+		this.base = System::nanoTime;
+	}
+
 	void advance(Duration by) {
 		this.moved.addAndGet(by.toNanos());
 	}

@@ -298,7 +298,7 @@ final class Simulation {
 	}
 
 	/** One replica. */
-	private final class Node {
+	private final class Node implements LeaseDriver.Protocol {
 
 		private final int number;
 
@@ -328,13 +328,20 @@ final class Simulation {
 		}
 
 		private Replica start() {
-			Replica made = MemoryReplica.over(this.connection, () -> this.time, this::next);
+			Replica made = MemoryReplica.over(this.connection, () -> this.time, this);
 			made.open();
 			return made;
 		}
 
+		/** Hands over at any time if no floor can rise, which provokes more races. */
+		@Override
+		public boolean knowsFloor(long nanosSinceWrite) {
+			return !Simulation.this.hasFloor || LeaseDriver.Protocol.super.knowsFloor(nanosSinceWrite);
+		}
+
 		/** Chooses the next step, and checks it if it is a refusal. */
-		private Step next(TrackedLease lease, Queues queues, Conditions now) {
+		@Override
+		public Step next(TrackedLease lease, Queues queues, Conditions now) {
 			Step step = Simulation.this.fault.next(lease, queues, now);
 			if (Refusals.leavesAChange(step, lease, queues, now)) {
 				note("%s is refused after a write: %s", String.valueOf(lease.id()), step);
