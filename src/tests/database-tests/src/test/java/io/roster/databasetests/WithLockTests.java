@@ -23,6 +23,8 @@ import io.micrometer.observation.ObservationRegistry;
 import io.r2dbc.spi.ConnectionFactories;
 import io.roster.fencing.FencedRow;
 import io.roster.fencing.StaleTokenException;
+import io.roster.locks.Mode;
+import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.DeadlockException;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLostException;
@@ -398,6 +400,26 @@ class WithLockTests {
 			add(two);
 		}
 		assertThat(read).succeedsWithin(BOUND).isEqualTo(1L);
+	}
+
+	@Test
+	void readerOfTheLockClientWaitsForAWriterOfAnUndeclaredLock() throws InterruptedException {
+		String name = "counter-" + this.id;
+		AcquireOptions shared = locks(one).defaults().withMode(Mode.SHARED);
+		CompletableFuture<Optional<HeldLock>> reader;
+		try (HeldLock unused = locks(two).acquire(name)) {
+			CompletableFuture<Optional<HeldLock>> cancelled = locks(one).tryAcquireAsync(name, shared);
+			reader = locks(one).tryAcquireAsync(name, shared);
+			assertThat(locks(one).tryAcquire(name, shared.withMaxWait(Duration.ZERO))).isEmpty();
+			assertThatExceptionOfType(LockTimeoutException.class)
+				.isThrownBy(() -> locks(one).acquire(name, shared.withMaxWait(Duration.ofMillis(100))));
+			assertThat(cancelled.cancel(true)).isTrue();
+			assertThat(reader).isNotDone();
+		}
+		try (HeldLock held = reader.join().orElseThrow()) {
+			assertThat(held.isHeld()).isTrue();
+			assertThat(isFree()).isFalse();
+		}
 	}
 
 	@Test

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * service accepts 1 s to 24 h
  * @param maxWait the maximum time in the queue. May exceed the lock service's limit for a
  * single call, because the client repeats the call and keeps its place
- * @param mode whether the lock is exclusive or shared with other holders
+ * @param mode whether the lock is exclusive or shared with other holders. A shared
+ * request for a mutex waits for the lock, and holds it exclusively. An undeclared lock is
+ * a mutex if a writer found it unused, until its queue is empty
  * @param renewed whether the client renews the lease in the background while the lock is
  * held. If not, the lease ends after its TTL, unless the holder calls
  * {@link HeldLock#renew()}

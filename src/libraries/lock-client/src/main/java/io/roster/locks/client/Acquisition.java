@@ -5,6 +5,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.roster.locks.Mode;
+
 /**
  * An asynchronous attempt to acquire a lock. Repeats the acquire request with the same
  * lease until the lock is granted or the maximum wait has elapsed. No thread is blocked
@@ -14,7 +16,7 @@ final class Acquisition {
 
 	private final LockClient client;
 
-	private final LeaseCalls requests;
+	private volatile LeaseCalls requests;
 
 	/**
 	 * The ticker value at which the maximum wait ends.
@@ -152,8 +154,8 @@ final class Acquisition {
 	 * Handles a refused request. Releases the lease if it is known to be queued, or if an
 	 * earlier request may have left a place in the queue and the response is either a
 	 * conflict or retryable. Then completes with an empty result if the lock is held by
-	 * another lease, and throws the corresponding {@link LockException} for any other
-	 * refusal.
+	 * another lease, and retries if a mutex has rejected a reader. Throws the
+	 * corresponding {@link LockException} for any other refusal.
 	 */
 	private void handleRefusal(ServiceResponse response) {
 		boolean isConflict = response.status() == ServiceResponse.CONFLICT;
@@ -161,11 +163,28 @@ final class Acquisition {
 		if (this.isQueued || mayBeQueued) {
 			var unused = this.requests.release();
 		}
+		boolean isReader = this.requests.options().mode() == Mode.SHARED;
+		if (isReader && response.hasProblemType(ServiceResponse.MODE_NOT_AVAILABLE)) {
+			retryAsExclusive();
+			return;
+		}
 		boolean isHeldByOther = isConflict && response.hasProblemType(ServiceResponse.LOCK_HELD);
 		if (!isHeldByOther) {
 			throw response.toException();
 		}
 		this.result.complete(Optional.empty());
+	}
+
+	/**
+	 * Queues a reader as a writer for the rest of its wait. An undeclared lock is a mutex
+	 * while a writer uses it, and a mutex rejects readers. The lease is new, because the
+	 * release of the rejected lease may still be in flight.
+	 */
+	private void retryAsExclusive() {
+		AcquireOptions exclusive = this.requests.options().withMode(Mode.EXCLUSIVE);
+		this.requests = new LeaseCalls(this.client, this.requests.locks(), false, exclusive);
+		this.isQueued = false;
+		sendAcquireRequest();
 	}
 
 	/**

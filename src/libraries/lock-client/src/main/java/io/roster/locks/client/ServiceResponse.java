@@ -40,6 +40,8 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 
 	static final String LOCK_HELD = "lock-held";
 
+	static final String MODE_NOT_AVAILABLE = "mode-not-available";
+
 	static final String REVOKED = "lease-revoked";
 
 	private static final String DEADLOCK = "deadlock";

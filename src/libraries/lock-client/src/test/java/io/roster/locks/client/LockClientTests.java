@@ -110,6 +110,29 @@ class LockClientTests {
 	}
 
 	@Test
+	void readerThatAMutexRejectsWaitsWithANewLeaseForTheRemainingTime() throws InterruptedException {
+		Step rejectsLate = (exchange) -> {
+			pass(Duration.ofSeconds(4));
+			answers(409, "{\"type\":\"urn:roster:problem:mode-not-available\"}").answer(exchange);
+		};
+		ScriptedReplica replica = replica(rejectsLate, LOCK_HELD);
+		try (LockClient client = frozenClient()) {
+			AcquireOptions shared = AcquireOptions.defaults().withMode(Mode.SHARED).withMaxWait(Duration.ofSeconds(10));
+			assertThat(client.tryAcquire("a", shared)).isEmpty();
+		}
+		assertThat(replica.calls()).hasSize(2).doesNotHaveDuplicates();
+		assertThat(replica.bodies().get(1)).contains("EXCLUSIVE", "PT6S");
+	}
+
+	@Test
+	void readerIsNotRetriedAfterAnotherConflict() {
+		ScriptedReplica replica = replica(answers(409, "{\"type\":\"urn:roster:problem:lease-in-other-mode\"}"));
+		AcquireOptions shared = AcquireOptions.defaults().withMode(Mode.SHARED);
+		assertThatExceptionOfType(LockRefusedException.class).isThrownBy(() -> client().acquire("a", shared));
+		assertThat(replica.calls()).hasSize(1);
+	}
+
+	@Test
 	void severalLocksAreNotShared() {
 		replica();
 		AcquireOptions shared = AcquireOptions.defaults().withMode(Mode.SHARED);

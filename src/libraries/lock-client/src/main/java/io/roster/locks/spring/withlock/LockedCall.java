@@ -1,6 +1,5 @@
 package io.roster.locks.spring.withlock;
 
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
-import io.roster.locks.client.LockRefusedException;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.client.LockUnavailableException;
 import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
@@ -83,7 +81,7 @@ public final class LockedCall {
 	private volatile long grantNumber;
 
 	/**
-	 * The latest request to the lock service.
+	 * The request to the lock service.
 	 */
 	private CompletableFuture<Optional<HeldLock>> acquisition = CompletableFuture.completedFuture(Optional.empty());
 
@@ -358,8 +356,7 @@ public final class LockedCall {
 
 	/**
 	 * Requests the given locks from the lock service, and records them once they are
-	 * granted. A shared request that is rejected with a conflict is retried in exclusive
-	 * mode. Creates observations for the wait time and the hold time.
+	 * granted. Creates observations for the wait time and the hold time.
 	 * @return a future that completes with {@code true} if the locks are granted, with
 	 * {@code false} if they are busy or the request is cancelled, or exceptionally on any
 	 * other failure
@@ -376,42 +373,22 @@ public final class LockedCall {
 		// Create the observation here, because the thread that starts it has no access to
 		// the parent observation.
 		Observation holdObservation = createObservation(HOLD_OBSERVATION, "released");
-		return this.acquisition
-			.exceptionallyCompose((failure) -> retryAsExclusive(missingNames.get(0), options, failure))
-			.handle((lock, failure) -> {
-				if (failure != null) {
-					Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-					waitObservation.error(cause).stop();
-					if (cause instanceof CancellationException) {
-						return false;
-					}
-					throw new CompletionException(cause);
-				}
-				if (lock.isEmpty()) {
-					waitObservation.lowCardinalityKeyValue("outcome", "busy").stop();
+		return this.acquisition.handle((lock, failure) -> {
+			if (failure != null) {
+				waitObservation.error(failure).stop();
+				if (failure instanceof CancellationException) {
 					return false;
 				}
-				recordGrant(missingNames, new CountedLock(client, lock.get(), options, holdObservation.start()));
-				waitObservation.lowCardinalityKeyValue("outcome", "granted").stop();
-				return true;
-			});
-	}
-
-	/**
-	 * Retries a shared request in exclusive mode if the lock service rejected it with a
-	 * conflict. A lock whose type has not been declared is a mutex while a writer uses
-	 * it, and a mutex rejects readers. The reader then waits in the mutex's queue and
-	 * holds the lock exclusively.
-	 * @return the new request, or the failed request if it is not retried
-	 */
-	private synchronized CompletableFuture<Optional<HeldLock>> retryAsExclusive(String name, AcquireOptions options,
-			Throwable failure) {
-		boolean isConflict = failure instanceof LockRefusedException refusal
-				&& refusal.status() == HttpURLConnection.HTTP_CONFLICT;
-		if (options.mode() == Mode.SHARED && !this.ended.isDone() && isConflict) {
-			this.acquisition = this.runningCalls.client.tryAcquireAsync(name, options.withMode(Mode.EXCLUSIVE));
-		}
-		return this.acquisition;
+				throw new CompletionException(failure);
+			}
+			if (lock.isEmpty()) {
+				waitObservation.lowCardinalityKeyValue("outcome", "busy").stop();
+				return false;
+			}
+			recordGrant(missingNames, new CountedLock(client, lock.get(), options, holdObservation.start()));
+			waitObservation.lowCardinalityKeyValue("outcome", "granted").stop();
+			return true;
+		});
 	}
 
 	/**
