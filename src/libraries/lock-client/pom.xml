@@ -60,7 +60,7 @@
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- @WithLock, for applications with transactions, with fencing, and with publishers. -->
+    <!-- @WithLock, for applications with transactions, with fencing, with publishers, and with coroutines. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>
@@ -106,6 +106,11 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlinx</groupId>
+      <artifactId>kotlinx-coroutines-core-jvm</artifactId>
       <optional>true</optional>
     </dependency>
     <!-- LockRegistry, over the lock service. -->

@@ -26,6 +26,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * Methods that return a publisher and suspending functions run on subscription, and do
  * not block a thread while they wait for the lock.
  * <p>
+ * If the caller cancels, the lock lasts until the method's coroutine or future has ended.
+ * A cancelled publisher does not report the end of its work, so its lock is released even
+ * if an operator still runs. The same applies to a {@code Flow} that a suspending
+ * function returns.
+ * <p>
  * The lock is reentrant within a thread and within a subscription. Futures and publishers
  * that share the lock in this way run one after another. As with {@code @Transactional},
  * a call from within the same bean is not intercepted, so it acquires no lock. The

@@ -47,6 +47,8 @@ public final class LockedCall {
 
 	final LockedMethod method;
 
+	final RunningWork work = new RunningWork();
+
 	private final List<String> names;
 
 	/** The occurrence, if the scheduler has called this method. */

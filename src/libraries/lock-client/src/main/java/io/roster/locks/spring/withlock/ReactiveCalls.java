@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 
 import io.roster.locks.client.HeldLock;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +33,9 @@ final class ReactiveCalls {
 
 	/**
 	 * Returns a publisher that, for each subscription, acquires the locks, invokes the
-	 * method, and releases the locks on termination or cancellation. Implements the outer
-	 * advice, which runs outside the transaction.
+	 * method, and releases the locks on termination. After a cancellation, the release
+	 * waits for the {@link RunningWork}. Implements the outer advice, which runs outside
+	 * the transaction.
 	 * @param callFactory creates the call for a subscription, or returns {@code null} to
 	 * skip the method. It is a {@link Callable} because Reactor then creates the call
 	 * synchronously on subscription, so that the call cannot be lost to a cancellation
@@ -40,8 +43,16 @@ final class ReactiveCalls {
 	static Object invokeUnderLock(Callable<@Nullable LockedCall> callFactory, ProxyMethodInvocation invocation) {
 		Flux<Object> values = Flux.usingWhen(Mono.fromCallable(callFactory),
 				(call) -> Flux.deferContextual((context) -> acquireAndProceed(call, context, invocation)),
-				(call) -> Mono.fromFuture(call.end(), true));
+				ReactiveCalls::end, (call, failure) -> end(call), ReactiveCalls::endAfterWork);
 		return adaptToReturnType(invocation.getMethod(), values);
+	}
+
+	private static Mono<?> end(LockedCall call) {
+		return Mono.fromFuture(call.end(), true);
+	}
+
+	private static Mono<?> endAfterWork(LockedCall call) {
+		return Mono.fromFuture(call.work.drain().thenCompose((drained) -> call.end()), true);
 	}
 
 	/**
@@ -83,18 +94,53 @@ final class ReactiveCalls {
 			if (TransactionHolds.HAS_TRANSACTIONS) {
 				joined = ReactiveTransactionHolds.retainLocks(call);
 			}
-			return joined.thenMany(Flux.defer(() -> proceed(call, invocation)));
+			return joined.thenMany(proceedAsWork(call, invocation));
 		}));
 	}
 
 	/**
-	 * Proceeds with a clone of the invocation while the call is bound to the current
-	 * thread, and adapts the result to a {@link Flux}. A plain value becomes a single
-	 * element, {@code null} an empty publisher, and an exception an error signal.
+	 * Returns a publisher that invokes the method and subscribes to its result. Both
+	 * count as running work, because a cancellation from another thread stops neither.
+	 * That work ends early with the first element: the subscriber's code then runs on the
+	 * same stack, and may cancel and wait for the same lock.
 	 */
+	private static Flux<Object> proceedAsWork(LockedCall call, ProxyMethodInvocation invocation) {
+		return Flux.from((subscriber) -> {
+			CompletableFuture<Boolean> subscribed = new CompletableFuture<>();
+			if (!call.work.tryAdd(subscribed)) {
+				Flux.error(new CancellationException(call.method + " was cancelled")).subscribe(subscriber);
+				return;
+			}
+			try {
+				proceedObserved(call, invocation).doOnNext((value) -> subscribed.complete(true)).subscribe(subscriber);
+			}
+			finally {
+				subscribed.complete(true);
+			}
+		});
+	}
+
+	private static Flux<Object> proceedObserved(LockedCall call, ProxyMethodInvocation invocation) {
+		Method method = invocation.getMethod();
+		boolean usesCoroutines = KotlinDetector.isSuspendingFunction(method)
+				|| method.getReturnType().getName().startsWith("kotlinx.coroutines.");
+		if (!usesCoroutines) {
+			return proceed(call, invocation);
+		}
+		return toFlux(() -> CoroutineObserver.proceed(call, invocation));
+	}
+
 	private static Flux<Object> proceed(LockedCall call, ProxyMethodInvocation invocation) {
+		return toFlux(() -> call.proceed(invocation.invocableClone()));
+	}
+
+	/**
+	 * Runs the step, and adapts its result to a {@link Flux}. A plain value becomes a
+	 * single element, {@code null} an empty publisher, and an exception an error signal.
+	 */
+	private static Flux<Object> toFlux(Step step) {
 		try {
-			Object result = call.proceed(invocation.invocableClone());
+			Object result = step.run();
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(null, result);
 			if (adapter == null) {
 				return Mono.justOrEmpty(result).flux();
@@ -124,6 +170,12 @@ final class ReactiveCalls {
 			return adapter.fromPublisher(values);
 		}
 		return adapter.fromPublisher(values.singleOrEmpty());
+	}
+
+	private interface Step {
+
+		@Nullable Object run() throws Throwable;
+
 	}
 
 }
