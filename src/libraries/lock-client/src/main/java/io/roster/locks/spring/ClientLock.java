@@ -233,7 +233,13 @@ final class ClientLock implements RosterLock {
 		this.lease = null;
 		this.heldLocks.remove(this);
 		try {
-			current.close();
+			if (wasStillHeld) {
+				current.close();
+			}
+			else {
+				// A leader initiator reports the revocation only after this call.
+				var unused = current.closeAsync();
+			}
 		}
 		finally {
 			this.localLock.unlock();
@@ -261,8 +267,7 @@ final class ClientLock implements RosterLock {
 
 	/**
 	 * Renews the lease that the current thread holds.
-	 * @param ttl the expected TTL of the lease, or {@code null} to accept any TTL
-	 * @throws UnsupportedOperationException if the lease has a different TTL
+	 * @param ttl the minimum TTL from now on, or {@code null} to keep the TTL
 	 * @throws IllegalMonitorStateException if the current thread has not acquired this
 	 * lock
 	 * @throws IllegalStateException if the thread is interrupted. The interrupt flag
@@ -270,12 +275,8 @@ final class ClientLock implements RosterLock {
 	 */
 	void renew(@Nullable Duration ttl) {
 		HeldLock current = requireHeld();
-		if (ttl != null && !ttl.equals(current.ttl())) {
-			throw new UnsupportedOperationException(
-					"the TTL of a lease cannot be changed from %s to %s".formatted(current.ttl(), ttl));
-		}
 		try {
-			current.renew();
+			current.extend((ttl != null) ? ttl : current.ttl());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -311,13 +312,6 @@ final class ClientLock implements RosterLock {
 	@Override
 	public Condition newCondition() {
 		throw new UnsupportedOperationException("a distributed lock has no conditions");
-	}
-
-	/**
-	 * Returns whether a thread of this process holds this lock or is waiting for it.
-	 */
-	boolean isUsed() {
-		return this.localLock.isLocked() || this.localLock.hasQueuedThreads();
 	}
 
 	/**

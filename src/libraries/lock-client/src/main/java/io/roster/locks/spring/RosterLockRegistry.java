@@ -56,24 +56,17 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 		return getOrCreateLock(lockKey);
 	}
 
-	/**
-	 * Returns the cached lock for the given key, creating it if necessary, and records
-	 * the time of the access. Also purges the entries of garbage-collected locks.
-	 * @throws IllegalArgumentException if the key is not a non-empty {@code String}
-	 */
 	private ClientLock getOrCreateLock(Object lockKey) {
 		if (!(lockKey instanceof String name) || name.isEmpty()) {
 			throw new IllegalArgumentException("the key of a lock must be its name as a String, not '" + lockKey + "'");
 		}
-		while (this.collectedLocks.poll() instanceof CacheEntry collected) {
-			this.locks.remove(collected.name, collected);
-		}
+		removeCollectedLocks();
 		while (true) {
 			CacheEntry entry = this.locks.compute(name, (key, existing) -> {
 				if (existing == null || existing.refersTo(null)) {
 					return new CacheEntry(key, new ClientLock(this.client, key, this.heldLocks), this.collectedLocks);
 				}
-				return existing.markObtained();
+				return existing;
 			});
 			ClientLock lock = entry.get();
 			if (lock != null) {
@@ -94,11 +87,13 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	}
 
 	/**
-	 * Renews a lock that the current thread holds. The TTL of a lock cannot be changed.
+	 * Renews a lock that the current thread holds. The TTL of a lock can grow, but never
+	 * shrinks.
 	 * @param lockKey the name of the lock
-	 * @param ttl the TTL with which the lock was acquired, or {@code null} to accept any
-	 * TTL
-	 * @throws UnsupportedOperationException if the lock has a different TTL
+	 * @param ttl the TTL for this and all later renewals. A shorter TTL or {@code null}
+	 * keeps the current TTL
+	 * @throws IllegalMonitorStateException if the current thread has not acquired the
+	 * lock
 	 */
 	@Override
 	public void renewLock(Object lockKey, @Nullable Duration ttl) {
@@ -106,46 +101,31 @@ public final class RosterLockRegistry implements ExpirableLockRegistry<RosterLoc
 	}
 
 	/**
-	 * Removes from the cache the locks that have not been obtained within the given time.
-	 * Locks that a thread holds or is waiting for are retained.
-	 * @param age the maximum time since a lock was last obtained, in milliseconds
+	 * Removes from the cache the locks that are neither held nor referenced. A referenced
+	 * lock stays, because {@link #obtain} must find it once a thread acquires it.
+	 * @param age ignored
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {
-		long now = System.nanoTime();
-		long nanos = Duration.ofMillis(age).toNanos();
-		this.locks.values().removeIf((entry) -> now - entry.obtainedAt > nanos && !entry.isUsed());
+		removeCollectedLocks();
+	}
+
+	private void removeCollectedLocks() {
+		while (this.collectedLocks.poll() instanceof CacheEntry collected) {
+			this.locks.remove(collected.name, collected);
+		}
 	}
 
 	/**
-	 * A cache entry that references a lock weakly and records when it was last obtained.
+	 * A cache entry that references a lock weakly.
 	 */
 	private static final class CacheEntry extends WeakReference<ClientLock> {
 
 		private final String name;
 
-		private volatile long obtainedAt = System.nanoTime();
-
 		CacheEntry(String name, ClientLock lock, ReferenceQueue<ClientLock> collectedLocks) {
 			super(lock, collectedLocks);
 			this.name = name;
-		}
-
-		/**
-		 * Returns whether the lock still exists and a thread holds it or is waiting for
-		 * it.
-		 */
-		boolean isUsed() {
-			ClientLock lock = get();
-			return lock != null && lock.isUsed();
-		}
-
-		/**
-		 * Records that the lock has just been obtained, and returns this entry.
-		 */
-		CacheEntry markObtained() {
-			this.obtainedAt = System.nanoTime();
-			return this;
 		}
 
 	}

@@ -8,12 +8,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.locks.client.AcquireOptions;
+import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.ScriptedReplica;
 import io.roster.locks.client.ScriptedReplica.Step;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.dao.CannotAcquireLockException;
 
@@ -145,6 +148,7 @@ class RosterLockRegistryTests {
 			.withMessageContaining("unlock it first");
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
 		assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(lock::unlock);
+		Awaitility.await("the release").atMost(BOUND).until(() -> this.replica.calls().size() == 3);
 		lock.lock();
 		lock.unlock();
 	}
@@ -211,27 +215,42 @@ class RosterLockRegistryTests {
 	}
 
 	@Test
-	void itsTtlCanBeChosenAndStaysAsItIs() {
-		RosterLockRegistry registry = registry(HOLDS, HOLDS, RELEASED);
+	void renewLockLengthensTheTtlAndNeverShortensIt() {
+		RosterLockRegistry registry = registry(HOLDS, HOLDS, HOLDS, RELEASED);
 		registry.obtain("a").lock(Duration.ofHours(2));
 		assertThat(this.replica.bodies().get(0)).contains("\"ttl\":\"PT2H\"");
-		registry.renewLock("a", Duration.ofHours(2));
-		assertThat(this.replica.calls()).hasSize(2);
-		assertThatExceptionOfType(UnsupportedOperationException.class)
-			.isThrownBy(() -> registry.renewLock("a", Duration.ofHours(3)));
+		registry.renewLock("a", Duration.ofHours(3));
+		assertThat(this.replica.bodies().get(1)).contains("\"ttl\":\"PT3H\"");
+		registry.renewLock("a", Duration.ofHours(1));
+		assertThat(this.replica.calls()).hasSize(3);
+		assertThat(this.client.heldLocks()).extracting(HeldLock::ttl).containsExactly(Duration.ofHours(3));
 		registry.obtain("a").unlock();
 	}
 
 	@Test
-	void onlyWhatIsNotInUseIsForgotten() {
-		RosterLockRegistry registry = registry(HOLDS, RELEASED);
-		RosterLock used = registry.obtain("used");
-		RosterLock unused = registry.obtain("unused");
-		used.lock();
+	void lockObtainedBeforeAnExpiryCanBeRenewedAndUnlockedByName() {
+		RosterLockRegistry registry = registry(HOLDS, HOLDS, RELEASED);
+		RosterLock lock = registry.obtain("a");
 		registry.expireUnusedOlderThan(-1);
-		assertThat(registry.obtain("used")).isSameAs(used);
-		assertThat(registry.obtain("unused")).isNotSameAs(unused);
-		used.unlock();
+		lock.lock();
+		registry.expireUnusedOlderThan(-1);
+		registry.renewLock("a");
+		registry.obtain("a").unlock();
+		assertThat(this.client.heldLocks()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { Long.MIN_VALUE, 0, Long.MAX_VALUE })
+	void tryLockGetsAFreeLockWithAnyWait(long seconds) throws InterruptedException {
+		assertThat(registry(HOLDS, RELEASED).obtain("a").tryLock(seconds, TimeUnit.SECONDS)).isTrue();
+	}
+
+	@Test
+	void unlockAfterTheClientWasClosedReportsTheLoss() {
+		RosterLock lock = registry(HOLDS, RELEASED).obtain("a");
+		lock.lock();
+		this.client.close();
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
 	}
 
 	@Test
