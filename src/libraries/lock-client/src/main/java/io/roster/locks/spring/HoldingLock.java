@@ -1,121 +1,272 @@
 package io.roster.locks.spring;
 
+import java.util.ConcurrentModificationException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-import org.jspecify.annotations.Nullable;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.KeeperException;
+
+import org.springframework.core.task.AsyncTaskExecutor;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.messaging.MessagingException;
 
 /**
- * A {@link Lock} decorator that registers itself in a shared map of held locks for as
- * long as a thread holds it.
+ * A reentrant {@link Lock} that a thread holds through a {@link LockZnode}. The holds are
+ * stored in a map of the registry, so all objects for one queue are interchangeable.
+ * <p>
+ * A re-entry that ZooKeeper does not confirm throws a {@link CannotAcquireLockException}.
+ * It never returns {@code false}, because {@code LockRegistryLeaderInitiator} would then
+ * step down without unlocking.
  */
 final class HoldingLock implements Lock {
 
+	private static final long FOREVER = Long.MAX_VALUE;
+
+	private final CuratorFramework client;
+
+	private final AsyncTaskExecutor executor;
+
 	private final String name;
 
-	private final Lock delegate;
+	private final String queue;
 
-	private final ConcurrentMap<String, Hold> heldLocks;
+	private final ConcurrentMap<Holder, Hold> holds;
 
-	// Written only by the thread that holds the delegate.
-	private volatile @Nullable Thread holder;
-
-	private int holdCount;
-
-	HoldingLock(String name, Lock delegate, ConcurrentMap<String, Hold> heldLocks) {
+	HoldingLock(CuratorFramework client, AsyncTaskExecutor executor, String name, String queue,
+			ConcurrentMap<Holder, Hold> holds) {
+		this.client = client;
+		this.executor = executor;
 		this.name = name;
-		this.delegate = delegate;
-		this.heldLocks = heldLocks;
+		this.queue = queue;
+		this.holds = holds;
 	}
 
+	/**
+	 * Acquires the lock.
+	 * @throws IllegalStateException if ZooKeeper fails or the waiting thread is
+	 * interrupted, as in Spring Integration's own registry
+	 */
 	@Override
 	public void lock() {
-		this.delegate.lock();
-		recordIfAcquired(true);
+		// An interrupt from before the call must not fail a re-entry.
+		boolean interrupted = false;
+		if (this.holds.containsKey(currentHolder())) {
+			interrupted = Thread.interrupted();
+		}
+		try {
+			if (!reenter(FOREVER)) {
+				enter(System.nanoTime() + FOREVER);
+			}
+		}
+		catch (CannotAcquireLockException ex) {
+			throw ex;
+		}
+		catch (InterruptedException ex) {
+			interrupted = true;
+			throw new IllegalStateException("interrupted while waiting for lock " + this.name, ex);
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException("lock " + this.name + " cannot be acquired", ex);
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
-		this.delegate.lockInterruptibly();
-		recordIfAcquired(true);
+		boolean locked = false;
+		while (!locked) {
+			locked = tryLock(FOREVER, TimeUnit.NANOSECONDS);
+		}
 	}
 
+	/**
+	 * Acquires the lock if it becomes free within a second, as in Spring Integration's
+	 * own registry.
+	 */
 	@Override
 	public boolean tryLock() {
-		return recordIfAcquired(this.delegate.tryLock());
+		try {
+			return tryLock(1, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
 	}
 
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-		return recordIfAcquired(this.delegate.tryLock(time, unit));
-	}
-
-	/**
-	 * Records a successful acquisition: marks the current thread as the holder, and
-	 * increments the hold counts of this object and of the shared map.
-	 * @param locked whether the delegate was acquired; nothing is recorded if
-	 * {@code false}
-	 * @return the given flag
-	 */
-	private boolean recordIfAcquired(boolean locked) {
-		if (locked) {
-			this.holder = Thread.currentThread();
-			this.holdCount++;
-			this.heldLocks.merge(this.name, new Hold(this, 1), (hold, added) -> new Hold(hold.lock, hold.count + 1));
+		if (Thread.interrupted()) {
+			throw new InterruptedException();
 		}
-		return locked;
+		long nanos = Math.max(0, unit.toNanos(time));
+		long deadline = System.nanoTime() + nanos;
+		try {
+			if (reenter(nanos)) {
+				return true;
+			}
+			return isReachable(nanos) && enter(deadline);
+		}
+		catch (CannotAcquireLockException ex) {
+			throw ex;
+		}
+		catch (InterruptedException ex) {
+			// Curator sets the flag again, but the contract of Lock is to clear it.
+			Thread.interrupted();
+			throw ex;
+		}
+		catch (Exception ex) {
+			throw new MessagingException("lock " + this.name + " cannot be acquired", ex);
+		}
+	}
+
+	// Without a connection, Curator's retries would last far beyond the wait.
+	private boolean isReachable(long nanos) throws ExecutionException, InterruptedException {
+		boolean connected = this.client.getZookeeperClient().isConnected();
+		long roundTripNanos = connected ? TimeUnit.SECONDS.toNanos(1) : 0;
+		return isConfirmed(this::ping, Math.max(nanos, roundTripNanos));
+	}
+
+	private boolean ping() throws Exception {
+		try {
+			this.client.checkExists().forPath("/");
+			return true;
+		}
+		catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException ex) {
+			return false;
+		}
+	}
+
+	private boolean enter(long deadline) throws Exception {
+		LockZnode znode = LockZnode.acquire(this.client, this.queue, deadline);
+		if (znode == null) {
+			return false;
+		}
+		this.holds.put(currentHolder(), new Hold(this.name, znode));
+		return true;
+	}
+
+	private boolean reenter(long nanos) throws ExecutionException, InterruptedException {
+		Hold hold = this.holds.get(currentHolder());
+		if (hold == null) {
+			return false;
+		}
+		// A third of the session timeout outlasts a short cut, and still lets a leader
+		// step down before its session expires.
+		int sessionMillis = this.client.getZookeeperClient().getLastNegotiatedSessionTimeoutMs();
+		long patienceNanos = Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(sessionMillis) / 3);
+		if (hold.lost || !isConfirmed(hold.znode::exists, patienceNanos)) {
+			hold.lost = true;
+			throw new CannotAcquireLockException("lock " + this.name
+					+ " cannot be acquired: this thread has lost it, or its connection to ZooKeeper; unlock it first");
+		}
+		hold.count++;
+		return true;
+	}
+
+	private boolean isConfirmed(Callable<Boolean> check, long nanos) throws ExecutionException, InterruptedException {
+		Future<Boolean> answer = this.executor.submit(check);
+		try {
+			return answer.get(nanos, TimeUnit.NANOSECONDS);
+		}
+		catch (TimeoutException ex) {
+			return false;
+		}
+		finally {
+			answer.cancel(true);
+		}
 	}
 
 	/**
-	 * Decrements the hold counts and releases the delegate. The last release removes the
-	 * lock from the shared map.
-	 * @throws IllegalMonitorStateException if the current thread does not hold the lock
+	 * Decrements the hold count. The last release deletes the znode, and waits for
+	 * ZooKeeper unless the loss of the lock is already known.
+	 * @throws IllegalMonitorStateException if the current thread has not acquired the
+	 * lock
+	 * @throws ConcurrentModificationException after the last release, if the lock had
+	 * been lost
 	 */
 	@Override
 	public void unlock() {
-		if (this.holder != Thread.currentThread()) {
+		Hold hold = this.holds.get(currentHolder());
+		if (hold == null) {
 			throw new IllegalMonitorStateException(
 					"lock " + this.name + " is not held by thread " + Thread.currentThread().getName());
 		}
-		// Update the counts first, because another thread may hold the lock after the
-		// release.
-		this.holdCount--;
-		if (this.holdCount == 0) {
-			this.holder = null;
+		hold.count--;
+		if (hold.count == 0) {
+			this.holds.remove(currentHolder());
+			release(hold);
 		}
-		this.heldLocks.computeIfPresent(this.name, (key, hold) -> {
-			if (hold.count > 1) {
-				return new Hold(hold.lock, hold.count - 1);
-			}
-			return null;
-		});
-		this.delegate.unlock();
 	}
 
-	/**
-	 * Returns a new condition of the delegate, if the delegate supports conditions.
-	 */
+	private void release(Hold hold) {
+		try {
+			if (hold.lost || !hold.znode.delete()) {
+				hold.znode.deleteInBackground();
+				throw new ConcurrentModificationException("lock " + this.name
+						+ " was lost before it was released; the protected data may have been changed by another holder");
+			}
+		}
+		catch (KeeperException ex) {
+			hold.znode.deleteInBackground();
+			throw new MessagingException("lock " + this.name + " cannot be released", ex);
+		}
+	}
+
+	private Holder currentHolder() {
+		return new Holder(this.queue, Thread.currentThread());
+	}
+
 	@Override
 	public Condition newCondition() {
-		return this.delegate.newCondition();
+		throw new UnsupportedOperationException("a distributed lock has no conditions");
 	}
 
-	/**
-	 * Returns the class name and the name of the lock, such as
-	 * {@code HoldingLock[invoice-42]}.
-	 */
 	@Override
 	public String toString() {
 		return "HoldingLock[" + this.name + "]";
 	}
 
 	/**
-	 * A held lock and its total hold count. A thread can acquire the same lock several
-	 * times, through different {@link HoldingLock} objects.
+	 * The key of a hold. A thread can acquire a lock that another thread has lost but not
+	 * yet unlocked.
 	 */
-	record Hold(HoldingLock lock, int count) {
+	record Holder(String queue, Thread thread) {
+	}
+
+	/**
+	 * A thread's hold on a lock. Other threads read only the name.
+	 */
+	static final class Hold {
+
+		private final String name;
+
+		private final LockZnode znode;
+
+		private int count = 1;
+
+		private boolean lost;
+
+		private Hold(String name, LockZnode znode) {
+			this.name = name;
+			this.znode = znode;
+		}
+
+		String name() {
+			return this.name;
+		}
+
 	}
 
 }

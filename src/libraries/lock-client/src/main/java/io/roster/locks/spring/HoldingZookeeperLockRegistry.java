@@ -4,6 +4,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
@@ -11,15 +14,19 @@ import io.roster.locks.LockNames;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.framework.state.ConnectionStateListener;
+import org.apache.curator.utils.PathUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.core.task.AsyncTaskExecutor;
+import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * A {@link ZookeeperLockRegistry} that tracks which locks are held. This ensures that a
- * held lock is never evicted from the cache (Spring Integration's issue 11113), and
- * allows listeners to be notified when the connection is lost.
+ * A {@link ZookeeperLockRegistry} whose holds end with their session, and that notifies
+ * listeners when the connection is lost. The registry stores only held locks, so the
+ * cache of the superclass stays empty.
  */
 final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
@@ -29,7 +36,11 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
 	private final Consumer<HeldLocksInDoubt> eventPublisher;
 
-	private final ConcurrentMap<String, HoldingLock.Hold> held = new ConcurrentHashMap<>();
+	private final ConcurrentMap<HoldingLock.Holder, HoldingLock.Hold> holds = new ConcurrentHashMap<>();
+
+	private final QueuePath queuePath;
+
+	private volatile AsyncTaskExecutor executor = createExecutor();
 
 	private final ConnectionStateListener listener = (connection, state) -> onConnectionStateChange(state);
 
@@ -40,13 +51,27 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	HoldingZookeeperLockRegistry(CuratorFramework client, String root, Consumer<HeldLocksInDoubt> eventPublisher) {
 		super(client, new QueuePath(root));
 		this.client = client;
+		this.queuePath = new QueuePath(root);
 		this.eventPublisher = eventPublisher;
 		client.getConnectionStateListenable().addListener(this.listener);
 	}
 
+	// Never shut down: idle threads end, and holders may outlive the registry.
+	private static AsyncTaskExecutor createExecutor() {
+		CustomizableThreadFactory threads = new CustomizableThreadFactory("roster-lock-registry-");
+		threads.setDaemon(true);
+		return new TaskExecutorAdapter(
+				new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), threads));
+	}
+
+	@Override
+	public void setMutexTaskExecutor(AsyncTaskExecutor executor) {
+		super.setMutexTaskExecutor(executor);
+		this.executor = executor;
+	}
+
 	/**
-	 * Returns the held lock with the given name, or a new tracking decorator for Spring
-	 * Integration's lock if it is not held.
+	 * Returns the lock with the given name, without acquiring it.
 	 * @throws IllegalArgumentException if the key is not a {@code String}
 	 */
 	@Override
@@ -54,18 +79,14 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		if (!(lockKey instanceof String name)) {
 			throw new IllegalArgumentException("the key of a lock must be its name as a String, not " + lockKey);
 		}
-		HoldingLock.Hold hold = this.held.get(name);
-		if (hold != null) {
-			return hold.lock();
-		}
-		return new HoldingLock(name, super.obtain(name), this.held);
+		return new HoldingLock(this.client, this.executor, name, this.queuePath.pathFor(name), this.holds);
 	}
 
 	/**
 	 * Returns a sorted copy of the names of the held locks.
 	 */
 	Set<String> heldLocks() {
-		return new TreeSet<>(this.held.keySet());
+		return new TreeSet<>(this.holds.values().stream().map(HoldingLock.Hold::name).toList());
 	}
 
 	/**
@@ -127,12 +148,11 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 			if (key.isEmpty()) {
 				throw new IllegalArgumentException("the name of a lock must have at least one character");
 			}
-			return this.root + "/" + LockNames.stored(key);
+			return PathUtils.validatePath(this.root + "/" + LockNames.stored(key));
 		}
 
 		/**
-		 * Returns {@code false}: the number of lock names is unlimited, so unused locks
-		 * may be evicted from the cache.
+		 * Returns {@code false}, because {@code expireUnusedOlderThan} fails otherwise.
 		 */
 		@Override
 		public boolean bounded() {

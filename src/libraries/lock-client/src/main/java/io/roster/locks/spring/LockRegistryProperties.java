@@ -28,8 +28,8 @@ record LockRegistryProperties(@Nullable Kind registry, @DefaultValue("/locks") S
 	/**
 	 * Settings for {@code roster.locks.registry=zookeeper}.
 	 *
-	 * @param cacheCapacity the maximum number of unused locks that the LockRegistry keeps
-	 * in memory. Held locks are never removed
+	 * @param cacheCapacity has no effect, because the LockRegistry keeps only held locks
+	 * in memory
 	 */
 	record Zookeeper(@DefaultValue("100000") int cacheCapacity) {
 

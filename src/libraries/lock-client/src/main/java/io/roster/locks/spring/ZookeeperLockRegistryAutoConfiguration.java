@@ -37,19 +37,16 @@ public final class ZookeeperLockRegistryAutoConfiguration {
 	private static final Logger log = LoggerFactory.getLogger(ZookeeperLockRegistryAutoConfiguration.class);
 
 	/**
-	 * Creates a registry with the configured root and cache capacity. The registry tracks
-	 * its held locks, and publishes {@link HeldLocksInDoubt} if the connection is
-	 * suspended or lost while it holds any.
+	 * Creates a registry with the configured root. The registry tracks its held locks,
+	 * and publishes {@link HeldLocksInDoubt} if the connection is suspended or lost while
+	 * it holds any.
 	 */
 	@Bean
 	@ConditionalOnMissingBean(LockRegistry.class)
 	ZookeeperLockRegistry rosterLockRegistry(CuratorFramework client, LockRegistryProperties properties,
 			ApplicationContext context) {
 		log.info("Spring Integration's LockRegistry uses ZooKeeper");
-		HoldingZookeeperLockRegistry registry = new HoldingZookeeperLockRegistry(client, properties.root(),
-				new LockEventPublisher(context)::publish);
-		registry.setCacheCapacity(properties.zookeeper().cacheCapacity());
-		return registry;
+		return new HoldingZookeeperLockRegistry(client, properties.root(), new LockEventPublisher(context)::publish);
 	}
 
 }

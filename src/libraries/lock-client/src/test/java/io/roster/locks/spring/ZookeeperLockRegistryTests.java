@@ -1,10 +1,17 @@
 package io.roster.locks.spring;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
@@ -13,11 +20,16 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.ZooKeeper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -141,6 +153,91 @@ class ZookeeperLockRegistryTests {
 		assertThat(this.client.getChildren().forPath("/locks/DOMAIN\\user%2F7")).hasSize(1);
 		assertThat(this.registry.heldLocks()).containsExactly("DOMAIN\\user/7");
 		lock.unlock();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { Long.MIN_VALUE, 0, Long.MAX_VALUE })
+	void tryLockGetsAndReentersAFreeLockWithAnyWait(long seconds) throws Exception {
+		Lock lock = this.registry.obtain("bike-1");
+		assertThat(lock.tryLock(seconds, TimeUnit.SECONDS)).isTrue();
+		assertThat(lock.tryLock(seconds, TimeUnit.SECONDS)).isTrue();
+		assertThat(queue()).hasSize(1);
+	}
+
+	@Test
+	void tryLockOfABusyLockLeavesNoZnodeAndNoWatcher() throws Exception {
+		new InterProcessMutex(this.client, "/locks/bike-1").acquire();
+		assertThat(this.registry.obtain("bike-1").tryLock(0, TimeUnit.SECONDS)).isFalse();
+		assertThat(this.registry.obtain("bike-1").tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
+		assertThat(queue()).hasSize(1);
+		ZooKeeper session = this.client.getZookeeperClient().getZooKeeper();
+		Awaitility.await().atMost(BOUND).untilAsserted(() -> {
+			List<String> watched = ReflectionTestUtils.invokeMethod(session, "getDataWatches");
+			assertThat(watched).noneMatch((path) -> path.startsWith("/locks"));
+		});
+	}
+
+	@Test
+	void contendingThreadsLoseNoUpdate() throws Exception {
+		this.client.create().forPath("/counter", new byte[] { 0 });
+		Callable<Object> increment = () -> this.registry.executeLocked("bike-1", () -> {
+			byte[] counter = this.client.getData().forPath("/counter");
+			counter[0]++;
+			return this.client.setData().forPath("/counter", counter);
+		});
+		ExecutorService threads = Executors.newFixedThreadPool(4);
+		threads.invokeAll(Collections.nCopies(100, increment), BOUND.toSeconds(), TimeUnit.SECONDS);
+		threads.shutdown();
+		assertThat(this.client.getData().forPath("/counter")).containsExactly(100);
+	}
+
+	@Test
+	void interruptedWaiterLeavesTheQueue() {
+		Lock lock = this.registry.obtain("bike-1");
+		lock.lock();
+		FutureTask<Boolean> flag = new FutureTask<>(() -> {
+			assertThatExceptionOfType(InterruptedException.class).isThrownBy(lock::lockInterruptibly);
+			return Thread.interrupted();
+		});
+		Thread waiter = new Thread(flag);
+		waiter.start();
+		Awaitility.await().atMost(BOUND).until(() -> queue().size() == 2);
+		waiter.interrupt();
+		assertThat(flag).succeedsWithin(BOUND).isEqualTo(false);
+		Awaitility.await().atMost(BOUND).until(() -> queue().size() == 1);
+	}
+
+	@Test
+	void interruptedHolderReentersAndUnlocks() throws Exception {
+		Lock lock = this.registry.obtain("bike-1");
+		lock.lock();
+		Thread.currentThread().interrupt();
+		lock.lock();
+		lock.unlock();
+		lock.unlock();
+		assertThat(Thread.interrupted()).isTrue();
+		assertThat(queue()).isEmpty();
+	}
+
+	@Test
+	void unlockReportsADeletedZnode() throws Exception {
+		Lock lock = this.registry.obtain("bike-1");
+		lock.lock();
+		this.client.delete().forPath(queue().iterator().next());
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);
+	}
+
+	@Test
+	void clientWithANamespaceReentersAndUnlocks() throws Exception {
+		var shop = new HoldingZookeeperLockRegistry(this.client.usingNamespace("shop"), "/locks", this.doubts::add);
+		List<String> znodes = shop.executeLocked("a",
+				() -> shop.executeLocked("a", () -> this.client.getChildren().forPath("/shop/locks/a")));
+		shop.destroy();
+		assertThat(this.client.checkExists().forPath("/shop/locks/a/" + znodes.get(0))).isNull();
+	}
+
+	private Collection<String> queue() throws Exception {
+		return new InterProcessMutex(this.client, "/locks/bike-1").getParticipantNodes();
 	}
 
 	@Test
