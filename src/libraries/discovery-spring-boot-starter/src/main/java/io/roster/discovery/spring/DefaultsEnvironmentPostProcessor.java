@@ -14,6 +14,8 @@ import org.springframework.core.env.PropertySource;
 /**
  * Overrides the defaults of some Spring Cloud and Spring Boot properties. The new
  * defaults have the lowest precedence, so a value set by the application always wins.
+ *
+ * @see DefaultsImportListener
  */
 public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
@@ -23,9 +25,7 @@ public final class DefaultsEnvironmentPostProcessor implements EnvironmentPostPr
 			// Curator warns on every start if this exceeds the session timeout.
 			"spring.cloud.zookeeper.connection-timeout", "${spring.cloud.zookeeper.session-timeout}",
 			// roster.discovery.startup-wait controls the wait for the ensemble instead.
-			"spring.cloud.zookeeper.block-until-connected-wait", "0",
-			// Auto-registration fails to start without discovery.
-			"spring.cloud.service-registry.auto-registration.enabled", "${spring.cloud.discovery.enabled:true}");
+			"spring.cloud.zookeeper.block-until-connected-wait", "0");
 
 	/**
 	 * The defaults that apply only when Roster implements Spring Cloud's discovery.
