@@ -2,6 +2,7 @@ package io.roster.discovery;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +33,13 @@ import org.jspecify.annotations.Nullable;
  * @param suspect whether the znode disappeared together with those of most instances of
  * the service, see {@link io.roster.discovery.directory.Directory}. A suspect may still
  * receive requests, but should be skipped after the first refused connection
+ * @param uriSpec the {@linkplain UriSpec template} of the instance's URI, or {@code null}
+ * for the default template. Any program may have written it, so it may be invalid
  */
 public record Instance(String id, String name, @Nullable Integer sequence, String path, @Nullable String address,
 		@Nullable Integer port, boolean secure, InstanceStatus status, Map<String, String> metadata,
 		@Nullable Instant registeredAt, Layout layout, long czxid, @Nullable String registrationId,
-		@Nullable Instant registrationTime, boolean suspect) {
+		@Nullable Instant registrationTime, boolean suspect, @Nullable String uriSpec) {
 
 	/**
 	 * The metadata key of the zone, as in Spring Cloud LoadBalancer.
@@ -67,6 +70,17 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	public static final String GRPC_AUTHORITY_KEY = "gRPC_authority";
 
 	private static final int DEFAULT_WEIGHT = 1;
+
+	/**
+	 * Creates an instance with the default URI template.
+	 */
+	public Instance(String id, String name, @Nullable Integer sequence, String path, @Nullable String address,
+			@Nullable Integer port, boolean secure, InstanceStatus status, Map<String, String> metadata,
+			@Nullable Instant registeredAt, Layout layout, long czxid, @Nullable String registrationId,
+			@Nullable Instant registrationTime, boolean suspect) {
+		this(id, name, sequence, path, address, port, secure, status, metadata, registeredAt, layout, czxid,
+				registrationId, registrationTime, suspect, null);
+	}
 
 	/**
 	 * Creates an instance from its registered data and the details of its znode.
@@ -153,23 +167,33 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	 * Returns a copy of this instance that is marked as a suspect.
 	 */
 	Instance asSuspect() {
-		return copy(data(), true);
+		return copy(data(), true, this.uriSpec);
 	}
 
 	/**
 	 * Returns a copy of this instance with the given data.
 	 */
 	Instance withData(InstanceData data) {
-		return copy(data, this.suspect);
+		return copy(data, this.suspect, this.uriSpec);
 	}
 
 	/**
-	 * Returns a copy with the given data and suspect flag. All copies are created here,
-	 * so that a new record component only needs to be added in one place.
+	 * Returns this instance with the given URI template.
+	 * @param uriSpec see {@link #uriSpec()}
+	 * @return a copy, or this instance if it already has the template
 	 */
-	private Instance copy(InstanceData data, boolean suspect) {
-		return of(this.id, this.name, this.sequence, this.path, data, this.registeredAt, this.layout, this.czxid,
-				this.registrationId, this.registrationTime, suspect);
+	public Instance withUriSpec(@Nullable String uriSpec) {
+		return Objects.equals(uriSpec, this.uriSpec) ? this : copy(data(), this.suspect, uriSpec);
+	}
+
+	/**
+	 * Returns a copy with the given values. All copies are created here, so that a new
+	 * record component only needs to be added in one place.
+	 */
+	private Instance copy(InstanceData data, boolean suspect, @Nullable String uriSpec) {
+		return new Instance(this.id, this.name, this.sequence, this.path, data.address(), data.port(), data.secure(),
+				data.status(), data.metadata(), this.registeredAt, this.layout, this.czxid, this.registrationId,
+				this.registrationTime, suspect, uriSpec);
 	}
 
 }

@@ -187,11 +187,11 @@ public final class InstanceFormat {
 		}
 		ObjectNode root = parseJsonObject(bytes).orElse(null);
 		if (root != null) {
-			return new Content(fromJson(root), readId(root), readRegistrationTime(root));
+			return new Content(fromJson(root), readId(root), readRegistrationTime(root), readUriSpec(root));
 		}
 		Endpoint endpoint = parseEndpoint(bytes).orElse(null);
 		if (endpoint != null) {
-			return new Content(InstanceData.at(endpoint.address(), endpoint.port()), null, null);
+			return new Content(InstanceData.at(endpoint.address(), endpoint.port()), null, null, null);
 		}
 		return Content.NONE;
 	}
@@ -214,6 +214,16 @@ public final class InstanceFormat {
 			return Instant.ofEpochMilli(time.longValue());
 		}
 		return null;
+	}
+
+	private static @Nullable String readUriSpec(JsonNode root) {
+		StringBuilder template = new StringBuilder();
+		for (JsonNode part : root.path("uriSpec").path("parts")) {
+			String value = part.path("value").asText("");
+			template.append(part.path("variable").asBoolean() ? '{' + value + '}' : value);
+		}
+		boolean isDefault = template.isEmpty() || UriSpec.DEFAULT.contentEquals(template);
+		return isDefault ? null : template.toString();
 	}
 
 	/**
@@ -336,10 +346,12 @@ public final class InstanceFormat {
 	 * by all of its znodes, or {@code null} if the data contains none
 	 * @param registrationTime the start time of the registration, or {@code null} if the
 	 * data contains none
+	 * @param uriSpec the URI template, or {@code null} if it is missing or the default
 	 */
-	record Content(InstanceData data, @Nullable String registrationId, @Nullable Instant registrationTime) {
+	record Content(InstanceData data, @Nullable String registrationId, @Nullable Instant registrationTime,
+			@Nullable String uriSpec) {
 
-		private static final Content NONE = new Content(InstanceData.NONE, null, null);
+		private static final Content NONE = new Content(InstanceData.NONE, null, null, null);
 
 	}
 

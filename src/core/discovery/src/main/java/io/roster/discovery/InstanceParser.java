@@ -2,6 +2,7 @@ package io.roster.discovery;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 import io.roster.coordination.Node;
 import org.apache.zookeeper.data.Stat;
@@ -18,14 +19,24 @@ import org.jspecify.annotations.Nullable;
  * @param root the root of the sequential layout
  * @param curatorRoot the root of Curator's layout, or {@code null} if that layout is not
  * read
+ * @param nestedFolders the deeper folders of Curator's layout that also contain instances
  */
-public record InstanceParser(String root, @Nullable String curatorRoot) {
+public record InstanceParser(String root, @Nullable String curatorRoot, Set<NestedFolder> nestedFolders) {
 
 	/**
 	 * The owner of a container znode ({@code EphemeralType.CONTAINER_EPHEMERAL_OWNER}),
 	 * which is not a session id.
 	 */
 	private static final long CONTAINER_OWNER = Long.MIN_VALUE;
+
+	/**
+	 * Creates a parser without nested folders.
+	 * @param root the root of the sequential layout
+	 * @param curatorRoot the root of Curator's layout, or {@code null}
+	 */
+	public InstanceParser(String root, @Nullable String curatorRoot) {
+		this(root, curatorRoot, Set.of());
+	}
 
 	/**
 	 * Converts a znode to an instance.
@@ -60,7 +71,7 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 		Instant registeredAt = (stat != null) ? Instant.ofEpochMilli(stat.getCtime()) : null;
 		Instance instance = Instance.of(node.name(), place.service(), place.sequence(), node.path(), data, registeredAt,
 				place.layout(), node.czxid(), content.registrationId(), content.registrationTime(), false);
-		return new InstanceVersion(instance, InstanceVersion.revision(node));
+		return new InstanceVersion(instance.withUriSpec(content.uriSpec()), InstanceVersion.revision(node));
 	}
 
 	/**
@@ -121,20 +132,24 @@ public record InstanceParser(String root, @Nullable String curatorRoot) {
 	}
 
 	/**
-	 * Parses a path of the form {@code <curatorRoot>/<service>/<id>}. Returns
-	 * {@code null} for any other path, and for the child of a sequential instance if both
-	 * layouts share a root.
+	 * Parses a path of the form {@code <curatorRoot>/<service>/<id>}, or a child of a
+	 * nested folder. Returns {@code null} for any other path, and for the child of a
+	 * sequential instance if both layouts share a root.
 	 */
 	private @Nullable Place parseCuratorPath(String curatorRoot, String path) {
 		int serviceStart = relativePathStart(curatorRoot, path);
 		if (serviceStart < 0) {
 			return null;
 		}
-		int idStart = path.indexOf('/', serviceStart) + 1;
-		if (idStart == 0 || path.indexOf('/', idStart) >= 0) {
+		int idStart = path.lastIndexOf('/') + 1;
+		if (idStart == serviceStart) {
 			return null;
 		}
 		String name = path.substring(serviceStart, idStart - 1);
+		if (name.contains("/")) {
+			NestedFolder folder = new NestedFolder(name);
+			return this.nestedFolders.contains(folder) ? new Place(Layout.CURATOR, folder.service(), null) : null;
+		}
 		boolean parentIsSequentialInstance = layoutsShareRoot() && NodeName.parse(name).sequence() != null;
 		if (parentIsSequentialInstance) {
 			return null;

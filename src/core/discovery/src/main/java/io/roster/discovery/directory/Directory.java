@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,7 @@ import io.roster.discovery.DeregistrationMarker;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.Layout;
+import io.roster.discovery.NestedFolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +143,18 @@ public final class Directory implements AutoCloseable {
 	 * lists of the snapshot file
 	 */
 	public static Directory over(Mirror mirror, DirectoryOptions options) {
+		return over(mirror, options, Set.of());
+	}
+
+	/**
+	 * Creates a directory like {@link #over(Mirror, DirectoryOptions)} that also lists
+	 * the instances in the given folders. Starts reading their services at once.
+	 * @param mirror the mirror of the sequential layout
+	 * @param options the options
+	 * @param nestedFolders folders below the root of Curator's layout
+	 * @return the directory
+	 */
+	public static Directory over(Mirror mirror, DirectoryOptions options, Set<NestedFolder> nestedFolders) {
 		Mirror curator = options.curator();
 		boolean sharesRoot = curator != null && curator.root().equals(mirror.root());
 		List<MirroredRoot> roots = new ArrayList<>();
@@ -154,9 +168,13 @@ public final class Directory implements AutoCloseable {
 			}
 		}
 		String curatorRoot = (curator != null) ? curator.root() : null;
-		InstanceParser instanceParser = new InstanceParser(mirror.root(), curatorRoot);
+		InstanceParser instanceParser = new InstanceParser(mirror.root(), curatorRoot, Set.copyOf(nestedFolders));
 		Directory directory = new Directory(List.copyOf(roots), instanceParser, options);
 		directory.start(roots);
+		for (NestedFolder folder : nestedFolders) {
+			directory.watchService(folder.topFolder());
+			directory.watchService(folder.service());
+		}
 		return directory;
 	}
 

@@ -15,7 +15,9 @@ import io.roster.coordination.Snapshot;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.InstanceVersion;
 import io.roster.discovery.Layout;
+import io.roster.discovery.NestedFolder;
 import io.roster.discovery.directory.RegisteredNodes.Changes;
+import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -290,6 +292,9 @@ final class IndexBuilder {
 		if (curatorRoot != null && root.hasLayout(Layout.CURATOR)) {
 			for (Node service : snapshot.children(curatorRoot)) {
 				nodes.addAll(snapshot.children(service.path()));
+			}
+			for (NestedFolder folder : this.instanceParser.nestedFolders()) {
+				nodes.addAll(snapshot.children(ZKPaths.makePath(curatorRoot, folder.path())));
 			}
 		}
 		return nodes;

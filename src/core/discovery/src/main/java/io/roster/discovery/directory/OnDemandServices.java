@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 import io.roster.coordination.NodeChange;
 import io.roster.discovery.InstanceParser;
+import io.roster.discovery.NestedFolder;
 
 /**
  * Tracks which services are <em>listed</em>, that is, have their instances in the index,
@@ -50,6 +51,12 @@ final class OnDemandServices {
 		this.roots = roots;
 		this.beingRead = beingRead;
 		this.enabled = roots.stream().anyMatch(MirroredRoot::readsOnDemand);
+		// No child of a root has the name of such a service. Without a count, it would
+		// appear to be empty before it has been read.
+		for (NestedFolder folder : instanceParser.nestedFolders()) {
+			this.nodeCounts.put(folder.service(), 1);
+			this.changed.add(folder.service());
+		}
 	}
 
 	/**
@@ -87,8 +94,14 @@ final class OnDemandServices {
 	 * @return the services that can now be listed
 	 */
 	Set<String> recordServicesRead(Set<String> services, boolean fromEnsemble, long now) {
-		services.forEach((each) -> this.partlyRead.put(each, now));
-		return services.stream()
+		Set<String> affected = new HashSet<>(services);
+		for (NestedFolder folder : this.instanceParser.nestedFolders()) {
+			if (services.contains(folder.topFolder())) {
+				affected.add(folder.service());
+			}
+		}
+		affected.forEach((each) -> this.partlyRead.put(each, now));
+		return affected.stream()
 			.filter((each) -> isReadyToList(each, fromEnsemble, 0))
 			.collect(Collectors.toUnmodifiableSet());
 	}
@@ -111,11 +124,20 @@ final class OnDemandServices {
 	 */
 	private boolean isReadyToList(String service, boolean fromEnsemble, long waited) {
 		for (MirroredRoot root : this.roots) {
-			if (!root.isLoaded(service) && shouldWaitFor(root, fromEnsemble, waited)) {
+			if (!hasRead(root, service) && shouldWaitFor(root, fromEnsemble, waited)) {
 				return false;
 			}
 		}
 		return true;
+	}
+
+	private boolean hasRead(MirroredRoot root, String service) {
+		for (NestedFolder folder : this.instanceParser.nestedFolders()) {
+			if (folder.service().equals(service) && !root.isLoaded(folder.topFolder())) {
+				return false;
+			}
+		}
+		return root.isLoaded(service);
 	}
 
 	/**

@@ -152,14 +152,14 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			@Nullable String path, @Nullable String address, @Nullable Integer port, boolean secure,
 			@Nullable InstanceStatus status, @Nullable Map<String, String> metadata, @Nullable Long registeredAt,
 			@Nullable Layout layout, long czxid, long revision, @Nullable String registrationId,
-			@Nullable Long registrationTime, boolean suspect) {
+			@Nullable Long registrationTime, boolean suspect, @Nullable String uriSpec) {
 
 		static StoredInstance of(InstanceVersion instance) {
 			Instance source = instance.instance();
 			return new StoredInstance(source.id(), source.name(), source.sequence(), source.path(), source.address(),
 					source.port(), source.secure(), source.status(), source.metadata(), millis(source.registeredAt()),
 					source.layout(), source.czxid(), instance.revision(), source.registrationId(),
-					millis(source.registrationTime()), source.suspect());
+					millis(source.registrationTime()), source.suspect(), source.uriSpec());
 		}
 
 		private static @Nullable Long millis(@Nullable Instant time) {
@@ -180,7 +180,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			Instance instance = Instance.of(required(this.id), required(this.service), this.sequence,
 					required(this.path), data, instant(this.registeredAt), required(this.layout), this.czxid,
 					this.registrationId, instant(this.registrationTime), this.suspect);
-			return new InstanceVersion(instance, this.revision);
+			return new InstanceVersion(instance.withUriSpec(this.uriSpec), this.revision);
 		}
 
 		/**

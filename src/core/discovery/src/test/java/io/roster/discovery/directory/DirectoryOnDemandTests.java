@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -15,6 +16,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Application;
 import io.roster.discovery.Instance;
 import io.roster.discovery.Layout;
+import io.roster.discovery.NestedFolder;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -310,6 +312,28 @@ class DirectoryOnDemandTests {
 		});
 		await().atMost(Application.BOUND).until(() -> !kept.isEmpty());
 		assertThat(kept).containsExactly("bikesvc");
+	}
+
+	@Test
+	void declaredNestedFolderIsPartOfTheFirstLoadedList() throws Exception {
+		create("/servers/acme.pay", "10.0.1.1:80");
+		create("/services/acme/pay/plain", "10.0.1.2:80");
+		create("/services/acme/eu/tax/plain", "10.0.1.3:80");
+		create("/services/acme/undeclared/plain", "10.0.1.4:80");
+		assertThat(this.directory.caughtUp()).succeedsWithin(Application.BOUND);
+		this.directory.close();
+		this.directory = Directory.over(this.servers, DirectoryOptions.defaults().withCurator(this.services),
+				Set.of(new NestedFolder("acme/pay"), new NestedFolder("acme/eu/tax"), new NestedFolder("no/body")));
+		assertThat(firstList("acme.eu.tax")).containsExactly("10.0.1.3");
+		assertThat(firstList("acme.pay")).containsExactly("10.0.1.1", "10.0.1.2");
+		assertThat(firstList("acme.undeclared")).isEmpty();
+		assertThat(firstList("no.body")).isEmpty();
+	}
+
+	private List<String> firstList(String service) {
+		CompletableFuture<List<String>> list = this.directory.read(service).thenApply((read) -> addresses(service));
+		assertThat(list).succeedsWithin(LESS_THAN_PATIENCE);
+		return list.join();
 	}
 
 	private static ServiceCatalog.Entry entry(String name, int instances) {

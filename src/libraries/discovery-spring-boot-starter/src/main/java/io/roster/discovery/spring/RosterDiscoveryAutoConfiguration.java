@@ -1,13 +1,16 @@
 package io.roster.discovery.spring;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Layout;
+import io.roster.discovery.NestedFolder;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.DirectoryOptions;
 import io.roster.discovery.reserve.Reserves;
@@ -44,6 +47,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the {@link Directory}, which holds the
@@ -135,12 +139,25 @@ public final class RosterDiscoveryAutoConfiguration {
 	@ConditionalOnMissingBean
 	@RegisterReflectionForBinding(classNames = "io.roster.discovery.directory.SnapshotFile$Stored")
 	Directory rosterDirectory(@Qualifier(MIRROR) Mirror mirror,
-			@Qualifier(CURATOR_MIRROR) ObjectProvider<Mirror> curatorMirror, RosterDiscoveryProperties properties) {
+			@Qualifier(CURATOR_MIRROR) ObjectProvider<Mirror> curatorMirror, RosterDiscoveryProperties properties,
+			ZookeeperDependencies dependencies) {
 		return Directory.over(mirror,
 				DirectoryOptions.defaults()
 					.withCurator(curatorMirror.getIfAvailable())
 					.withSuspectGrace(properties.suspectGrace())
-					.withSnapshotFile(properties.snapshotFile()));
+					.withSnapshotFile(properties.snapshotFile()),
+				nestedFolders(dependencies));
+	}
+
+	private static Set<NestedFolder> nestedFolders(ZookeeperDependencies dependencies) {
+		Set<NestedFolder> folders = new HashSet<>();
+		for (String path : dependencies.getDependencyNames()) {
+			String[] segments = StringUtils.tokenizeToStringArray(path, "/");
+			if (segments.length > 1) {
+				folders.add(new NestedFolder(String.join("/", segments)));
+			}
+		}
+		return folders;
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring;
 
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -87,11 +88,26 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	/**
 	 * Converts an instance to Curator's representation. Adds the status to the metadata,
 	 * and encloses an IPv6 address in brackets. The port of a secure instance is also its
-	 * SSL port.
+	 * SSL port. The default URI template replaces one that does not yield a URI.
 	 * @param instance the instance, which must have a host
 	 * @return the equivalent Curator instance
 	 */
 	public static ServiceInstance<ZookeeperInstance> toCurator(Instance instance) {
+		if (instance.uriSpec() == null) {
+			return toCurator(instance, URI_SPEC);
+		}
+		try {
+			ServiceInstance<ZookeeperInstance> converted = toCurator(instance, new UriSpec(instance.uriSpec()));
+			URI unused = URI.create(converted.buildUriSpec());
+			return converted;
+		}
+		catch (IllegalArgumentException | IllegalStateException ex) {
+			// One instance's invalid template must not make the whole list unreadable.
+			return toCurator(instance, URI_SPEC);
+		}
+	}
+
+	private static ServiceInstance<ZookeeperInstance> toCurator(Instance instance, UriSpec uriSpec) {
 		Map<String, String> metadata = new HashMap<>(instance.metadata());
 		metadata.put(InstanceData.STATUS_KEY, instance.status().name());
 		ZookeeperInstance payload = new ZookeeperInstance(instance.id(), instance.name(), metadata);
@@ -99,7 +115,7 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		long registeredAt = Objects.requireNonNullElse(instance.registeredAt(), Instant.EPOCH).toEpochMilli();
 		Integer sslPort = instance.secure() ? port : null;
 		return new ServiceInstance<>(instance.name(), instance.id(), toUriHost(instance.address()), port, sslPort,
-				payload, registeredAt, ServiceType.DYNAMIC, URI_SPEC);
+				payload, registeredAt, ServiceType.DYNAMIC, uriSpec);
 	}
 
 	/**

@@ -11,6 +11,8 @@ import org.apache.curator.x.discovery.ServiceDiscovery;
 import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceProviderBuilder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 
@@ -25,13 +27,19 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
  */
 public final class CuratorDiscoveryAdapter implements ServiceDiscovery<ZookeeperInstance> {
 
+	private static final Logger logger = LoggerFactory.getLogger(CuratorDiscoveryAdapter.class);
+
 	private final ApplicationRegistration registration;
 
 	private final ServiceLookup lookup;
 
-	CuratorDiscoveryAdapter(ApplicationRegistration registration, ServiceLookup lookup) {
+	private final boolean registersInCuratorLayout;
+
+	CuratorDiscoveryAdapter(ApplicationRegistration registration, ServiceLookup lookup,
+			boolean registersInCuratorLayout) {
 		this.registration = registration;
 		this.lookup = lookup;
+		this.registersInCuratorLayout = registersInCuratorLayout;
 	}
 
 	/**
@@ -50,6 +58,11 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	@Override
 	public void registerService(ServiceInstance<ZookeeperInstance> service) {
 		this.registration.put(withServiceName(service));
+		boolean isNested = service.getName().lastIndexOf('/') > 0;
+		if (isNested && this.registersInCuratorLayout) {
+			logger.warn("The service {} registers as {}. Callers without Roster do not find it under its path: "
+					+ "move them to Roster first", service.getName(), ServiceNames.ofPath(service.getName()));
+		}
 	}
 
 	/**

@@ -98,8 +98,8 @@ public final class RosterRegistrationAutoConfiguration {
 	@Primary
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	ServiceDiscovery<ZookeeperInstance> rosterServiceDiscovery(ApplicationRegistration registration,
-			ServiceLookup lookup) {
-		return new CuratorDiscoveryAdapter(registration, lookup);
+			ServiceLookup lookup, RosterDiscoveryProperties properties) {
+		return new CuratorDiscoveryAdapter(registration, lookup, properties.registersIn().contains(Layout.CURATOR));
 	}
 
 	/**
