@@ -134,7 +134,8 @@ interface LeaseApi {
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = Lease.class),
 					examples = @ExampleObject(WAITING)))
 	@ApiResponse(responseCode = "409",
-			description = "One of four reasons: the lock is not free and the wait is 0s; the lock does not "
+			description = "One of five reasons: the lock is not free and the wait is 0s; "
+					+ "a Curator semaphore uses the lock's path; the lock does not "
 					+ "support the mode; the lease was asked for in another mode before; or the call would "
 					+ "close a deadlock and onDeadlock is REFUSE. Nothing was changed: a lease that waits "
 					+ "since an earlier call keeps its place until a DELETE or its TTL. If the lock is not "
@@ -146,7 +147,7 @@ interface LeaseApi {
 			description = "The lease was released, removed or revoked while the call waited.",
 			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(GONE)))
 	@ApiResponse(responseCode = "429",
-			description = "A limit is reached: waiters of this lock, waiting calls of this principal, or locks.",
+			description = "A limit is reached: waiters or sequence numbers of this lock, waiting calls of this principal, or locks.",
 			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(FULL)))
 	Object acquire(@LockName @PathVariable String lock, @LeaseId @PathVariable String lease,
 			@RequestBody(required = false) @Nullable AcquireBody body);

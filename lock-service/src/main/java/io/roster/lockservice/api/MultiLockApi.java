@@ -51,7 +51,8 @@ interface MultiLockApi {
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = MultiLease.class),
 					examples = @ExampleObject(WAITING)))
 	@ApiResponse(responseCode = "409",
-			description = "One of the locks is not free and the wait is 0s, or the call would close a deadlock "
+			description = "One of the locks is not free and the wait is 0s, "
+					+ "a Curator semaphore uses a lock's path, or the call would close a deadlock "
 					+ "and onDeadlock is REFUSE. Nothing was changed: a lease that waits since an earlier call "
 					+ "keeps its places until a DELETE or its TTL.",
 			content = @Content(mediaType = "application/problem+json",

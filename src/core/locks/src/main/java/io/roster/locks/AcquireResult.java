@@ -160,6 +160,35 @@ public sealed interface AcquireResult {
 	}
 
 	/**
+	 * One of Curator's semaphore recipes uses the path of the lock. These recipes ignore
+	 * the queue, so a lease would not exclude their holders. The request leaves no place
+	 * in the queue, but the lease keeps a place that an earlier call created.
+	 *
+	 * @param path the znode below which the recipe stores its holders
+	 */
+	record IncompatibleRecipe(String path) implements AcquireResult {
+
+		@Override
+		public LockEvent.Outcome outcome() {
+			return LockEvent.Outcome.WRONG_MODE;
+		}
+	}
+
+	/**
+	 * The lock has used up its sequence numbers, and accepts no new lease until its queue
+	 * is empty. The request may be repeated.
+	 *
+	 * @param lock the name of the lock
+	 */
+	record QueueDraining(String lock) implements AcquireResult {
+
+		@Override
+		public LockEvent.Outcome outcome() {
+			return LockEvent.Outcome.LIMITED;
+		}
+	}
+
+	/**
 	 * The queue of the lock is full. Nothing was changed.
 	 *
 	 * @param limit the maximum number of waiters

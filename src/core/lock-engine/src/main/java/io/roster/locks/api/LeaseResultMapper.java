@@ -74,6 +74,16 @@ public final class LeaseResultMapper {
 		if (result instanceof AcquireResult.Revoked revoked) {
 			return revoked(revoked.reason());
 		}
+		if (result instanceof AcquireResult.IncompatibleRecipe recipe) {
+			return LockProblem.INCOMPATIBLE_RECIPE.because(
+					"The znode %s shows that Curator's InterProcessSemaphoreMutex or InterProcessSemaphoreV2 uses the lock."
+						.formatted(recipe.path()));
+		}
+		if (result instanceof AcquireResult.QueueDraining draining) {
+			return LockProblem.QUEUE_DRAINING
+				.because("The lock %s has used up ZooKeeper's sequence numbers.".formatted(draining.lock()))
+				.retryAfter(1);
+		}
 		if (result instanceof AcquireResult.QueueFull full) {
 			return limitExceeded(LockProblem.QUEUE_FULL, "%d waiters are already in the queue.", full.limit());
 		}

@@ -76,10 +76,24 @@ public enum LockProblem {
 					+ "then."),
 
 	/**
+	 * One of Curator's semaphore recipes uses the path of the lock.
+	 */
+	INCOMPATIBLE_RECIPE(409, "A Curator semaphore uses the lock's path",
+			"These recipes ignore Roster's leases. Move all clients of the lock to Roster or to InterProcessMutex. "
+					+ "Delete the znode if it remains afterwards."),
+
+	/**
 	 * The lock has reached the maximum number of waiters.
 	 */
 	QUEUE_FULL(429, "Too many wait for the lock",
 			"Ask again later; roster.locks.max-waiters is the limit, and nothing was changed."),
+
+	/**
+	 * The lock has used up its sequence numbers.
+	 */
+	QUEUE_DRAINING(429, "The lock accepts no new lease until its queue is empty",
+			"Repeat the call after the time in the header Retry-After. The numbers start over when all holders and "
+					+ "waiters have left."),
 
 	/**
 	 * The maximum number of locks has been reached.

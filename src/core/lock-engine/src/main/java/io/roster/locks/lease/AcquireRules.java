@@ -12,6 +12,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LeaseData;
 import io.roster.locks.queue.LockQueue;
+import io.roster.locks.queue.Numbering;
 import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.queue.QueueNode;
 import io.roster.locks.queue.QueueViews;
@@ -255,6 +256,29 @@ final class AcquireRules {
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
 		return input.openAcquires().isEmpty() ? null : input.listNames(leaseNodes);
+	}
+
+	/**
+	 * Refuses the first open acquire if the position of a node does not prove that the
+	 * lease would exclude other holders. Either a Curator semaphore keeps its holders
+	 * outside the queue, or the node was created after the sequence counter had stopped.
+	 * The rule follows the create, so that a lagging replica has seen all earlier znodes.
+	 */
+	static @Nullable Step refuseUnsafeQueue(RuleInput input, LeaseNodes leaseNodes) {
+		if (input.openAcquires().isEmpty()) {
+			return null;
+		}
+		PendingRequest.Acquire request = input.openAcquires().get(0);
+		for (QueueNode node : leaseNodes.nodes()) {
+			if (input.queue(node).hasCuratorSemaphore()) {
+				String path = input.queues().path(node.lock()) + "/" + LockQueue.CURATOR_SEMAPHORE;
+				return new Step.Refuse(request, new AcquireResult.IncompatibleRecipe(path));
+			}
+			if (node.name().sequence() >= Numbering.LAST) {
+				return new Step.Refuse(request, new AcquireResult.QueueDraining(node.lock()));
+			}
+		}
+		return null;
 	}
 
 	/**

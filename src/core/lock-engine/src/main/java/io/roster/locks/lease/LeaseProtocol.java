@@ -80,7 +80,7 @@ public final class LeaseProtocol {
 			withNodes(KindRules::recreateAsOtherKind), withNodes(RenewalRules::refuseOtherTokenOrMode),
 			withNodes(RenewalRules::answerRenewed), withNodes(RenewalRules::renew),
 			withNodes(AcquireRules::answerRevoked), withNodes(AcquireRules::listNames),
-			withNodes(KindRules::refuseWrongKind),
+			withNodes(AcquireRules::refuseUnsafeQueue), withNodes(KindRules::refuseWrongKind),
 			// An acquire holds its locks, or waits for them
 			withNodes(AcquireRules::grant), withNodes(AcquireRules::refuseToWait), withNodes(AcquireRules::beginWait),
 			withNodes(AcquireRules::endWait), withNodes(AcquireRules::keepWaiting),

@@ -68,11 +68,11 @@ public final class LockQuota {
 	}
 
 	/**
-	 * Checks whether a new node in the given lock would exceed the limits for its waiters
-	 * and nodes or, if the lock is not in use yet, the number of locks, the total size of
-	 * their names or the principal's share. Creates in flight count toward the nodes, the
-	 * size and the share. The size and the share are not checked again for a lock that
-	 * already has a create in flight.
+	 * Checks whether a new node in the given lock would exceed the limits for its
+	 * sequence numbers, waiters and nodes or, if the lock is not in use yet, the number
+	 * of locks, the total size of their names or the principal's share. Creates in flight
+	 * count toward the nodes, the size and the share. The size and the share are not
+	 * checked again for a lock that already has a create in flight.
 	 * @param principal the principal whose share is checked, or {@code null} for a caller
 	 * that only the overall limits apply to
 	 * @return the refusal for the request, or {@code null} if the node may be created
@@ -82,6 +82,9 @@ public final class LockQuota {
 		boolean isUsed = queue != null && queue.isUsed();
 		if (!isUsed && queues.used() >= this.maxLocks) {
 			return new AcquireResult.TooManyLocks(this.maxLocks);
+		}
+		if (queue != null && queue.numbering().isExhausted()) {
+			return new AcquireResult.QueueDraining(lock);
 		}
 		if (queue != null && queue.waiters() >= this.maxWaiters) {
 			return new AcquireResult.QueueFull(this.maxWaiters);

@@ -197,8 +197,10 @@ public final class ReplicaState {
 			return;
 		}
 		QueueNode firstHolder = queue.holderNodes().stream().findFirst().orElse(null);
-		if (firstHolder != null && firstHolder.isHidden() && firstHolder.name().lease() == null) {
-			this.queues = this.queues.with(queue.withNumbering(queue.numbering().withComplete(false)));
+		boolean hasHiddenHolder = firstHolder != null && firstHolder.isHidden() && firstHolder.name().lease() == null;
+		// The znode of a semaphore may be hidden as well.
+		if (hasHiddenHolder || queue.hasCuratorSemaphore()) {
+			this.queues = this.queues.with(queue.withOutdatedListing());
 		}
 	}
 
@@ -415,7 +417,7 @@ public final class ReplicaState {
 		LockQueue remaining = queue.without(node.name(), now());
 		if (existing.isHidden()) {
 			// The client may have created another hidden node in front of the others.
-			remaining = remaining.withNumbering(remaining.numbering().withComplete(false));
+			remaining = remaining.withOutdatedListing();
 		}
 		replaceAndWakeHolders(remaining);
 	}

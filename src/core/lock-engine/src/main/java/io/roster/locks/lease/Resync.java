@@ -50,6 +50,9 @@ final class Resync {
 				}
 				locks.computeIfPresent(znode.lock(), (lock, queue) -> queue.with(node, now));
 			}
+			else if (znode.node().equals(LockQueue.CURATOR_SEMAPHORE)) {
+				locks.computeIfPresent(znode.lock(), (lock, queue) -> queue.withOutdatedListing());
+			}
 		}
 		Queues after = Queues.empty(before.root()).withRevision(event.revision());
 		for (LockQueue queue : locks.values()) {
@@ -61,12 +64,10 @@ final class Resync {
 	/**
 	 * Creates an empty queue for the znode of a lock, and carries over the known
 	 * configuration if the znode is still the same. The configuration of a semaphore is
-	 * marked as outdated. If the znode does not report how many children were created,
-	 * the queue is marked to be listed, because it may contain unreadable nodes.
+	 * marked as outdated.
 	 */
 	private static LockQueue createQueue(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
-		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now)
-			.withNumbering(new Numbering(znode.createdChildren(), znode.createdChildren() != null));
+		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now).withNumbering(createNumbering(znode));
 		if (known == null) {
 			return queue;
 		}
@@ -80,6 +81,19 @@ final class Resync {
 			return declared;
 		}
 		return declared.withOutdatedConfig(znode.czxid());
+	}
+
+	private static Numbering createNumbering(StoreEvent.Znode lock) {
+		Long created = lock.createdChildren();
+		if (created == null) {
+			return new Numbering(null, false, 0);
+		}
+		if (lock.isModified()) {
+			// The write may have happened during the reload. The count is then newer than
+			// the list of children, and may include a hidden node that the list lacks.
+			return new Numbering(null, false, created);
+		}
+		return new Numbering(created, true, created);
 	}
 
 }

@@ -48,12 +48,14 @@ public final class StoreEventHandler {
 		this.state.setRevision(event.revision());
 		if (event instanceof StoreEvent.Created created) {
 			onCreated(created.znode());
+			listAgainIfSemaphore(created.znode());
 		}
 		else if (event instanceof StoreEvent.Written written) {
 			onWritten(written.znode(), written.version());
 		}
 		else if (event instanceof StoreEvent.Deleted deleted) {
 			onDeleted(deleted.znode());
+			listAgainIfSemaphore(deleted.znode());
 		}
 		else if (event instanceof StoreEvent.Disconnected disconnected) {
 			this.lastContactAt = this.state.now() - disconnected.age().toNanos();
@@ -88,6 +90,16 @@ public final class StoreEventHandler {
 		}
 		else if (queue != null && numbering != null) {
 			this.state.replaceAndWakeHolders(queue.withNumbering(numbering));
+		}
+	}
+
+	private void listAgainIfSemaphore(StoreEvent.Znode znode) {
+		if (!LockQueue.CURATOR_SEMAPHORE.equals(znode.node())) {
+			return;
+		}
+		LockQueue queue = queues().find(znode.lock());
+		if (queue != null) {
+			this.state.replaceAndWakeHolders(queue.withOutdatedListing());
 		}
 	}
 

@@ -231,7 +231,7 @@ public final class StoreReplyHandler {
 		if (queue == null) {
 			return;
 		}
-		this.state.replaceAndWakeHolders(queue.withNumbering(queue.numbering().withComplete(true)));
+		this.state.replaceAndWakeHolders(queue.withListing(names));
 		for (QueueNode node : this.state.hiddenNodes(lock)) {
 			if (!names.contains(node.name().text())) {
 				this.state.remove(node);

@@ -41,10 +41,19 @@ import org.pcollections.TreePMap;
  * @param idleSince the time at which the queue became empty. Only meaningful while it is
  * empty
  * @param numbering the state of the sequence numbers that this replica has observed
+ * @param hasCuratorSemaphore whether the last listing contained
+ * {@link #CURATOR_SEMAPHORE}
  */
 public record LockQueue(String lock, long czxid, @Nullable LockConfig config, boolean isConfigCurrent,
 		TreePMap<QueueNodeName, QueueNode> line, TreePMap<QueueNodeName, QueueNode> released, int holders,
-		@Nullable QueueNodeName lastHolder, int readWriteNodes, long idleSince, Numbering numbering) {
+		@Nullable QueueNodeName lastHolder, int readWriteNodes, long idleSince, Numbering numbering,
+		boolean hasCuratorSemaphore) {
+
+	/**
+	 * The child below which Curator's {@code InterProcessSemaphoreV2} and
+	 * {@code InterProcessSemaphoreMutex} store their holders.
+	 */
+	public static final String CURATOR_SEMAPHORE = "leases";
 
 	/**
 	 * Creates an empty queue whose configuration has not been read.
@@ -54,7 +63,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public static LockQueue empty(String lock, long czxid, long now) {
 		return new LockQueue(lock, czxid, null, false, TreePMap.empty(), TreePMap.empty(), 0, null, 0, now,
-				Numbering.UNKNOWN);
+				Numbering.UNKNOWN, false);
 	}
 
 	/**
@@ -67,7 +76,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		boolean isSameZnode = this.czxid == znodeCzxid && znodeCzxid != QueueNode.UNKNOWN_CZXID;
 		LockConfig retainedConfig = isSameZnode ? this.config : null;
 		return new LockQueue(this.lock, znodeCzxid, retainedConfig, false, this.line, this.released, this.holders,
-				this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering);
+				this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering, this.hasCuratorSemaphore);
 	}
 
 	/**
@@ -86,7 +95,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		}
 		long newCzxid = isKnown ? znodeCzxid : this.czxid;
 		LockQueue queue = new LockQueue(this.lock, newCzxid, newConfig, true, this.line, this.released, this.holders,
-				this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering);
+				this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering, this.hasCuratorSemaphore);
 		if (newConfig.permitsOrOne() < permits()) {
 			return queue.admitWaiters(0, null, now);
 		}
@@ -102,13 +111,13 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		if (this.released.containsKey(node.name())) {
 			return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line,
 					this.released.plus(node.name(), node), this.holders, this.lastHolder, this.readWriteNodes,
-					this.idleSince, this.numbering);
+					this.idleSince, this.numbering, this.hasCuratorSemaphore);
 		}
 		boolean isNew = !this.line.containsKey(node.name());
 		int addedReadWrites = isNew ? countIfReadWrite(node) : 0;
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent,
 				this.line.plus(node.name(), node), this.released, this.holders, this.lastHolder,
-				this.readWriteNodes + addedReadWrites, this.idleSince, this.numbering);
+				this.readWriteNodes + addedReadWrites, this.idleSince, this.numbering, this.hasCuratorSemaphore);
 		if (!isNew) {
 			return queue;
 		}
@@ -159,7 +168,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		}
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent,
 				this.line.plus(name, node), this.released.minus(name), 0, null, this.readWriteNodes, this.idleSince,
-				this.numbering);
+				this.numbering, this.hasCuratorSemaphore);
 		return queue.admitWaiters(0, null, now);
 	}
 
@@ -168,7 +177,25 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	 */
 	public LockQueue withNumbering(Numbering newNumbering) {
 		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line, this.released,
-				this.holders, this.lastHolder, this.readWriteNodes, this.idleSince, newNumbering);
+				this.holders, this.lastHolder, this.readWriteNodes, this.idleSince, newNumbering,
+				this.hasCuratorSemaphore);
+	}
+
+	/**
+	 * Returns a copy whose children must be listed before the next grant.
+	 */
+	public LockQueue withOutdatedListing() {
+		return withNumbering(this.numbering.withComplete(false));
+	}
+
+	/**
+	 * Returns a copy whose children have been listed. Does not add or remove nodes.
+	 * @param children the names of all children of the lock's znode
+	 */
+	public LockQueue withListing(List<String> children) {
+		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, this.line, this.released,
+				this.holders, this.lastHolder, this.readWriteNodes, this.idleSince, this.numbering.withComplete(true),
+				children.contains(CURATOR_SEMAPHORE));
 	}
 
 	/**
@@ -187,7 +214,7 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		boolean isIdle = rest.isEmpty() && released.isEmpty();
 		long idleSince = isIdle ? now : this.idleSince;
 		LockQueue queue = new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, rest, released, 0,
-				null, readWrites, idleSince, this.numbering);
+				null, readWrites, idleSince, this.numbering, this.hasCuratorSemaphore);
 		return queue.admitWaiters(remainingHolders, lastKnownHolder, now);
 	}
 
@@ -216,7 +243,8 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 			holderCount++;
 		}
 		return new LockQueue(this.lock, this.czxid, this.config, this.isConfigCurrent, nodes, this.released,
-				holderCount, lastAdmitted, this.readWriteNodes, this.idleSince, this.numbering);
+				holderCount, lastAdmitted, this.readWriteNodes, this.idleSince, this.numbering,
+				this.hasCuratorSemaphore);
 	}
 
 	/**

@@ -3,10 +3,8 @@ package io.roster.locks.replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -27,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Declares the kind and the permits of locks, and resets their sequence counters.
+ * Declares the kind and the permits of locks.
  * <p>
  * The configuration of a lock is written when its znode is created. To change the kind or
  * reduce the permits, the empty znode is deleted and recreated in one transaction, so
@@ -55,23 +53,12 @@ final class Declarations {
 	private final Replica replica;
 
 	/**
-	 * The sequence number from which the counter of an empty queue is reset.
-	 */
-	private final long counterResetThreshold;
-
-	/**
 	 * The declarations that have recently replaced another client's znode, by lock name.
 	 */
 	private final Map<String, LockConfig> recentReplacements = new HashMap<>();
 
-	/**
-	 * The locks whose sequence counters are due for a reset.
-	 */
-	private final Set<String> locksToReset = new HashSet<>();
-
-	Declarations(Replica replica, long counterResetThreshold) {
+	Declarations(Replica replica) {
 		this.replica = replica;
-		this.counterResetThreshold = counterResetThreshold;
 	}
 
 	/**
@@ -168,6 +155,14 @@ final class Declarations {
 		List<Change> changes = new ArrayList<>(List.of(new Change.Remove(path(lock), version)));
 		changes.addAll(changesToCreate(lock, config));
 		return changes;
+	}
+
+	/**
+	 * Recreates the znode of a lock with the configuration that was read. The ensemble
+	 * refuses this if the znode has children.
+	 */
+	void recreate(String lock, StoredZnode read, Consumer<StoreReply> callback) {
+		commit(changesToRecreate(lock, LockConfig.parse(read.data()), read.version()), callback);
 	}
 
 	/**
@@ -294,53 +289,6 @@ final class Declarations {
 		else {
 			call.completeExceptionally(LocksUnavailableException.because("the ensemble could not be asked"));
 		}
-	}
-
-	/**
-	 * Marks the lock of a changed node for a counter reset if the node's sequence number
-	 * has reached the threshold.
-	 */
-	void onNodeChanged(QueueNode node) {
-		if (node.name().sequence() >= this.counterResetThreshold) {
-			this.locksToReset.add(node.lock());
-		}
-	}
-
-	/**
-	 * Unmarks the marked locks whose queues are empty, and makes one attempt to reset
-	 * their sequence counters, because a counter is a signed 32-bit number and would
-	 * overflow. Any replica may do so. A lock that has nodes stays marked for a later
-	 * call.
-	 */
-	void resetHighCounters() {
-		if (this.locksToReset.isEmpty()) {
-			return;
-		}
-		for (String lock : List.copyOf(this.locksToReset)) {
-			LockQueue queue = this.replica.queues().find(lock);
-			if (queue == null || queue.isEmpty()) {
-				this.locksToReset.remove(lock);
-				resetCounter(lock);
-			}
-		}
-	}
-
-	/**
-	 * Reads the znode of a lock and, if the queue is still empty, recreates it with the
-	 * same configuration.
-	 */
-	private void resetCounter(String lock) {
-		this.replica.store.send(new StoreRequest.Read(List.of(path(lock))), (read) -> {
-			LockQueue queue = this.replica.queues().find(lock);
-			StoredZnode znode = read.isDone() ? read.znodes().get(0) : null;
-			if (znode != null && !znode.isMissing() && queue != null && queue.isEmpty()) {
-				commit(changesToRecreate(lock, LockConfig.parse(znode.data()), znode.version()), (reply) -> {
-					if (reply.isDone()) {
-						log.info("The sequence numbers of lock {} start over", lock);
-					}
-				});
-			}
-		});
 	}
 
 }

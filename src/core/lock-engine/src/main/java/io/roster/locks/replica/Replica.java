@@ -68,6 +68,8 @@ final class Replica {
 
 	final Declarations declarations;
 
+	private final SequenceCounters counters;
+
 	private final FloorKeeper floor;
 
 	private volatile boolean isInSync;
@@ -88,7 +90,8 @@ final class Replica {
 		this.options = options;
 		this.ticker = ticker;
 		this.floor = new FloorKeeper(this, options.fencingEpoch(), clock);
-		this.declarations = new Declarations(this, counterResetThreshold);
+		this.declarations = new Declarations(this);
+		this.counters = new SequenceCounters(this, counterResetThreshold);
 		this.state = new ReplicaState(store.root(), ticker, this::onNodeChanged);
 		StoreReplyHandler replyHandler = new StoreReplyHandler(this.state, this::publishEvent);
 		this.eventHandler = new StoreEventHandler(this.state, replyHandler);
@@ -112,7 +115,7 @@ final class Replica {
 	 */
 	private void afterEachTask() {
 		this.driver.driveAllAwake();
-		this.declarations.resetHighCounters();
+		this.counters.resetEmptyQueues();
 		this.watches.publishPendingChanges();
 		this.leaseEndNotifier.notifyEndedLeases(queues(), this.executor);
 	}
@@ -124,7 +127,7 @@ final class Replica {
 	private void onNodeChanged(QueueNode node) {
 		this.watches.onNodeChanged(node);
 		this.leaseEndNotifier.onNodeChanged(node);
-		this.declarations.onNodeChanged(node);
+		this.counters.onNodeChanged(node);
 	}
 
 	/**
@@ -170,6 +173,7 @@ final class Replica {
 			this.isInSync = !this.isClosed;
 			this.executor.afterUnlock(() -> this.started.complete(null));
 			this.declarations.onResync();
+			this.counters.onResync();
 			this.watches.onResync();
 			this.leaseEndNotifier.onResync(queues(), this.executor);
 			this.delayedRequests.stopDelaying();

@@ -64,7 +64,7 @@ record MirrorEventTranslator(Mirror mirror) {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (Node lock : snapshot.children(this.mirror.root())) {
 			znodes.add(new StoreEvent.Znode(lock.name(), null, lock.czxid(), countCreatedChildren(lock.stat()),
-					lastChangeZxid(lock.stat(), snapshot.children(lock.path()))));
+					isModified(lock.stat()), lastChangeZxid(lock.stat(), snapshot.children(lock.path()))));
 		}
 		for (Node lock : snapshot.children(this.mirror.root())) {
 			for (Node node : snapshot.children(lock.path())) {
@@ -103,19 +103,17 @@ record MirrorEventTranslator(Mirror mirror) {
 	/**
 	 * Returns how many children have ever been created below a lock, or {@code null} if
 	 * that is unknown. The number is derived from the {@code cversion}, which counts both
-	 * creates and deletes.
-	 * <p>
-	 * The result is {@code null} if the lock's data has ever been modified. That write
-	 * may have happened while the queues were being read. The lock's stat would then have
-	 * been read again after its children were listed, and a hidden node may have been
-	 * created in between. A node is hidden if this replica may not read it, and so
-	 * receives no events for it.
+	 * creates and deletes, and is therefore negative after 2^30 children.
 	 */
 	private static @Nullable Long countCreatedChildren(@Nullable Stat stat) {
-		if (stat == null || stat.getMzxid() != stat.getCzxid()) {
+		if (stat == null) {
 			return null;
 		}
-		return (stat.getCversion() + (long) stat.getNumChildren()) / 2;
+		return Integer.toUnsignedLong(stat.getCversion() + stat.getNumChildren()) / 2;
+	}
+
+	private static boolean isModified(@Nullable Stat stat) {
+		return stat != null && stat.getMzxid() != stat.getCzxid();
 	}
 
 	/**
@@ -131,7 +129,8 @@ record MirrorEventTranslator(Mirror mirror) {
 		String relativePath = path.substring(root.length() + 1);
 		int slash = relativePath.indexOf('/');
 		if (slash < 0) {
-			return new StoreEvent.Znode(relativePath, null, node.czxid(), countCreatedChildren(node.stat()), null);
+			return new StoreEvent.Znode(relativePath, null, node.czxid(), countCreatedChildren(node.stat()),
+					isModified(node.stat()), null);
 		}
 		String name = relativePath.substring(slash + 1);
 		if (name.indexOf('/') >= 0) {

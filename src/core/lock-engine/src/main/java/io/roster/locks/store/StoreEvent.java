@@ -82,10 +82,12 @@ public sealed interface StoreEvent {
 	 * @param czxid the transaction that created the znode, or -1 if it is not known yet
 	 * @param createdChildren the number of children ever created below a lock's znode, or
 	 * {@code null} if unknown
+	 * @param isModified whether the data of a lock's znode is known to have been written
+	 * after its creation
 	 * @param changedAt the last transaction that changed a lock's znode or its queue, or
 	 * {@code null} if unknown
 	 */
-	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long createdChildren,
+	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long createdChildren, boolean isModified,
 			@Nullable Long changedAt) {
 
 		/**
@@ -93,7 +95,7 @@ public sealed interface StoreEvent {
 		 * of created children and the last change are unknown.
 		 */
 		public Znode(String lock, @Nullable String node, long czxid) {
-			this(lock, node, czxid, null, null);
+			this(lock, node, czxid, null, false, null);
 		}
 
 	}

@@ -43,10 +43,10 @@ final class TestReplica implements AutoCloseable {
 
 	final ZooKeeperLocks locks;
 
-	private TestReplica(LocalEnsemble ensemble, LockOptions options, Duration session, long highCounter, Duration later)
+	private TestReplica(String server, LockOptions options, Duration session, long highCounter, Duration later)
 			throws Exception {
 		this.date.pass(later);
-		this.link = new Link(ensemble.connectString(ensemble.memberIds().get(0)));
+		this.link = new Link(server);
 		this.coordination = Coordination.connect(this.link.connectString(), session);
 		this.locks = ZooKeeperLocks.create(this.coordination, options, this.time, this.date, highCounter);
 		this.locks.started().get(30, TimeUnit.SECONDS);
@@ -69,12 +69,20 @@ final class TestReplica implements AutoCloseable {
 	}
 
 	static TestReplica start(LocalEnsemble ensemble, long highCounter) throws Exception {
-		return new TestReplica(ensemble, patient(), Duration.ofSeconds(30), highCounter, Duration.ZERO);
+		return new TestReplica(firstMember(ensemble), patient(), Duration.ofSeconds(30), highCounter, Duration.ZERO);
+	}
+
+	static TestReplica start(String server) throws Exception {
+		return new TestReplica(server, patient(), Duration.ofSeconds(30), 1L << 30, Duration.ZERO);
+	}
+
+	private static String firstMember(LocalEnsemble ensemble) {
+		return ensemble.connectString(ensemble.memberIds().get(0));
 	}
 
 	/** Starts a replica whose date is ahead of the system's. */
 	static TestReplica startLater(LocalEnsemble ensemble, LockOptions options, Duration later) throws Exception {
-		return new TestReplica(ensemble, options, Duration.ofSeconds(30), 1L << 30, later);
+		return new TestReplica(firstMember(ensemble), options, Duration.ofSeconds(30), 1L << 30, later);
 	}
 
 	/** The defaults with time for a slow machine. */
@@ -101,7 +109,7 @@ final class TestReplica implements AutoCloseable {
 	}
 
 	static TestReplica start(LocalEnsemble ensemble, LockOptions options, Duration session) throws Exception {
-		return new TestReplica(ensemble, options, session, 1L << 30, Duration.ZERO);
+		return new TestReplica(firstMember(ensemble), options, session, 1L << 30, Duration.ZERO);
 	}
 
 	Lease held(String lock, UUID lease) throws Exception {
