@@ -46,7 +46,8 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	 * deletions to clients instead.
 	 */
 	static int countCreatedChildren(Stat stat) {
-		return (int) ((stat.getCversion() + (long) stat.getNumChildren()) / 2);
+		// The sum overflows after 2^30 creations.
+		return (stat.getCversion() + stat.getNumChildren()) >>> 1;
 	}
 
 	/**
