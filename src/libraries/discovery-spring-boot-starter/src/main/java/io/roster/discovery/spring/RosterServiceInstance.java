@@ -88,7 +88,7 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 	/**
 	 * Converts an instance to Curator's representation. Adds the status to the metadata,
 	 * and encloses an IPv6 address in brackets. The port of a secure instance is also its
-	 * SSL port. The default URI template replaces one that does not yield a URI.
+	 * SSL port. The default URI template replaces one that {@link #checkUriSpec} rejects.
 	 * @param instance the instance, which must have a host
 	 * @return the equivalent Curator instance
 	 */
@@ -98,12 +98,28 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		}
 		try {
 			ServiceInstance<ZookeeperInstance> converted = toCurator(instance, new UriSpec(instance.uriSpec()));
-			URI unused = URI.create(converted.buildUriSpec());
+			checkUriSpec(converted);
 			return converted;
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			// One instance's invalid template must not make the whole list unreadable.
 			return toCurator(instance, URI_SPEC);
+		}
+	}
+
+	/**
+	 * Checks that callers can use the URI template of the given instance.
+	 * @param instance the instance
+	 * @throws IllegalArgumentException if the template yields no valid URI, or one that
+	 * sends plain HTTP to the TLS port
+	 */
+	public static void checkUriSpec(ServiceInstance<?> instance) {
+		Integer sslPort = instance.getSslPort();
+		Map<String, Object> variables = (sslPort != null) ? Map.of(UriSpec.FIELD_PORT, sslPort) : Map.of();
+		URI uri = URI.create(instance.buildUriSpec(variables));
+		boolean targetsTlsPort = sslPort != null && sslPort == uri.getPort();
+		if (targetsTlsPort && "http".equalsIgnoreCase(uri.getScheme())) {
+			throw new IllegalArgumentException(uri + " would send plain HTTP to the TLS port");
 		}
 	}
 

@@ -13,11 +13,14 @@ import java.util.stream.Stream;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.x.discovery.ServiceDiscovery;
+import org.apache.curator.x.discovery.details.InstanceSerializer;
+import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,6 +49,7 @@ import org.springframework.cloud.zookeeper.discovery.watcher.presence.NoInstance
 import org.springframework.cloud.zookeeper.serviceregistry.ServiceInstanceRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistry;
+import org.springframework.cloud.zookeeper.support.ServiceDiscoveryCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.PropertySource;
@@ -223,6 +227,28 @@ class SpringCloudZookeeperComparisonTests {
 		assertThat(instances(context, "/acme/pay")).as("a path that is no dependency").hasSize(discovery.either(1, 0));
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void uriSpecNeverSendsPlainHttpToTheTlsPort(Discovery discovery, CapturedOutput output) {
+		ConfigurableApplicationContext context = start(discovery, Caller.class, "dual",
+				DISCOVERY + "instance-host=dual.invalid", DISCOVERY + "instance-port=8080",
+				DISCOVERY + "instance-ssl-port=8443", DISCOVERY + "uri-spec=http://{address}:{port}");
+		assertThat(awaitInstances(context, "dual", 1).get(0).getUri())
+			.hasToString(discovery.either("http://dual.invalid:8080", "https://dual.invalid:8443"));
+		assertThat(output.getAll().contains("would send plain HTTP to the TLS port"))
+			.isEqualTo(discovery.either(false, true));
+	}
+
+	@Test
+	void startWarnsOnlyAboutIgnoredSettings(CapturedOutput output) {
+		start(Discovery.ROSTER, Caller.class, "usual", DISCOVERY + "uri-spec=" + URI_SPEC + "/api");
+		assertThat(output).doesNotContain("discovery ignores", "ignore the uri-spec");
+		start(Discovery.ROSTER, WithCuratorBeans.class, "custom", DISCOVERY + "uri-spec=" + URI_SPEC + "/a b");
+		assertThat(output).contains("ignores the ServiceDiscoveryCustomizer bean 'customizer'",
+				"ignores the InstanceSerializer bean 'serializer'",
+				"ignore the uri-spec of the service custom: Illegal character");
+	}
+
 	private ConfigurableApplicationContext start(Discovery discovery, Class<?> source, String name,
 			String... properties) {
 		SpringApplication application = TestApplication.application(ensemble, "spring.application.name=" + name,
@@ -273,6 +299,20 @@ class SpringCloudZookeeperComparisonTests {
 
 	@EnableDiscoveryClient(autoRegister = false)
 	static class Unlisted {
+
+	}
+
+	static class WithCuratorBeans {
+
+		@Bean
+		ServiceDiscoveryCustomizer customizer(CuratorFramework curator) {
+			return (builder) -> builder.client(curator).basePath("/custom").build();
+		}
+
+		@Bean
+		InstanceSerializer<ZookeeperInstance> serializer() {
+			return new JsonInstanceSerializer<>(ZookeeperInstance.class);
+		}
 
 	}
 

@@ -63,6 +63,13 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 			logger.warn("The service {} registers as {}. Callers without Roster do not find it under its path: "
 					+ "move them to Roster first", service.getName(), ServiceNames.ofPath(service.getName()));
 		}
+		try {
+			RosterServiceInstance.checkUriSpec(service);
+		}
+		catch (IllegalArgumentException ex) {
+			logger.warn("Callers with Roster ignore the uri-spec of the service {}: {}", service.getName(),
+					ex.getMessage());
+		}
 	}
 
 	/**

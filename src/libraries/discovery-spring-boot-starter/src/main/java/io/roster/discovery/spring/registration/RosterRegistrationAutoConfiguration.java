@@ -98,7 +98,8 @@ public final class RosterRegistrationAutoConfiguration {
 	@Primary
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	ServiceDiscovery<ZookeeperInstance> rosterServiceDiscovery(ApplicationRegistration registration,
-			ServiceLookup lookup, RosterDiscoveryProperties properties) {
+			ServiceLookup lookup, RosterDiscoveryProperties properties, ConfigurableApplicationContext context) {
+		IgnoredCuratorBeans.warn(context);
 		return new CuratorDiscoveryAdapter(registration, lookup, properties.registersIn().contains(Layout.CURATOR));
 	}
 
