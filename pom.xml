@@ -442,6 +442,7 @@
         <module>src/tests/grpc-tests</module>
         <module>src/tests/configuration-tests</module>
         <module>src/tests/footprint</module>
+        <module>src/tests/lock-contract</module>
       </modules>
       <properties>
         <test.excluded>jazzer</test.excluded>
