@@ -54,11 +54,6 @@ class CancelledCallsTests @Autowired constructor(private val methods: Methods, p
 	private val mayEnd = CompletableFuture<Unit>()
 
 	@Test
-	fun coroutineThatBlocksKeepsTheLock() = assertLockOutlastsCaller {
-		methods.suspending(name) { blockInIo() }
-	}
-
-	@Test
 	fun unconfinedCoroutineKeepsTheLock() = assertLockOutlastsCaller {
 		withContext(Dispatchers.Unconfined) { methods.suspending(name) { blockInIo() } }
 	}

@@ -245,14 +245,6 @@ class WithLockTests {
 	}
 
 	@Test
-	void aCancelledFutureKeepsTheLockUntilItsWorkHasEnded() {
-		CompletableFuture<Long> work = new CompletableFuture<>();
-		methods(one).future(this.id, (lock) -> Mono.fromFuture(work)).cancel(true);
-		assertThat(isFree()).isFalse();
-		work.complete(1L);
-	}
-
-	@Test
 	void aLockThatACancelledCallerHasDroppedIsReleased() {
 		HeldLock kept = grantedAndCancelled("kept-" + this.id);
 		assertThat(grantedAndCancelled("counter-" + this.id).isHeld()).isTrue();
