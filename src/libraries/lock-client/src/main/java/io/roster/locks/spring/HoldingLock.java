@@ -1,7 +1,7 @@
 package io.roster.locks.spring;
 
 import java.util.ConcurrentModificationException;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -135,7 +135,16 @@ final class HoldingLock implements Lock {
 	private boolean isReachable(long nanos) throws ExecutionException, InterruptedException {
 		boolean connected = this.client.getZookeeperClient().isConnected();
 		long roundTripNanos = connected ? TimeUnit.SECONDS.toNanos(1) : 0;
-		return isConfirmed(this::ping, Math.max(nanos, roundTripNanos));
+		Future<Boolean> answer = this.executor.submit(this::ping);
+		try {
+			return answer.get(Math.max(nanos, roundTripNanos), TimeUnit.NANOSECONDS);
+		}
+		catch (TimeoutException ex) {
+			return false;
+		}
+		finally {
+			answer.cancel(true);
+		}
 	}
 
 	private boolean ping() throws Exception {
@@ -166,8 +175,7 @@ final class HoldingLock implements Lock {
 		// step down before its session expires.
 		int sessionMillis = this.client.getZookeeperClient().getLastNegotiatedSessionTimeoutMs();
 		long patienceNanos = Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(sessionMillis) / 3);
-		if (hold.lost || !isConfirmed(hold.znode::exists, patienceNanos)) {
-			hold.lost = true;
+		if (!isConfirmed(hold, patienceNanos)) {
 			throw new CannotAcquireLockException("lock " + this.name
 					+ " cannot be acquired: this thread has lost it, or its connection to ZooKeeper; unlock it first");
 		}
@@ -175,26 +183,24 @@ final class HoldingLock implements Lock {
 		return true;
 	}
 
-	private boolean isConfirmed(Callable<Boolean> check, long nanos) throws ExecutionException, InterruptedException {
-		Future<Boolean> answer = this.executor.submit(check);
+	private boolean isConfirmed(Hold hold, long nanos) throws ExecutionException, InterruptedException {
+		Future<Boolean> check = hold.isInDoubt() ? hold.lateCheck : this.executor.submit(hold.znode::exists);
 		try {
-			return answer.get(nanos, TimeUnit.NANOSECONDS);
+			return check.get(nanos, TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
+			hold.lateCheck = check;
 			return false;
-		}
-		finally {
-			answer.cancel(true);
 		}
 	}
 
 	/**
 	 * Decrements the hold count. The last release deletes the znode, and waits for
-	 * ZooKeeper unless the loss of the lock is already known.
+	 * ZooKeeper unless a failed re-entry is still unanswered.
 	 * @throws IllegalMonitorStateException if the current thread has not acquired the
 	 * lock
 	 * @throws ConcurrentModificationException after the last release, if the lock had
-	 * been lost
+	 * been lost, or that answer is still missing
 	 */
 	@Override
 	public void unlock() {
@@ -212,7 +218,7 @@ final class HoldingLock implements Lock {
 
 	private void release(Hold hold) {
 		try {
-			if (hold.lost || !hold.znode.delete()) {
+			if (hold.isInDoubt() || !hold.znode.delete()) {
 				hold.znode.deleteInBackground();
 				throw new ConcurrentModificationException("lock " + this.name
 						+ " was lost before it was released; the protected data may have been changed by another holder");
@@ -256,11 +262,16 @@ final class HoldingLock implements Lock {
 
 		private int count = 1;
 
-		private boolean lost;
+		// A check that has timed out keeps running, because the hold may outlast the cut.
+		private Future<Boolean> lateCheck = CompletableFuture.completedFuture(true);
 
 		private Hold(String name, LockZnode znode) {
 			this.name = name;
 			this.znode = znode;
+		}
+
+		private boolean isInDoubt() {
+			return !this.lateCheck.isDone();
 		}
 
 		String name() {

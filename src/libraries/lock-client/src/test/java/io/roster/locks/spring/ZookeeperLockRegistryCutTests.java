@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.leader.event.OnGrantedEvent;
@@ -89,6 +92,21 @@ class ZookeeperLockRegistryCutTests {
 		lock.lock();
 		lock.unlock();
 		this.proxy.breakConnections();
+		lock.unlock();
+		assertThat(queueLength()).isZero();
+	}
+
+	@Test
+	void holdOutlastsAReentryThatZooKeeperConfirmsLate() throws Exception {
+		ExecutorService checks = Executors.newSingleThreadExecutor();
+		this.proxied.registry.setMutexTaskExecutor(new TaskExecutorAdapter(checks));
+		Lock lock = this.proxied.lock();
+		lock.lock();
+		this.proxy.keepAnswers();
+		assertThatExceptionOfType(CannotAcquireLockException.class).isThrownBy(lock::tryLock);
+		this.proxy.mend();
+		checks.shutdown();
+		await(checks::isTerminated);
 		lock.unlock();
 		assertThat(queueLength()).isZero();
 	}
