@@ -140,13 +140,13 @@ public final class RosterDiscoveryAutoConfiguration {
 	@RegisterReflectionForBinding(classNames = "io.roster.discovery.directory.SnapshotFile$Stored")
 	Directory rosterDirectory(@Qualifier(MIRROR) Mirror mirror,
 			@Qualifier(CURATOR_MIRROR) ObjectProvider<Mirror> curatorMirror, RosterDiscoveryProperties properties,
-			ZookeeperDependencies dependencies) {
+			ObjectProvider<ZookeeperDependencies> dependencies) {
 		return Directory.over(mirror,
 				DirectoryOptions.defaults()
 					.withCurator(curatorMirror.getIfAvailable())
 					.withSuspectGrace(properties.suspectGrace())
 					.withSnapshotFile(properties.snapshotFile()),
-				nestedFolders(dependencies));
+				nestedFolders(dependencies.getIfAvailable(ZookeeperDependencies::new)));
 	}
 
 	private static Set<NestedFolder> nestedFolders(ZookeeperDependencies dependencies) {
@@ -167,16 +167,16 @@ public final class RosterDiscoveryAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ServiceLookup rosterServiceLookup(Directory directory, CuratorFramework client,
-			RosterDiscoveryProperties properties, ZookeeperDependencies dependencies) {
+			RosterDiscoveryProperties properties, ObjectProvider<ZookeeperDependencies> dependencies) {
+		ZookeeperDependencies declared = dependencies.getIfAvailable(ZookeeperDependencies::new);
 		List<String> preloadedServices = new ArrayList<>(properties.services());
-		for (ZookeeperDependency dependency : dependencies.getDependencyConfigurations()) {
+		for (ZookeeperDependency dependency : declared.getDependencyConfigurations()) {
 			preloadedServices.add(ServiceNames.ofPath(dependency.getPath()));
 		}
 		for (String service : preloadedServices) {
 			CompletableFuture<Void> unused = directory.read(service);
 		}
-		return new ServiceLookup(directory, new ServiceNames(directory, dependencies), client,
-				properties.startupWait());
+		return new ServiceLookup(directory, new ServiceNames(directory, declared), client, properties.startupWait());
 	}
 
 	@Bean
@@ -192,9 +192,10 @@ public final class RosterDiscoveryAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(ZookeeperDiscoveryClient.class)
 		RosterDiscoveryClient rosterDiscoveryClient(ServiceLookup lookup,
-				ServiceDiscovery<ZookeeperInstance> serviceDiscovery, ZookeeperDependencies dependencies,
-				ZookeeperDiscoveryProperties properties) {
-			return new RosterDiscoveryClient(lookup, serviceDiscovery, dependencies, properties);
+				ServiceDiscovery<ZookeeperInstance> serviceDiscovery,
+				ObjectProvider<ZookeeperDependencies> dependencies, ZookeeperDiscoveryProperties properties) {
+			return new RosterDiscoveryClient(lookup, serviceDiscovery,
+					dependencies.getIfAvailable(ZookeeperDependencies::new), properties);
 		}
 
 	}
@@ -206,9 +207,10 @@ public final class RosterDiscoveryAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(ZookeeperReactiveDiscoveryClient.class)
 		RosterReactiveDiscoveryClient rosterReactiveDiscoveryClient(ServiceLookup lookup,
-				ServiceDiscovery<ZookeeperInstance> serviceDiscovery, ZookeeperDependencies dependencies,
-				ZookeeperDiscoveryProperties properties) {
-			return new RosterReactiveDiscoveryClient(lookup, serviceDiscovery, dependencies, properties);
+				ServiceDiscovery<ZookeeperInstance> serviceDiscovery,
+				ObjectProvider<ZookeeperDependencies> dependencies, ZookeeperDiscoveryProperties properties) {
+			return new RosterReactiveDiscoveryClient(lookup, serviceDiscovery,
+					dependencies.getIfAvailable(ZookeeperDependencies::new), properties);
 		}
 
 	}

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
@@ -43,6 +44,8 @@ import org.springframework.cloud.zookeeper.discovery.LoadBalancerZookeeperAutoCo
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClient;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperServiceInstance;
+import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependencies;
+import org.springframework.cloud.zookeeper.discovery.dependency.ZookeeperDependenciesAutoConfiguration;
 import org.springframework.cloud.zookeeper.discovery.watcher.DependencyState;
 import org.springframework.cloud.zookeeper.discovery.watcher.DependencyWatcherListener;
 import org.springframework.cloud.zookeeper.discovery.watcher.presence.NoInstancesRunningException;
@@ -239,6 +242,14 @@ class SpringCloudZookeeperComparisonTests {
 			.isEqualTo(discovery.either(false, true));
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void discoveryWorksWithoutTheAutoConfigurationOfDependencies(Discovery discovery) {
+		ConfigurableApplicationContext context = start(discovery, WithoutDependencies.class, "independent");
+		assertThat(context.getBeansOfType(ZookeeperDependencies.class)).isEmpty();
+		awaitInstances(context, "independent", 1);
+	}
+
 	@Test
 	void startWarnsOnlyAboutIgnoredSettings(CapturedOutput output) {
 		start(Discovery.ROSTER, Caller.class, "usual", DISCOVERY + "uri-spec=" + URI_SPEC + "/api");
@@ -299,6 +310,11 @@ class SpringCloudZookeeperComparisonTests {
 
 	@EnableDiscoveryClient(autoRegister = false)
 	static class Unlisted {
+
+	}
+
+	@EnableAutoConfiguration(exclude = ZookeeperDependenciesAutoConfiguration.class)
+	static class WithoutDependencies {
 
 	}
 

@@ -75,8 +75,8 @@ public final class RosterLoadBalancerAutoConfiguration {
 	static class DependencyConfiguration {
 
 		@Bean
-		DependencyHeaders rosterDependencyHeaders(ZookeeperDependencies dependencies) {
-			return new DependencyHeaders(dependencies);
+		DependencyHeaders rosterDependencyHeaders(ObjectProvider<ZookeeperDependencies> dependencies) {
+			return new DependencyHeaders(dependencies.getIfAvailable(ZookeeperDependencies::new));
 		}
 
 	}
