@@ -21,9 +21,9 @@ import org.springframework.messaging.MessagingException;
  * A reentrant {@link Lock} that a thread holds through a {@link LockZnode}. The holds are
  * stored in a map of the registry, so all objects for one queue are interchangeable.
  * <p>
- * A re-entry that ZooKeeper does not confirm throws a {@link CannotAcquireLockException}.
- * It never returns {@code false}, because {@code LockRegistryLeaderInitiator} would then
- * step down without unlocking.
+ * A re-entry with {@code tryLock} that ZooKeeper does not confirm throws a
+ * {@link CannotAcquireLockException}. It never returns {@code false}, because
+ * {@code LockRegistryLeaderInitiator} would then step down without unlocking.
  */
 final class HoldingLock implements Lock {
 
@@ -49,36 +49,27 @@ final class HoldingLock implements Lock {
 	}
 
 	/**
-	 * Acquires the lock.
+	 * Acquires the lock. A re-entry does not ask ZooKeeper.
+	 * @throws CannotAcquireLockException on a re-entry after the session has ended
 	 * @throws IllegalStateException if ZooKeeper fails or the waiting thread is
 	 * interrupted, as in Spring Integration's own registry
 	 */
 	@Override
 	public void lock() {
-		// An interrupt from before the call must not fail a re-entry.
-		boolean interrupted = false;
-		if (this.holds.containsKey(currentHolder())) {
-			interrupted = Thread.interrupted();
+		Hold hold = this.holds.get(currentHolder());
+		if (hold != null) {
+			hold.reenter(hold.znode.isSessionAlive());
+			return;
 		}
 		try {
-			if (!reenter(FOREVER)) {
-				enter(System.nanoTime() + FOREVER);
-			}
-		}
-		catch (CannotAcquireLockException ex) {
-			throw ex;
+			enter(System.nanoTime() + FOREVER);
 		}
 		catch (InterruptedException ex) {
-			interrupted = true;
+			Thread.currentThread().interrupt();
 			throw new IllegalStateException("interrupted while waiting for lock " + this.name, ex);
 		}
 		catch (Exception ex) {
 			throw new IllegalStateException("lock " + this.name + " cannot be acquired", ex);
-		}
-		finally {
-			if (interrupted) {
-				Thread.currentThread().interrupt();
-			}
 		}
 	}
 
@@ -175,11 +166,7 @@ final class HoldingLock implements Lock {
 		// step down before its session expires.
 		int sessionMillis = this.client.getZookeeperClient().getLastNegotiatedSessionTimeoutMs();
 		long patienceNanos = Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(sessionMillis) / 3);
-		if (!isConfirmed(hold, patienceNanos)) {
-			throw new CannotAcquireLockException("lock " + this.name
-					+ " cannot be acquired: this thread has lost it, or its connection to ZooKeeper; unlock it first");
-		}
-		hold.count++;
+		hold.reenter(hold.znode.isSessionAlive() && isConfirmed(hold, patienceNanos));
 		return true;
 	}
 
@@ -218,16 +205,17 @@ final class HoldingLock implements Lock {
 
 	private void release(Hold hold) {
 		try {
-			if (hold.isInDoubt() || !hold.znode.delete()) {
-				hold.znode.deleteInBackground();
-				throw new ConcurrentModificationException("lock " + this.name
-						+ " was lost before it was released; the protected data may have been changed by another holder");
+			if (!hold.isInDoubt() && hold.znode.delete()) {
+				return;
 			}
 		}
-		catch (KeeperException ex) {
+		catch (Exception ex) {
 			hold.znode.deleteInBackground();
 			throw new MessagingException("lock " + this.name + " cannot be released", ex);
 		}
+		hold.znode.deleteInBackground();
+		throw new ConcurrentModificationException("lock " + this.name
+				+ " was lost before it was released; the protected data may have been changed by another holder");
 	}
 
 	private Holder currentHolder() {
@@ -268,6 +256,14 @@ final class HoldingLock implements Lock {
 		private Hold(String name, LockZnode znode) {
 			this.name = name;
 			this.znode = znode;
+		}
+
+		private void reenter(boolean isHeld) {
+			if (!isHeld) {
+				throw new CannotAcquireLockException("lock " + this.name
+						+ " cannot be acquired: this thread has lost it, or its connection to ZooKeeper; unlock it first");
+			}
+			this.count++;
 		}
 
 		private boolean isInDoubt() {

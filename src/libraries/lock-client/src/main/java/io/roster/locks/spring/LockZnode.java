@@ -3,6 +3,7 @@ package io.roster.locks.spring;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.WatcherRemoveCuratorFramework;
@@ -10,10 +11,10 @@ import org.apache.curator.framework.imps.CuratorFrameworkState;
 import org.apache.curator.framework.recipes.locks.LockInternals;
 import org.apache.curator.framework.recipes.locks.LockInternalsDriver;
 import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
+import org.apache.curator.framework.state.ConnectionStateListener;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,12 +34,12 @@ final class LockZnode {
 
 	private final CuratorFramework client;
 
-	// Unlike the client, this handle never continues with a new session.
-	private final ZooKeeper session;
+	// Curator's instance index, which rises with each new session.
+	private final long session;
 
 	private final String path;
 
-	private LockZnode(CuratorFramework client, ZooKeeper session, String path) {
+	private LockZnode(CuratorFramework client, long session, String path) {
 		this.client = client;
 		this.session = session;
 		this.path = path;
@@ -52,7 +53,7 @@ final class LockZnode {
 	 */
 	static @Nullable LockZnode acquire(CuratorFramework client, String queue, long deadline) throws Exception {
 		do {
-			ZooKeeper session = client.getZookeeperClient().getZooKeeper();
+			long session = client.getZookeeperClient().getInstanceIndex();
 			String path = DRIVER.createsTheLock(client, ZKPaths.makePath(queue, PREFIX), null);
 			LockZnode znode = new LockZnode(client, session, path);
 			try {
@@ -105,12 +106,12 @@ final class LockZnode {
 
 	/**
 	 * Returns whether the znode and its session still exist. Blocks until ZooKeeper
-	 * answers or the session ends.
+	 * answers, or the session and Curator's retries have ended.
 	 */
-	boolean exists() throws KeeperException, InterruptedException {
-		while (isSessionAlive()) {
+	boolean exists() throws Exception {
+		while (awaitConnection()) {
 			try {
-				return this.session.exists(pathWithNamespace(), false) != null;
+				return this.client.checkExists().forPath(this.path) != null && isSessionAlive();
 			}
 			catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException ex) {
 				log.trace("No answer for {}", this.path, ex);
@@ -120,34 +121,40 @@ final class LockZnode {
 	}
 
 	/**
-	 * Deletes the znode. Blocks uninterruptibly until ZooKeeper answers or the session
-	 * ends.
+	 * Deletes the znode. Blocks like {@link #exists()}, but uninterruptibly.
 	 * @return {@code false} if the znode or its session was already gone
 	 */
-	boolean delete() throws KeeperException {
+	boolean delete() throws Exception {
 		boolean interrupted = Thread.interrupted();
-		boolean repeated = false;
+		AtomicBoolean mayBeRepeated = new AtomicBoolean();
+		ConnectionStateListener listener = (source, state) -> mayBeRepeated.set(true);
+		this.client.getConnectionStateListenable().addListener(listener);
 		try {
 			while (isSessionAlive()) {
 				try {
-					this.session.delete(pathWithNamespace(), -1);
-					return true;
+					if (awaitConnection()) {
+						this.client.delete().forPath(this.path);
+					}
+					return isSessionAlive();
 				}
 				catch (KeeperException.NoNodeException ex) {
 					// An unanswered attempt may have deleted the znode.
-					return repeated;
+					return mayBeRepeated.get() && isSessionAlive();
 				}
 				catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException ex) {
 					log.trace("No answer for {}", this.path, ex);
 				}
 				catch (InterruptedException ex) {
+					// Curator sets the flag again.
+					Thread.interrupted();
 					interrupted = true;
 				}
-				repeated = true;
+				mayBeRepeated.set(true);
 			}
 			return false;
 		}
 		finally {
+			this.client.getConnectionStateListenable().removeListener(listener);
 			if (interrupted) {
 				Thread.currentThread().interrupt();
 			}
@@ -169,12 +176,21 @@ final class LockZnode {
 		}
 	}
 
-	private boolean isSessionAlive() {
-		return this.session.getState().isAlive();
+	private boolean awaitConnection() throws InterruptedException {
+		while (isSessionAlive()) {
+			if (this.client.blockUntilConnected(100, TimeUnit.MILLISECONDS)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
-	private String pathWithNamespace() {
-		return ZKPaths.makePath(this.client.getNamespace(), this.path);
+	/**
+	 * Returns whether Curator still uses the session of this znode. Does not block.
+	 */
+	boolean isSessionAlive() {
+		return this.client.getState() == CuratorFrameworkState.STARTED
+				&& this.client.getZookeeperClient().getInstanceIndex() == this.session;
 	}
 
 }

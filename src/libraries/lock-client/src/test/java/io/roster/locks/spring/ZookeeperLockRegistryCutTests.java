@@ -88,8 +88,11 @@ class ZookeeperLockRegistryCutTests {
 	void reentryAndUnlockSurviveBrokenConnections() throws Exception {
 		Lock lock = this.proxied.lock();
 		lock.lock();
-		this.proxy.breakConnections();
+		this.proxy.cut();
 		lock.lock();
+		lock.unlock();
+		this.proxy.mend();
+		lock.lockInterruptibly();
 		lock.unlock();
 		this.proxy.breakConnections();
 		lock.unlock();
