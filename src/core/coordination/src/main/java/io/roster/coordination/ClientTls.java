@@ -1,5 +1,6 @@
 package io.roster.coordination;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -9,7 +10,6 @@ import javax.net.ssl.SSLContext;
 
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.zookeeper.Version;
-import org.apache.zookeeper.common.X509Util;
 
 /**
  * TLS settings for a ZooKeeper client. The client verifies that the server's certificate
@@ -54,7 +54,7 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	 * an {@code SSLContext}
 	 */
 	public void applyTo(CuratorFrameworkFactory.Builder builder) {
-		requireSupport();
+		requireSupport(Version.getVersion());
 		builder.zkClientConfig(new TlsClientConfig(this, builder.getZkClientConfig()));
 	}
 
@@ -63,13 +63,16 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	 * {@code SSLContext}. Such a client would ignore the context and trust the JVM's
 	 * certificates.
 	 */
-	private static void requireSupport() {
-		boolean acceptsSslContext = Stream.of(X509Util.class.getDeclaredMethods())
-			.anyMatch((method) -> method.getName().equals("loadSuppliedSSLContext"));
-		if (!acceptsSslContext) {
+	static void requireSupport(String version) {
+		int[] numbers = Stream.of(version.split("\\D+")).limit(3).mapToInt(Integer::parseInt).toArray();
+		if (!isAtLeast(numbers, 3, 9, 6)) {
 			throw new IllegalStateException("TLS needs ZooKeeper's client 3.9.6 or newer, and this application has "
-					+ Version.getVersion() + ". Import roster-bom, which has the right version");
+					+ version + ". Import roster-bom, which has the right version");
 		}
+	}
+
+	private static boolean isAtLeast(int[] version, int... minimum) {
+		return Arrays.compare(version, minimum) >= 0;
 	}
 
 }

@@ -70,7 +70,6 @@ class ArchitectureTests {
 	/** The classes that may use internals or reflection, each with its reason. */
 	private static final Map<String, String> USERS_OF_INTERNALS = Map.ofEntries(
 			entry("command.job.StopSignal", "Java has no public API for signals"),
-			entry("coordination.ClientTls", "finds out whether ZooKeeper's client takes an SSLContext"),
 			entry("coordination.DigestCredentials", "an ACL needs the digest that the server computes"),
 			entry("coordination.connection.Elections", "a handle shows its last zxid only to subclasses"),
 			entry("coordination.TlsClientConfig", "names the client's socket and its settings for TLS"),

@@ -27,10 +27,10 @@ final class CoordinationRuntimeHints implements RuntimeHintsRegistrar {
 	private static final String CUSTOMIZER = "org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer";
 
 	/**
-	 * Registers the constructors that ZooKeeper's client calls reflectively, the field
-	 * {@code ZooKeeper.cnxn} and the class {@code X509Util}. If Spring Cloud ZooKeeper is
-	 * present, also registers its customizer type and the access and SSL properties that
-	 * are bound during bootstrap.
+	 * Registers the constructors that ZooKeeper's client calls reflectively, and the
+	 * field {@code ZooKeeper.cnxn}. If Spring Cloud ZooKeeper is present, also registers
+	 * its customizer type and the access and SSL properties that are bound during
+	 * bootstrap.
 	 */
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
@@ -40,8 +40,6 @@ final class CoordinationRuntimeHints implements RuntimeHintsRegistrar {
 		}
 		// Elections reads this field.
 		reflection.registerType(ZooKeeper.class, (type) -> type.withField("cnxn"));
-		// ClientTls lists the methods of this class.
-		reflection.registerType(TypeReference.of("org.apache.zookeeper.common.X509Util"));
 		if (ClassUtils.isPresent(CUSTOMIZER, classLoader)) {
 			// ZookeeperAccessBootstrap binds these properties before there are beans.
 			reflection.registerType(TypeReference.of(CUSTOMIZER));

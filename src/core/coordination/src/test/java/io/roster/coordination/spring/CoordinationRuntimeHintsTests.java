@@ -5,7 +5,6 @@ import org.apache.zookeeper.ClientCnxnSocketNIO;
 import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.X509Util;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +40,6 @@ class CoordinationRuntimeHintsTests {
 			.accepts(this.hints);
 		assertThat(reflection().onConstructorInvocation(SuppliedContext.class.getDeclaredConstructor()))
 			.accepts(this.hints);
-		assertThat(reflection().onType(X509Util.class)).accepts(this.hints);
 	}
 
 	@Test
