@@ -17,14 +17,16 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
+import io.netty.handler.ssl.OpenSsl;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Diagnoses why a client cannot connect although the servers are listening: only one side
- * uses TLS, or a certificate is rejected.
+ * uses TLS, a certificate is rejected, or the TLS provider is missing.
  * <p>
  * ZooKeeper's client does not report the cause, so this class opens its own connection to
  * each server. The diagnosis blocks for several seconds if the servers do not respond.
@@ -43,6 +45,8 @@ public final class ConnectionProblem {
 
 	private static final String SETTING = "roster.zookeeper.ssl.bundle";
 
+	private static final String PROVIDER = "zookeeper.ssl.sslProvider";
+
 	private final InetSocketAddress server;
 
 	private final @Nullable ClientTls tls;
@@ -60,6 +64,11 @@ public final class ConnectionProblem {
 	 * period, or {@code null} if no server has a TLS problem
 	 */
 	public static @Nullable String find(String connectString, @Nullable ClientTls tls) {
+		if (tls == null && systemPropertiesSelectOpenSsl() && !OpenSsl.isAvailable()) {
+			return "TLS with ZooKeeper needs BoringSSL, which cannot be loaded. "
+					+ "Add the dependency io.netty:netty-tcnative-boringssl-static, or remove the system property "
+					+ PROVIDER;
+		}
 		for (InetSocketAddress server : new ConnectStringParser(connectString).getServerAddresses()) {
 			String problem = new ConnectionProblem(server, tls).find();
 			if (problem != null) {
@@ -67,6 +76,12 @@ public final class ConnectionProblem {
 			}
 		}
 		return null;
+	}
+
+	private static boolean systemPropertiesSelectOpenSsl() {
+		ZKClientConfig config = new ZKClientConfig();
+		return config.getBoolean(ZKClientConfig.SECURE_CLIENT)
+				&& config.getProperty(PROVIDER, "JDK").startsWith("OPENSSL");
 	}
 
 	/**
