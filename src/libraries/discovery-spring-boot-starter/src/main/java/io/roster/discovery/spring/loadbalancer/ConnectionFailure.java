@@ -73,6 +73,8 @@ public final class ConnectionFailure {
 	 */
 	private static final String REACTOR_NETTY_ABORTED = "reactor.netty.channel.AbortedException";
 
+	private static final String NETTY_DECODER = "io.netty.handler.codec.http.HttpObjectDecoder";
+
 	/**
 	 * The exceptions that indicate an exhausted connection pool or a malformed response,
 	 * rather than a broken connection.
@@ -138,8 +140,17 @@ public final class ConnectionFailure {
 	 * {@link IllegalArgumentException}.
 	 */
 	static boolean isMalformedResponse(@Nullable Throwable failure) {
-		return isCausedBy(failure,
-				(cause) -> cause instanceof ProtocolException || cause instanceof IllegalArgumentException);
+		return isCausedBy(failure, (cause) -> cause instanceof ProtocolException || isRejectedByNettyDecoder(cause));
+	}
+
+	/**
+	 * Only the stack trace distinguishes the decoder's exception from a mistake of the
+	 * caller, such as an invalid request header.
+	 */
+	private static boolean isRejectedByNettyDecoder(Throwable cause) {
+		return cause instanceof IllegalArgumentException && Stream.of(cause.getStackTrace())
+			.map(StackTraceElement::getClassName)
+			.anyMatch(NETTY_DECODER::equals);
 	}
 
 	/**

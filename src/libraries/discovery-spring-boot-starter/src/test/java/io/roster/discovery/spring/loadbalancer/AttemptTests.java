@@ -12,13 +12,23 @@ import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.balance.Routing;
+import io.roster.discovery.spring.Peer;
+import io.roster.discovery.spring.ScriptedPeer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
+import org.springframework.web.reactive.function.client.WebClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 class AttemptTests {
 
@@ -44,11 +54,23 @@ class AttemptTests {
 			.isTrue();
 	}
 
-	@Test
-	void anAnswerThatIsNoHttpCountsAgainstTheInstance() {
-		assertThat(isEjectedFor(
-				(attempt) -> attempt.recordFailure(new IllegalArgumentException("invalid version format"))))
-			.isTrue();
+	@ParameterizedTest
+	@MethodSource("connectors")
+	void anAnswerThatIsNoHttpCountsAgainstTheInstance(ClientHttpConnector connector) {
+		try (Peer peer = new ScriptedPeer((request, answer) -> answer.write("220 mail ready\r\n\r\n"))) {
+			Throwable failure = catchThrowable(() -> get(connector, peer, "valid"));
+			assertThat(isEjectedFor((attempt) -> attempt.recordFailure(failure))).as("%s", failure).isTrue();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("connectors")
+	void anInvalidRequestHeaderDoesNotCountAgainstTheInstance(ClientHttpConnector connector) {
+		try (Peer peer = Peer.answering()) {
+			Throwable failure = catchThrowable(() -> get(connector, peer, "two\nlines"));
+			assertThat(NestedExceptionUtils.getMostSpecificCause(failure)).isInstanceOf(IllegalArgumentException.class);
+			assertThat(isEjectedFor((attempt) -> attempt.recordFailure(failure))).isFalse();
+		}
 	}
 
 	@Test
@@ -62,6 +84,20 @@ class AttemptTests {
 	@Test
 	void anAnswerThatNoExchangeHasReportedDoesNot() {
 		assertThat(isEjectedFor((attempt) -> attempt.recordCompletion(500, null))).isFalse();
+	}
+
+	static Stream<ClientHttpConnector> connectors() {
+		return Stream.of(new ReactorClientHttpConnector(), new JdkClientHttpConnector());
+	}
+
+	private static void get(ClientHttpConnector connector, Peer peer, String header) {
+		WebClient client = WebClient.builder().clientConnector(connector).build();
+		client.get()
+			.uri("http://127.0.0.1:" + peer.port())
+			.header("Note", header)
+			.retrieve()
+			.toBodilessEntity()
+			.block();
 	}
 
 	/** All attempts at one of three instances end in the same way. */

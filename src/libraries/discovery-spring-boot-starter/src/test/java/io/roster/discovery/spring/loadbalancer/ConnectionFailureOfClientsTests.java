@@ -1,13 +1,22 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.net.Socket;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.netty.handler.timeout.ReadTimeoutException;
 import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.Peer;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import reactor.netty.channel.AbortedException;
 
+import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.HttpComponentsClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
@@ -42,6 +51,24 @@ class ConnectionFailureOfClientsTests {
 			if (failure != null) {
 				assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(AttemptOutcome.DROPPED);
 			}
+		}
+	}
+
+	@Test
+	void theUncheckedExceptionsOfReactorNettyAreRecognizedByName() {
+		assertThat(ConnectionFailure.of(AbortedException.beforeSend())).isEqualTo(AttemptOutcome.DROPPED);
+		assertThat(ConnectionFailure.of(ReadTimeoutException.INSTANCE)).isEqualTo(AttemptOutcome.FAILED);
+	}
+
+	@Test
+	@EnabledForJreRange(min = JRE.JAVA_21)
+	void anInterruptedReadOnAVirtualThreadIsCancelled() throws Exception {
+		try (Peer peer = Peer.silent(); Socket socket = new Socket("127.0.0.1", peer.port())) {
+			Future<Throwable> failure = new VirtualThreadTaskExecutor().submit(() -> {
+				Thread.currentThread().interrupt();
+				return catchThrowable(() -> socket.getInputStream().read());
+			});
+			assertThat(ConnectionFailure.of(failure.get(30, TimeUnit.SECONDS))).isEqualTo(AttemptOutcome.CANCELLED);
 		}
 	}
 
