@@ -31,7 +31,7 @@
   </scm>
 
   <properties>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
     <curator.version>5.9.0</curator.version>
     <!-- ShedLock 7 no longer has some lock providers, whose versions poms of 0.1.0 take from here. -->
     <shedlock.version>6.10.0</shedlock.version>
