@@ -107,7 +107,7 @@ class LeaseCallsTests {
 	void aBodyOfUnknownLengthIsReadAndOneOfAnotherTypeIsRefused() {
 		String lease = Replica.lease("unusual-bodies", this.first);
 		assertThat(replica
-			.send(replica.request(lease).setHeader("Content-Type", "text/plain").PUT(BodyPublishers.ofString("")))
+			.send(replica.request(lease).setHeader("Content-Type", "text/plain").PUT(BodyPublishers.ofString("{}")))
 			.status()).isEqualTo(415);
 		byte[] body = "{\"ttl\":\"77s\"}".getBytes(StandardCharsets.UTF_8);
 		assertThat(replica

@@ -159,16 +159,12 @@ class LeaseCallFilter extends HttpFilter {
 		return request.getContentLength() >= 0 || request.getProtocol().startsWith("HTTP/1");
 	}
 
-	/**
-	 * Returns whether the request declares JSON, or has neither a content type nor a
-	 * body.
-	 */
 	private static boolean isJsonOrEmpty(HttpServletRequest request) {
-		String contentType = request.getContentType();
-		if (contentType == null) {
-			return !hasBody(request);
+		if (!hasBody(request)) {
+			return true;
 		}
-		return JSON.matcher(contentType).matches();
+		String contentType = request.getContentType();
+		return contentType != null && JSON.matcher(contentType).matches();
 	}
 
 	/**

@@ -1,5 +1,8 @@
 package io.roster.http.problem;
 
+import java.util.List;
+
+import org.apache.tomcat.util.http.InvalidParameterException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -8,9 +11,11 @@ import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.web.HttpMediaTypeNotSupportedException;
 import org.springframework.web.bind.MissingServletRequestParameterException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
@@ -50,6 +55,16 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	}
 
 	/**
+	 * Responds with 400 if Tomcat cannot decode the parameters. Tomcat also reads them
+	 * from JSON that is labelled as a form, before Spring MVC checks the content type.
+	 */
+	@ExceptionHandler(InvalidParameterException.class)
+	ResponseEntity<Object> onUndecodableParameters() {
+		return invalidRequestResponse("parameters", "The query string or the form cannot be decoded. "
+				+ "A JSON body needs the header Content-Type: application/json.");
+	}
+
+	/**
 	 * Logs an unexpected exception and responds with a generic problem with status 500.
 	 */
 	@ExceptionHandler
@@ -65,6 +80,20 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	protected @Nullable ResponseEntity<Object> handleHttpMessageNotReadable(HttpMessageNotReadableException ex,
 			HttpHeaders headers, HttpStatusCode status, WebRequest request) {
 		return toResponse(this.catalog.unreadableBody(ex.getCause()), headers);
+	}
+
+	/**
+	 * Responds with 415, and names the {@code Content-Type} header that the route needs.
+	 */
+	@Override
+	protected @Nullable ResponseEntity<Object> handleHttpMediaTypeNotSupported(HttpMediaTypeNotSupportedException ex,
+			HttpHeaders headers, HttpStatusCode status, WebRequest request) {
+		List<MediaType> supported = ex.getSupportedMediaTypes();
+		boolean takesJson = supported.isEmpty() || supported.contains(MediaType.APPLICATION_JSON);
+		MediaType expected = takesJson ? MediaType.APPLICATION_JSON : supported.get(0);
+		ProblemDetail problem = this.catalog.ofStatus(status.value());
+		problem.setDetail("Send the body with the header Content-Type: %s. Nothing was changed.".formatted(expected));
+		return toResponse(problem, headers);
 	}
 
 	/**

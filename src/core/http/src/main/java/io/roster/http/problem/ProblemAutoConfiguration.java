@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -16,7 +17,7 @@ import org.springframework.context.annotation.Import;
  */
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
 @ConditionalOnBean(ProblemCatalog.class)
-@Import({ ProblemAdvice.class, ProblemErrorController.class, StrictJson.class })
+@Import({ ProblemAdvice.class, ProblemErrorController.class, StrictJson.class, MisplacedFieldAdvice.class })
 public final class ProblemAutoConfiguration {
 
 	/**
@@ -27,6 +28,16 @@ public final class ProblemAutoConfiguration {
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> problemValve(ProblemCatalog catalog, JsonMapper json) {
 		return (factory) -> factory.addContextCustomizers(
 				(context) -> context.getParent().getPipeline().addValve(new ProblemValve(catalog, json)));
+	}
+
+	/**
+	 * Registers the {@link EmptyBodyFilter} for Roster's own API.
+	 */
+	@Bean
+	FilterRegistrationBean<EmptyBodyFilter> emptyBodyFilter() {
+		FilterRegistrationBean<EmptyBodyFilter> registration = new FilterRegistrationBean<>(new EmptyBodyFilter());
+		registration.addUrlPatterns("/api/*");
+		return registration;
 	}
 
 }
