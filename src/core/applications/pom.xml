@@ -16,15 +16,14 @@
   <description>The parent of Roster's own applications, which have newer versions than the libraries</description>
 
   <properties>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
     <zookeeper.version>3.10.0</zookeeper.version>
+    <!-- 3.2.1 needs swagger-core 3. The swagger-parser of the tests replaces that with version 2, and the servers do not start. -->
     <springdoc.version>3.2.0</springdoc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <playwright.version>1.60.0</playwright.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <!-- A newer patch than Spring Boot manages. Remove it when Spring Boot has caught up. -->
-    <netty.version>4.2.21.Final</netty.version>
 
     <!-- The applications that src/server puts together set this to "package". -->
     <library.phase>none</library.phase>
@@ -49,13 +48,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
         <artifactId>zookeeper</artifactId>
@@ -140,6 +132,10 @@
               <manifest>
                 <mainClass>${start-class}</mainClass>
               </manifest>
+              <manifestEntries>
+                <!-- Netty loads native libraries for ZooKeeper's TLS. -->
+                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+              </manifestEntries>
             </archive>
           </configuration>
           <executions>
@@ -296,6 +292,8 @@
                   <!-- A process without memory answers nobody, and says that it is there. -->
                   <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
                   <jvmFlag>-XX:SharedArchiveFile=/app/classes.jsa</jvmFlag>
+                  <!-- Jib starts the main class, so no manifest applies. The class archive is written with this flag too. -->
+                  <jvmFlag>--enable-native-access=ALL-UNNAMED</jvmFlag>
                 </jvmFlags>
                 <!-- The class path in Maven's order, and not in that of a directory. -->
                 <expandClasspathDependencies>true</expandClasspathDependencies>

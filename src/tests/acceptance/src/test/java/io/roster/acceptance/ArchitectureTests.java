@@ -96,8 +96,6 @@ class ArchitectureTests {
 			entry("http.access.PlainPort", "a second connector has no setter for its address"),
 			entry("http.stream.ProbedHttpProtocol",
 					"Tomcat neither sees that a waiting client has left, nor closes idle connections to make room"),
-			entry("http.stream.StreamConnection",
-					"a stream without the buffers of a request needs an upgraded connection"),
 			entry("locks.spring.persistence.EntityCandidates", "finds the entities in the fields of a user's argument"),
 			entry("locks.spring.withlock.NameTemplate",
 					"checks that a user's class has the field that a template names"),

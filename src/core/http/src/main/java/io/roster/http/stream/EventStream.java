@@ -46,7 +46,7 @@ final class EventStream {
 	/**
 	 * The destination of the events, or {@code null} until the stream has begun.
 	 */
-	private volatile @Nullable StreamOutput output;
+	private volatile @Nullable EmitterOutput output;
 
 	/**
 	 * The number of events that were queued when the stream began, for example one for
@@ -76,7 +76,7 @@ final class EventStream {
 	 * already queued is added to the capacity.
 	 * @param destination the destination of the events
 	 */
-	void begin(StreamOutput destination) {
+	void begin(EmitterOutput destination) {
 		synchronized (this) {
 			this.output = destination;
 			this.initialBacklog = this.queue.size();
@@ -182,10 +182,10 @@ final class EventStream {
 	 * Writes the queued events, resubmitting itself after a full batch so that other
 	 * streams can write. Ends the output once the queue of an ending stream is empty. An
 	 * I/O error completes {@link #ended()}. Any other error is logged,
-	 * {@linkplain #abandon abandons} the stream and fails the output.
+	 * {@linkplain #abandon abandons} the stream and ends the output.
 	 */
 	private void writeBatch() {
-		StreamOutput destination = Objects.requireNonNull(this.output);
+		EmitterOutput destination = Objects.requireNonNull(this.output);
 		try {
 			StreamEvent event = pollEvent(destination);
 			for (int written = 1; event != null; written++) {
@@ -199,13 +199,14 @@ final class EventStream {
 		}
 		catch (IOException ex) {
 			log.debug("The client of a stream has disconnected", ex);
-			// Tomcat does not always complete the request: see EventStreams.
+			// Tomcat does not always complete the request: see
+			// ProbedHttpProtocol.afterDispatch.
 			this.ended.complete(null);
 		}
 		catch (RuntimeException | Error ex) {
 			log.error("Failed to create a stream event", ex);
 			abandon();
-			destination.fail(ex);
+			destination.end();
 		}
 	}
 
@@ -214,7 +215,7 @@ final class EventStream {
 	 * task as finished, ends the output if the stream is ending, and returns
 	 * {@code null}.
 	 */
-	private @Nullable StreamEvent pollEvent(StreamOutput destination) {
+	private @Nullable StreamEvent pollEvent(EmitterOutput destination) {
 		synchronized (this) {
 			StreamEvent event = this.queue.poll();
 			if (event != null) {

@@ -1,6 +1,5 @@
 package io.roster.http.stream;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -8,25 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.http.access.Caller;
 import io.roster.http.problem.ProblemException;
-import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
@@ -50,15 +44,6 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	private static final long NO_TIMEOUT = 0;
 
 	/**
-	 * Executor that delays the first write until Tomcat has finished the initial dispatch
-	 * of the request, for which there is no callback. If a write fails earlier because
-	 * the client has disconnected, Tomcat never completes the request, and a graceful
-	 * shutdown waits for it.
-	 */
-	private static final Executor DELAYED_START = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS,
-			Runnable::run);
-
-	/**
 	 * The response header with the heartbeat interval in milliseconds, which lets a
 	 * client distinguish an idle stream from a dead connection.
 	 */
@@ -80,7 +65,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 
 	private final WriterThreads threads;
 
-	private final StreamWriters writers;
+	private final WaitingConnections connections;
 
 	private final JsonMapper json;
 
@@ -93,13 +78,14 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * the periodic heartbeats.
 	 */
 	EventStreams(StreamProperties properties, OpenRequestLimit limit, HttpServletRequest request,
-			HttpServletResponse response, WriterThreads threads, JsonMapper json, MeterRegistry meters) {
+			HttpServletResponse response, WriterThreads threads, WaitingConnections connections, JsonMapper json,
+			MeterRegistry meters) {
 		this.properties = properties;
 		this.limit = limit;
 		this.request = request;
 		this.response = response;
 		this.threads = threads;
-		this.writers = new StreamWriters(threads::execute, Runtime.getRuntime().availableProcessors());
+		this.connections = connections;
 		this.json = json;
 		meters.gaugeMapSize("roster.streams.open", List.of(), this.streams);
 		this.heartbeats.repeat(this::sendHeartbeats, properties.heartbeat());
@@ -112,11 +98,10 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * HEAD request receives only the headers.
 	 * @param source the source of the events, which is not called until the stream has
 	 * been admitted
-	 * @return the value for the controller to return: an emitter, or {@code null} if the
-	 * stream has taken over the connection or the client has already disconnected
+	 * @return the emitter for the controller to return
 	 * @throws ProblemException if the limit of open requests has been reached
 	 */
-	public @Nullable SseEmitter open(StreamSource source) {
+	public SseEmitter open(StreamSource source) {
 		this.response.setHeader(HEARTBEAT_HEADER, Long.toString(this.properties.heartbeat().toMillis()));
 		// Without this header, nginx buffers the events until it has 4 KB.
 		this.response.setHeader("X-Accel-Buffering", "no");
@@ -139,11 +124,6 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		try {
 			return open(new StreamSubscriber(source, caller), ended);
 		}
-		catch (IOException ex) {
-			log.debug("The client disconnected while its stream was being opened", ex);
-			ended.complete(null);
-			return null;
-		}
 		catch (RuntimeException ex) {
 			ended.complete(null);
 			throw ex;
@@ -151,25 +131,23 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	}
 
 	/**
-	 * Subscribes an admitted stream to its source and starts it. Takes over the
-	 * connection and returns {@code null} if the stream has the connection to itself.
-	 * Otherwise returns an emitter, which starts writing shortly after all filters have
-	 * returned.
+	 * Subscribes an admitted stream to its source. The stream starts writing after the
+	 * dispatch of the request.
 	 * @param ended the future to complete when the stream ends, which cancels the
 	 * subscription
 	 */
-	private @Nullable SseEmitter open(StreamSubscriber subscriber, CompletableFuture<Void> ended) throws IOException {
-		if (hasOwnConnection()) {
-			takeConnection(subscribe(subscriber, this.writers, ended), ended);
-			return null;
-		}
+	private SseEmitter open(StreamSubscriber subscriber, CompletableFuture<Void> ended) {
 		SseEmitter emitter = new SseEmitter(NO_TIMEOUT);
 		emitter.onCompletion(() -> ended.complete(null));
-		// Bypass the limited StreamWriters, because here a stalled client blocks its
-		// thread.
-		EventStream stream = subscribe(subscriber, this.threads::execute, ended);
-		AfterFilters.register(this.request,
-				() -> DELAYED_START.execute(() -> stream.begin(new EmitterOutput(emitter))));
+		EventStream stream = subscribe(subscriber, ended);
+		if (this.request.getProtocol().startsWith("HTTP/1.")) {
+			// Avoids chunks, so ending the stream writes nothing that could fail.
+			this.response.setHeader(HttpHeaders.CONNECTION, "close");
+			Runnable stopProbing = this.connections.add(this.request, stream::end);
+			CompletableFuture<Void> unused = ended.thenRun(stopProbing);
+		}
+		Runnable begin = () -> stream.begin(new EmitterOutput(emitter, this.json));
+		AfterFilters.register(this.request, () -> ProbedHttpProtocol.afterDispatch(begin));
 		return emitter;
 	}
 
@@ -179,9 +157,9 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 	 * stream is unsubscribed and discarded. If the application is stopping, the stream
 	 * ends after the events that are already queued.
 	 */
-	private EventStream subscribe(StreamSubscriber subscriber, Executor writer, CompletableFuture<Void> ended) {
+	private EventStream subscribe(StreamSubscriber subscriber, CompletableFuture<Void> ended) {
 		StreamSource source = subscriber.source();
-		EventStream stream = new EventStream(writer, this.properties.buffer(), ended);
+		EventStream stream = new EventStream(this.threads::execute, this.properties.buffer(), ended);
 		// The first heartbeat gives the client a response even if there are no events
 		// yet.
 		if (source.beginsWithHeartbeat()) {
@@ -198,35 +176,6 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 			stream.end();
 		}
 		return stream;
-	}
-
-	/**
-	 * Sends the response headers and hands the connection over to a
-	 * {@link StreamConnection}. The response has no content length, so it ends when the
-	 * connection is closed.
-	 */
-	private void takeConnection(EventStream stream, CompletableFuture<Void> ended) throws IOException {
-		this.response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
-		this.response.setHeader(HttpHeaders.CONNECTION, "close");
-		this.response.flushBuffer();
-		StreamConnection.Setup setup = new StreamConnection.Setup(this.json, this.writers, stream::begin,
-				() -> ended.complete(null));
-		try {
-			this.request.upgrade(StreamConnection.class).prepare(setup);
-		}
-		catch (ServletException ex) {
-			throw new IllegalStateException("Tomcat does not hand over the connection", ex);
-		}
-	}
-
-	/**
-	 * Returns whether the stream has the connection to itself, which is the case for an
-	 * HTTP/1.x request without a body. HTTP/2 multiplexes requests, and Tomcat reads the
-	 * rest of a body after the response.
-	 */
-	private boolean hasOwnConnection() {
-		return this.request.getProtocol().startsWith("HTTP/1.") && this.request.getContentLengthLong() <= 0
-				&& this.request.getHeader(HttpHeaders.TRANSFER_ENCODING) == null;
 	}
 
 	/**

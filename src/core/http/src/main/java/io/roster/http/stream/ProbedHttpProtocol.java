@@ -1,6 +1,7 @@
 package io.roster.http.stream;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -11,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.apache.coyote.Processor;
-import org.apache.coyote.Request;
-import org.apache.coyote.Response;
 import org.apache.coyote.UpgradeToken;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.util.net.NioChannel;
@@ -30,8 +31,6 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import org.springframework.http.MediaType;
 
 /**
  * Extension of Tomcat's HTTP/1.1 protocol, with or without TLS, whose connections can be
@@ -56,6 +55,14 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 * The interval at which {@link #makeRoom()} runs.
 	 */
 	private static final Duration EVICTION_INTERVAL = Duration.ofMillis(100);
+
+	private static final Executor AFTER_HTTP2_DISPATCH = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS,
+			Runnable::run);
+
+	/**
+	 * The actions to run after the socket event that the current thread processes.
+	 */
+	private static final ThreadLocal<List<Runnable>> pendingActions = new ThreadLocal<>();
 
 	/** The connections with a request, a stream or a WebSocket. */
 	private final Set<SocketWrapperBase<NioChannel>> busy = ConcurrentHashMap.newKeySet();
@@ -252,32 +259,30 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Disables compression for event streams, because a compressed stream would end after
-	 * its headers. See {@link StreamConnection}.
-	 */
-	@Override
-	public boolean useCompression(Request request, Response response) {
-		String type = response.getContentType();
-		boolean isEventStream = type != null && type.startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);
-		return !isEventStream && super.useCompression(request, response);
-	}
-
-	/**
-	 * Creates the processor for an upgraded connection. An event stream gets a write
-	 * timeout. A WebSocket gets larger buffers, because many calls share it and a message
-	 * that exceeds the buffer needs several writes.
+	 * Creates the processor for a WebSocket, with larger buffers, because many calls
+	 * share it and a message that exceeds the buffer needs several writes.
 	 */
 	@Override
 	protected Processor createUpgradeProcessor(SocketWrapperBase<?> connection, UpgradeToken token) {
-		if (token.httpUpgradeHandler() instanceof StreamConnection) {
-			Processor stream = super.createUpgradeProcessor(connection, token);
-			// Apply the same timeout as for any other response that the client does not
-			// read.
-			connection.setWriteTimeout(getConnectionTimeout());
-			return stream;
-		}
 		connection.getSocketBufferHandler().expand(WEB_SOCKET_BUFFER);
 		return super.createUpgradeProcessor(connection, token);
+	}
+
+	/**
+	 * Runs an action when Tomcat has finished the dispatch of the current request, for
+	 * which the Servlet API has no callback. If a write of another thread fails earlier,
+	 * Tomcat never completes the request, and a graceful shutdown waits for it. HTTP/2
+	 * dispatches outside this protocol, so there the action runs after a short delay.
+	 * @param action the action, which must not block
+	 */
+	static void afterDispatch(Runnable action) {
+		List<Runnable> actions = pendingActions.get();
+		if (actions != null) {
+			actions.add(action);
+		}
+		else {
+			AFTER_HTTP2_DISPATCH.execute(action);
+		}
 	}
 
 	/**
@@ -324,8 +329,12 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 */
 	private static boolean isClosed(SocketWrapperBase<?> connection) {
 		try {
-			connection.isReadyForRead();
-			return connection.isClosed();
+			byte[] next = new byte[1];
+			int count = connection.read(false, next, 0, 1);
+			if (count > 0) {
+				connection.unRead(ByteBuffer.wrap(next));
+			}
+			return count < 0 || connection.isClosed();
 		}
 		catch (IOException ex) {
 			log.debug("A client has left while its call waited", ex);
@@ -352,6 +361,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		@Override
 		public SocketState process(SocketWrapperBase<NioChannel> connection, SocketEvent event) {
 			Set<SocketWrapperBase<NioChannel>> busy = ProbedHttpProtocol.this.busy;
+			List<Runnable> actions = new ArrayList<>();
+			pendingActions.set(actions);
 			try {
 				boolean newlyBusy = busy.add(connection);
 				if (newlyBusy && busy.size() > getMaxRequests() && event == SocketEvent.OPEN_READ) {
@@ -364,6 +375,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 				if (connection.getCurrentProcessor() == null || connection.isClosed()) {
 					busy.remove(connection);
 				}
+				pendingActions.remove();
+				actions.forEach(Runnable::run);
 			}
 		}
 

@@ -24,7 +24,7 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 
 	/**
 	 * The bytes budgeted for each open request. A waiting call uses about 95 KB including
-	 * its connection, and a stream uses a quarter of that.
+	 * its connection, and a stream uses somewhat less.
 	 */
 	private static final int BYTES_PER_WAITING_CALL = 128 * 1024;
 

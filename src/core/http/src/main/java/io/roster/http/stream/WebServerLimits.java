@@ -4,10 +4,13 @@ import java.time.Duration;
 
 import org.apache.catalina.Lifecycle;
 import org.apache.catalina.connector.Connector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
@@ -19,6 +22,13 @@ import org.springframework.core.env.Environment;
  * Tomcat's default limit of 8,192 connections, incomplete requests fill a heap of 256 MB.
  */
 final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
+
+	private static final Logger log = LoggerFactory.getLogger(WebServerLimits.class);
+
+	/**
+	 * The approximate bytes of heap that an open stream uses without TLS.
+	 */
+	private static final int HEAP_PER_STREAM = 64 * 1024;
 
 	/**
 	 * The minimum number of ordinary requests that are allowed in addition to the
@@ -53,10 +63,20 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 	 */
 	private final boolean maxConnectionsConfigured;
 
-	WebServerLimits(OpenRequestLimit openRequestLimit, TomcatServerProperties tomcat, Environment environment) {
+	WebServerLimits(OpenRequestLimit openRequestLimit, TomcatServerProperties tomcat, ServerProperties server,
+			Environment environment) {
 		this.openRequestLimit = openRequestLimit;
 		this.tomcat = tomcat;
 		this.maxConnectionsConfigured = environment.containsProperty("server.tomcat.max-connections");
+		warnIfHeapIsTooSmall(openRequestLimit.max(), server);
+	}
+
+	private static void warnIfHeapIsTooSmall(int maxOpen, ServerProperties server) {
+		int fitting = OpenRequestLimit.inHalfOfTheHeap(HEAP_PER_STREAM, server);
+		if (maxOpen > fitting) {
+			log.warn("roster.stream.max-open is {}, but only about {} streams fit into half of the heap. "
+					+ "Give this process more memory, or lower the limit", maxOpen, fitting);
+		}
 	}
 
 	/**

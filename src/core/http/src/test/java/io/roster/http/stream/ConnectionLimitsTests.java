@@ -9,8 +9,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,6 +22,7 @@ import io.roster.http.access.AccessRules;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,7 +31,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.security.oauth2.server.authorization.autoconfigure.servlet.OAuth2AuthorizationServerAutoConfiguration;
 import org.springframework.boot.security.oauth2.server.authorization.autoconfigure.servlet.OAuth2AuthorizationServerJwtAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.tomcat.TomcatWebServer;
+import org.springframework.boot.web.server.GracefulShutdownResult;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -55,12 +62,11 @@ class ConnectionLimitsTests {
 	private ProbedHttpProtocol protocol;
 
 	private void start(String... properties) {
-		this.context = SpringApplication.run(Service.class,
-				Stream
-					.concat(Stream.of("server.port=0", "server.address=127.0.0.1", "server.shutdown=immediate",
-							"server.tomcat.connection-timeout=10m"), Stream.of(properties))
-					.map((property) -> "--" + property)
-					.toArray(String[]::new));
+		this.context = SpringApplication.run(Service.class, Stream
+			.concat(Stream.of("server.port=0", "server.address=127.0.0.1", "server.shutdown=${test.shutdown:immediate}",
+					"server.tomcat.connection-timeout=10m"), Stream.of(properties))
+			.map((property) -> "--" + property)
+			.toArray(String[]::new));
 		TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) this.context).getWebServer();
 		this.protocol = (ProbedHttpProtocol) Objects.requireNonNull(server)
 			.getTomcat()
@@ -133,6 +139,62 @@ class ConnectionLimitsTests {
 		assertIsClosed(refused);
 	}
 
+	@Test
+	void aStalledReaderDoesNotDelayOtherStreams() throws IOException {
+		start("spring.jackson.serialization.indent-output=true");
+		int stalled = Runtime.getRuntime().availableProcessors() + 1;
+		for (int i = 0; i < stalled; i++) {
+			assertThat(status(get("/stream"))).isEqualTo(OK);
+		}
+		publish(Collections.nCopies(100_000, "x".repeat(1_000)));
+		Socket reader = get("/stream");
+		await().atMost(BOUND).until(() -> subscribers().size() == stalled + 1);
+		publish(Map.of("small", 1));
+		assertThat(lines(reader).lines().anyMatch("data:{\"small\":1}"::equals)).isTrue();
+	}
+
+	@Test
+	void aClosedStreamEndsWithoutAHeartbeat() throws IOException {
+		start("roster.stream.heartbeat=1h");
+		Socket stream = get("/stream");
+		assertThat(lines(stream).lines().anyMatch("data:\"here\""::equals)).isTrue();
+		stream.close();
+		await().atMost(BOUND).until(() -> subscribers().isEmpty() && this.protocol.connections().isEmpty());
+	}
+
+	@Test
+	void droppedStreamsLeaveNoRequestForTheShutdownToWaitFor() throws IOException {
+		start("roster.stream.heartbeat=10ms", "test.shutdown=graceful");
+		for (int i = 0; i < 200; i++) {
+			try (Socket stream = get("/stream")) {
+				stream.setSoLinger(true, 0);
+				if (i % 10 == 9) {
+					assertThat(status(stream)).isEqualTo(OK);
+				}
+			}
+		}
+		await().atMost(BOUND).until(() -> subscribers().isEmpty() && this.protocol.connections().isEmpty());
+		CompletableFuture<GracefulShutdownResult> shutdown = new CompletableFuture<>();
+		Objects.requireNonNull(((WebServerApplicationContext) this.context).getWebServer())
+			.shutDownGracefully(shutdown::complete);
+		assertThat(shutdown).succeedsWithin(BOUND).isEqualTo(GracefulShutdownResult.IDLE);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aLimitBeyondTheHeapIsReportedAtTheStart(CapturedOutput output) {
+		start("roster.stream.max-open=100000000");
+		assertThat(output).contains("roster.stream.max-open is 100000000, but only about");
+	}
+
+	private void publish(Object data) {
+		subscribers().forEach((subscriber) -> subscriber.accept(new StreamEvent("changed", null, () -> data)));
+	}
+
+	private List<Consumer<StreamEvent>> subscribers() {
+		return this.context.getBean(Calls.class).subscribers;
+	}
+
 	private List<DeferredResult<String>> waits() {
 		return this.context.getBean(Calls.class).waits;
 	}
@@ -150,7 +212,11 @@ class ConnectionLimitsTests {
 	}
 
 	private static @Nullable String status(Socket socket) throws IOException {
-		return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine();
+		return lines(socket).readLine();
+	}
+
+	private static BufferedReader lines(Socket socket) throws IOException {
+		return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
 	}
 
 	private static void assertIsClosed(Socket socket) throws IOException {
@@ -187,6 +253,8 @@ class ConnectionLimitsTests {
 
 		private final List<DeferredResult<String>> waits = new CopyOnWriteArrayList<>();
 
+		private final List<Consumer<StreamEvent>> subscribers = new CopyOnWriteArrayList<>();
+
 		private final EventStreams streams;
 
 		Calls(EventStreams streams) {
@@ -201,14 +269,14 @@ class ConnectionLimitsTests {
 		}
 
 		@GetMapping("/stream")
-		@Nullable SseEmitter stream() {
+		SseEmitter stream() {
 			return this.streams.open(this);
 		}
 
 		@Override
 		public Runnable subscribe(Consumer<StreamEvent> events) {
-			return () -> {
-			};
+			this.subscribers.add(events);
+			return () -> this.subscribers.remove(events);
 		}
 
 		@Override
