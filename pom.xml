@@ -318,6 +318,7 @@
             <dependency>org.springframework.boot:spring-boot-configuration-processor</dependency>
             <!-- What a test of another module, that runs here too, needs. -->
             <dependency>io.swagger.parser.v3:swagger-parser-v3</dependency>
+            <dependency>com.networknt:json-schema-validator</dependency>
           </ignoredUnusedDeclaredDependencies>
           <ignoredUsedUndeclaredDependencies>
             <dependency>*:*</dependency>

@@ -155,6 +155,12 @@
       <artifactId>swagger-parser-v3</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Validates answers against the OpenAPI document. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Keys and tokens, and the calls of all endpoints with them. -->
     <dependency>
       <groupId>io.roster</groupId>

@@ -172,6 +172,12 @@
       <artifactId>swagger-parser-v3</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Validates answers against the OpenAPI document. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Fuzz tests of what reads the data of others. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>

@@ -22,6 +22,7 @@
     <!-- 3.2.1 needs swagger-core 3. The swagger-parser of the tests replaces that with version 2, and the servers do not start. -->
     <springdoc.version>3.2.0</springdoc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <playwright.version>1.60.0</playwright.version>
     <dnsjava.version>3.7.1</dnsjava.version>
 
@@ -90,6 +91,12 @@
         <groupId>io.swagger.parser.v3</groupId>
         <artifactId>swagger-parser-v3</artifactId>
         <version>${swagger-parser.version}</version>
+      </dependency>
+      <!-- Validates answers against the OpenAPI document. -->
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
       </dependency>
       <dependency>
         <groupId>com.microsoft.playwright</groupId>

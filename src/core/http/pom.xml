@@ -51,7 +51,7 @@
     <!-- What the documents of both services have alike; a service that has a document brings it. -->
     <dependency>
       <groupId>org.springdoc</groupId>
-      <artifactId>springdoc-openapi-starter-common</artifactId>
+      <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -73,6 +73,12 @@
     <dependency>
       <groupId>io.swagger.parser.v3</groupId>
       <artifactId>swagger-parser-v3</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Validates answers against the OpenAPI document. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -103,6 +109,8 @@
                 <include>io/roster/http/access/EndpointDeeds*</include>
                 <include>io/roster/http/access/RoleTable*</include>
                 <include>io/roster/http/stream/EventReader*</include>
+                <include>io/roster/http/openapi/AnswerValidator.class</include>
+                <include>io/roster/http/openapi/NullTypes.class</include>
                 <include>io/roster/http/openapi/OpenApiLint.class</include>
                 <include>io/roster/http/openapi/SchemaLint.class</include>
                 <include>io/roster/http/openapi/HttpApiSection.class</include>

@@ -100,6 +100,11 @@ management:
       enabled: true
 
 springdoc:
+  # Everybody may read the documents, and springdoc would build and keep one for each Accept-Language.
+  allowed-locales: en
+  model-converters:
+    java-nullable-property-customizer:
+      enabled: true
   api-docs:
     enabled: true
   swagger-ui:

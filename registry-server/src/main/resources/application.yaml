@@ -82,6 +82,11 @@ management:
     process:
       enabled: true
 springdoc:
+  # Everybody may read the documents, and springdoc would build and keep one for each Accept-Language.
+  allowed-locales: en
+  model-converters:
+    java-nullable-property-customizer:
+      enabled: true
   default-produces-media-type: application/json
   api-docs:
     enabled: true

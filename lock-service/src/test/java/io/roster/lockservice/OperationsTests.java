@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * What operators and tools ask the lock service.
@@ -111,6 +112,13 @@ class OperationsTests {
 	@Test
 	void theDescriptionIsOneThatGeneratorsOfClientsRead() {
 		assertThat(OpenApiLint.findings(replica.get("/v3/api-docs").text())).isEmpty();
+	}
+
+	@Test
+	void anAnswerThatContradictsTheServedDocumentFailsItsTest() {
+		assertThatThrownBy(() -> Replica.ANSWERS.validate("GET", "/api/v1/locks/a", 409, "application/problem+json",
+				"{\"holders\":null}"))
+			.hasMessageContaining("/holders");
 	}
 
 	@Test

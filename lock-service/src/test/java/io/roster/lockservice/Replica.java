@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.roster.http.openapi.AnswerValidator;
 import io.roster.locks.client.LockClient;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +30,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class Replica implements AutoCloseable {
 
+	static final AnswerValidator ANSWERS = new AnswerValidator();
+
 	private static final JsonMapper JSON = JsonMapper.builder().build();
 
 	private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -40,6 +43,7 @@ final class Replica implements AutoCloseable {
 	private Replica(ConfigurableApplicationContext context) {
 		this.context = context;
 		this.url = URI.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
+		ANSWERS.loadOnce(this.http, this.url.toString());
 	}
 
 	static Replica start(String connectString, String... properties) {
@@ -150,6 +154,7 @@ final class Replica implements AutoCloseable {
 	record Answer(int status, HttpHeaders headers, String text) {
 
 		static Answer of(HttpResponse<String> response) {
+			ANSWERS.validate(response);
 			return new Answer(response.statusCode(), response.headers(), response.body());
 		}
 

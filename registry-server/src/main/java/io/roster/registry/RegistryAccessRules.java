@@ -75,7 +75,7 @@ class RegistryAccessRules {
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")
 			.renewal(HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
 			.permitAll("/", "/index.html", "/favicon.ico", "/assets/**", "/webjars/**", "/swagger-ui.html",
-					"/swagger-ui/**", "/api/v1/sign-in")
+					"/swagger-ui/**", "/v3/api-docs/**", "/v3/api-docs.yaml/**", "/api/v1/sign-in")
 			.permitAll(HttpMethod.POST, "/api/v1/sign-in")
 			.permitAll(HttpMethod.POST, "/api/v1/sign-in/renew")
 			.renewal(HttpMethod.POST, "/api/v1/sign-in/renew")

@@ -9,6 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.roster.http.openapi.AnswerValidator;
 import io.roster.http.stream.EventReader;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class ApiClient {
 
+	static final AnswerValidator ANSWERS = new AnswerValidator();
+
 	private static final JsonMapper json = JsonMapper.builder().build();
 
 	private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -29,15 +32,16 @@ public final class ApiClient {
 
 	public ApiClient(int port) {
 		this.base = "http://127.0.0.1:" + port;
+		ANSWERS.loadOnce(this.http, this.base);
 	}
 
 	public HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
-		return this.http.send(request(path, headers).build(), BodyHandlers.ofString());
+		return ANSWERS.validate(this.http.send(request(path, headers).build(), BodyHandlers.ofString()));
 	}
 
 	public HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
-		return this.http.send(request(path).method(method, HttpRequest.BodyPublishers.noBody()).build(),
-				BodyHandlers.ofString());
+		return ANSWERS.validate(this.http
+			.send(request(path).method(method, HttpRequest.BodyPublishers.noBody()).build(), BodyHandlers.ofString()));
 	}
 
 	public HttpResponse<String> send(String method, String path, String body, String... headers)
@@ -46,12 +50,12 @@ public final class ApiClient {
 		for (int i = 0; i < headers.length; i += 2) {
 			request.setHeader(headers[i], headers[i + 1]);
 		}
-		return this.http.send(request.method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
-				BodyHandlers.ofString());
+		return ANSWERS.validate(this.http
+			.send(request.method(method, HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString()));
 	}
 
 	public CompletableFuture<HttpResponse<String>> getLater(String path) {
-		return this.http.sendAsync(request(path).build(), BodyHandlers.ofString());
+		return this.http.sendAsync(request(path).build(), BodyHandlers.ofString()).thenApply(ANSWERS::validate);
 	}
 
 	public JsonNode json(String path) throws IOException, InterruptedException {

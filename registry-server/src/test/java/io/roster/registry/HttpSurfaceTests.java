@@ -30,6 +30,7 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.http.ProblemDetail;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 class HttpSurfaceTests extends AbstractRegistryTests {
@@ -89,6 +90,13 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 	@Test
 	void itsDescriptionSatisfiesALinter() throws Exception {
 		assertThat(OpenApiLint.findings(this.api.get("/v3/api-docs").body())).isEmpty();
+	}
+
+	@Test
+	void anAnswerThatContradictsTheServedDocumentFailsItsTest() {
+		assertThatThrownBy(() -> ApiClient.ANSWERS.validate("GET", "/api/v1/services/a", 200, "application/json",
+				"{\"instances\":null}"))
+			.hasMessageContaining("/instances");
 	}
 
 	@Test

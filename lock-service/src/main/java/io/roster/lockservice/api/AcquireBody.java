@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The body of a request to acquire a lock. Mirrors {@link AcquireFields}, and adds the
  * descriptions for the OpenAPI document.
  */
-@Schema(name = "Acquire", description = "How to acquire the lock. All fields are optional, and so is the body.")
+@Schema(name = "Acquire", description = "How to acquire the lock. All fields are optional, and so is the body.",
+		example = "{\"owner\":\"billing-1\",\"ttl\":\"5m\"}")
 record AcquireBody(
 		@Schema(description = "The name of the holder, shown in the queue.",
 				example = "billing-1") @Nullable String owner,

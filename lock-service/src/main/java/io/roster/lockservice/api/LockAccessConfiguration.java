@@ -44,7 +44,7 @@ class LockAccessConfiguration {
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
 			.renewal(HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
 			.renewal(HttpMethod.POST, LEASE + "/renew")
-			.permitAll("/swagger-ui.html", "/swagger-ui/**");
+			.permitAll("/swagger-ui.html", "/swagger-ui/**", "/v3/api-docs/**", "/v3/api-docs.yaml/**");
 	}
 
 	// Treats every value of the force parameter other than "false" as a forced release,

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The body of a request to acquire several locks. Mirrors {@link MultiAcquireFields}, and
  * adds the descriptions for the OpenAPI document.
  */
-@Schema(name = "MultiAcquire", description = "Which locks to acquire, and how.")
+@Schema(name = "MultiAcquire", description = "Which locks to acquire, and how.", example = "{\"lease\":\""
+		+ MultiLeaseId.EXAMPLE + "\",\"owner\":\"billing-1\",\"locks\":[\"account-1\",\"account-2\"],\"ttl\":\"5m\"}")
 record MultiAcquireBody(
 		@Schema(description = "The id of the lease: a UUID that the client creates for each acquisition. If it "
 				+ "is missing, the server creates one, and the call cannot be repeated.",

@@ -73,7 +73,7 @@ interface MultiLockApi {
 			content = @Content(mediaType = "application/problem+json",
 					examples = { @ExampleObject(name = "gone", value = LeaseApi.GONE),
 							@ExampleObject(name = "revoked", value = LeaseApi.REVOKED) }))
-	Object renew(@LeaseId @PathVariable String lease, @RequestBody(required = false) @Nullable RenewBody body);
+	Object renew(@MultiLeaseId @PathVariable String lease, @RequestBody(required = false) @Nullable RenewBody body);
 
 	@Operation(summary = "Get a lease of several locks", description = "Does not renew the lease.")
 	@ApiResponse(responseCode = "200", description = "The lease.",
@@ -81,11 +81,11 @@ interface MultiLockApi {
 					examples = @ExampleObject(HELD)))
 	@ApiResponse(responseCode = "410", description = "The lease has ended, or it never existed.",
 			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(LeaseApi.GONE)))
-	Object find(@LeaseId @PathVariable String lease);
+	Object find(@MultiLeaseId @PathVariable String lease);
 
 	@Operation(summary = "Release several locks, or leave their queues",
 			description = "Releases all locks together. Repeat the call until it is answered.")
 	@SharedResponses.Released
-	Object release(@LeaseId @PathVariable String lease);
+	Object release(@MultiLeaseId @PathVariable String lease);
 
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.roster.http.openapi.OperationDefaults;
+import io.roster.http.openapi.OperationSorter;
+import io.roster.http.openapi.RelativeServerUrl;
 import io.roster.http.openapi.RequiredRoles;
 import io.roster.locks.api.LockProblem;
 import io.roster.lockservice.problem.LockProblemType;
@@ -23,7 +25,7 @@ import org.springframework.http.ProblemDetail;
  * operations share.
  */
 @Configuration(proxyBeanMethods = false)
-@Import(RequiredRoles.class)
+@Import({ RequiredRoles.class, RelativeServerUrl.class, OperationSorter.class })
 @OpenAPIDefinition(info = @Info(title = "Roster lock service", version = "v1",
 		license = @License(name = "Apache-2.0", url = "https://www.apache.org/licenses/LICENSE-2.0"), description = """
 				Locks with leases and fencing tokens, on ZooKeeper. Clients of this API, Curator's InterProcessMutex \
@@ -42,11 +44,8 @@ class OpenApiDescription {
 		ProblemDetail problem = new LockProblemType(LockProblem.INVALID_REQUEST)
 			.because("wait is a duration with a unit, such as 30s, 500ms, 5m or PT30S, and not '10'", "field", "wait");
 		problem.setInstance(URI.create("/api/v1/locks/invoice-42/leases"));
-		return new OperationDefaults(problem,
-				List.of(new Parameter().name("Last-Event-ID").example("4294967330"),
-						new Parameter().name("lock").example("invoice-42"),
-						new Parameter().name("reason").example("billing-1 hangs")),
-				Map.of());
+		return new OperationDefaults(problem, List.of(new Parameter().name("Last-Event-ID").example("4294967330"),
+				new Parameter().name("reason").example("billing-1 hangs")), Map.of());
 	}
 
 }

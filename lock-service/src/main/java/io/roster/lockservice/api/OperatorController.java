@@ -102,8 +102,8 @@ class OperatorController {
 			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(WRONG_LIMIT)))
 	@GetMapping("/audit")
 	Object audit(
-			@Parameter(description = "Return only the records of this lock.") @RequestParam(
-					required = false) @Nullable String lock,
+			@Parameter(description = "Return only the records of this lock.",
+					example = "invoice-42") @RequestParam(required = false) @Nullable String lock,
 			@Parameter(
 					description = "Return only the records after this revision. Use the revision of the last "
 							+ "record that you have read.",

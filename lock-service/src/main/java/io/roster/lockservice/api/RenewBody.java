@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The body of a request to renew a lease. Mirrors {@link RenewFields}, and adds the
  * descriptions for the OpenAPI document.
  */
-@Schema(name = "Renew", description = "The body is optional.")
+@Schema(name = "Renew", description = "The body is optional.", example = "{}")
 record RenewBody(
 		@Schema(description = "The fencing token of the lease. With the token, the answer is HELD as long as the "
 				+ "lease is valid, at any replica.", example = "4294967311") @Nullable String fencingToken,

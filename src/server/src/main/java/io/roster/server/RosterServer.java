@@ -21,7 +21,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  * one port and one ZooKeeper session.
  */
 @Configuration(proxyBeanMethods = false)
-@Import(RegistryServerApplication.class)
+@Import({ RegistryServerApplication.class, LockStreamDescription.class })
 @ComponentScan(basePackageClasses = LockServiceApplication.class,
 		excludeFilters = @ComponentScan.Filter(type = FilterType.REGEX, pattern = RosterServer.ONCE_PER_PROCESS))
 @ConfigurationPropertiesScan(basePackageClasses = LockServiceApplication.class)

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The request body that registers an instance. Its methods throw an
  * {@link InvalidRequestException} for invalid values.
  */
-@Schema(name = "Registration", description = "The instance to register.")
+@Schema(name = "Registration", description = "The instance to register.",
+		example = "{\"address\":\"127.0.0.1\",\"port\":9000,\"ttl\":\"5m\"}")
 record RegistrationBody(
 		@Schema(description = "A host name or an IP address. Write an IPv6 address without brackets.",
 				example = "10.0.0.7", requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String address,

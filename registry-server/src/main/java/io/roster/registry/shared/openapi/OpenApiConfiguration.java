@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.roster.http.openapi.FirstOperations;
 import io.roster.http.openapi.OperationDefaults;
+import io.roster.http.openapi.OperationSorter;
+import io.roster.http.openapi.RelativeServerUrl;
 import io.roster.http.openapi.RequiredRoles;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.models.parameters.Parameter;
@@ -22,11 +25,11 @@ import org.springframework.http.ProblemDetail;
  * OpenAPI document.
  */
 @Configuration(proxyBeanMethods = false)
-@Import(RequiredRoles.class)
+@Import({ RequiredRoles.class, RelativeServerUrl.class, OperationSorter.class })
 class OpenApiConfiguration {
 
-	private static final List<Parameter> PARAMETERS = List.of(parameter("name", "bikesvc", "The name of the service."),
-			parameter("id", "bikesvc0000000010", "The id of the instance."),
+	private static final List<Parameter> PARAMETERS = List.of(parameter("name", "example", "The name of the service."),
+			parameter("id", "example0000000000", "The id of the instance, from the answer to its registration."),
 			parameter("application", "bikesvc",
 					"The name of the application, or application for all applications. "
 							+ "A profile follows a comma: bikesvc,dev."),
@@ -71,6 +74,12 @@ class OpenApiConfiguration {
 		Map<String, Object> answers = new HashMap<>();
 		EXAMPLE_RESPONSES.forEach((id, answer) -> answers.put(id, json.readValue(answer, Map.class)));
 		return new OperationDefaults(problem, PARAMETERS, answers);
+	}
+
+	@Bean
+	FirstOperations firstRegistryOperations() {
+		return new FirstOperations("registrationRegister", "registrationHeartbeat", "servicesService",
+				"registrationDeregister");
 	}
 
 }

@@ -22,8 +22,8 @@ import io.swagger.v3.oas.models.parameters.Parameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import org.jspecify.annotations.Nullable;
-import org.springdoc.core.customizers.OpenApiCustomizer;
-import org.springdoc.core.customizers.OperationCustomizer;
+import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
+import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springdoc.core.utils.SpringDocUtils;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -40,7 +40,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
  * document at a time. Loading this class also makes springdoc describe every
  * {@link SseEmitter} as a string.
  */
-public final class OperationDefaults implements OperationCustomizer, OpenApiCustomizer {
+public final class OperationDefaults implements GlobalOperationCustomizer, GlobalOpenApiCustomizer {
 
 	private static final String PROBLEM = "Problem";
 
@@ -111,6 +111,7 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 				.sorted(Comparator.comparing((parameter) -> !PATH.equals(parameter.getIn())))
 				.toList());
 			operation.getParameters().forEach(this::completeParameter);
+			operation.getParameters().forEach(OperationDefaults::leaveEmptyIfOptional);
 		}
 		ApiResponses responses = operation.getResponses();
 		addSuccessResponse(responses, method);
@@ -180,6 +181,16 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 		}
 	}
 
+	// Swagger UI sends the example of a parameter, but not the examples of its schema.
+	private static void leaveEmptyIfOptional(Parameter parameter) {
+		if (!Boolean.TRUE.equals(parameter.getRequired()) && parameter.getExample() != null) {
+			@SuppressWarnings("unchecked")
+			Schema<Object> schema = parameter.getSchema();
+			schema.setExamples(List.of(parameter.getExample()));
+			parameter.setExample(null);
+		}
+	}
+
 	/**
 	 * Returns whether there is a schema and {@code string} is its type or one of its
 	 * types.
@@ -233,14 +244,23 @@ public final class OperationDefaults implements OperationCustomizer, OpenApiCust
 	 */
 	@Override
 	public void customise(OpenAPI document) {
-		Schema<?> schema = new ObjectSchema().description(
+		Schema<?> schema = problemSchema(document).description(
 				"An error, as RFC 9457 describes it. The type is part of the API. If a part of the request is invalid, "
 						+ "field contains its name. An error may have further members.");
 		this.problem.forEach((name, value) -> {
 			Schema<?> member = (value instanceof Integer) ? new IntegerSchema() : new StringSchema();
 			schema.addProperty(name, member.example(value));
 		});
-		document.getComponents().addSchemas(PROBLEM, schema);
+		schema.addProperty("limit", new IntegerSchema().format("int64").description("The limit that was reached."));
+	}
+
+	/**
+	 * Returns the schema of all problems, to which a service can add members.
+	 * @param document the document, which gets the schema if it has none yet
+	 * @return the schema
+	 */
+	public static Schema<?> problemSchema(OpenAPI document) {
+		return document.getComponents().getSchemas().computeIfAbsent(PROBLEM, (name) -> new ObjectSchema());
 	}
 
 }

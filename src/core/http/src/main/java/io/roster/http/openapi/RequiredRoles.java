@@ -7,7 +7,7 @@ import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.PathItem;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
-import org.springdoc.core.customizers.OpenApiCustomizer;
+import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 
 import org.springframework.http.HttpMethod;
 
@@ -15,7 +15,7 @@ import org.springframework.http.HttpMethod;
  * Adds the bearer security scheme and the required role of each operation to an OpenAPI
  * document. OpenAPI 3.1 allows a security requirement to name roles.
  */
-public final class RequiredRoles implements OpenApiCustomizer {
+public final class RequiredRoles implements GlobalOpenApiCustomizer {
 
 	private static final String SCHEME = "bearer";
 

@@ -12,16 +12,15 @@ import static java.util.Map.entry;
  */
 public final class EndpointDeeds {
 
-	private static final Map<String, String> BOTH = Map.ofEntries(
-			entry("GET /error", "metrics and API description: look"),
-			entry("GET /actuator", "metrics and API description: look"),
+	private static final Map<String, String> BOTH = Map.ofEntries(entry("GET /error", "metrics: look"),
+			entry("GET /actuator", "metrics: look"),
 			entry("GET /actuator/health", "health, info and pages without data: look"),
 			entry("GET /actuator/health/**", "health, info and pages without data: look"),
 			entry("GET /actuator/info", "health, info and pages without data: look"),
-			entry("GET /actuator/prometheus", "metrics and API description: look"),
-			entry("GET /v3/api-docs", "metrics and API description: look"),
-			entry("GET /v3/api-docs.yaml", "metrics and API description: look"),
-			entry("GET /v3/api-docs/swagger-config", "metrics and API description: look"),
+			entry("GET /actuator/prometheus", "metrics: look"),
+			entry("GET /v3/api-docs", "health, info and pages without data: look"),
+			entry("GET /v3/api-docs.yaml", "health, info and pages without data: look"),
+			entry("GET /v3/api-docs/swagger-config", "health, info and pages without data: look"),
 			entry("GET /swagger-ui.html", "health, info and pages without data: look"));
 
 	private static final Map<String, String> REGISTRY_SERVER = Map.ofEntries(

@@ -11,15 +11,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The calls of a service in src/docs/reference/http-api.md, generated from the OpenAPI
  * document of the service. What several calls have in common stands there once.
  */
 public final class HttpApiSection {
-
-	private static final JsonMapper JSON = JsonMapper.builder().build();
 
 	private final JsonNode document;
 
@@ -46,7 +43,7 @@ public final class HttpApiSection {
 	}
 
 	static String of(String openApi) {
-		HttpApiSection section = new HttpApiSection(JSON.readTree(openApi));
+		HttpApiSection section = new HttpApiSection(NullTypes.readWithout(openApi));
 		section.write();
 		return String.join("\n\n", section.paragraphs);
 	}

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What an OpenAPI document says to a client: a line for each operation, parameter, field
@@ -32,7 +31,7 @@ public final class OpenApiLines {
 	 * @return the lines, sorted
 	 */
 	public static SortedSet<String> of(String openApi) {
-		OpenApiLines writer = new OpenApiLines(JsonMapper.shared().readTree(openApi));
+		OpenApiLines writer = new OpenApiLines(NullTypes.readWithout(openApi));
 		writer.document.path("paths")
 			.forEachEntry((path, item) -> item.forEachEntry(
 					(method, operation) -> writer.write(method.toUpperCase(Locale.ROOT) + " " + path, operation)));

@@ -86,7 +86,8 @@ public final class OpenApiLint {
 	private void parameter(String operation, Parameter parameter) {
 		Schema<?> schema = resolved(parameter.getSchema());
 		require(parameter.getExample() != null || isPlain(schema) || schema.getDefault() != null
-				|| schema.getExample() != null, operation, "needs an example of its parameter " + parameter.getName());
+				|| schema.getExample() != null || schema.getExamples() != null, operation,
+				"needs an example of its parameter " + parameter.getName());
 		require(!(parameter.getExample() instanceof Number) || isPlain(schema), operation,
 				"has a number as the example of " + parameter.getName() + ", which is text");
 	}
@@ -125,7 +126,13 @@ public final class OpenApiLint {
 				|| (schema.getExamples() != null && !schema.getExamples().isEmpty())) {
 			return;
 		}
-		if (schema.getItems() != null) {
+		if (schema.getOneOf() != null) {
+			schema.getOneOf()
+				.stream()
+				.filter((part) -> !Set.of("null").equals(part.getTypes()))
+				.forEach((part) -> example(name, part, seen));
+		}
+		else if (schema.getItems() != null) {
 			example(name + "[]", schema.getItems(), seen);
 		}
 		else if (schema.getProperties() != null) {

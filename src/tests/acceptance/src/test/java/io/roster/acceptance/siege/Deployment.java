@@ -19,6 +19,7 @@ import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Repository;
 import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.http.openapi.NullTypes;
 
 /**
  * An ensemble of three members and the two services, each service a process with 256 MB
@@ -110,7 +111,10 @@ final class Deployment implements AutoCloseable {
 	private Target target(String name, RunningApplication process, List<Operation> hidden) {
 		ApiClient viewer = new ApiClient(process, Objects.requireNonNull(this.attackerKeys.get("viewer")));
 		return new Target(name, process, this.attackerKeys,
-				Stream.concat(Operation.of(viewer.get("/v3/api-docs").json()).stream(), hidden.stream()).toList());
+				Stream
+					.concat(Operation.of(NullTypes.readWithout(viewer.get("/v3/api-docs").json().toString())).stream(),
+							hidden.stream())
+					.toList());
 	}
 
 	/** How many watches all members keep. */
