@@ -94,7 +94,7 @@ class StreamController {
 			content = @Content(mediaType = "text/event-stream", schema = @Schema(type = "string"),
 					examples = @ExampleObject(QUEUE)))
 	@GetMapping(path = "/locks/{lock}/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	@Nullable SseEmitter stream(@LockName @PathVariable String lock,
+	SseEmitter stream(@LockName @PathVariable String lock,
 			@Parameter(description = "The id of the last event that the reader has received.") @RequestHeader(
 					name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
 		return open(lock, lastEventId);
@@ -106,7 +106,7 @@ class StreamController {
 			content = @Content(mediaType = "text/event-stream", schema = @Schema(type = "string"),
 					examples = @ExampleObject(ALL)))
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	@Nullable SseEmitter stream(@Parameter(description = "The id of the last event that the reader has received.") @RequestHeader(
+	SseEmitter stream(@Parameter(description = "The id of the last event that the reader has received.") @RequestHeader(
 			name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
 		return open(null, lastEventId);
 	}
@@ -114,10 +114,8 @@ class StreamController {
 	/**
 	 * Opens an event stream for the given lock, or for all locks if the name is
 	 * {@code null}. The stream conceals the details that the current caller may not see.
-	 * @return the emitter, or {@code null} if the stream has taken over the connection or
-	 * the client has already disconnected
 	 */
-	private @Nullable SseEmitter open(@Nullable String lock, @Nullable String lastEventId) {
+	private SseEmitter open(@Nullable String lock, @Nullable String lastEventId) {
 		return this.streams.open(new QueueStream(this.locks, lock, lastEventId, Requester.of(this.http)));
 	}
 

@@ -42,15 +42,13 @@ class ConsoleStreamController {
 	 * Opens an event stream that subscribes to all feeds with the caller's credentials,
 	 * and unsubscribes when it ends. The directory's {@code state} event serves as the
 	 * heartbeat. Fails if the limit of open requests has been reached.
-	 * @return the emitter, or {@code null} if the stream has taken over the connection or
-	 * the client has already disconnected
 	 */
 	@Operation(summary = "Stream all data of the console",
 			description = "For the console only. Server-sent events services, instance, state, activity, "
 					+ "ensemble, elections, config, refusals, shares, reserves, calls, changes, locks, lock, lock-counts and deadlocks. Each connection "
 					+ "begins with the complete state.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	@Nullable SseEmitter stream(@Parameter(hidden = true) @RequestHeader(name = HttpHeaders.AUTHORIZATION,
+	SseEmitter stream(@Parameter(hidden = true) @RequestHeader(name = HttpHeaders.AUTHORIZATION,
 			required = false) @Nullable String authorization) {
 		return this.streams.open(new StreamSource() {
 

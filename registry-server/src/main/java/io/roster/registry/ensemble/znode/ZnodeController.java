@@ -182,15 +182,13 @@ class ZnodeController {
 	 * Streams the changes of a znode and its direct children, or with {@code recursive}
 	 * of its whole subtree, omitting the znodes that are hidden from the caller. Responds
 	 * with 400 for an invalid path, and with 403 if the path itself is hidden.
-	 * @return the emitter, or {@code null} if the stream has taken over the connection or
-	 * the client has already disconnected
 	 */
 	@Operation(summary = "Stream the changes of a znode",
 			description = "Server-sent events created, changed, deleted and heartbeat. The id of an event is its "
 					+ "transaction. Contains the znode and its children, with recursive=true everything below "
 					+ "the znode. Only an operator receives the changes of the locks and of /roster.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	@Nullable SseEmitter stream(@RequestParam String path, @RequestParam(defaultValue = "false") boolean recursive,
+	SseEmitter stream(@RequestParam String path, @RequestParam(defaultValue = "false") boolean recursive,
 			HttpServletRequest request) {
 		Predicate<String> visible = this.protectedPaths.requireVisible(path, request);
 		Predicate<String> wanted = (changed) -> recursive || isSelfOrChild(path, changed);

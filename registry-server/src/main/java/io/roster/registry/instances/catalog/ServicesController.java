@@ -135,15 +135,13 @@ class ServicesController {
 	 * Opens the event stream of one service. Skips the initial snapshot if
 	 * {@code Last-Event-ID} is the current revision. An invalid name results in status
 	 * 400.
-	 * @return the emitter, or {@code null} if the stream has taken over the connection or
-	 * the client has already disconnected
 	 */
 	@Operation(summary = "Stream the changes of a service",
 			description = "Server-sent events snapshot, added, updated, removed and heartbeat. The id of an "
 					+ "event is its revision. A reader that is too slow gets the event overflow, and the "
 					+ "stream ends.")
 	@GetMapping(path = "/services/{name}/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	@Nullable SseEmitter stream(@PathVariable String name,
+	SseEmitter stream(@PathVariable String name,
 			@RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
 		checkName(name);
 		return this.streams.open(new ServiceStream(this.directory, this.views, name, lastEventId));
@@ -151,15 +149,13 @@ class ServicesController {
 
 	/**
 	 * Opens the event stream of all services, which begins with a snapshot of each.
-	 * @return the emitter, or {@code null} if the stream has taken over the connection or
-	 * the client has already disconnected
 	 */
 	@Operation(operationId = "servicesStreamAll", summary = "Stream the changes of all services",
 			description = "Begins with a snapshot of each service. The id of an event is the revision of its "
 					+ "service. A heartbeat with `complete: true` follows the snapshots. Before that, a missing "
 					+ "service may still have instances.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	@Nullable SseEmitter stream() {
+	SseEmitter stream() {
 		return this.streams.open(new ServiceStream(this.directory, this.views, null, null));
 	}
 
