@@ -23,8 +23,8 @@
   <properties>
     <release.skip>true</release.skip>
     <!-- The newest versions. src/core/applications cannot be the parent: it has another ZooKeeper than users get. -->
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-cloud.version>2026.0.0</spring-cloud.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
   </properties>
 
   <build>
