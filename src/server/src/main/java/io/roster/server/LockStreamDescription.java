@@ -2,6 +2,7 @@ package io.roster.server;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -32,8 +33,7 @@ final class LockStreamDescription implements GlobalOpenApiCustomizer {
 		if (!onlyLocks) {
 			stream.summary("Stream the changes of all services, or of all locks")
 				.description("The same events as for one service or one lock.");
-			stream.getResponses()
-				.get("200")
+			Objects.requireNonNull(stream.getResponses().get("200"))
 				.getContent()
 				.values()
 				.forEach((type) -> type.setSchema(new StringSchema()));
