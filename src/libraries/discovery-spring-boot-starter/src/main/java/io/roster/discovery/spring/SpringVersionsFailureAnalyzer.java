@@ -31,7 +31,7 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 	 * Map from Spring Boot minor version to the matching Spring Cloud release.
 	 */
 	private static final Map<String, String> CLOUD_RELEASES = Map.of("4.0", "2025.1.5", "4.1", "2025.1.5", "4.2",
-			"2026.0.0");
+			"2026.0.1");
 
 	private final String bootVersion;
 
