@@ -45,6 +45,16 @@ class RequestStylesTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "User-Agent, axios, true", "Sec-Fetch-Site, same-origin, false", "Sec-Fetch-Mode, cors, true",
+			"Referer, http://localhost/swagger-ui/index.html, false", "X-Forwarded-Proto, http, true",
+			"X-Forwarded-Proto, https, false" })
+	void documentHasAnAbsoluteServerUrlExceptForBrowsersAndTlsProxies(String header, String value, boolean absolute) {
+		var answer = replica.send(HttpRequest.newBuilder(replica.url().resolve("/v3/api-docs")).header(header, value));
+		String url = absolute ? "http://" + replica.url().getAuthority() : "";
+		assertThat(answer.text()).contains("\"servers\":[{\"url\":\"" + url + "\"");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { FORM, "text/plain", "multipart/form-data; boundary=x", "nonsense" })
 	void emptyBodyOfAnyTypeAcquiresRenewsAndReleases(String type) {
 		for (String query : QUERIES) {
