@@ -28,12 +28,6 @@ springdoc:
   group-configs:
     - group: registry
       packages-to-scan: io.roster.registry
-    - group: locks
-      packages-to-scan: io.roster.lockservice
-      open-api:
-        info:
-          title: Roster lock service
-          description: Locks with leases and fencing tokens. Errors are RFC 9457 application/problem+json.
 logging:
   level:
     # A stack trace for each attempt to connect, and the lock service makes up to 50 in a second.

@@ -4,6 +4,8 @@ import io.roster.command.Roster;
 import io.roster.http.access.AccessRules;
 import io.roster.lockservice.LockServiceApplication;
 import io.roster.registry.RegistryServerApplication;
+import io.swagger.v3.oas.models.info.Info;
+import org.springdoc.core.models.GroupedOpenApi;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -21,7 +23,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  * one port and one ZooKeeper session.
  */
 @Configuration(proxyBeanMethods = false)
-@Import({ RegistryServerApplication.class, LockStreamDescription.class })
+@Import({ RegistryServerApplication.class, LockStreamDescription.class, UnknownDocumentAdvice.class })
 @ComponentScan(basePackageClasses = LockServiceApplication.class,
 		excludeFilters = @ComponentScan.Filter(type = FilterType.REGEX, pattern = RosterServer.ONCE_PER_PROCESS))
 @ConfigurationPropertiesScan(basePackageClasses = LockServiceApplication.class)
@@ -71,6 +73,22 @@ public class RosterServer {
 	@Primary
 	AccessRules allAccessRules(AccessRules accessRules, AccessRules lockAccessRules) {
 		return accessRules.and(lockAccessRules);
+	}
+
+	/**
+	 * Defines the lock service's OpenAPI document. With a title in
+	 * {@code springdoc.group-configs}, springdoc would create beans too early, and the
+	 * start would log warnings.
+	 */
+	@Bean
+	GroupedOpenApi lockDocument() {
+		return GroupedOpenApi.builder()
+			.group("locks")
+			.packagesToScan(LockServiceApplication.class.getPackageName())
+			.addOpenApiCustomizer((document) -> document.info(new Info().title("Roster lock service")
+				.description("Locks with leases and fencing tokens. Errors are RFC 9457 application/problem+json.")
+				.version(document.getInfo().getVersion())))
+			.build();
 	}
 
 	/**

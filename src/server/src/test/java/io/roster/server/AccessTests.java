@@ -1,5 +1,7 @@
 package io.roster.server;
 
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -43,6 +45,11 @@ class AccessTests {
 						.toArray(String[]::new))) {
 			new EndpointCalls(context, issuer).verify(deeds);
 			assertThat(context.containsBean("lockClient")).as("a client of another lock service").isFalse();
+			URI unknown = URI.create(context.getEnvironment()
+				.resolvePlaceholders("http://127.0.0.1:${local.server.port}/v3/api-docs/unknown"));
+			assertThat(((HttpURLConnection) unknown.toURL().openConnection()).getResponseCode())
+				.as("an unknown document")
+				.isEqualTo(404);
 		}
 	}
 
