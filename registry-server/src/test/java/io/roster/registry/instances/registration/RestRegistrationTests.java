@@ -187,7 +187,7 @@ class RestRegistrationTests extends AbstractServerTests {
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo("name");
 		assertThat(register("n".repeat(10_000), "{\"address\":\"127.0.0.1\",\"port\":9001}").statusCode())
-			.isEqualTo(400);
+			.isEqualTo(414);
 	}
 
 	@ParameterizedTest
