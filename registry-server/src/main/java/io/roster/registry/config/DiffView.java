@@ -103,11 +103,8 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * property, application or profile.
 	 */
 	List<Edit> toEdits(String application) {
-		return this.changes.stream()
-			.map((line) -> new Edit(
-					PropertyKey.createValidated(PropertyKey.withProfile(application, line.profile()), line.key()),
-					line.value(), new Precondition(null)))
-			.toList();
+		this.changes.forEach((line) -> PropertyKey.createValidated(application, line.key()));
+		return this.changes.stream().map((line) -> line.toEdit(application)).toList();
 	}
 
 	/**
@@ -120,6 +117,14 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 			@Schema(description = "Missing for a new property", example = "2.50") @Nullable String before,
 			@Schema(description = "Missing for a deletion", example = "2.75") @Nullable String value,
 			@Schema(description = "The current version, 0 for none", example = "4294967311") String version) {
+
+		/**
+		 * Converts the line to an edit without a precondition. Does not validate the key.
+		 */
+		Edit toEdit(String application) {
+			PropertyKey property = new PropertyKey(PropertyKey.withProfile(application, this.profile), this.key);
+			return new Edit(property, this.value, new Precondition(null));
+		}
 	}
 
 }

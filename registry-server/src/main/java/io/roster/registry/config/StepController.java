@@ -1,10 +1,16 @@
 package io.roster.registry.config;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.roster.coordination.thread.Tasks;
+import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.config.file.ConfigFile;
 import io.roster.registry.config.file.RepositoryFiles;
@@ -29,6 +35,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/config/{application}")
 @RequiredArgsConstructor
 class StepController {
+
+	private static final int MAX_LISTED_PROBLEMS = 1000;
 
 	private final ConfigTree tree;
 
@@ -61,8 +69,11 @@ class StepController {
 			HttpServletRequest request) {
 		String valid = PropertyKey.requireValidApplication(application);
 		ConfigFile file = body.read();
-		return compareAndValidate(valid,
-				() -> DiffView.compare(valid, file, this.tree).withWarnings(file.warnings(valid)), request);
+		return compareAndValidate(valid, () -> {
+			DiffView diff = DiffView.compare(valid, file, this.tree);
+			this.rules.validate(diff.toEdits(valid));
+			return diff.withWarnings(file.warnings(valid));
+		}, request);
 	}
 
 	/**
@@ -80,12 +91,45 @@ class StepController {
 		RepositoryFiles files = body.read(valid);
 		ConfigFile values = files.values();
 		List<String> warnings = files.warnings();
-		if (Boolean.TRUE.equals(body.prune())) {
-			return compareAndValidate(valid,
-					() -> DiffView.compareWithPruning(valid, values, this.tree).withWarnings(warnings), request);
+		boolean prune = Boolean.TRUE.equals(body.prune());
+		return compareAndValidate(valid, () -> {
+			DiffView diff = prune ? DiffView.compareWithPruning(valid, values, this.tree)
+					: DiffView.compare(valid, values, this.tree);
+			requireNoProblems(valid, values, diff);
+			return diff.withWarnings(warnings);
+		}, request);
+	}
+
+	/**
+	 * Rejects the request with one line for each problem of the files and the changes.
+	 */
+	private void requireNoProblems(String application, ConfigFile values, DiffView diff) {
+		// A document for several profiles has the same problem in each.
+		Map<String, String> fieldsByProblem = new LinkedHashMap<>();
+		values.problems().forEach((problem) -> fieldsByProblem.put(problem, "files"));
+		Consumer<Edit> validator = this.rules
+			.validatorFor(diff.changes().stream().map((line) -> line.toEdit(application)).toList());
+		for (DiffView.Line line : diff.changes()) {
+			try {
+				PropertyKey.createValidated(application, line.key());
+				validator.accept(line.toEdit(application));
+			}
+			catch (InvalidRequestException ex) {
+				fieldsByProblem.put(values.originOf(line.profile(), line.key()) + ": " + ex.reason(), ex.field());
+			}
 		}
-		return compareAndValidate(valid, () -> DiffView.compare(valid, values, this.tree).withWarnings(warnings),
-				request);
+		if (!fieldsByProblem.isEmpty()) {
+			String firstField = fieldsByProblem.values().iterator().next();
+			throw new InvalidRequestException(firstField, toLines(fieldsByProblem.keySet()));
+		}
+	}
+
+	private static String toLines(Set<String> problems) {
+		String lines = problems.stream().limit(MAX_LISTED_PROBLEMS).collect(Collectors.joining("\n"));
+		if (problems.size() > MAX_LISTED_PROBLEMS) {
+			return lines + "\nThese are the first " + MAX_LISTED_PROBLEMS + " of " + problems.size() + " problems.";
+		}
+		return lines;
 	}
 
 	/**
@@ -97,9 +141,7 @@ class StepController {
 		Author author = Author.of(request, null);
 		return Tasks.withTimeout(this.tree.catchUp().thenApplyAsync((done) -> {
 			DiffView diff = comparison.get();
-			List<Edit> edits = diff.toEdits(application);
-			this.rules.validate(edits);
-			this.writer.validate(edits, author);
+			this.writer.validate(diff.toEdits(application), author);
 			return diff;
 		}, this.threads::execute));
 	}

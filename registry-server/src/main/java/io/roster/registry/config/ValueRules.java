@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,14 +62,22 @@ class ValueRules {
 	 * would refer to itself through placeholders after the edits
 	 */
 	void validate(List<Edit> edits) {
+		edits.forEach(validatorFor(edits));
+	}
+
+	/**
+	 * Returns a check that validates one of the given edits at a time, like
+	 * {@link #validate(List)}.
+	 */
+	Consumer<Edit> validatorFor(List<Edit> edits) {
 		Map<String, Map<String, String>> knownValues = new HashMap<>();
-		for (Edit edit : edits) {
+		return (edit) -> {
 			if (edit.value() != null) {
 				Map<String, String> visibleValues = knownValues.computeIfAbsent(edit.key().application(),
 						(application) -> getValuesAfterEdits(application, edits));
 				validate(edit.key(), edit.value(), visibleValues);
 			}
-		}
+		};
 	}
 
 	/**

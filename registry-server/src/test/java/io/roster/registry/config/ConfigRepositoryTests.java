@@ -120,6 +120,18 @@ class ConfigRepositoryTests extends AbstractServerTests {
 		assertThat(answer.body()).contains(cause);
 	}
 
+	@Test
+	void allProblemsAreListedWithFileAndLine() throws Exception {
+		Map<String, String> files = Map.of("many.yml",
+				"a: ${a}\nb: '{cipher}00'" + ON_PROFILE + "a & b\n---\nspring.profiles: old", "many-dev.properties",
+				"good=1\nx..y=1", "many-test.yml", "a: [");
+		HttpResponse<String> answer = diff("many", files, true);
+		Problems.assertProblem(answer, 400, "invalid-request");
+		assertThat(ApiClient.json(answer).get("detail").asString()).hasLineCount(6)
+			.contains("many.yml:1: The placeholders", "many.yml:2: The value of 'b'", "many.yml:4: ", "many.yml:6: ",
+					"many-dev.properties:2: key", "many-test.yml: The file cannot be read");
+	}
+
 	private static String source(int number) {
 		StringBuilder text = new StringBuilder();
 		for (int combination = 1; combination < 64; combination++) {

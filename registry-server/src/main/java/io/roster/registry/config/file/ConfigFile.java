@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.origin.OriginLookup;
+import org.springframework.boot.origin.TextResourceOrigin;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
@@ -33,8 +35,12 @@ import org.springframework.core.env.PropertySource;
  * element
  * @param respelled a map from each name that a later document replaced with another
  * spelling to that spelling
+ * @param origins the file and line of each value, by profile and property name
+ * @param problems a message for each file, document or value that was left out because it
+ * cannot be read or stored
  */
-public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps, Map<String, String> respelled) {
+public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps, Map<String, String> respelled,
+		Map<String, Map<String, String>> origins, List<String> problems) {
 
 	/**
 	 * The profile name that represents the documents that are always active.
@@ -59,7 +65,10 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 */
 	public static ConfigFile read(String text, @Nullable FileFormat format) {
 		ConfigFile file = empty();
-		file.append(text, format, NO_PROFILE);
+		file.append("", text, format, NO_PROFILE);
+		if (!file.problems.isEmpty()) {
+			throw invalid(file.problems.get(0));
+		}
 		return file;
 	}
 
@@ -67,26 +76,73 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * Creates a new file without values, to be filled with {@link #append}.
 	 */
 	static ConfigFile empty() {
-		return new ConfigFile(new TreeMap<>(), new HashSet<>(), new TreeMap<>());
+		return new ConfigFile(new TreeMap<>(), new HashSet<>(), new TreeMap<>(), new HashMap<>(), new ArrayList<>());
 	}
 
 	/**
 	 * Adds the documents of a file, which take priority over the earlier documents.
-	 * Ignores byte order marks, and detects the format if it is {@code null}.
+	 * Ignores byte order marks, and detects the format if it is {@code null}. Adds what
+	 * cannot be read or stored to the {@link #problems}.
+	 * @param name the name of the file, or an empty string if it has none
 	 * @param fileProfile the profile in the name of the file, or {@link #NO_PROFILE}
-	 * @throws InvalidRequestException if the text contains a NUL character, cannot be
-	 * parsed, or uses a feature that Roster cannot store
 	 */
-	void append(String text, @Nullable FileFormat format, String fileProfile) {
+	void append(String name, String text, @Nullable FileFormat format, String fileProfile) {
+		try {
+			for (PropertySource<?> document : parse(text, format)) {
+				appendDocument(name, document, fileProfile);
+			}
+		}
+		catch (InvalidRequestException ex) {
+			addProblem(name, ex.reason());
+		}
+	}
+
+	private void appendDocument(String name, PropertySource<?> document, String fileProfile) {
+		Map<String, String> values = toStringValues(name, document);
+		String condition = values.keySet().stream().filter(ConfigFile::isCondition).findFirst().orElse("");
+		try {
+			for (String profile : addDocument(values, fileProfile)) {
+				Map<String, String> places = this.origins.computeIfAbsent(profile, (key) -> new HashMap<>());
+				values.keySet().forEach((key) -> places.put(key, locate(name, document, key)));
+			}
+		}
+		catch (InvalidRequestException ex) {
+			addProblem(locate(name, document, condition), ex.reason());
+		}
+	}
+
+	private void addProblem(String place, String reason) {
+		this.problems.add(place.isEmpty() ? reason : place + ": " + reason);
+	}
+
+	private static String locate(String name, PropertySource<?> document, String key) {
+		if (OriginLookup.getOrigin(document, key) instanceof TextResourceOrigin origin
+				&& origin.getLocation() != null) {
+			int line = origin.getLocation().getLine() + 1;
+			return name.isEmpty() ? "Line " + line : name + ":" + line;
+		}
+		return name;
+	}
+
+	/**
+	 * Returns where a property is set, such as {@code orders.yml:12}, for a message.
+	 * @param profile the profile, or {@code null} for none
+	 * @param key the name of the property
+	 * @return the file and the line, or "stored value" if no file has the property
+	 */
+	public String originOf(@Nullable String profile, String key) {
+		String name = (profile != null) ? profile : NO_PROFILE;
+		return this.origins.getOrDefault(name, Map.of()).getOrDefault(key, "stored value");
+	}
+
+	private List<PropertySource<?>> parse(String text, @Nullable FileFormat format) {
 		if (text.indexOf('\0') >= 0) {
 			throw invalid("The file is not text, or has an unknown encoding. Save it as UTF-8.");
 		}
 		// Concatenated files can have a byte order mark in the middle.
 		String plain = text.replaceAll("(?m)^\ufeff", "");
 		FileFormat actualFormat = (format != null) ? format : FileFormat.detect(plain);
-		for (PropertySource<?> document : load(plain, actualFormat)) {
-			addDocument(toStringValues(document), fileProfile);
-		}
+		return load(plain, actualFormat);
 	}
 
 	/**
@@ -205,15 +261,17 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	/**
-	 * Returns the properties of a document as strings, in their original order. Rejects a
+	 * Returns the properties of a document as strings, in their original order. Reports a
 	 * value that is not a string, a number or a boolean.
 	 */
-	private static Map<String, String> toStringValues(PropertySource<?> document) {
+	private Map<String, String> toStringValues(String name, PropertySource<?> document) {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
 			Object value = document.getProperty(key);
 			if (!(value instanceof CharSequence || value instanceof Number || value instanceof Boolean)) {
-				throw invalid("The value of '%s' is not text. Write it in quotes, without a tag.".formatted(key));
+				addProblem(locate(name, document, key),
+						"The value of '%s' is not text. Write it in quotes, without a tag.".formatted(key));
+				continue;
 			}
 			values.put(key, value.toString());
 		}
@@ -225,8 +283,9 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * that it overrides, and records the names that it spells differently. A document
 	 * without a profile also overrides earlier documents that have one. The profile
 	 * condition is removed from the given map, and is not stored.
+	 * @return the profiles that received the values
 	 */
-	private void addDocument(Map<String, String> document, String fileProfile) {
+	private List<String> addDocument(Map<String, String> document, String fileProfile) {
 		List<String> active = resolveProfiles(fileProfile, extractProfiles(document));
 		Predicate<String> replaced = replacedBy(document.keySet());
 		this.profiles.forEach((profile, values) -> {
@@ -239,6 +298,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		for (String profile : targetProfiles) {
 			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
 		}
+		return targetProfiles;
 	}
 
 	/**
@@ -294,12 +354,17 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 					}
 				}
 			}
-			else if (normalizedName.startsWith(ACTIVATE) || normalizedName.equals("spring.profiles")) {
+			else if (isCondition(key)) {
 				throw invalid("Roster cannot store the condition '%s'. Use spring.config.activate.on-profile."
 					.formatted(key));
 			}
 		}
 		return profiles;
+	}
+
+	private static boolean isCondition(String key) {
+		String name = normalizeName(INDEX.split(key, 2)[0]);
+		return name.startsWith(ACTIVATE) || name.equals("spring.profiles");
 	}
 
 	/**

@@ -91,11 +91,12 @@ public final class RepositoryFiles {
 
 	/**
 	 * Merges the application's own files.
-	 * @return the values to store
-	 * @throws InvalidRequestException if a file cannot be read or stored
+	 * @return the values to store, with the problems of both the own and the shared files
 	 */
 	public ConfigFile values() {
-		return merge(this.ownFiles);
+		ConfigFile values = merge(this.ownFiles);
+		values.problems().addAll(merge(this.sharedFiles).problems());
+		return values;
 	}
 
 	/**
@@ -106,7 +107,7 @@ public final class RepositoryFiles {
 	 * @return a message for each of these values
 	 */
 	public List<String> warnings() {
-		ConfigFile values = values();
+		ConfigFile values = merge(this.ownFiles);
 		List<String> warnings = priorityWarnings(values);
 		warnings.addAll(values.warnings(this.application));
 		for (Map<String, String> profile : values.profiles().values()) {
@@ -175,20 +176,14 @@ public final class RepositoryFiles {
 
 	/**
 	 * Parses and merges the files. A file with a profile overrides one without, and
-	 * {@link #EXTENSIONS} decides between files of the same profile. An error message
-	 * names the file that caused it.
+	 * {@link #EXTENSIONS} decides between files of the same profile.
 	 */
 	private static ConfigFile merge(List<Source> sources) {
 		Comparator<Source> priority = Comparator.comparing(Source::profile)
 			.thenComparingInt((source) -> EXTENSIONS.indexOf(source.extension()));
 		ConfigFile merged = ConfigFile.empty();
 		for (Source source : sources.stream().sorted(priority).toList()) {
-			try {
-				merged.append(source.text(), source.format(), source.profile());
-			}
-			catch (InvalidRequestException ex) {
-				throw invalid(source.name() + ": " + ex.getMessage());
-			}
+			merged.append(source.name(), source.text(), source.format(), source.profile());
 		}
 		return merged;
 	}
