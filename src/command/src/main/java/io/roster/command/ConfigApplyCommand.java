@@ -1,5 +1,6 @@
 package io.roster.command;
 
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import io.roster.command.config.TextReader;
 import io.roster.command.config.UsageWait;
 import io.roster.command.config.ValueUsage;
 import io.roster.command.config.WriteOptions;
+import io.roster.command.config.WriteOrder;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Names;
 import io.roster.command.terminal.Terminal;
@@ -26,13 +28,14 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The {@code roster config apply} command, which imports folders of configuration files.
- * Validates all files first, and then writes each application's changes atomically.
+ * Validates all files first, and then writes the changes in the {@link WriteOrder}.
  */
-@Command(name = "apply", description = "Import a folder of files, named as for Spring Cloud Config Server.",
-		footer = { "",
-				"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
-						+ "orders-dev. All files are checked first. Then each application is written in one step. "
-						+ "An application without a file is never changed." },
+@Command(name = "apply", description = "Import a folder of files, named as for Spring Cloud Config Server.", footer = {
+		"",
+		"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
+				+ "orders-dev. All files are checked first, and their problems are listed. Then each application is written in one step. "
+				+ "An application that takes over a shared value and also needs another shared change is written in two. "
+				+ "An application without a file is never changed." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:success", "1:a file or a change was refused",
 				"2:with --check, the stored values differ from the files" })
 final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
@@ -41,6 +44,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	 * The exit code of {@code --check} if the stored values differ from the files.
 	 */
 	private static final int DRIFT = 2;
+
+	private static final List<Integer> BAD_FILE_STATUSES = List.of(HttpURLConnection.HTTP_BAD_REQUEST,
+			HttpURLConnection.HTTP_ENTITY_TOO_LARGE);
 
 	@Parameters(arity = "1..*", paramLabel = "FOLDER",
 			description = "A folder with .yml, .yaml or .properties files. Subfolders and hidden files are not read.")
@@ -130,38 +136,59 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	 * Asks the server to compare each application's files with its stored values. The
 	 * shared files are included in every request. With {@code --prune}, stored values
 	 * that the files lack count as deletions. Writes nothing.
-	 * @throws Failure if the server rejects an application's files, or is too old to
-	 * import a folder
+	 * @throws Failure after printing the problems of all files, or if the server is too
+	 * old to import a folder
 	 */
 	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
-		Map<String, String> shared = readFiles(repository, ConfigRepository.SHARED);
+		Map<String, String> shared = Map.of();
 		List<ConfigDiff> diffs = new ArrayList<>();
+		List<String> problems = new ArrayList<>();
 		for (String application : repository.applications()) {
-			Map<String, String> files = new HashMap<>(shared);
-			if (!application.equals(ConfigRepository.SHARED)) {
-				files.putAll(readFiles(repository, application));
+			Map<String, String> files = readFiles(repository, application, problems);
+			if (files.isEmpty()) {
+				continue;
 			}
+			files.putAll(shared);
 			Api.Response response = api.call("POST", Api.path("/config/%s/files/diff", application),
 					Map.of("files", files, "prune", this.prune), Map.of());
 			response.requireFound("this server cannot import a folder. Upgrade registry-server");
-			try {
-				diffs.add(new ConfigDiff(application, response.requireSuccess()));
+			if (BAD_FILE_STATUSES.contains(response.status())) {
+				response.errorMessage().lines().forEach((problem) -> problems.add(application + ": " + problem));
+				continue;
 			}
-			catch (Failure ex) {
-				throw new Failure(ex.exitCode(), "the check of %s failed. %s".formatted(application, ex.getMessage()));
+			diffs.add(toDiff(application, response));
+			// Rejected shared files are left out, or each application would repeat their
+			// problems.
+			if (application.equals(ConfigRepository.SHARED)) {
+				shared = files;
 			}
+		}
+		if (!problems.isEmpty()) {
+			problems.forEach(terminal()::printError);
+			throw new Failure(Failure.REFUSED, "the check of the files failed, and nothing was changed");
 		}
 		return diffs;
 	}
 
-	/**
-	 * Reads an application's files and returns their contents by file name.
-	 */
-	private Map<String, String> readFiles(ConfigRepository repository, String application) {
+	private static ConfigDiff toDiff(String application, Api.Response response) {
+		try {
+			return new ConfigDiff(application, response.requireSuccess());
+		}
+		catch (Failure ex) {
+			throw new Failure(ex.exitCode(), "the check of %s failed. %s".formatted(application, ex.getMessage()));
+		}
+	}
+
+	private Map<String, String> readFiles(ConfigRepository repository, String application, List<String> problems) {
 		Map<String, String> texts = new HashMap<>();
 		for (ConfigRepository.Entry entry : repository.entries()) {
 			if (entry.application().equals(application)) {
-				texts.put(entry.name(), this.reader.read(entry.file().toString(), terminal()));
+				try {
+					texts.put(entry.name(), this.reader.read(entry.file().toString(), terminal()));
+				}
+				catch (Failure ex) {
+					problems.add(application + ": " + ex.getMessage());
+				}
 			}
 		}
 		return texts;
@@ -229,21 +256,23 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Writes the changes one application at a time, and prints the name of each written
+	 * Writes the changes one step at a time, and prints the name of each written
 	 * application. Skips unchanged applications. Reports and rethrows the first failure,
 	 * without rolling back earlier applications.
 	 */
 	private void write(Api api, List<ConfigDiff> diffs) {
-		for (ConfigDiff diff : diffs.stream().filter(ConfigDiff::hasChanges).toList()) {
+		for (WriteOrder.Step step : new WriteOrder(diffs).steps()) {
+			ConfigDiff diff = step.diff();
 			try {
-				diff.write(api, this.options.why);
+				diff.write(api, step.edits(), this.options.why);
 			}
 			catch (Failure ex) {
 				terminal().printError("stopped at %s. Earlier applications stay written. Run the command again."
 					.formatted(diff.application()));
 				throw ex;
 			}
-			terminal().print("Written: " + Terminal.escape(diff.application()));
+			String label = step.isLast() ? "Written: " : "Written in part: ";
+			terminal().print(label + Terminal.escape(diff.application()));
 		}
 	}
 

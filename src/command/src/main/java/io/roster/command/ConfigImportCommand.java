@@ -73,7 +73,7 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 			return 0;
 		}
 		if (diff.hasChanges()) {
-			diff.write(api, this.options.why);
+			diff.write(api, diff.edits(false), this.options.why);
 			terminal().print("Written.");
 		}
 		// Check unchanged values too: a script that is run again must not succeed merely

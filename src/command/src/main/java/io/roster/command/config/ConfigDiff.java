@@ -77,14 +77,18 @@ public record ConfigDiff(String application, JsonObject json) {
 	}
 
 	/**
-	 * Writes all changes atomically and adds the response to the JSON. Fails if one of
-	 * the values has been modified concurrently.
+	 * Writes the given changes atomically and adds the response to the JSON. Fails if one
+	 * of the values has been modified concurrently.
 	 */
-	public void write(Api api, @Nullable String reason) {
+	public void write(Api api, List<ConfigEdit> edits, @Nullable String reason) {
+		Set<ConfigEdit> selected = Set.copyOf(edits);
 		JsonObject body = new JsonObject();
 		body.put("reason", reason);
 		List<JsonObject> changes = new ArrayList<>();
 		for (JsonObject change : entries(false)) {
+			if (!selected.contains(toEdit(change))) {
+				continue;
+			}
 			JsonObject item = new JsonObject(change);
 			item.remove("before");
 			item.put("delete", !change.has("value"));

@@ -192,6 +192,31 @@ class ConfigCommandIT {
 			.doesNotContain("compose.yml");
 	}
 
+	@Test
+	void theProblemsOfAllApplicationsAreListedOnce(@TempDir Path files) throws Exception {
+		Files.writeString(files.resolve("application.yml"), "a: [");
+		Files.writeString(files.resolve("good.yml"), "a: 1");
+		Files.writeString(files.resolve("loops.yml"), "a: ${a}\nb: ${b}");
+		assertThat(apply(1, files)).containsOnlyOnce("cannot be read").contains("loops.yml:1: ", "loops.yml:2: ");
+		assertThat(this.client.checkExists().forPath("/config/good")).isNull();
+	}
+
+	@Test
+	void valuesThatMoveInBothDirectionsAreWrittenBeforeTheyAreDeleted(@TempDir Path files) throws Exception {
+		Path shared = Files.writeString(files.resolve("application.yml"), "down: live");
+		Path own = Files.writeString(files.resolve("pay.yml"), "up: live");
+		apply(0, files);
+		Files.writeString(shared, "up: live");
+		Files.writeString(own, "down: live");
+		assertThat(apply(0, files, "--force")).containsSubsequence("Written in part: pay", "Written: application",
+				"Written: pay");
+		long sharedStep = this.client.checkExists().forPath("/config/application/up").getCzxid();
+		assertThat(this.client.checkExists().forPath("/config/pay/down").getCzxid()).isLessThan(sharedStep);
+		assertThat(this.client.checkExists().forPath("/config/pay").getPzxid()).isGreaterThan(sharedStep);
+		apply(0, files, "--check");
+		this.client.delete().forPath("/config/application/up");
+	}
+
 	private String apply(int exitCode, Path files, String... more) throws Exception {
 		Stream<String> command = Stream.of("config", "apply", files.toString(), "--prune");
 		Answer answer = this.roster.run(Stream.concat(command, Stream.of(more)).toArray(String[]::new));
