@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import io.roster.http.problem.InvalidRequestException;
@@ -31,6 +32,10 @@ import org.springframework.util.FileSystemUtils;
 final class MemberArchive {
 
 	private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.[0-9a-f]+(\\.gz|\\.snappy)?");
+
+	private static final Pattern IN_DATA_FOLDER = Pattern.compile("(.*/)?version-2/" + NAME.pattern());
+
+	private static final Pattern IN_UNUSED_FOLDER = Pattern.compile("(.*/)?unused-\\d+/[^/]+");
 
 	private static final int BLOCK_BYTES = 64 * 1024;
 
@@ -103,10 +108,11 @@ final class MemberArchive {
 	 */
 	private static Map<String, Long> unpack(Path archive, Path folder) throws IOException {
 		Map<String, Long> sizes = new TreeMap<>();
+		Predicate<String> isMemberData = selectMemberData(archive);
 		try (TarArchiveInputStream tar = new TarArchiveInputStream(SnapshotReader.open(archive))) {
 			for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
 				String name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
-				if (!entry.isFile() || !NAME.matcher(name).matches()) {
+				if (!entry.isFile() || !NAME.matcher(name).matches() || !isMemberData.test(entry.getName())) {
 					continue;
 				}
 				long size = copySparse(tar, folder.resolve(name));
@@ -116,6 +122,22 @@ final class MemberArchive {
 			}
 		}
 		return sizes;
+	}
+
+	/**
+	 * Selects the paths in {@code version-2}, because other folders have data that was
+	 * set aside. An archive may also have been made inside that folder, or from a renamed
+	 * copy.
+	 */
+	private static Predicate<String> selectMemberData(Path archive) throws IOException {
+		try (TarArchiveInputStream tar = new TarArchiveInputStream(SnapshotReader.open(archive))) {
+			for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+				if (IN_DATA_FOLDER.matcher(entry.getName()).matches()) {
+					return IN_DATA_FOLDER.asMatchPredicate();
+				}
+			}
+		}
+		return IN_UNUSED_FOLDER.asMatchPredicate().negate();
 	}
 
 	/**
