@@ -184,6 +184,14 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	}
 
 	/**
+	 * Returns whether the quorum and election ports listen on all addresses. The member's
+	 * name may then stand for an address that this host does not have, as with NAT.
+	 */
+	boolean listensOnAllAddresses() {
+		return Boolean.parseBoolean(this.other.get("quorumListenOnAllIPs"));
+	}
+
+	/**
 	 * Returns the address at which clients on the same host can reach this member.
 	 * @return the client address, with a wildcard replaced by loopback
 	 */

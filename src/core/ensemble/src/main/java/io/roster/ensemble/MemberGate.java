@@ -3,6 +3,7 @@ package io.roster.ensemble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -102,8 +103,9 @@ final class MemberGate implements AutoCloseable {
 			throw new MemberStartException(Reason.OTHER_ENSEMBLE,
 					("The data in %s belongs to an ensemble of several members, but no other member is configured. "
 							+ "Alone, this member would grant locks and store values that the others never see. "
-							+ "Configure the members again. To run alone for good, stop and empty all other members, and delete %s.")
-						.formatted(this.folder.path(), this.folder.membersFile()),
+							+ "Configure the members again. To run alone for good, stop and empty all other members, "
+							+ "and delete %s and %s.")
+						.formatted(this.folder.path(), this.folder.membersFile(), idFile()),
 					null);
 		}
 	}
@@ -125,7 +127,7 @@ final class MemberGate implements AutoCloseable {
 			// members are configured.
 			log.info("Nothing was stored while this member ran alone. It joins the ensemble without this data, "
 					+ "which is now in {}", this.folder.setAside());
-			Files.deleteIfExists(this.config.storage().dataDir().resolve(DataDirectory.ID_FILE));
+			Files.deleteIfExists(idFile());
 			return MemberData.NONE;
 		}
 		if (!this.rules.isFirstMember()) {
@@ -140,13 +142,17 @@ final class MemberGate implements AutoCloseable {
 		return found;
 	}
 
+	private Path idFile() {
+		return this.config.storage().dataDir().resolve(DataDirectory.ID_FILE);
+	}
+
 	/**
 	 * Returns the address on which to listen for greetings: this member's quorum address,
 	 * or that port on all interfaces if {@code quorumListenOnAllIPs} is true.
 	 */
 	private InetSocketAddress quorumAddress() {
 		MemberAddress address = Objects.requireNonNull(this.config.self()).quorum();
-		if (Boolean.parseBoolean(this.config.other().get("quorumListenOnAllIPs"))) {
+		if (this.config.listensOnAllAddresses()) {
 			return new InetSocketAddress(address.port());
 		}
 		return address.resolve();
@@ -206,6 +212,14 @@ final class MemberGate implements AutoCloseable {
 	 */
 	boolean lacksVote() {
 		return !isOnlyConfiguredMember() && this.data.content() == Content.NONE;
+	}
+
+	/**
+	 * Returns whether a majority has data of another installation. That majority waits
+	 * for as long as this member runs.
+	 */
+	boolean isOutnumbered() {
+		return this.rules.isOutnumbered(this.data, this.greeter.peers());
 	}
 
 	/**

@@ -31,11 +31,12 @@ final class MemberPorts {
 	 * @throws MemberStartException if a port is in use or an address is unusable
 	 */
 	static void requireFree(MemberConfig config) {
-		requireFree("client port (clientPort)", config.client());
+		requireFree("client port (clientPort)", config.client(), false);
 		ServerEntry self = config.self();
 		if (self != null) {
-			requireFree("quorum port (the first of server." + self.id() + ")", self.quorum());
-			requireFree("election port (the second of server." + self.id() + ")", self.election());
+			boolean onAllAddresses = config.listensOnAllAddresses();
+			requireFree("quorum port (the first of server." + self.id() + ")", self.quorum(), onAllAddresses);
+			requireFree("election port (the second of server." + self.id() + ")", self.election(), onAllAddresses);
 		}
 	}
 
@@ -66,14 +67,14 @@ final class MemberPorts {
 	 * @throws MemberStartException if the host name is unknown or the address cannot be
 	 * bound
 	 */
-	private static void requireFree(String portDescription, MemberAddress address) {
+	private static void requireFree(String portDescription, MemberAddress address, boolean onAllAddresses) {
 		InetSocketAddress socketAddress = address.resolve();
 		if (socketAddress.isUnresolved()) {
 			throw unusableAddressException(portDescription, address, "its name is not known", null);
 		}
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.setReuseAddress(true);
-			socket.bind(socketAddress);
+			socket.bind(onAllAddresses ? new InetSocketAddress(address.port()) : socketAddress);
 		}
 		catch (BindException ex) {
 			throw translateBindFailure(portDescription, address, ex);

@@ -220,7 +220,8 @@ public final class MemberSupervisor implements AutoCloseable {
 	 * <p>
 	 * A member of an ensemble is also stopped if the disk is full while it is outside a
 	 * quorum. Otherwise its greeting is updated, and it is stopped to repeat the
-	 * admission if it has no vote and cannot find its leader in time.
+	 * admission if it finds no leader and cannot elect one: it has no vote, or a majority
+	 * has data of another installation.
 	 */
 	private void checkRunningMember() throws IOException {
 		if (hasLasted(MAX_RESTART_DELAY)) {
@@ -245,8 +246,8 @@ public final class MemberSupervisor implements AutoCloseable {
 			return;
 		}
 		this.gate.updateGreeting(quorum);
-		boolean hasLostLeader = this.gate.lacksVote() && this.member.isLooking() && hasLasted(LEADER_SEARCH_TIMEOUT);
-		if (hasLostLeader) {
+		boolean cannotElect = this.gate.lacksVote() || this.gate.isOutnumbered();
+		if (cannotElect && this.member.isLooking() && hasLasted(LEADER_SEARCH_TIMEOUT)) {
 			// Only a new admission can determine whether the member may vote now.
 			this.gate.withdraw();
 			this.member.stop();

@@ -74,6 +74,15 @@ final class Machines implements AutoCloseable {
 		start(1, MemberConfig.member(1, dataDir(1), this.servers.subList(0, 1)).withTiming(LocalEnsemble.FAST));
 	}
 
+	/** Starts a machine as the only member, under the given name, as the server does. */
+	void startAloneAs(int id, String host) {
+		ServerEntry self = new ServerEntry(1, host, this.ports.next(), this.ports.next(), false, client(id));
+		start(id,
+				MemberConfig.member(1, dataDir(id), List.of(self))
+					.withTiming(LocalEnsemble.FAST)
+					.with("quorumListenOnAllIPs", "true"));
+	}
+
 	/** Starts a member that sends no greetings, like one of an earlier release. */
 	void startUnsupervised(int id) {
 		EmbeddedMember member = new EmbeddedMember(config(id));

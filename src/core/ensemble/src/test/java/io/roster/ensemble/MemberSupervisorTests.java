@@ -187,6 +187,53 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
+	void volumesThatReturnOneByOneKeepTheirData() throws Exception {
+		this.machines.install("/value").stop(1, 2, 3);
+		for (int id = 1; id <= 3; id++) {
+			Files.move(this.machines.data(id), this.folder.resolve("volume-" + id));
+		}
+		this.machines.install("/foreign");
+		mountVolume(1);
+		this.machines.awaitAnswer(1, "has data of another installation");
+		mountVolume(2);
+		this.machines.awaitAnswer(3, "has data of another installation");
+		this.machines.awaitZnode(1, "/value");
+		this.machines.awaitZnode(2, "/value");
+		mountVolume(3);
+		this.machines.awaitZnode(3, "/value");
+	}
+
+	private void mountVolume(int id) throws Exception {
+		this.machines.stop(id);
+		this.machines.loseData(id);
+		Files.move(this.folder.resolve("volume-" + id), this.machines.data(id));
+		this.machines.start(id);
+	}
+
+	@Tag("slow")
+	@Test
+	void theThirdMemberRunsAloneWithoutTheFilesThatItsRefusalNames() throws Exception {
+		this.machines.install("/value").stop(1, 2, 3);
+		Path list = this.machines.data(3).resolve("roster-members");
+		Path id = this.machines.dataDir(3).resolve("myid");
+		assertThatExceptionOfType(MemberStartException.class)
+			.isThrownBy(() -> this.machines.startAloneAs(3, "127.0.0.1"))
+			.withMessageContaining("delete " + list + " and " + id);
+		Files.delete(list);
+		Files.delete(id);
+		this.machines.startAloneAs(3, "127.0.0.1");
+		this.machines.awaitZnode(3, "/value");
+	}
+
+	@Test
+	void aMemberStartsAlthoughItsNameStandsForAnOutsideAddress() {
+		// Reserved for documentation (RFC 5737). A single member never connects to it.
+		this.machines.startAloneAs(1, "192.0.2.1");
+		this.machines.awaitServing(1);
+	}
+
+	@Tag("slow")
+	@Test
 	void membersJoinThoseOfAnEarlierRelease() throws Exception {
 		this.machines.install("/value").stop(1, 2, 3);
 		this.machines.loseData(3);

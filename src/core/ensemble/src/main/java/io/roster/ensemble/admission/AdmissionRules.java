@@ -12,8 +12,9 @@ import io.roster.ensemble.status.ServerEntry;
 /**
  * The rules that decide when a member may join an ensemble of several members.
  * <ul>
- * <li>A member with data starts once a majority has data of the same installation, so
- * that data of another installation never takes part in an election.</li>
+ * <li>A member with data starts once a majority has data of the same installation and no
+ * member of another installation runs, so that data of another installation never takes
+ * part in an election.</li>
  * <li>An empty member votes only if it is new. Otherwise it may have acknowledged writes
  * that it has since lost, and its vote could elect a leader that lacks them.</li>
  * <li>An empty member is new if all other members are empty, or if the first member
@@ -81,6 +82,17 @@ public final class AdmissionRules {
 	}
 
 	/**
+	 * Returns whether a majority has data of another installation than this member.
+	 * @param data a description of the member's data
+	 * @param peers the state that the other members have reported
+	 * @return {@code true} if the member's installation cannot have a quorum
+	 */
+	public boolean isOutnumbered(MemberData data, Peers peers) {
+		return data.content() == Content.ENSEMBLE
+				&& peers.idsOfOtherInstallations(data.installation()).size() >= this.majority;
+	}
+
+	/**
 	 * Decides for an empty member. The member joins without a vote if there is a leader,
 	 * and waits if there is ensemble data but no leader. If a peer has single-machine
 	 * data, {@link #decideDuringExpansion} applies. Otherwise the member waits until all
@@ -140,24 +152,21 @@ public final class AdmissionRules {
 	}
 
 	/**
-	 * Decides for a member with ensemble data. The member may vote once a majority is new
-	 * or has data of the same installation. Peers with an earlier release count towards
-	 * this majority unless a peer reports another installation. Without such a majority,
-	 * the member is refused if another installation has the majority, or is present while
-	 * the peers have a leader. Otherwise it waits.
+	 * Decides for a member with ensemble data. The member needs a majority that is new or
+	 * has data of the same installation. Peers with an earlier release count towards this
+	 * majority unless a peer reports another installation. Without such a majority, the
+	 * member is refused if another installation has the majority, or is present while the
+	 * peers have a leader. Otherwise it waits.
 	 */
 	private Admission decideWithEnsembleData(long installation, Peers peers) {
 		List<Integer> matching = new ArrayList<>(peers.idsWithContent(Content.NEW));
-		List<Integer> foreign = new ArrayList<>();
+		List<Integer> foreign = peers.idsOfOtherInstallations(installation);
 		if (hasVote()) {
 			matching.add(this.memberId);
 		}
 		for (Greeting greeting : peers.greetings()) {
 			if (greeting.content() == Content.ENSEMBLE && greeting.installation() == installation) {
 				matching.add(greeting.memberId());
-			}
-			else if (greeting.content() == Content.ENSEMBLE) {
-				foreign.add(greeting.memberId());
 			}
 		}
 		if (foreign.isEmpty()) {
@@ -166,7 +175,7 @@ public final class AdmissionRules {
 			matching.addAll(peers.earlierReleases());
 		}
 		if (matching.size() >= this.majority) {
-			return new Admission.WithVote();
+			return decideWithMajority(foreign, peers);
 		}
 		boolean otherInstallationPrevails = foreign.size() >= this.majority
 				|| (!foreign.isEmpty() && peers.haveLeader());
@@ -175,6 +184,24 @@ public final class AdmissionRules {
 				.formatted(formatMembers(foreign), Instant.ofEpochMilli(installation).truncatedTo(ChronoUnit.SECONDS)));
 		}
 		return waitFor(explainMissingMajority(foreign, peers));
+	}
+
+	/**
+	 * A majority is not enough: a running member of another installation could win the
+	 * election, and replace the data of the majority.
+	 */
+	private Admission decideWithMajority(List<Integer> foreign, Peers peers) {
+		List<Integer> running = foreign.stream().filter(peers::isRunning).toList();
+		if (!running.isEmpty()) {
+			return new Admission.Wait(("ZooKeeper runs with data of another installation, which could replace "
+					+ "the data of this member. Stop Roster on %s. This member then starts by itself.")
+				.formatted(formatMembers(running)), true);
+		}
+		if (!peers.undetermined().isEmpty()) {
+			return waitFor("This member checks whether ZooKeeper runs on %s. This takes some seconds."
+				.formatted(formatMembers(peers.undetermined())));
+		}
+		return new Admission.WithVote();
 	}
 
 	/**

@@ -123,23 +123,29 @@ public final class Greeter implements AutoCloseable {
 
 	/**
 	 * Returns what is known about the other voting members, without contacting them.
-	 * @return their unexpired greetings, the ids of those that appear to run an earlier
-	 * release, and whether one of the latter appears to lead
+	 * @return their unexpired greetings, and the results of probing the silent members
 	 */
 	public Peers peers() {
 		List<Greeting> greetings = new ArrayList<>();
 		List<Integer> earlierReleases = new ArrayList<>();
+		List<Integer> undetermined = new ArrayList<>();
 		boolean earlierReleaseLeads = false;
 		for (PeerContact contact : this.contacts) {
 			if (!contact.server().observer()) {
-				contact.currentGreeting().ifPresent(greetings::add);
-				if (contact.runsEarlierRelease()) {
+				Optional<Greeting> greeting = contact.currentGreeting();
+				if (greeting.isPresent()) {
+					greetings.add(greeting.get());
+				}
+				else if (contact.runsEarlierRelease()) {
 					earlierReleases.add(contact.server().id());
 					earlierReleaseLeads |= contact.appearsToLead();
 				}
+				else if (!contact.isDown()) {
+					undetermined.add(contact.server().id());
+				}
 			}
 		}
-		return new Peers(greetings, earlierReleases, earlierReleaseLeads);
+		return new Peers(greetings, earlierReleases, earlierReleaseLeads, undetermined);
 	}
 
 	/**

@@ -55,6 +55,8 @@ final class PeerContact {
 	/** The number of probes in a row that found ZooKeeper, since the last greeting. */
 	private int probesAnswered;
 
+	private boolean isDown;
+
 	private long nextProbeAt;
 
 	private long nextGreetingAt;
@@ -79,6 +81,7 @@ final class PeerContact {
 	 */
 	synchronized void reset() {
 		this.greeting = null;
+		this.isDown = false;
 		this.appearsToLead = false;
 		this.probesAnswered = 0;
 	}
@@ -88,6 +91,7 @@ final class PeerContact {
 	 */
 	synchronized void recordGreeting(Greeting greeting) {
 		this.greeting = greeting;
+		this.isDown = false;
 		this.greetedAt = this.ticker.getAsLong();
 		this.probesAnswered = 0;
 	}
@@ -109,6 +113,14 @@ final class PeerContact {
 	 */
 	synchronized boolean runsEarlierRelease() {
 		return this.probesAnswered >= 2;
+	}
+
+	/**
+	 * Returns whether the last probe found no ZooKeeper, and no greeting has arrived
+	 * since.
+	 */
+	synchronized boolean isDown() {
+		return this.isDown;
 	}
 
 	/**
@@ -172,6 +184,7 @@ final class PeerContact {
 		long delay = runs ? PROBE_INTERVAL.toNanos() : 0;
 		this.nextProbeAt = this.ticker.getAsLong() + delay;
 		synchronized (this) {
+			this.isDown = !runs && currentGreeting().isEmpty();
 			if (runs && currentGreeting().isEmpty()) {
 				this.probesAnswered++;
 			}

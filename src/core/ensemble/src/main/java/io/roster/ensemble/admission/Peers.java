@@ -9,8 +9,10 @@ import java.util.List;
  * @param greetings the current greetings
  * @param earlierReleases the ids of the members that run ZooKeeper, but send no greetings
  * @param earlierReleaseLeads whether one of these members is a leader
+ * @param undetermined the ids of the remaining members that may be running ZooKeeper
  */
-public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boolean earlierReleaseLeads) {
+public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boolean earlierReleaseLeads,
+		List<Integer> undetermined) {
 
 	/** Returns the ids of the members that have reported the given kind of data. */
 	List<Integer> idsWithContent(Content content) {
@@ -28,6 +30,20 @@ public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boo
 		List<Integer> established = new ArrayList<>(idsWithContent(Content.ENSEMBLE));
 		established.addAll(this.earlierReleases);
 		return established;
+	}
+
+	/** Returns the ids of the members with ensemble data of another installation. */
+	List<Integer> idsOfOtherInstallations(long installation) {
+		return this.greetings.stream()
+			.filter((greeting) -> greeting.content() == Content.ENSEMBLE && greeting.installation() != installation)
+			.map(Greeting::memberId)
+			.toList();
+	}
+
+	/** Returns whether the member has reported that it runs ZooKeeper. */
+	boolean isRunning(int memberId) {
+		return this.greetings.stream()
+			.anyMatch((greeting) -> greeting.memberId() == memberId && greeting.activity() != Greeting.Activity.WAITS);
 	}
 
 	/**

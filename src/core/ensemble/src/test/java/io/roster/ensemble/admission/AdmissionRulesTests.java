@@ -17,7 +17,8 @@ class AdmissionRulesTests {
 	/**
 	 * Each word is a member, and the deciding member is in brackets. A and B have the
 	 * data of two installations. A star marks the leader, "old" an earlier release, and
-	 * "-" a member that does not answer.
+	 * "-" a member that does not answer. A member in parentheses waits, and "?" has not
+	 * been probed yet.
 	 */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
@@ -43,7 +44,10 @@ class AdmissionRulesTests {
 			[SINGLE] old -                  | refuse: an ensemble already exists on member 2
 			[A] - -                         | wait: Start member 2 (host2:2888) and member 3 (host3:2888)
 			[A] A -                         | vote
-			[A] A B                         | vote
+			[A] A (B)                       | vote
+			[A] A B                         | refuse: Stop Roster on member 3 (host3:2888)
+			[A] NEW B                       | refuse: Stop Roster on member 3
+			[A] A ?                         | wait: whether ZooKeeper runs on member 3
 			[A] NEW -                       | vote
 			[A] NONE -                      | wait: There is no data on member 2
 			[A] NONE NONE                   | wait: Only one member has its data
@@ -54,12 +58,14 @@ class AdmissionRulesTests {
 			[A] old -                       | vote
 			[A] old B                       | wait: data of another installation on member 3
 			[A] A B - -                     | wait: Start member 4
-			[A] A A B B                     | vote
+			[A] A A (B) (B)                 | vote
+			[A] A A (B) B                   | refuse: Stop Roster on member 5
 			""")
 	void decides(String members, String expected) {
 		String[] words = members.split(" ");
 		List<Greeting> greetings = new ArrayList<>();
 		List<Integer> earlierReleases = new ArrayList<>();
+		List<Integer> undetermined = new ArrayList<>();
 		int ownId = 0;
 		for (int id = 1; id <= words.length; id++) {
 			String word = words[id - 1];
@@ -69,13 +75,19 @@ class AdmissionRulesTests {
 			else if (word.startsWith("old")) {
 				earlierReleases.add(id);
 			}
+			else if (word.equals("?")) {
+				undetermined.add(id);
+			}
+			else if (word.startsWith("(")) {
+				greetings.add(new Greeting(id, Activity.WAITS, data(word).content(), data(word).installation()));
+			}
 			else if (!word.equals("-")) {
 				Activity activity = word.endsWith("*") ? Activity.LEADS : Activity.RUNS;
 				greetings.add(new Greeting(id, activity, data(word).content(), data(word).installation()));
 			}
 		}
 		Admission admission = rules(ownId, words.length).decide(data(words[ownId - 1]),
-				new Peers(greetings, earlierReleases, members.contains("old*")), false);
+				new Peers(greetings, earlierReleases, members.contains("old*"), undetermined), false);
 		String[] kindAndText = expected.split(": ");
 		assertThat(describe(admission)).startsWith(kindAndText[0]).contains(kindAndText);
 	}
