@@ -8,10 +8,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 
@@ -226,11 +226,13 @@ public final class FencingGuard {
 			throws SQLException {
 		// With a single query for both keys, MySQL would scan a small table and lock all
 		// of its rows.
-		for (String key : List.of(resource, FLOOR_KEY)) {
-			long last = this.row.lastToken(connection, key, lockClause).orElse(0);
-			if (last > token) {
-				throw new StaleTokenException(resource, token, last);
-			}
+		long last = this.row.lastToken(connection, resource, lockClause).orElse(0);
+		if (last > token) {
+			throw new StaleTokenException(resource, token, last);
+		}
+		long floor = this.row.lastToken(connection, FLOOR_KEY, lockClause).orElse(0);
+		if (floor > token) {
+			throw StaleTokenException.writeBelowFloor(resource, token, floor);
 		}
 	}
 
@@ -245,6 +247,8 @@ public final class FencingGuard {
 	 * @throws StaleTokenException if an earlier call had a greater token
 	 * @throws IllegalArgumentException if no resource has accepted this token or a
 	 * greater one: the call would stop all writes
+	 * @throws SQLFeatureNotSupportedException if the database treats an empty string as
+	 * null, as H2 does in its Oracle mode
 	 * @throws SQLException if the database reports an error
 	 */
 	public int removeBelow(Connection connection, long token) throws SQLException {
@@ -255,8 +259,29 @@ public final class FencingGuard {
 							"no resource has accepted the token " + token + " or a greater one");
 				}
 			}
-			checkAndRaise(connection, FLOOR_KEY, token);
+			requireEmptyStrings(statement);
+			raiseFloor(connection, token);
 			return statement.executeUpdate("delete from " + this.row.table() + " where last_token < " + token);
+		}
+	}
+
+	private static void requireEmptyStrings(Statement statement) throws SQLException {
+		try (ResultSet empty = statement.executeQuery("select ''")) {
+			if (empty.next() && empty.getString(1) == null) {
+				throw new SQLFeatureNotSupportedException(
+						"removeBelow stores its token under an empty name, which this "
+								+ "database treats as null (as H2 does with MODE=Oracle): use another mode, or keep the rows",
+						"0A000");
+			}
+		}
+	}
+
+	private void raiseFloor(Connection connection, long token) throws SQLException {
+		try {
+			checkAndRaise(connection, FLOOR_KEY, token);
+		}
+		catch (StaleTokenException ex) {
+			throw StaleTokenException.removalBelowFloor(token, ex.lastToken());
 		}
 	}
 

@@ -19,12 +19,32 @@ public final class StaleTokenException extends RuntimeException {
 	private final long lastToken;
 
 	StaleTokenException(String resource, long token, long lastToken) {
-		super(("the write to %s with fencing token %d was refused: a holder with token %d has written since"
-				+ " (if new holders are refused too, ZooKeeper has lost data: run 'roster raise-tokens')")
-			.formatted(resource, token, lastToken));
+		this(refusedWrite(resource, token, "a holder with token " + lastToken + " has written since"), resource, token,
+				lastToken);
+	}
+
+	private StaleTokenException(String message, String resource, long token, long lastToken) {
+		super(message);
 		this.resource = resource;
 		this.token = token;
 		this.lastToken = lastToken;
+	}
+
+	static StaleTokenException writeBelowFloor(String resource, long token, long floor) {
+		String message = refusedWrite(resource, token, "removeBelow was called with the greater token " + floor);
+		return new StaleTokenException(message, resource, token, floor);
+	}
+
+	static StaleTokenException removalBelowFloor(long token, long floor) {
+		String message = "removeBelow with token %d was refused: an earlier call had the greater token %d"
+			.formatted(token, floor);
+		return new StaleTokenException(message, "", token, floor);
+	}
+
+	private static String refusedWrite(String resource, long token, String reason) {
+		return ("the write to %s with fencing token %d was refused: %s"
+				+ " (if new holders are refused too, ZooKeeper has lost data: run 'roster raise-tokens')")
+			.formatted(resource, token, reason);
 	}
 
 	/**

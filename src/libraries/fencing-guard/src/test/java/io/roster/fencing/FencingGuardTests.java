@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,6 +90,32 @@ class FencingGuardTests {
 		this.guard.check(this.connection, "bike-2", 0);
 		assertThat(this.guard.lastToken(this.connection, "bike-2")).hasValue(0);
 		assertThat(this.guard.lastToken(this.connection, "bike-3")).isEmpty();
+	}
+
+	@Test
+	void aTokenBelowAnEarlierRemovalIsRefusedWithThatReason() throws SQLException {
+		this.guard.check(this.connection, "bike-1", 3);
+		this.guard.check(this.connection, "bike-2", 9);
+		assertThat(this.guard.removeBelow(this.connection, 8)).isOne();
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> this.guard.removeBelow(this.connection, 5))
+			.withMessage("removeBelow with token 5 was refused: an earlier call had the greater token 8");
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> this.guard.check(this.connection, "bike-1", 5))
+			.withMessageContainingAll("bike-1", "removeBelow was called with the greater token 8");
+	}
+
+	@Test
+	void aRemovalInOracleModeIsRefusedWithTheReasonAndKeepsTheRows() throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			statement.execute("set mode Oracle");
+		}
+		this.guard.check(this.connection, "bike-1", 3);
+		this.guard.check(this.connection, "bike-2", 9);
+		assertThatExceptionOfType(SQLFeatureNotSupportedException.class)
+			.isThrownBy(() -> this.guard.removeBelow(this.connection, 8))
+			.withMessageContaining("MODE=Oracle");
+		assertThat(this.guard.lastToken(this.connection, "bike-1")).hasValue(3);
 	}
 
 	@Test
