@@ -13,10 +13,13 @@ import java.util.stream.Collectors;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.acl.AclKeeper.Summary;
 import io.roster.coordination.acl.AclPlan;
+import io.roster.coordination.acl.SubtreeRemoval;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -212,6 +215,36 @@ class ClosedEnsembleTests {
 		converge(access, root);
 		assertThat(perms(root + "/both")).containsOnly(Map.entry(APPS.id(), "cdrwa"), Map.entry(backup.getId(), "r"));
 		assertThat(perms(root + "/only")).containsOnlyKeys(ROSTER.id(), APPS.id(), backup.getId());
+	}
+
+	@Test
+	void aRemovalFailsIfTheZnodeOfItsConditionIsMissing() throws Exception {
+		ensure(roster, "/removed/child");
+		Op condition = Op.check("/condition", -1);
+		try (SubtreeRemoval removal = SubtreeRemoval.open(roster, List.of())) {
+			assertThatExceptionOfType(NoNodeException.class).isThrownBy(() -> removal.delete("/removed", condition))
+				.withMessageContaining("/condition");
+			assertThat(removal.ownership("/removed/child")).isNotNull();
+			ensure(roster, "/condition");
+			removal.delete("/never-created", condition);
+			removal.delete("/removed", condition);
+			assertThat(removal.ownership("/removed")).isNull();
+		}
+	}
+
+	@Test
+	void aZnodeBelowTheExactDepthKeepsItsAclIfTheRootIsASlash() throws Exception {
+		ensure(roster, "/chroot");
+		create("/chroot/exact", SERVICE.acl(ZnodeGrant.READABLE));
+		create("/chroot/exact/deeper", SERVICE.acl(ZnodeGrant.READABLE));
+		try (Coordination inside = Coordination.connect(ensemble.connectString() + "/chroot", Duration.ofSeconds(30),
+				BRISK.withAccess(SERVICE))) {
+			assertThat(inside.awaitConnected(Duration.ofSeconds(30))).isTrue();
+			AclPlan plan = AclPlan.of(SERVICE).withTree("/", ZnodeGrant.SHARED, 1);
+			new AclKeeper(inside, plan).converge().get(30, TimeUnit.SECONDS);
+		}
+		assertThat(perms("/chroot/exact").get(APPS.id())).contains("w");
+		assertThat(perms("/chroot/exact/deeper")).containsEntry(APPS.id(), "r");
 	}
 
 	@Test

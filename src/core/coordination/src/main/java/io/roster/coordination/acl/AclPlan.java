@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
+import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.common.PathUtils;
@@ -337,13 +338,8 @@ public final class AclPlan {
 			return this.tree && path.startsWith(prefix);
 		}
 
-		/**
-		 * Returns the depth of the path below this rule's root, counted as the slashes
-		 * that follow the root. Below the root {@code /}, the result is one too low:
-		 * {@code /a} has the depth 0.
-		 */
 		int depth(String path) {
-			return (int) path.substring(this.root.length()).chars().filter((letter) -> letter == '/').count();
+			return ZKPaths.split(path).size() - ZKPaths.split(this.root).size();
 		}
 
 	}

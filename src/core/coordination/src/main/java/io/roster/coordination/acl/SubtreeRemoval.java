@@ -18,6 +18,7 @@ import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -132,7 +133,8 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 * @param root the root of the subtree, which does not have to exist
 	 * @param condition a check operation that is included in the transaction of each
 	 * delete
-	 * @throws KeeperException with {@code NoAuth} for a znode that cannot be deleted
+	 * @throws KeeperException with {@code NoAuth} for a znode that cannot be deleted, or
+	 * with the error of the condition
 	 * @throws TimeoutException if ZooKeeper does not respond
 	 * @throws InterruptedException if the thread is interrupted
 	 */
@@ -200,14 +202,26 @@ public final class SubtreeRemoval implements AutoCloseable {
 
 	/**
 	 * Deletes a znode of any version asynchronously, in one transaction with the
-	 * condition. The future yields the path, even if a znode was missing, and fails on
+	 * condition. The future yields the path, even if the znode was missing, and fails on
 	 * any other error.
 	 */
 	private CompletableFuture<String> deleteOne(String path, Op condition) {
 		CompletableFuture<String> deleted = new CompletableFuture<>();
-		this.handle.multi(List.of(condition, Op.delete(path, -1)),
-				(rc, at, context, results) -> complete(deleted, rc, path, path), null);
+		this.handle.multi(List.of(condition, Op.delete(path, -1)), (rc, at, context, results) -> {
+			if (hasConditionFailed(results)) {
+				deleted.completeExceptionally(KeeperException.create(Code.get(rc), condition.getPath()));
+			}
+			else {
+				complete(deleted, rc, path, path);
+			}
+		}, null);
 		return deleted;
+	}
+
+	private static boolean hasConditionFailed(@Nullable List<OpResult> results) {
+		// In a failed transaction, the operations before the failure have the error OK.
+		return results != null && results.get(0) instanceof OpResult.ErrorResult error
+				&& error.getErr() != Code.OK.intValue();
 	}
 
 	/**
