@@ -30,9 +30,16 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 				.redirectErrorStream(true)
 				.redirectOutput(Redirect.appendTo(log.toFile()))
 				.start();
-			process.getOutputStream().close();
 			PidFile pidFile = folder.pidFile(name);
-			pidFile.write(process.toHandle());
+			try {
+				process.getOutputStream().close();
+				pidFile.write(process.toHandle());
+			}
+			catch (IOException ex) {
+				// Without a pid file, no later command could stop the process.
+				process.destroyForcibly().onExit().join();
+				throw ex;
+			}
 			return new DemoProcess(name, process, log, pidFile);
 		}
 		catch (IOException ex) {
