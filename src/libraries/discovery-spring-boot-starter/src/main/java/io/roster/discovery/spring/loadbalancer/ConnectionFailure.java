@@ -3,6 +3,7 @@ package io.roster.discovery.spring.loadbalancer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.NoRouteToHostException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
@@ -140,7 +141,20 @@ public final class ConnectionFailure {
 	 * {@link IllegalArgumentException}.
 	 */
 	static boolean isMalformedResponse(@Nullable Throwable failure) {
+		if (isCausedBy(failure, ConnectionFailure::isUnsupportedMethod)) {
+			return false;
+		}
 		return isCausedBy(failure, (cause) -> cause instanceof ProtocolException || isRejectedByNettyDecoder(cause));
+	}
+
+	/**
+	 * {@link HttpURLConnection} rejects a method such as PATCH with a
+	 * {@link ProtocolException}, before it connects.
+	 */
+	private static boolean isUnsupportedMethod(Throwable cause) {
+		return cause instanceof ProtocolException && Stream.of(cause.getStackTrace())
+			.map(StackTraceElement::getMethodName)
+			.anyMatch("setRequestMethod"::equals);
 	}
 
 	/**

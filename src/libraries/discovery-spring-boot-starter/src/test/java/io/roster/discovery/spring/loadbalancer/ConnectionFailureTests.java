@@ -2,8 +2,11 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.ProtocolException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 
@@ -15,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.HttpMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 class ConnectionFailureTests {
 
@@ -43,6 +47,16 @@ class ConnectionFailureTests {
 		assertThat(ConnectionFailure.of(new IOException(new InterruptedException())))
 			.isEqualTo(AttemptOutcome.CANCELLED);
 		assertThat(repeats(AttemptOutcome.CANCELLED, HttpMethod.GET)).isFalse();
+	}
+
+	@Test
+	void aMethodThatTheClientRejectsDoesNotCountAgainstTheInstance() throws IOException {
+		HttpURLConnection unconnected = (HttpURLConnection) URI.create("http://127.0.0.1:0").toURL().openConnection();
+		Throwable rejected = catchThrowable(() -> unconnected.setRequestMethod("PATCH"));
+		assertThat(rejected).isInstanceOf(ProtocolException.class);
+		assertThat(ConnectionFailure.of(rejected)).isEqualTo(AttemptOutcome.UNKNOWN);
+		assertThat(ConnectionFailure.isMalformedResponse(new IOException(rejected))).isFalse();
+		assertThat(ConnectionFailure.isMalformedResponse(new ProtocolException("Invalid status line"))).isTrue();
 	}
 
 	@Test
