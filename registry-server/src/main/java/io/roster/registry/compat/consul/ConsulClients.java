@@ -185,8 +185,8 @@ class ConsulClients implements ClientStates.Listener {
 	 */
 	@Nullable ClientState state(Instance instance) {
 		String id = String.valueOf(instance.registrationId());
-		ClientState state = this.states.get(id);
 		synchronized (this.removedStates) {
+			ClientState state = this.states.get(id);
 			return (state != null) ? state : this.removedStates.get(id);
 		}
 	}

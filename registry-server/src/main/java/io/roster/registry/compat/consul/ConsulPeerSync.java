@@ -118,7 +118,7 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private final TaskThread thread = new TaskThread("roster-consul-peer");
 
-	private long lastRenewalNanos;
+	private long lastRenewalNanos = System.nanoTime() - RENEWAL_INTERVAL.toNanos();
 
 	private boolean failing;
 

@@ -55,7 +55,7 @@ final class EurekaPeer {
 	 */
 	private final Map<String, JsonNode> exported = new HashMap<>();
 
-	private long lastRenewalNanos;
+	private long lastRenewalNanos = System.nanoTime() - RENEWAL_NANOS;
 
 	private boolean failing;
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -15,6 +16,8 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.Layout;
 import io.roster.discovery.directory.Directory;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.InvalidRequestException;
@@ -88,6 +91,25 @@ class ConsulCostTests {
 		assertThat(this.clients.findByCheck("", "new", "first")).hasValue(id);
 		this.clients.changed(id, () -> null);
 		assertThat(this.clients.findByCheck("", "new", "second")).isEmpty();
+	}
+
+	@Test
+	void theStateOfAnInstanceIsFoundWhileItsRegistrationIsRemovedAndAddedAgain() {
+		String id = register("id", "host", "alive");
+		Instance instance = new Instance("id", "bikes", 1, "/servers/bikes1", "127.0.0.1", 1, false, InstanceStatus.UP,
+				Map.of(), null, Layout.SEQUENTIAL, 1, id, null, false, null);
+		ClientStates.ClientState state = this.clients.state(id);
+		CompletableFuture<Void> changes = CompletableFuture.runAsync(() -> {
+			for (int i = 0; i < 20_000; i++) {
+				this.clients.changed(id, () -> null);
+				this.clients.changed(id, () -> state);
+			}
+		});
+		do {
+			assertThat(this.clients.state(instance)).isNotNull();
+		}
+		while (!changes.isDone());
+		changes.join();
 	}
 
 	@Test
