@@ -21,10 +21,12 @@ import io.roster.registry.RegistryServerApplication;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +95,8 @@ class TeamsTests {
 		assertThat(stalled).isNotDone();
 
 		// It waits for the end of the stalled session, which the client may not.
-		await().atMost(BOUND)
+		// Only then does it delete the znodes.
+		await().atMost(BOUND.multipliedBy(3))
 			.ignoreException(HttpTimeoutException.class)
 			.until(() -> this.api.send("DELETE", TEAM).statusCode() == 404);
 		DigestCredentials next = servers(add());
@@ -130,7 +133,8 @@ class TeamsTests {
 		assertThat(team().path("replacingPasswords").asBoolean()).isTrue();
 		assertThat(new String(connect(this.own).getData().forPath(RECORD), StandardCharsets.UTF_8))
 			.doesNotContain(servers(next).password(), applications(next).password());
-		await().atMost(BOUND).until(() -> hasEphemeral(connect(servers(old), applications(old))));
+		CuratorFramework reader = connect(servers(old), applications(old));
+		await().atMost(BOUND).until(() -> hasEphemeral(reader));
 		assertThat(expect(409, "DELETE", TEAM + "/passwords/old")).contains("still use an old password");
 
 		// Two replicas, which restart one by one.
@@ -213,7 +217,8 @@ class TeamsTests {
 
 	private static boolean hasEphemeral(CuratorFramework reader) throws Exception {
 		for (String path : all(reader)) {
-			if (reader.checkExists().forPath(path).getEphemeralOwner() != 0) {
+			Stat stat = reader.checkExists().forPath(path);
+			if (stat != null && stat.getEphemeralOwner() != 0) {
 				return true;
 			}
 		}
@@ -221,7 +226,12 @@ class TeamsTests {
 	}
 
 	private static List<String> all(CuratorFramework reader) throws Exception {
-		return ZKUtil.listSubTreeBFS(reader.getZookeeperClient().getZooKeeper(), "/blue");
+		// A running server may delete a znode during the walk.
+		return await().atMost(BOUND)
+			.pollInSameThread()
+			.ignoreException(NoNodeException.class)
+			.until(() -> ZKUtil.listSubTreeBFS(reader.getZookeeperClient().getZooKeeper(), "/blue"),
+					(paths) -> !paths.isEmpty());
 	}
 
 	private static void write(ApiClient server, String key) throws Exception {
@@ -261,6 +271,8 @@ class TeamsTests {
 		ConfigurableApplicationContext server = closedLater(
 				new SpringApplicationBuilder(RegistryServerApplication.class).run(arguments.toArray(String[]::new)));
 		assertThat(server.getBean(Coordination.class).awaitConnected(BOUND)).isTrue();
+		ApiClient client = client(server);
+		await().atMost(BOUND).until(() -> client.get("/actuator/health/readiness").statusCode() == 200);
 		return server;
 	}
 

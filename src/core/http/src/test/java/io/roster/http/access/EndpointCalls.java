@@ -211,10 +211,13 @@ public final class EndpointCalls {
 		}
 		HttpResponse<InputStream> response = this.http.send(request.build(), BodyHandlers.ofInputStream());
 		try (InputStream body = response.body()) {
-			// A stream that was opened has no end.
-			String text = (response.statusCode() >= 400) ? new String(body.readAllBytes(), StandardCharsets.UTF_8) : "";
-			return new Answer(response.statusCode(), response.headers().firstValue("Content-Type").orElse(""),
-					response.headers().firstValue("WWW-Authenticate").orElse(""), text);
+			String type = response.headers().firstValue("Content-Type").orElse("");
+			// A stream has no end. Read all other bodies: closing an unread body can
+			// close a connection that the client has already given to the next call.
+			boolean endless = type.startsWith("text/event-stream") && !method.equals("HEAD");
+			String text = endless ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+			String challenge = response.headers().firstValue("WWW-Authenticate").orElse("");
+			return new Answer(response.statusCode(), type, challenge, text);
 		}
 	}
 

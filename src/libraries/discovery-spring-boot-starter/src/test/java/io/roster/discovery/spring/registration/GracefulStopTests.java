@@ -14,6 +14,8 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.TestApplication;
@@ -87,7 +89,9 @@ class GracefulStopTests {
 		SlowEndpoint endpoint = new SlowEndpoint();
 		ConfigurableApplicationContext context = start(type, name, endpoint);
 		Directory directory = consumer.getBean(Directory.class);
-		await().until(() -> directory.instances(name).instances().size() == 1);
+		// The watch must not see the last write of the start.
+		await().untilAsserted(() -> assertThat(directory.instances(name).instances()).extracting(Instance::status)
+			.containsExactly(InstanceStatus.UP));
 		Queue<WatchedEvent> events = new ConcurrentLinkedQueue<>();
 		consumer.getBean(CuratorFramework.class)
 			.getZookeeperClient()
@@ -153,6 +157,8 @@ class GracefulStopTests {
 		await().until(() -> registrar.reregistrations() == 1);
 		HealthIndicator indicator = context.getBean("rosterHealthIndicator", HealthIndicator.class);
 		await().untilAsserted(() -> assertThat(indicator.health()).asString().contains("state=REGISTERED"));
+		await().until(() -> directory.instances("refused").instances().size() == 1);
+		warmUp(context);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
 		await().until(() -> directory.instances("refused").instances().isEmpty());
 		assertThat(RestClient.create("http://127.0.0.1:" + TestApplication.port(context) + "/port")
@@ -171,6 +177,7 @@ class GracefulStopTests {
 		ConfigurableApplicationContext context = application.run("--spring.application.name=in-both");
 		OtherRegistration other = context.getBean(OtherRegistration.class);
 		assertThat(other.isRunning()).isTrue();
+		warmUp(context);
 		context.close();
 		assertThat(other.answered).containsExactly(TestApplication.port(context));
 	}
@@ -186,6 +193,7 @@ class GracefulStopTests {
 		ConfigurableApplicationContext context = application.run("--spring.application.name=in-all");
 		context.getBean(FailingRegistration.class).start();
 		OtherRegistration other = context.getBean("otherRegistration", OtherRegistration.class);
+		warmUp(context);
 		context.close();
 		assertThat(other.answered).containsExactly(TestApplication.port(context));
 		assertThat(output.getOut()).contains("this agent is away");
@@ -215,6 +223,17 @@ class GracefulStopTests {
 			context.close();
 		}
 		assertThat(output.getOut()).contains("Stops while still registered: the ensemble has not confirmed");
+	}
+
+	/**
+	 * The first request initializes the client and the servlet, which can take longer
+	 * than a stop waits.
+	 */
+	private static void warmUp(ConfigurableApplicationContext context) {
+		RestClient.create("http://127.0.0.1:" + TestApplication.port(context) + "/port")
+			.get()
+			.retrieve()
+			.requiredBody(String.class);
 	}
 
 	private static ConfigurableApplicationContext start(WebApplicationType type, String name, SlowEndpoint endpoint) {
