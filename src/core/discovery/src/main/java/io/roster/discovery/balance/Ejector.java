@@ -200,7 +200,8 @@ final class Ejector<T> {
 	 * failure across the service, readmits the instances that were ejected for failures.
 	 * Then, unless the request is sticky, adds it to the failure rate, and tries to eject
 	 * the instance if it fails significantly more often than the others, or fails most
-	 * requests while there are healthy alternatives.
+	 * requests while there are healthy alternatives. If it fails most requests while most
+	 * instances are ejected, readmits those that were ejected for failures.
 	 */
 	private void recordFailure(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
@@ -228,6 +229,15 @@ final class Ejector<T> {
 		else if (failures.failsMostRequests() && hasHealthyAlternatives(load, now)) {
 			ejectForFailures(exchange, failures.describeLastRequests(), now);
 		}
+		else if (failures.failsMostRequests() && areMostEjected()) {
+			// The few remaining instances may be failing under the load of the others.
+			readmitFailing(now);
+		}
+	}
+
+	private boolean areMostEjected() {
+		long ejected = this.entries.stream().filter((entry) -> entry.load().isEjected()).count();
+		return 2 * ejected > this.entries.size();
 	}
 
 	/**
@@ -255,9 +265,8 @@ final class Ejector<T> {
 	}
 
 	/**
-	 * Ejects an instance for failed requests, provided that at least half of the
-	 * reachable instances remain in use. Otherwise readmits the instance if it is
-	 * currently ejected.
+	 * Ejects an instance for failed requests, provided that another instance remains in
+	 * use. Otherwise readmits the instance if it is currently ejected.
 	 * <p>
 	 * An ejection resets the instance's failure rate and the service's count of
 	 * consecutive failures. The pause lasts at least eight seconds, and grows with each
@@ -265,33 +274,19 @@ final class Ejector<T> {
 	 */
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {
 		InstanceLoad load = exchange.load();
-		if (leavesHalfInUse(load)) {
+		if (hasOtherInUse(load)) {
 			this.failuresInARow = 0;
 			load.failures().reset();
 			eject(exchange, Cause.FAILURES, reason,
 					load.ejectionState().nextLength(EjectionState.MIN_PAUSE_FOR_COSTLY_PROBE, now), now);
 		}
 		else if (load.isEjected()) {
-			readmit(exchange.instance(), load, "too few other instances are left", now);
+			readmit(exchange.instance(), load, "no other instance is left", now);
 		}
 	}
 
-	/**
-	 * Returns whether at least half of the reachable instances would remain in use if the
-	 * given instance were ejected.
-	 */
-	private boolean leavesHalfInUse(InstanceLoad load) {
-		int failing = 0;
-		int inUse = 0;
-		for (Entry<T> entry : this.entries) {
-			if (entry.load() == load || entry.load().isEjectedFor(Cause.FAILURES)) {
-				failing++;
-			}
-			else if (!entry.load().isEjected()) {
-				inUse++;
-			}
-		}
-		return inUse >= failing;
+	private boolean hasOtherInUse(InstanceLoad load) {
+		return this.entries.stream().map(Entry::load).anyMatch((other) -> other != load && !other.isEjected());
 	}
 
 	/**

@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
  * A list of instances, grouped by preference. Instances with a positive weight in the
  * caller's zone come first, followed by those in any zone, instances with weight 0, and
  * finally suspects, which are still listed although their znodes have disappeared.
+ * <p>
+ * The caller's zone is not preferred while all of its instances fail repeatedly and
+ * another instance does not. Without requests to other zones, the {@link Ejector} would
+ * have nothing to compare them with.
  *
  * @param <T> the type of an instance
  */
@@ -25,6 +29,10 @@ final class InstanceGroups<T> {
 	 */
 	private final List<Rotation<T>> groups = new ArrayList<>();
 
+	private final List<Entry<T>> weighted;
+
+	private final List<Entry<T>> inOwnZone;
+
 	private final boolean hasRegistered;
 
 	/**
@@ -38,10 +46,10 @@ final class InstanceGroups<T> {
 		List<Entry<T>> registered = entries.stream().filter((entry) -> !entry.candidate().suspect()).toList();
 		this.hasRegistered = !registered.isEmpty();
 		List<Entry<T>> preferred = this.hasRegistered ? registered : entries;
-		List<Entry<T>> weighted = preferred.stream().filter((entry) -> entry.load().weight() > 0).toList();
-		List<Entry<T>> inOwnZone = weighted.stream().filter(Entry::inOwnZone).toList();
+		this.weighted = preferred.stream().filter((entry) -> entry.load().weight() > 0).toList();
+		this.inOwnZone = this.weighted.stream().filter(Entry::inOwnZone).toList();
 		int previousSize = 0;
-		for (List<Entry<T>> group : List.of(inOwnZone, weighted, preferred, entries)) {
+		for (List<Entry<T>> group : List.of(this.inOwnZone, this.weighted, preferred, entries)) {
 			if (group.size() > previousSize) {
 				this.groups.add(new Rotation<>(group));
 				previousSize = group.size();
@@ -84,13 +92,33 @@ final class InstanceGroups<T> {
 	 * advances that group's rotation. Returns {@code null} if no instance is eligible.
 	 */
 	@Nullable Entry<T> next(Predicate<Entry<T>> eligible, long now) {
-		for (Rotation<T> group : this.groups) {
-			Entry<T> chosen = group.next(eligible, now);
+		int first = isOwnZoneWorse(now) ? 1 : 0;
+		for (int index = first; index < this.groups.size(); index++) {
+			Entry<T> chosen = this.groups.get(index).next(eligible, now);
 			if (chosen != null) {
 				return chosen;
 			}
 		}
 		return null;
+	}
+
+	private boolean isOwnZoneWorse(long now) {
+		if (this.inOwnZone.isEmpty() || hasHealthy(this.inOwnZone, now)) {
+			return false;
+		}
+		// A zone with only ejected instances stays first, so that its probes are not
+		// delayed.
+		boolean isInUse = this.inOwnZone.stream().anyMatch((entry) -> !entry.load().isEjected());
+		return isInUse && hasHealthy(this.weighted, now);
+	}
+
+	private boolean hasHealthy(List<Entry<T>> group, long now) {
+		for (Entry<T> entry : group) {
+			if (!entry.load().isEjected() && !entry.load().failures().failsRepeatedly(now)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 }

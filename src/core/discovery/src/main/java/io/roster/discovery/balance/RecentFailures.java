@@ -133,6 +133,14 @@ final class RecentFailures {
 	}
 
 	/**
+	 * Returns whether the instance has failed at least 3 of its last 20 requests, the
+	 * latest of them within a minute.
+	 */
+	boolean failsRepeatedly(long now) {
+		return countLastFailures() >= MIN_FAILURES && now - this.failureTimes.getLast() < CLEAN_AFTER;
+	}
+
+	/**
 	 * Returns the time of the oldest of the last twelve failures. At least one failure
 	 * must have been recorded.
 	 */

@@ -30,13 +30,17 @@ class CombinedFaultsTests {
 		for (long seed = 0; seed < HISTORIES; seed++) {
 			History history = History.random(seed);
 			List<Result> roster = Playback.withRoster(history).playAll();
-			List<Result> oracle = Playback.withRoundRobin(history).playAll();
+			List<Result> oracle = Playback.withRoundRobin(history, null).playAll();
 			double failed = count(oracle, Result::failed);
 			all.assertThat(count(roster, Result::failed))
 				.as("failures of seed %d: %s", seed, history)
 				.isLessThanOrEqualTo(withChance(failed));
 			// An error in the body is invisible, and a fast instance may get a third
-			// more.
+			// more than its share of the zone.
+			if (history.zone != null) {
+				oracle = Playback.withRoundRobin(history, history.zone).playAll();
+				failed = count(oracle, Result::failed);
+			}
 			Predicate<Result> bad = (result) -> result.failed() || result.reply().wrong();
 			all.assertThat(count(roster, bad))
 				.as("bad answers of seed %d: %s", seed, history)
@@ -119,7 +123,7 @@ class CombinedFaultsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SICK, 3, 4, 0.6", "SICK, 2, 3, 0.56", "FROZEN, 2, 3, 0.15", "FROZEN, 1, 2, 0.1" })
+	@CsvSource({ "SICK, 3, 4, 0.1", "SICK, 2, 3, 0.1", "FROZEN, 2, 3, 0.15", "FROZEN, 1, 2, 0.1" })
 	void badInstancesDoNotHideEachOther(Fault fault, int bad, int instances, double mostFailed) {
 		History history = new History(1, instances);
 		history.home.subList(0, bad).forEach((server) -> server.fault = fault);

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 
 import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.History.Server;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a {@link History} in simulated time, with Roster's balancer or with round robin.
@@ -33,13 +34,16 @@ public final class Playback {
 
 	private final boolean roundRobin;
 
+	private final @Nullable String zone;
+
 	private final Map<Server, Integer> credits = new HashMap<>();
 
 	private final PriorityQueue<Event> events = new PriorityQueue<>(Comparator.comparingDouble(Event::at));
 
 	private double now;
 
-	private Playback(History history, boolean roundRobin) {
+	private Playback(History history, boolean roundRobin, @Nullable String zone) {
+		this.zone = zone;
 		this.history = history;
 		this.listed = List.copyOf(history.home);
 		this.roundRobin = roundRobin;
@@ -52,19 +56,20 @@ public final class Playback {
 	}
 
 	public static Playback withRoster(History history) {
-		return new Playback(history, false);
+		return new Playback(history, false, history.zone);
 	}
 
 	/**
-	 * Creates the oracle. It has the same preferences and retries, and no memory of
+	 * Creates the oracle. It has the same sticky sessions and retries, and no memory of
 	 * failures.
+	 * @param zone the zone to prefer, or {@code null} to ignore zones
 	 */
-	static Playback withRoundRobin(History history) {
-		return new Playback(history, true);
+	static Playback withRoundRobin(History history, @Nullable String zone) {
+		return new Playback(history, true, zone);
 	}
 
 	private LeastRequests<Server> balancer() {
-		return new LeastRequests<>(Server::candidate, this.history.zone, (server, ejection) -> {
+		return new LeastRequests<>(Server::candidate, this.zone, (server, ejection) -> {
 		}, this::nanos, new SplittableRandom(this.history.requests.size())::nextLong);
 	}
 
@@ -124,9 +129,7 @@ public final class Playback {
 		if (!this.history.reserve.isEmpty() && (untried.isEmpty() || tried.size() == ATTEMPTS - 1)) {
 			return nextByWeight(this.history.reserve);
 		}
-		List<Server> near = untried.stream()
-			.filter((server) -> server.candidate().isInZone(this.history.zone))
-			.toList();
+		List<Server> near = untried.stream().filter((server) -> server.candidate().isInZone(this.zone)).toList();
 		if (!near.isEmpty()) {
 			return nextByWeight(near);
 		}

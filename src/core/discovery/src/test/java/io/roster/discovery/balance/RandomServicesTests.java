@@ -39,8 +39,10 @@ class RandomServicesTests {
 				server.timeToFail = Math.min(server.timeToFail, time / 20);
 			}
 			service.run(time, rate);
+			// A caller prefers its zone until it has seen three failures there.
+			int costOfZones = (service.servers.get(0).zone != null) ? 3 : 0;
 			assertThat((double) service.failed).as("seed %d: %s, %.1f a second", seed, service, rate)
-				.isLessThanOrEqualTo(service.failedByRoundRobin + chance(service.failedByRoundRobin));
+				.isLessThanOrEqualTo(service.failedByRoundRobin + chance(service.failedByRoundRobin) + costOfZones);
 			failed[0] += service.failed;
 			failed[1] += service.failedByRoundRobin;
 		});

@@ -58,14 +58,58 @@ class SickInstanceTests {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "north north south, 2, 1, 0.07", "north south west, 1, 0.4, 0.07", "north north north, 2, 1, 0.07",
+			"north north south south, 2, 0.4, 0.15" })
+	void fewRequestsFailIfTheOwnZoneIsMostlySick(String zones, int sick, double part, double most) {
+		for (int seed = 0; seed < 3; seed++) {
+			Simulation service = calledFromNorth(seed, zones);
+			service.servers.subList(0, sick).forEach((server) -> server.fails(part));
+			assertThat(service.send(400, 0.02).failedPart()).isLessThan(most);
+			assertThat(service.run(TWO_MINUTES, 50).failedPart()).isLessThan(0.03);
+			service.servers.forEach((server) -> server.fails(0));
+			service.run(35, 50).run(5, 50);
+			assertThat(service.servers).allMatch((server) -> "north".equals(server.zone) == (server.requests > 0));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.01, 0.97", "0.05, 0.75", "0.1, 0.75", "0.5, 0.9", "1, 0.95" })
+	void mostRequestsStayInTheOwnZoneIfAllZonesFailAlike(double part, double least) {
+		Simulation service = calledFromNorth(1, "north south west");
+		service.servers.forEach((server) -> server.fails(part));
+		assertThat(service.run(TWO_MINUTES, 50).share(service.servers.get(0))).isGreaterThan(least);
+	}
+
 	@Test
-	void atMostHalfOfAServiceIsEjectedForFailures() {
+	void requestsStayInTheOwnZoneWhileItHasAHealthyInstance() {
+		Simulation service = calledFromNorth(1, "north north north south");
+		service.servers.subList(0, 2).forEach((server) -> server.fails(1));
+		assertThat(service.run(TWO_MINUTES, 50).share(last(service))).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void theEjectedInstancesReturnAtOnceIfTheLastOneBreaks(boolean dies) {
 		play(1, 0.2, (service) -> {
-			service.servers.subList(1, 4).forEach((server) -> server.fails(1));
-			for (int second = 0; second < 60; second++) {
-				assertThat(service.run(1, 50).ejected()).isLessThanOrEqualTo(2);
-			}
-			assertThat(service.run(60, 50).failedPart()).isBetween(0.45, 0.55);
+			service.servers.subList(0, 3).forEach((server) -> server.fails(1));
+			assertThat(service.run(60, 50).ejected()).isEqualTo(3);
+			service.servers.forEach((server) -> server.fails(0));
+			last(service).fails(1);
+			last(service).dead = dies;
+			assertThat(service.run(10, 50).failedPart()).isLessThan(0.1);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 5, 8 })
+	void aLastInstanceThatFailsUnderTheLoadIsRelieved(int room) {
+		play(1, 0.2, (service) -> {
+			service.servers.subList(0, 3).forEach((server) -> server.fails(0.4));
+			last(service).room = room;
+			last(service).overload = AttemptOutcome.FAILED;
+			// Round robin fails 30%, and a little more at the small instance.
+			assertThat(service.run(TWO_MINUTES, 50).failedPart()).isLessThan(0.38);
 		});
 	}
 
@@ -160,6 +204,15 @@ class SickInstanceTests {
 			service.caller(null);
 			situation.accept(service.run(10 * (seed % 2), 50));
 		}
+	}
+
+	private static Simulation calledFromNorth(int seed, String zones) {
+		Simulation service = new Simulation(seed);
+		for (String zone : zones.split(" ", -1)) {
+			service.server(1, 0.01).zone = zone;
+		}
+		service.caller("north");
+		return service;
 	}
 
 	private static Server last(Simulation service) {

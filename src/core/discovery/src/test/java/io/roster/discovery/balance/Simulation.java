@@ -56,7 +56,7 @@ final class Simulation {
 
 	long failed;
 
-	/** What weighted round robin would fail on the average, in the caller's zone. */
+	/** What weighted round robin would fail on the average. It ignores zones. */
 	double failedByRoundRobin;
 
 	int ejectionsForFailures;
@@ -75,7 +75,7 @@ final class Simulation {
 	}
 
 	void caller(@Nullable String zone) {
-		this.callers.add(new Caller(zone, balancer(zone), balancer(zone)));
+		this.callers.add(new Caller(balancer(zone), balancer(zone)));
 	}
 
 	private LeastRequests<Server> balancer(@Nullable String zone) {
@@ -128,7 +128,7 @@ final class Simulation {
 	private void request(Caller caller) {
 		int route = this.routes.applyAsInt(this.requests++);
 		int sampled = 1 + this.servers.size() / 16;
-		this.failedByRoundRobin += (this.requests % sampled == 0) ? sampled * meanFailure(caller.zone()) : 0;
+		this.failedByRoundRobin += (this.requests % sampled == 0) ? sampled * meanFailure() : 0;
 		List<Server> first = this.preferred.apply(this.listed);
 		Attempts attempts = new Attempts(ATTEMPTS, this.idempotent);
 		Server server;
@@ -168,7 +168,7 @@ final class Simulation {
 		double time = fails ? server.timeToFail : server.latency * (0.5 + this.random.nextDouble());
 		this.failed += fails ? 1 : 0;
 		this.answers.add(new Answer(this.now + time, call,
-				full ? AttemptOutcome.OVERLOADED : fails ? server.error : AttemptOutcome.ANSWERED));
+				full ? server.overload : fails ? server.error : AttemptOutcome.ANSWERED));
 	}
 
 	/** Sends requests at even gaps, and counts only these. */
@@ -182,16 +182,16 @@ final class Simulation {
 	}
 
 	/** Round robin, too, repeats a request that is refused. */
-	private double meanFailure(@Nullable String zone) {
+	private double meanFailure() {
 		double weights = 0;
 		double failures = 0;
 		for (Server server : this.servers) {
-			if (!server.dead && (zone == null || zone.equals(server.zone))) {
+			if (!server.dead) {
 				weights += server.weight;
 				failures += server.weight * server.failure.applyAsDouble(this.now);
 			}
 		}
-		return (weights > 0) ? failures / weights : (zone != null) ? meanFailure(null) : 1;
+		return (weights > 0) ? failures / weights : 1;
 	}
 
 	double failedPart() {
@@ -229,6 +229,9 @@ final class Simulation {
 		/** It sheds the requests in progress beyond this number. */
 		int room = Integer.MAX_VALUE;
 
+		/** How a request ends that the instance sheds. */
+		AttemptOutcome overload = AttemptOutcome.OVERLOADED;
+
 		boolean suspect;
 
 		/** The part of the requests that fail at a time. */
@@ -256,7 +259,7 @@ final class Simulation {
 
 	}
 
-	private record Caller(@Nullable String zone, LeastRequests<Server> balancer, LeastRequests<Server> abroad) {
+	private record Caller(LeastRequests<Server> balancer, LeastRequests<Server> abroad) {
 	}
 
 	private record Answer(double at, Call call, AttemptOutcome outcome) {
