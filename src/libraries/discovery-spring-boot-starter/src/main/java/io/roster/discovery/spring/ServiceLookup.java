@@ -97,6 +97,10 @@ public final class ServiceLookup {
 				.orTimeout(startupWait.toMillis(), TimeUnit.MILLISECONDS)
 				.exceptionally((failure) -> handleStartupWaitFailure(failure, client));
 		}
+		EmptyLanes.subscribe(directory, (isEmptyLane) -> {
+			this.firstReads.keySet().removeIf(isEmptyLane);
+			this.routable.keySet().removeIf(isEmptyLane);
+		});
 	}
 
 	/**

@@ -3,9 +3,11 @@ package io.roster.discovery.spring.actuate;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
@@ -14,7 +16,9 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.directory.Directory;
+import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.registration.Registrar;
+import io.roster.discovery.spring.EmptyLanes;
 
 /**
  * Binds the {@code roster.discovery.*} meters, which cover the age and size of the
@@ -42,6 +46,7 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		bindLists(this.state.directory(), registry);
+		EmptyLanes.subscribe(this.state.directory(), (isEmptyLane) -> removeRequestMeters(registry, isEmptyLane));
 		bindConnection(this.state.coordination(), registry);
 		this.state.registrar().ifAvailable((registrar) -> {
 			Gauge.builder("roster.discovery.registered", registrar, Registrar::registered)
@@ -83,6 +88,21 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 		ServiceMeters services = new ServiceMeters(directory, registry);
 		this.subscriptions.add(directory.subscribe(services));
 		this.subscriptions.add(services::close);
+	}
+
+	private static void removeRequestMeters(MeterRegistry registry, Predicate<String> services) {
+		for (Meter meter : registry.getMeters()) {
+			Meter.Id id = meter.getId();
+			boolean isRequestMeter = id.getName().startsWith("roster.discovery.attempts")
+					|| id.getName().equals("roster.discovery.ejections");
+			if (!isRequestMeter) {
+				continue;
+			}
+			String service = id.getTag("service");
+			if (service != null && services.test(Lanes.registeredName(service, id.getTag("lane")))) {
+				registry.remove(meter);
+			}
+		}
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.lane.Lanes;
@@ -121,6 +122,14 @@ public final class CalledServices {
 		else {
 			this.truncatedUntil = this.ticker.getAsLong() + MISS_RETENTION_NANOS;
 		}
+	}
+
+	/**
+	 * Discards the statistics of some services.
+	 * @param services selects the services by name
+	 */
+	public void discard(Predicate<String> services) {
+		this.statisticsByService.keySet().removeIf(services);
 	}
 
 	/**

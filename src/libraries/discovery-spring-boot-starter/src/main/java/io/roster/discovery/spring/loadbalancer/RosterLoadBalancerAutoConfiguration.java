@@ -2,6 +2,8 @@ package io.roster.discovery.spring.loadbalancer;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.EjectionListener;
+import io.roster.discovery.directory.Directory;
+import io.roster.discovery.spring.EmptyLanes;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.ServiceLookup;
@@ -52,9 +54,12 @@ public final class RosterLoadBalancerAutoConfiguration {
 	 */
 	@Bean
 	ServiceBalancers rosterServiceBalancers(ReserveLookup lookup, Environment environment, OwnZone own,
-			ObjectProvider<EjectionListener<ServiceInstance>> listeners, CalledServices called) {
-		return new ServiceBalancers(called, lookup::unwrap, own.zone(), new EjectionLog(listeners),
+			ObjectProvider<EjectionListener<ServiceInstance>> listeners, CalledServices called, Directory directory) {
+		ServiceBalancers balancers = new ServiceBalancers(called, lookup::unwrap, own.zone(),
+				new EjectionLog(listeners),
 				Binder.get(environment).bind("roster.discovery.outlier-detection.enabled", Boolean.class).orElse(true));
+		EmptyLanes.subscribe(directory, balancers::discard);
+		return balancers;
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import io.roster.discovery.Instance;
@@ -114,6 +115,14 @@ public final class ServiceBalancers {
 	 */
 	public void recordResult(ServiceInstance instance, boolean failed, int status) {
 		this.called.recordResult(instance, failed, status);
+	}
+
+	/**
+	 * Discards the load balancers and the call statistics of the matching services.
+	 */
+	void discard(Predicate<String> services) {
+		this.balancers.keySet().removeIf((name) -> services.test(name.replace(GRPC, "")));
+		this.called.discard(services);
 	}
 
 	/**

@@ -2,10 +2,12 @@ package io.roster.discovery.spring.actuate;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.roster.discovery.InstanceData;
@@ -13,6 +15,7 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
 import io.roster.discovery.spring.TestApplication;
+import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.ensemble.LocalEnsemble;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
@@ -27,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.TestSocketUtils;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
@@ -131,6 +135,53 @@ class ObservabilityTests {
 		});
 		assertThat(meters().get("roster.discovery.ejections").tag("service", "dead").counter().count()).isPositive();
 		registration.deregister().join();
+	}
+
+	@Test
+	void aLaneLosesItsMetersAndBalancersEachTimeItsLastInstanceLeaves() {
+		ServiceBalancers balancers = application.getBean(ServiceBalancers.class);
+		Object normal = balancers.of("bikes");
+		Registration staying = registerAndCall("staying");
+		for (int round = 0; round < 2; round++) {
+			Registration leaving = registerAndCall("leaving");
+			Object http = balancers.of("bikes@leaving");
+			Object grpc = balancers.of("bikes@leaving" + ServiceBalancers.GRPC);
+			leaving.deregister().join();
+			await(() -> {
+				assertThat(metersOfLane("leaving")).isEmpty();
+				assertThat(balancers.of("bikes@leaving")).isNotSameAs(http);
+				assertThat(balancers.of("bikes@leaving" + ServiceBalancers.GRPC)).isNotSameAs(grpc);
+			});
+		}
+		assertThat(metersOfLane("staying")).contains("roster.discovery.attempts", "roster.discovery.ejections");
+		assertThat(meters().find("roster.discovery.attempts").tags("service", "bikes", "lane", "").timers())
+			.isNotEmpty();
+		assertThat(balancers.of("bikes")).isSameAs(normal);
+		staying.deregister().join();
+	}
+
+	private static Registration registerAndCall(String lane) {
+		int closedPort = TestSocketUtils.findAvailableTcpPort();
+		Registration registration = registrar.register("bikes@" + lane, InstanceData.at("127.0.0.1", closedPort));
+		await(() -> {
+			TestApplication.client(application)
+				.get()
+				.uri("http://bikes/actuator/roster")
+				.header("baggage", "lane=" + lane)
+				.retrieve()
+				.toBodilessEntity();
+			assertThat(metersOfLane(lane)).contains("roster.discovery.attempts", "roster.discovery.ejections");
+		});
+		return registration;
+	}
+
+	private static List<String> metersOfLane(String lane) {
+		return meters().getMeters()
+			.stream()
+			.map(Meter::getId)
+			.filter((id) -> id.getTags().stream().anyMatch((tag) -> tag.getValue().endsWith(lane)))
+			.map(Meter.Id::getName)
+			.toList();
 	}
 
 	@Test
