@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
+import io.roster.config.ConfigZnodes;
 import io.roster.config.spring.ImportedConfig;
 import io.roster.discovery.ReportNode;
 import io.roster.discovery.report.InstanceReport;
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class TestConfig {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static final Pattern MAP_KEY = Pattern.compile("\\[[^]]*]");
 
 	private final CuratorFramework client;
 
@@ -77,7 +82,8 @@ public final class TestConfig {
 	 * application does not apply the change
 	 */
 	private void push(String property, @Nullable String value) {
-		String path = this.contextPath + "/" + property;
+		String name = toZnodeName(property);
+		String path = this.contextPath + "/" + name;
 		Optional<String> rejectionReason;
 		try {
 			for (String bucket : ReportNode.BUCKETS) {
@@ -95,7 +101,7 @@ public final class TestConfig {
 			String changedPath = (value != null) ? path : this.contextPath;
 			Stat stat = Objects.requireNonNullElseGet(this.client.checkExists().forPath(changedPath), Stat::new);
 			long revision = Math.max(stat.getMzxid(), stat.getPzxid());
-			rejectionReason = findRejectionReason(awaitReport(revision), path);
+			rejectionReason = findRejectionReason(awaitReport(revision), ConfigZnodes.keyOf(name));
 		}
 		catch (Exception ex) {
 			ThreadUtils.checkInterrupted(ex);
@@ -103,26 +109,35 @@ public final class TestConfig {
 		}
 		if (rejectionReason.isPresent()) {
 			Optional<String> loggedReason = this.imported
-				.flatMap((config) -> config.loggedReason(this.contextPath, property));
+				.flatMap((config) -> config.loggedReason(this.contextPath, name));
 			String reason = loggedReason.orElse(rejectionReason.get());
 			throw new IllegalStateException("The application did not apply " + property + ": " + reason);
 		}
 	}
 
 	/**
-	 * Returns the reported reason why the application does not use the value of a znode:
-	 * the value was rejected, is overridden or requires a restart. Returns empty if the
-	 * report contains no such reason.
+	 * A slash outside of brackets stays, because {@code ride/price} means
+	 * {@code ride.price}.
 	 */
-	private static Optional<String> findRejectionReason(ReportOnConfig report, String path) {
+	private static String toZnodeName(String property) {
+		return MAP_KEY.matcher(property)
+			.replaceAll((key) -> Matcher.quoteReplacement(ConfigZnodes.nameOf(key.group())));
+	}
+
+	/**
+	 * Returns the reported reason why the application does not use a value: the value was
+	 * rejected, is overridden or requires a restart. Returns empty if the report contains
+	 * no such reason.
+	 */
+	private Optional<String> findRejectionReason(ReportOnConfig report, String property) {
 		for (Refused refused : report.refused()) {
-			if (path.equals(refused.context() + "/" + refused.property())) {
+			if (this.contextPath.equals(refused.context()) && property.equals(refused.property())) {
 				return Optional.of(Objects.toString(refused.reason(), ""));
 			}
 		}
 		for (Note note : report.notes()) {
 			boolean usesDifferentValue = note.kind() == Kind.RESTART || note.kind() == Kind.OVERRIDDEN;
-			if (usesDifferentValue && path.equals(note.context() + "/" + note.property())) {
+			if (usesDifferentValue && this.contextPath.equals(note.context()) && property.equals(note.property())) {
 				return Optional.of(Objects.toString(note.reason(), ""));
 			}
 		}

@@ -1,6 +1,8 @@
 package io.roster.testing;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 
 import com.example.CompanyProperties;
 import io.roster.discovery.ReportNode;
@@ -57,6 +59,16 @@ class TestConfigTests {
 		assertThat(report()).doesNotContain("bell.enabled");
 	}
 
+	@Test
+	void aMapKeyWithSlashesIsSetRefusedAndUnset(@Autowired Bell bell) {
+		this.config.set("bell.volumes[/city/**]", "3");
+		assertThat(bell.getVolumes()).isEqualTo(Map.of("/city/**", 3));
+		assertThatIllegalStateException().isThrownBy(() -> this.config.set("bell.volumes[/city/**]", "loud"))
+			.withMessageContaining("'loud' is not a whole number");
+		this.config.unset("bell.volumes[/city/**]");
+		assertThat(bell.getVolumes()).isEmpty();
+	}
+
 	private String report() throws Exception {
 		StringBuilder all = new StringBuilder();
 		for (String bucket : ReportNode.BUCKETS) {
@@ -87,6 +99,12 @@ class TestConfigTests {
 	public static class Bell {
 
 		private boolean enabled;
+
+		private final Map<String, Integer> volumes = new HashMap<>();
+
+		public Map<String, Integer> getVolumes() {
+			return this.volumes;
+		}
 
 		public void setEnabled(boolean enabled) {
 			this.enabled = enabled;
