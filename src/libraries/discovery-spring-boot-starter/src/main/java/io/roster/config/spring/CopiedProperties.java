@@ -27,6 +27,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.CollectionFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Transfers property values from a newly created copy of a bean to the bean in use.
@@ -38,10 +39,10 @@ final class CopiedProperties {
 
 	/**
 	 * Transfers a property from the copy to the bean, or leaves it for the caller to
-	 * bind. Binding alone would leave a deleted value unchanged, and refill a collection
-	 * while other threads read it.
+	 * bind. Binding alone would leave a deleted value or an emptied number unchanged, and
+	 * refill a collection while other threads read it.
 	 * <p>
-	 * Descends into mutable nested beans. Transfers a deleted value, a collection, and a
+	 * Descends into mutable nested beans. Transfers such a value, a collection, and a
 	 * property that the name points into but that is not such a bean, such as a map, an
 	 * array, or an immutable or {@code null} object. Of a map, only the named entry
 	 * changes. The value is written through the setter, or else by replacing the content
@@ -49,13 +50,13 @@ final class CopiedProperties {
 	 * whole content is replaced.
 	 * @param index the index of the element of {@code name} that is a property of this
 	 * bean
-	 * @param deleted whether the property no longer has a value
+	 * @param text the new value, or {@code null} if the property no longer has one
 	 * @return {@code null} if the property was transferred, and otherwise the name that
 	 * the caller must still bind: the full name for an ordinary value, or the name cut
 	 * off after the first element that matches no readable property or field
 	 */
 	static @Nullable ConfigurationPropertyName transfer(Object bean, Object copy, ConfigurationPropertyName name,
-			int index, boolean deleted) {
+			int index, @Nullable String text) {
 		if (replaceContent(bean, copy)) {
 			return null;
 		}
@@ -69,9 +70,9 @@ final class CopiedProperties {
 		Object newValue = read(copy, property);
 		boolean isLastElement = index + 1 == name.getNumberOfElements();
 		if (!isLastElement && old != null && newValue != null && isMutableBean(old)) {
-			return transfer(old, newValue, name, index + 1, deleted);
+			return transfer(old, newValue, name, index + 1, text);
 		}
-		if (isLastElement && !deleted && !(old instanceof Collection)) {
+		if (isLastElement && isSetByBinding(bean, property, text) && !(old instanceof Collection)) {
 			return name;
 		}
 		if (!isLastElement && old instanceof Map<?, ?> entries && newValue instanceof Map<?, ?> fresh) {
@@ -84,6 +85,18 @@ final class CopiedProperties {
 			fields.setPropertyValue(property, newValue);
 		}
 		return null;
+	}
+
+	/**
+	 * Spring converts an empty text to {@code null} for most types, and then calls no
+	 * setter.
+	 */
+	private static boolean isSetByBinding(Object bean, String property, @Nullable String text) {
+		if (text == null) {
+			return false;
+		}
+		String setter = "set" + StringUtils.capitalize(property);
+		return !text.isBlank() || ReflectionUtils.findMethod(bean.getClass(), setter, String.class) != null;
 	}
 
 	/**

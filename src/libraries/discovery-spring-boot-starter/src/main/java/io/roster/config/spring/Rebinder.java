@@ -24,6 +24,7 @@ import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -178,8 +179,8 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	/**
 	 * Writes those changed properties under the prefix that binding handles badly from
-	 * the copy into the bean: deleted values, collections, map entries, arrays, and
-	 * immutable or missing nested objects.
+	 * the copy into the bean: deleted and emptied values, collections, map entries,
+	 * arrays, and immutable or missing nested objects.
 	 * @return the properties that must still be bound. Without a copy, these are all
 	 * changed properties under the prefix, with each list element replaced by its list
 	 */
@@ -195,10 +196,12 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 					toBind.add(ChangeCheck.enclosingList(property));
 					continue;
 				}
-				boolean deleted = change.after() == null
-						&& !this.config.environment.containsProperty(property.toString());
+				String text = change.after();
+				if (text == null) {
+					text = Binder.get(this.config.environment).bind(property, Bindable.of(String.class)).orElse(null);
+				}
 				ConfigurationPropertyName remaining = CopiedProperties.transfer(bean, copy, property,
-						prefix.getNumberOfElements(), deleted);
+						prefix.getNumberOfElements(), text);
 				if (remaining != null) {
 					toBind.add(remaining);
 				}
