@@ -192,11 +192,11 @@ final class ChangeCheck {
 		String sharedMessage = "it goes with " + culprits.get(0).key().property() + ", which is refused";
 		Reason shared = new Reason(sharedMessage, sharedMessage);
 		for (PropertyChange change : culprits) {
-			this.refused.put(change.key(), new Refusal(change, reason));
+			this.refused.put(change.key(), new Refusal(change, reason, culprits.size() > 1));
 		}
 		for (PropertyChange change : this.changes) {
 			if (zxids.contains(change.zxid())) {
-				this.refused.putIfAbsent(change.key(), new Refusal(change, shared));
+				this.refused.putIfAbsent(change.key(), new Refusal(change, shared, true));
 			}
 		}
 	}

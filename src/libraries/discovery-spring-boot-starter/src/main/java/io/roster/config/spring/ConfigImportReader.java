@@ -172,8 +172,16 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values.contexts());
 		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
-		StartCheck check = new StartCheck(config, new ValueHistory(client));
-		config.bootstrapReaders().forEach(check::check);
+		StartCheck check = new StartCheck(config, new ValueHistory(client),
+				new FallbackRule(config, new PeerReports(client)));
+		try {
+			config.bootstrapReaders().forEach(check::check);
+		}
+		catch (RuntimeException ex) {
+			mirrors.coordination().close();
+			client.close();
+			throw ex;
+		}
 		exposeToContext(client, imports);
 		this.bootstrap.addCloseListener((event) -> {
 			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check);

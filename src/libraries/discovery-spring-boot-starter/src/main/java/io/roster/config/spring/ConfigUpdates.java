@@ -95,9 +95,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		this.check = check;
 		Rebinder rebinder = new Rebinder(beans, config);
 		this.uses = new BeanUses(beans, config, rebinder, this::checkNewReaders);
-		// An older registry-server does not support buckets, and reads reports only from
-		// this parent znode.
-		this.reportNode = new ReportNode(mirrors.coordination().client(), "/roster/refusals");
+		this.reportNode = new ReportNode(mirrors.coordination().client(), PeerReports.FALLBACK_PARENT);
 		config.enableLogging();
 		this.executor.allowCoreThreadTimeOut(true);
 		beans.registerSingleton("rosterRebinder", rebinder);
@@ -183,6 +181,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
+			this.check.markStarted();
 			// This lookup also creates the watcher if the application uses lazy
 			// initialization.
 			this.autoRefresh = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()

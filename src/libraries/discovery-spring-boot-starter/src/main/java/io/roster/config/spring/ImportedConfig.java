@@ -314,19 +314,24 @@ public final class ImportedConfig {
 
 	/**
 	 * A refused change, and the reason for refusing it.
+	 *
+	 * @param mayBeGood whether another change may be the cause of the refusal
 	 */
-	record Refusal(PropertyChange change, Reason reason) {
+	record Refusal(PropertyChange change, Reason reason, boolean mayBeGood) {
+
+		String subject() {
+			String deletionPrefix = (this.change.after() != null) ? "" : "the deletion of ";
+			return deletionPrefix + this.change.key();
+		}
 
 		/**
 		 * Logs the refused value or deletion, the reason, and whether the application
 		 * uses the last good value or its other configuration instead.
 		 */
 		void log(Level level) {
-			String deletionPrefix = (this.change.after() != null) ? "" : "the deletion of ";
 			String fallback = (this.change.before() != null) ? "the last good value" : "its other configuration";
 			log.atLevel(level)
-				.log("The application refuses {}{}: {}. It uses {}.", deletionPrefix, this.change.key(),
-						this.reason.logged(), fallback);
+				.log("The application refuses {}: {}. It uses {}.", subject(), this.reason.logged(), fallback);
 		}
 
 	}

@@ -27,7 +27,8 @@ import org.slf4j.event.Level;
  * <p>
  * If a new reader fails, the check goes back in the history to the last transaction after
  * which all stored values were valid. From there it accepts or refuses each transaction,
- * as a running instance did.
+ * as a running instance did. The start fails if the result violates the
+ * {@link FallbackRule}.
  */
 final class StartCheck {
 
@@ -43,14 +44,37 @@ final class StartCheck {
 
 	private final List<PropertyReader> passedReaders = new CopyOnWriteArrayList<>();
 
+	private final FallbackRule rule;
+
+	private volatile boolean started;
+
+	/** Is kept because the trial of another bean may catch the first exception. */
+	private volatile @Nullable String startFailure;
+
 	/**
 	 * Creates a check, and immediately asks ZooKeeper which values have a history, as
 	 * described for {@link #listHistory()}.
 	 */
-	StartCheck(ImportedConfig config, ValueHistory history) {
+	StartCheck(ImportedConfig config, ValueHistory history, FallbackRule rule) {
 		this.config = config;
 		this.history = history;
+		this.rule = rule;
 		listHistory();
+	}
+
+	/**
+	 * Ends the start. From now on, a violation of the {@link FallbackRule} keeps the
+	 * values in use, so that only the lazy bean that rejects them fails.
+	 */
+	void markStarted() {
+		throwIfStartFailed();
+		this.started = true;
+	}
+
+	private void throwIfStartFailed() {
+		if (this.startFailure != null) {
+			throw new IllegalStateException(this.startFailure);
+		}
 	}
 
 	/**
@@ -87,12 +111,14 @@ final class StartCheck {
 	 * Unless its trial is inconclusive, the reader is remembered for later checks. A
 	 * reader that reads no current or former value is skipped.
 	 * @return the resulting changes to the values in use; empty if nothing was reverted
+	 * @throws IllegalStateException if the application must not start
 	 */
 	List<PropertyChange> check(PropertyReader reader) {
 		if (!readsCurrentOrFormerValue(reader)) {
 			return List.of();
 		}
 		RuntimeException failure = this.config.values.runTrial(Map.of(), this.config.inUse(), reader);
+		throwIfStartFailed();
 		if (failure == null) {
 			this.passedReaders.add(reader);
 			return List.of();
@@ -105,7 +131,12 @@ final class StartCheck {
 			}
 		}
 		CheckResult result = replay(readers);
-		if (result == null) {
+		String violation = (result != null) ? this.rule.findViolation(result).orElse(null) : null;
+		if (violation != null && !this.started) {
+			this.startFailure = violation;
+		}
+		throwIfStartFailed();
+		if (result == null || violation != null) {
 			this.config.inconclusive.record(reader, Reasons.of("", this.config.inUse(), failure));
 			return List.of();
 		}

@@ -207,7 +207,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	/**
 	 * Returns the name under which the application is registered, including its lane.
 	 */
-	private static String applicationName(Environment environment) {
+	static String applicationName(Environment environment) {
 		return Lanes.registeredName(environment.getProperty("spring.application.name", "application"),
 				Lanes.parse(environment.getProperty("roster.lane", "")));
 	}

@@ -1,5 +1,6 @@
 package io.roster.config.spring;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -26,13 +27,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** An instance that starts has the same values as one that runs. */
 @Tag("slow")
@@ -62,11 +66,14 @@ class ConfigNextStartTests {
 	void aStartTakesTheLastGoodStepAlsoInBeansThatAreMadeEarlier() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "steps", true);
 		operator.write("early.number=1", "shop.price=2", "limit.number=3", "shop.fares[%2F**]=4");
-		operator.write("early.number=5", "shop.price=6", "limit.number=250");
-		try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
-			assertThat(state(fresh)).isEqualTo("2 {/**=4}{} 3");
-			assertThat(fresh.getBean(Early.class).number()).isEqualTo(1);
-			assertThat(operator.shown("early.number")).startsWith("refused");
+		try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
+			operator.push("early.number=5", "shop.price=6", "limit.number=250");
+			try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+				assertThat(state(fresh)).isEqualTo("2 {/**=4}{} 3").isEqualTo(state(running));
+				assertThat(fresh.getBean(Early.class).number()).isEqualTo(1);
+				assertThat(fresh.getBean(ImportedConfig.class).loggedReason("/config/steps", "early.number"))
+					.isPresent();
+			}
 		}
 	}
 
@@ -78,9 +85,67 @@ class ConfigNextStartTests {
 			.withACL(Collections.singletonList(new ACL(Perms.ADMIN, Ids.ANYONE_ID_UNSAFE)))
 			.forPath("/roster/config/closed");
 		operator.write("limit.number=3");
-		operator.write("shop.fares.a=1", "shop.price=x");
+		try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
+			operator.push("shop.fares.a=1", "shop.price=x");
+			try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+				assertThat(state(fresh)).isEqualTo("0 {}{} 3").isEqualTo(state(running));
+			}
+		}
+	}
+
+	@Test
+	void aStartWithoutAVariableFailsIfARunningInstanceUsesTheStep() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "variable", true);
+		operator.write("database.url=retired", "mail.key=old");
+		operator.write("database.url=live", "mail.key=${MAIL_SECRET}");
+		try (ConfigurableApplicationContext running = operator.run(Mail.class, "MAIL_SECRET=new")) {
+			assertThat(running.getBean(Mail.class).key).isEqualTo("new");
+			assertThatThrownBy(() -> operator.run(Mail.class).close())
+				.hasMessageContainingAll("mail.key in /config/variable", "MAIL_SECRET", "has accepted them");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "shop.pause", "logging.level.shop" })
+	void theFirstInstanceFailsIfAStepHasAMistypedValue(String key) throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, key.replace('.', '-'), true);
+		operator.write("database.url=live", key + "=5 secs");
+		assertThatThrownBy(() -> operator.run(Beans.class, "limit.number=1").close())
+			.hasMessageContainingAll("refuses " + key, "no running instance");
+	}
+
+	@Test
+	void theFirstInstanceTakesThePredecessorOfASingleBadValue() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "single", true);
+		operator.write("shop.price=2", "limit.number=3");
+		operator.write("shop.price=x");
 		try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
-			assertThat(state(fresh)).isEqualTo("0 {}{} 3");
+			assertThat(state(fresh)).isEqualTo("2 {}{} 3");
+		}
+	}
+
+	@Test
+	void aLazyBeanWithABadValueFailsAndTheGoodValuesStay() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "lazy", true);
+		operator.write("database.url=live", "mail.key=${MAIL_SECRET}");
+		try (ConfigurableApplicationContext fresh = operator.run(LazyMail.class)) {
+			assertThatThrownBy(() -> fresh.getBean(LazyMail.class)).hasStackTraceContaining("MAIL_SECRET");
+			assertThat(fresh.getEnvironment().getProperty("database.url")).isEqualTo("live");
+		}
+	}
+
+	@Test
+	void emptiedValuesGiveTheDefaultsWithAndWithoutARestart() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "emptied", true);
+		operator.write("limit.number=1", "shop.seats=9", "shop.pause=9s");
+		try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
+			operator.push("shop.seats=", "shop.pause=");
+			try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+				for (Shop shop : List.of(running.getBean(Shop.class), fresh.getBean(Shop.class))) {
+					assertThat(shop.seats).isEqualTo(4);
+					assertThat(shop.pause).hasSeconds(1);
+				}
+			}
 		}
 	}
 
@@ -157,6 +222,18 @@ class ConfigNextStartTests {
 
 	}
 
+	static class Mail {
+
+		@Value("${mail.key:none}")
+		String key;
+
+	}
+
+	@Lazy
+	static class LazyMail extends Mail {
+
+	}
+
 	@ConfigurationProperties("early")
 	record Early(int number) {
 	}
@@ -166,12 +243,24 @@ class ConfigNextStartTests {
 
 		private int price;
 
+		private Integer seats = 4;
+
+		private Duration pause = Duration.ofSeconds(1);
+
 		private Map<String, Integer> fares = new LinkedHashMap<>();
 
 		private final Map<String, Integer> zones = new LinkedHashMap<>();
 
 		public Map<String, Integer> getZones() {
 			return this.zones;
+		}
+
+		public void setSeats(Integer seats) {
+			this.seats = seats;
+		}
+
+		public void setPause(Duration pause) {
+			this.pause = pause;
 		}
 
 		public void setPrice(int price) {

@@ -41,6 +41,7 @@ import org.springframework.util.Assert;
 import org.springframework.validation.annotation.Validated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
@@ -159,18 +160,13 @@ class ConfigRefusalTests {
 
 	/** A constructor names no value, and reports one defect at a time. */
 	@Test
-	void aBeanThatFailsWithSeveralValuesTakesNoneAndSaysWhy(CapturedOutput output) throws Exception {
+	void aBeanThatFailsWithSeveralValuesFailsTheStartAndSaysWhy() throws Exception {
 		write("constructor", "fare.day", "-1");
 		write("constructor", "fare.night", "-2");
 		write("constructor", "fare.label", "new");
 		write("constructor", "ride.label", "new");
-		try (ConfigurableApplicationContext context = run("constructor")) {
-			assertThat(context.getBean(FareProperties.class))
-				.isEqualTo(new FareProperties(1, 2, null, null, List.of(), "old"));
-			assertThat(state(context)).startsWith("new");
-			assertThat(output)
-				.containsPattern("refuses fare.label in /config/constructor: bean .* fails: no negative fare by day");
-		}
+		assertThatThrownBy(() -> run("constructor").close()).rootCause()
+			.hasMessageContainingAll("fare.day in /config/constructor", "fails: no negative fare by day");
 	}
 
 	@Test
@@ -187,16 +183,13 @@ class ConfigRefusalTests {
 	}
 
 	@Test
-	void anApplicationThatRefusesHundredsOfValuesStarts() throws Exception {
+	void anApplicationThatRefusesHundredsOfValuesFailsWithAShortMessage() throws Exception {
 		for (int i = 0; i < 300; i++) {
 			write("hundreds", "price.of[bad" + i + "]", "-1");
 			write("hundreds", "price.of[good" + i + "]", "1");
 		}
-		assertTimeout(Duration.ofSeconds(30), () -> {
-			try (ConfigurableApplicationContext context = run("hundreds")) {
-				assertThat(context.getBean(PriceProperties.class).of()).doesNotContainValue(-1);
-			}
-		});
+		assertTimeout(Duration.ofSeconds(30), () -> assertThatThrownBy(() -> run("hundreds").close()).rootCause()
+			.hasMessageContainingAll("and 595 more", "no negative price"));
 	}
 
 	/** registry-server creates the parent, maybe after the application has started. */

@@ -158,9 +158,16 @@ class ConfigTableTests {
 	@ValueSource(booleans = { false, true })
 	void atTheNextStart(boolean good) throws Exception {
 		ConfigOperator next = new ConfigOperator(ensemble, client, "next-" + good);
-		next.write(ways().map((way) -> way.key() + "=" + (good ? way.good() : way.bad())).toArray(String[]::new));
-		next.write("checked.label=newer");
-		try (ConfigurableApplicationContext started = next.run(ConfigBeans.class, OWN)) {
+		ConfigurableApplicationContext previous = next.run(ConfigBeans.class, OWN);
+		ConfigurableApplicationContext started;
+		try (previous) {
+			next.push(ways().map((way) -> way.key() + "=" + (good ? way.good() : way.bad())).toArray(String[]::new));
+			next.push("checked.label=newer");
+			running.getBean(LoggingSystem.class).setLogLevel("of.Table", null);
+			started = next.run(ConfigBeans.class, OWN);
+		}
+		try (started) {
+			await().until(() -> next.report().isObject());
 			for (Way way : ways().toList()) {
 				assertThat(all(started)).containsEntry(way.key(), good ? way.good() : way.own());
 				assertThat(next.shown(way.key())).as(way.key()).startsWith(good ? "in use" : "refused");
