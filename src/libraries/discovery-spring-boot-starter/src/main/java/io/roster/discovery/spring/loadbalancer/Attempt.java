@@ -93,6 +93,12 @@ public final class Attempt implements AutoCloseable {
 	volatile boolean directExchange;
 
 	/**
+	 * Whether the adapter cannot observe the exchange, so that the load balancer's
+	 * completion callback reports it.
+	 */
+	volatile boolean reportedOnCompletion;
+
+	/**
 	 * Whether a gateway is waiting for the request body from its own caller. A timeout in
 	 * this state does not count against the instance.
 	 */
@@ -515,17 +521,22 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the attempt when the client's call completes. Without an adapter, records the
-	 * failure or else the status for the instance.
+	 * Ends the attempt when the client's call completes. Without an adapter, or if
+	 * {@link #reportedOnCompletion}, records the failure or else the status for the
+	 * instance.
 	 * <p>
-	 * The outcome is unknown instead if there is an adapter, or the cause is an unwrapped
-	 * {@link TimeoutException}. Such a result comes from an interceptor: an adapter has
-	 * already reported the exchange, and HTTP libraries wrap their timeouts.
+	 * The outcome is unknown instead with any other adapter, or if the cause is an
+	 * unwrapped {@link TimeoutException}. Such a result comes from an interceptor: an
+	 * adapter has already reported the exchange, and HTTP libraries wrap their timeouts.
 	 */
 	void recordCompletion(int status, @Nullable Throwable cause) {
-		if (this.attempts != null || cause instanceof TimeoutException) {
+		boolean reportedByAdapter = hasAdapter() && !this.reportedOnCompletion;
+		if (reportedByAdapter || cause instanceof TimeoutException) {
 			String tag = (cause != null) ? "failed" : "answered";
 			end(tag, cause, AttemptOutcome.UNKNOWN);
+		}
+		else if (cause != null && this.reportedOnCompletion) {
+			recordFailureOfUnknownOrigin(cause);
 		}
 		else if (cause != null) {
 			recordFailure(cause);

@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import feign.Client;
 import feign.Request;
@@ -19,10 +21,9 @@ import feign.Response;
 import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -34,6 +35,7 @@ import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequest
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.util.ClassUtils;
 
 /**
  * The {@link Failover} adapter for OpenFeign.
@@ -63,10 +65,10 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * with the given client.
 	 * @param ownTls whether the client may have the application's own TLS settings
 	 */
-	private FailoverFeignClient(Client client, boolean ownTls, BeanFactory beans) {
+	private FailoverFeignClient(Client client, boolean ownTls, List<LoadBalancerFeignRequestTransformer> transformers,
+			BeanFactory beans) {
 		super((request, options) -> exchange(client, ownTls, request, options), beans.getBean(LoadBalancerClient.class),
-				beans.getBean(LoadBalancerClientFactory.class),
-				beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList());
+				beans.getBean(LoadBalancerClientFactory.class), transformers);
 		this.client = client;
 		this.failover = beans.getBean(Failover.class);
 		this.lane = beans.getBean(CurrentLane.class);
@@ -92,8 +94,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		Request.Options balanced = withDefaultConnectTimeout(options);
 		String service = URI.create(request.url()).getHost();
 		Attempt first = this.failover.firstAttempt(HttpMethod.valueOf(request.httpMethod().name()), null);
-		return this.failover.send(service, first, (attempt) -> super.execute(withCurrentLane(request), balanced),
-				Response::close);
+		return this.failover.send(service, first,
+				(attempt) -> super.execute(withCurrentLane(request, this.lane), balanced), Response::close);
 	}
 
 	/**
@@ -112,8 +114,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 * Returns the request with the current lane, if any, in its baggage header. A lane
 	 * that the header already names is kept.
 	 */
-	private Request withCurrentLane(Request request) {
-		String current = this.lane.get();
+	static Request withCurrentLane(Request request, CurrentLane lane) {
+		String current = lane.get();
 		if (current == null) {
 			return request;
 		}
@@ -251,27 +253,24 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	 */
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
-		private static final Logger logger = LoggerFactory.getLogger(FailoverFeignClient.class);
-
 		/**
 		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient}
 		 * or {@link RetryableFeignBlockingLoadBalancerClient}. The replacement uses the
 		 * same delegate. Returns all other beans unchanged. A subclass or an AOP proxy of
-		 * these clients would lose its overrides or its advice, so it is kept with a
-		 * warning.
+		 * these clients would lose its overrides or its advice, so it gets a
+		 * {@link FailoverFeignAdvice} instead.
 		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
 			if (bean.getClass() == RetryableFeignBlockingLoadBalancerClient.class) {
-				return createFailoverClient(((RetryableFeignBlockingLoadBalancerClient) bean).getDelegate(), name);
+				return createFailoverClient(bean, ((RetryableFeignBlockingLoadBalancerClient) bean).getDelegate(),
+						name);
 			}
 			if (bean.getClass() == FeignBlockingLoadBalancerClient.class) {
-				return createFailoverClient(((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
+				return createFailoverClient(bean, ((FeignBlockingLoadBalancerClient) bean).getDelegate(), name);
 			}
 			if (bean instanceof Client && isLoadBalancing(AopUtils.getTargetClass(bean))) {
-				logger.warn("The Feign client '{}' is a subclass or has AOP advice, so Roster leaves it unchanged. "
-						+ "Its calls have no failover by Roster, and do not forward lanes. "
-						+ "To get both, move your code into a RequestInterceptor or a Capability", name);
+				return FailoverFeignAdvice.applyTo(bean, name, this.beans);
 			}
 			return bean;
 		}
@@ -289,14 +288,39 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		 * Wraps a client for failover. Assumes custom TLS settings unless Spring Cloud
 		 * has defined the named bean.
 		 */
-		private FailoverFeignClient createFailoverClient(Client client, String name) {
+		private FailoverFeignClient createFailoverClient(Object original, Client client, String name) {
 			String factoryBeanName = null;
 			if (this.beans.containsBeanDefinition(name)) {
 				factoryBeanName = this.beans.getBeanDefinition(name).getFactoryBeanName();
 			}
 			boolean definedBySpringCloud = factoryBeanName != null
 					&& factoryBeanName.startsWith("org.springframework.cloud.");
-			return new FailoverFeignClient(client, !definedBySpringCloud, this.beans);
+			return new FailoverFeignClient(client, !definedBySpringCloud, transformers(original), this.beans);
+		}
+
+		/**
+		 * Returns the client's own transformers, followed by the beans of other classes.
+		 * An application may have passed a second instance of a bean's class to the
+		 * client.
+		 */
+		private List<LoadBalancerFeignRequestTransformer> transformers(Object original) {
+			List<LoadBalancerFeignRequestTransformer> own = readTransformers(original);
+			Set<Class<?>> ownClasses = own.stream().map(ClassUtils::getUserClass).collect(Collectors.toSet());
+			Stream<LoadBalancerFeignRequestTransformer> others = this.beans
+				.getBeanProvider(LoadBalancerFeignRequestTransformer.class)
+				.orderedStream()
+				.filter((bean) -> !ownClasses.contains(ClassUtils.getUserClass(bean)));
+			return Stream.concat(own.stream(), others).toList();
+		}
+
+		// Spring Cloud has no getter, and a native image may hide the field.
+		private static List<LoadBalancerFeignRequestTransformer> readTransformers(Object client) {
+			DirectFieldAccessor fields = new DirectFieldAccessor(client);
+			if (fields.isReadableProperty("transformers")
+					&& fields.getPropertyValue("transformers") instanceof List<?> transformers) {
+				return transformers.stream().map(LoadBalancerFeignRequestTransformer.class::cast).toList();
+			}
+			return List.of();
 		}
 
 	}

@@ -69,7 +69,7 @@ public final class SubclassProxies {
 	 * {@code Object}. Such a method would run on the proxy, whose fields are not
 	 * initialized.
 	 */
-	private static boolean hasFinalMethod(Class<?> type) {
+	public static boolean hasFinalMethod(Class<?> type) {
 		return Stream.of(type.getMethods())
 			.filter((method) -> method.getDeclaringClass() != Object.class)
 			.anyMatch((method) -> Modifier.isFinal(method.getModifiers()));

@@ -18,23 +18,18 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
-import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
 import org.springframework.cloud.client.loadbalancer.RequestData;
@@ -49,7 +44,6 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
-import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -162,31 +156,11 @@ class ApplicationBeansTests {
 	}
 
 	@Test
-	void aSubclassOfTheRetryingFeignClientIsKept() {
-		Client delegate = ((FeignBlockingLoadBalancerClient) context.getBean(Client.class)).getDelegate();
-		LoadBalancedRetryFactory retries = new LoadBalancedRetryFactory() {
-		};
-		Client subclass = new RetryableFeignBlockingLoadBalancerClient(delegate,
-				context.getBean(LoadBalancerClient.class), retries, context.getBean(LoadBalancerClientFactory.class),
-				List.of()) {
-		};
-		assertThat(context.getAutowireCapableBeanFactory().initializeBean(subclass, "ownClient")).isSameAs(subclass);
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	@ExtendWith(OutputCaptureExtension.class)
-	void anAdvisedFeignClientIsKeptWithAWarning(boolean proxyTargetClass, CapturedOutput log) {
-		Client delegate = ((FeignBlockingLoadBalancerClient) context.getBean(Client.class)).getDelegate();
-		LoadBalancedRetryFactory retries = new LoadBalancedRetryFactory() {
-		};
-		ProxyFactory factory = new ProxyFactory(
-				new RetryableFeignBlockingLoadBalancerClient(delegate, context.getBean(LoadBalancerClient.class),
-						retries, context.getBean(LoadBalancerClientFactory.class), List.of()));
-		factory.setProxyTargetClass(proxyTargetClass);
-		Object proxy = factory.getProxy();
-		assertThat(context.getAutowireCapableBeanFactory().initializeBean(proxy, "advised")).isSameAs(proxy);
-		assertThat(log).contains("The Feign client 'advised'", "no failover");
+	void aSingletonThatIsRegisteredAfterTheFirstLookupIsFound() {
+		LoadBalancerClientFactory factory = context.getBean(LoadBalancerClientFactory.class);
+		assertThat(factory.getInstances("late", URI.class)).isEmpty();
+		context.getBeanFactory().registerSingleton("lateUri", URI.create("late"));
+		assertThat(factory.getInstances("late", URI.class)).containsOnlyKeys("lateUri");
 	}
 
 	@Test
