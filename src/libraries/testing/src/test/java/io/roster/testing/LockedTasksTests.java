@@ -47,7 +47,6 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /** Locked tasks beside other tasks, and during an outage of the lock service. */
@@ -213,10 +212,22 @@ class LockedTasksTests {
 	}
 
 	@Test
-	void aKeepAtLeastThatTheLockServiceRejectsFailsTheStart() throws InterruptedException {
+	void aKeepAtLeastThatTheLockServiceRejectsIsLoggedAtTheStart(CapturedOutput output) throws InterruptedException {
 		assertThat(LeaseLimit.findViolation(this.locks, Duration.ofHours(24))).isEmpty();
-		assertThatIllegalStateException().isThrownBy(() -> start(KeptForDays.class))
-			.withMessageContaining("KeptForDays.work cannot work: keepAtLeast is too long");
+		start(KeptForDays.class);
+		assertThat(output).contains("KeptForDays.work cannot work: keepAtLeast is too long");
+	}
+
+	@Test
+	void aForeignHolderOfTheClaimsLockIsIgnoredAndKeepsItsLease() throws InterruptedException {
+		try (HeldLock foreign = this.locks.acquire(this.name, this.locks.defaults().withMode(Mode.SHARED))) {
+			try (LockClient claimant = LockClient.builder().url(this.url).build()) {
+				assertThat(TaskClaims.claim(claimant, this.name, START)).isTrue();
+				assertThat(TaskClaims.claim(claimant, this.name, START)).isFalse();
+			}
+			foreign.extend(Duration.ofMinutes(1));
+			assertThat(foreign.isHeld()).isTrue();
+		}
 	}
 
 	@Test

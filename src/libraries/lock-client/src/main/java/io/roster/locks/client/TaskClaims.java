@@ -2,6 +2,7 @@ package io.roster.locks.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -226,8 +227,9 @@ public final class TaskClaims {
 				throw response.toException();
 			}
 			// A claim that was added or removed during the request may have no owner.
-			List<Json> claims = response.body().field("holders").elements();
-			if (!claims.isEmpty() && claims.stream().allMatch((claim) -> claim.has("owner"))) {
+			List<Json> holders = response.body().field("holders").elements();
+			List<Json> claims = holders.stream().filter(TaskClaims::isClaim).toList();
+			if (!claims.isEmpty() && holders.stream().allMatch((holder) -> holder.has("owner"))) {
 				return claims;
 			}
 		}
@@ -242,6 +244,17 @@ public final class TaskClaims {
 	private static CompletableFuture<ServiceResponse> send(LockClient client, String method, String path, String body) {
 		Request request = new Request(method, path, body, WAIT.plus(client.answerTimeout()));
 		return client.replicas().send(() -> request, client.now() + WAIT.plus(client.patience()).toNanos());
+	}
+
+	private static boolean isClaim(Json holder) {
+		try {
+			Instant unused = dueOf(holder);
+			return true;
+		}
+		catch (DateTimeParseException ex) {
+			// Another program shares the lock. Its lease must neither win nor be removed.
+			return false;
+		}
 	}
 
 	/**

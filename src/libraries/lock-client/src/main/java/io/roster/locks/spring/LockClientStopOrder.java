@@ -9,11 +9,14 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.withlock.RunningCalls;
 import io.roster.locks.spring.withlock.WithLockUsage;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
@@ -26,8 +29,11 @@ import org.springframework.context.event.ContextClosedEvent;
  * would be destroyed before beans whose destroy methods still submit tasks. Therefore the
  * first executor and all beans created after it are registered as dependents, in the
  * order in which Spring would destroy them.
+ * <p>
+ * Other executors interrupt or abandon their tasks. So the last lifecycle phase waits for
+ * running {@link WithLock} methods, while the beans that they use still exist.
  */
-final class LockClientStopOrder implements ApplicationListener<ContextClosedEvent> {
+final class LockClientStopOrder implements ApplicationListener<ContextClosedEvent>, SmartLifecycle {
 
 	/**
 	 * The beans that depend on the client even if the application never acquires a lock.
@@ -40,6 +46,8 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 	private final ConfigurableListableBeanFactory beans;
 
 	private final WithLockUsage usage;
+
+	private volatile @Nullable RunningCalls callsToAwait;
 
 	LockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
 		this.context = context;
@@ -61,7 +69,7 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 		// Create the bean now: a queued task may make the first locked call at a time
 		// when Spring no longer creates beans.
 		String callsBeanName = resolveAlias("rosterWithLockCalls");
-		this.beans.getBean(callsBeanName);
+		this.callsToAwait = this.beans.getBean(callsBeanName, RunningCalls.class);
 		Set<String> neededByClient = new HashSet<>();
 		addWithDependencies(callsBeanName, neededByClient);
 		for (String name : singletonsBackToFirstExecutor()) {
@@ -78,6 +86,30 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 	@Override
 	public boolean supportsAsyncExecution() {
 		return false;
+	}
+
+	@Override
+	public void start() {
+		// Runs only once the context is closing, so that a pause does not wait.
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.callsToAwait != null;
+	}
+
+	@Override
+	public void stop() {
+		RunningCalls calls = this.callsToAwait;
+		this.callsToAwait = null;
+		if (calls != null) {
+			calls.awaitReleases();
+		}
+	}
+
+	@Override
+	public int getPhase() {
+		return Integer.MIN_VALUE;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import io.roster.locks.client.LockClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -36,6 +37,12 @@ public final class LockRegistryAutoConfiguration {
 	RosterLockRegistry rosterLockRegistry(LockClient client) {
 		log.info("Spring Integration's LockRegistry uses Roster's lock service");
 		return new RosterLockRegistry(client);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(name = "rosterLockRegistryWarning")
+	OtherLockStoreWarning rosterLockRegistryWarning(ConfigurableListableBeanFactory beans) {
+		return new OtherLockStoreWarning(LockRegistry.class, RosterLockRegistry.class, beans);
 	}
 
 }

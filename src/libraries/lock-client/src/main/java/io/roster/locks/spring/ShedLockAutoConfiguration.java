@@ -6,6 +6,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -39,6 +40,11 @@ public final class ShedLockAutoConfiguration {
 	RosterLockProvider rosterLockProvider(LockClient client) {
 		log.info("ShedLock's LockProvider uses Roster's lock service");
 		return new RosterLockProvider(client);
+	}
+
+	@Bean
+	OtherLockStoreWarning rosterLockProviderWarning(ConfigurableListableBeanFactory beans) {
+		return new OtherLockStoreWarning(LockProvider.class, RosterLockProvider.class, beans);
 	}
 
 }

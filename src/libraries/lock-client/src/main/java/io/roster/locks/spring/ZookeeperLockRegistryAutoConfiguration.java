@@ -4,6 +4,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -47,6 +48,11 @@ public final class ZookeeperLockRegistryAutoConfiguration {
 			ApplicationContext context) {
 		log.info("Spring Integration's LockRegistry uses ZooKeeper");
 		return new HoldingZookeeperLockRegistry(client, properties.root(), new LockEventPublisher(context)::publish);
+	}
+
+	@Bean
+	OtherLockStoreWarning rosterLockRegistryWarning(ConfigurableListableBeanFactory beans) {
+		return new OtherLockStoreWarning(LockRegistry.class, ZookeeperLockRegistry.class, beans);
 	}
 
 }

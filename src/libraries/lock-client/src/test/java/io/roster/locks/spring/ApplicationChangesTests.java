@@ -4,18 +4,24 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.ScriptedReplica;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -33,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 /** The lock client leaves alone what does not use it. */
+@ExtendWith(OutputCaptureExtension.class)
 class ApplicationChangesTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -56,13 +63,51 @@ class ApplicationChangesTests {
 	}
 
 	@Test
-	void theLockStoreOfAnotherLibraryStays() {
+	void theLockStoreOfAnotherLibraryStaysWithAWarning(CapturedOutput log) {
 		this.runner
 			.withConfiguration(AutoConfigurations.of(ShedLockAutoConfiguration.class, VendorAutoConfiguration.class))
 			.run((context) -> {
 				assertThat(context).getBeanNames(LockProvider.class).containsExactly("vendorProvider");
 				assertThat(context).getBeanNames(LockRegistry.class).containsExactly("vendorRegistry");
 			});
+		String vendor = VendorAutoConfiguration.class.getName();
+		assertThat(log).contains("'vendorProvider' of " + vendor + " is used instead of Roster's RosterLockProvider",
+				"'vendorRegistry' of " + vendor + " is used instead of Roster's RosterLockRegistry");
+	}
+
+	@Test
+	void theLockStoreOfRosterOrOfTheApplicationGetsNoWarning(CapturedOutput log) {
+		ApplicationContextRunner all = this.runner
+			.withConfiguration(AutoConfigurations.of(ShedLockAutoConfiguration.class));
+		all.run((context) -> assertThat(context).hasBean("rosterLockProvider"));
+		all.withUserConfiguration(OwnPackage.class, VendorAutoConfiguration.class)
+			.run((context) -> assertThat(context).hasBean("vendorProvider"));
+		assertThat(log).doesNotContain("is used instead");
+	}
+
+	@Test
+	void lockedWorkEndsBeforeItsExecutorIsDestroyed() {
+		Thread closing = Thread.currentThread();
+		ExecutorService executor = Executors.newSingleThreadExecutor();
+		try (ScriptedReplica replica = new ScriptedReplica(ScriptedReplica.holds("7"))) {
+			this.runner.withPropertyValues("roster.locks.client.urls=" + replica.url())
+				.withBean(ExecutorService.class, () -> executor,
+						(definition) -> definition.setDestroyMethodName("shutdownNow"))
+				.withBean(LockedWork.class)
+				.run((context) -> {
+					LockedWork work = context.getBean(LockedWork.class);
+					CompletableFuture<Boolean> started = new CompletableFuture<>();
+					Future<?> task = executor.submit(() -> work.run(() -> {
+						started.complete(true);
+						await().atMost(BOUND)
+							.until(() -> Arrays.toString(closing.getStackTrace()).contains("RunningCalls"));
+						assertThat(executor.isShutdown()).isFalse();
+					}));
+					assertThat(started).succeedsWithin(BOUND);
+					context.close();
+					assertThat(task).succeedsWithin(BOUND);
+				});
+		}
 	}
 
 	@Test
@@ -154,6 +199,20 @@ class ApplicationChangesTests {
 		@WithLock("a")
 		public void run() {
 		}
+
+	}
+
+	static class LockedWork {
+
+		@WithLock("a")
+		public void run(Runnable work) {
+			work.run();
+		}
+
+	}
+
+	@AutoConfigurationPackage
+	static class OwnPackage {
 
 	}
 

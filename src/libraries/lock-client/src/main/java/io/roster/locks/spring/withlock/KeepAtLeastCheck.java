@@ -24,10 +24,8 @@ final class KeepAtLeastCheck {
 	}
 
 	/**
-	 * Validates the method's {@code keepAtLeast} value. Calls the lock service only if
-	 * the value exceeds the default limit of 24 hours.
-	 * @throws IllegalStateException if the lock service reports that the value is too
-	 * long
+	 * Logs an error if the lock service rejects the method's {@code keepAtLeast} value.
+	 * Calls the lock service only if the value exceeds the default limit of 24 hours.
 	 */
 	static void check(LockedMethod method, BeanFactory beans) {
 		if (method.keepAtLeast().compareTo(DEFAULT_MAX_TTL) <= 0) {
@@ -35,8 +33,8 @@ final class KeepAtLeastCheck {
 		}
 		Optional<String> violation = findViolation(method, beans);
 		if (violation.isPresent()) {
-			throw new IllegalStateException("@WithLock on " + method + " cannot work: keepAtLeast is too long ("
-					+ violation.get() + "). Shorten it, or raise roster.locks.max-ttl in the lock service");
+			log.error("@WithLock on {} cannot work: keepAtLeast is too long ({}). "
+					+ "Shorten it, or raise roster.locks.max-ttl in the lock service", method, violation.get());
 		}
 	}
 

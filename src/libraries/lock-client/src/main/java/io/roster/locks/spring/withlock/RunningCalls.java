@@ -38,18 +38,24 @@ public final class RunningCalls implements AutoCloseable {
 	}
 
 	/**
-	 * Waits up to ten seconds for the tracked locks to be released. For each remaining
-	 * lock, logs a warning and keeps the lock for its TTL, so that closing the client
-	 * does not free it.
+	 * Waits up to ten seconds for the tracked locks to be released.
 	 */
-	@Override
-	public void close() {
+	public void awaitReleases() {
 		CompletableFuture<?>[] releases = this.heldLocks.stream()
 			.map((countedLock) -> countedLock.ended)
 			.toArray(CompletableFuture<?>[]::new);
 		CompletableFuture.allOf(releases)
 			.completeOnTimeout(null, SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
+	}
+
+	/**
+	 * Waits as {@link #awaitReleases} does. For each remaining lock, logs a warning and
+	 * keeps the lock for its TTL, so that closing the client does not free it.
+	 */
+	@Override
+	public void close() {
+		awaitReleases();
 		for (CountedLock countedLock : this.heldLocks) {
 			log.warn("The application is stopping while work under lock {} is still running. The lock is kept for {}",
 					countedLock.lock.lock(), countedLock.lock.ttl());
