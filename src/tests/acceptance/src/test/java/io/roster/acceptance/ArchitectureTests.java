@@ -80,6 +80,7 @@ class ArchitectureTests {
 			entry("config.spring.Injections", "finds the placeholders in the annotations of a user's bean"),
 			entry("config.spring.Rebinder", "finds out whether a user's bean holds threads or connections"),
 			entry("discovery.spring.loadbalancer.ClientPair", "repeats a user's calls of setters on a second client"),
+			entry("discovery.spring.loadbalancer.FailoverFeignClient", "reads transformers that have no getter"),
 			entry("discovery.spring.proxy.SubclassProxies", "checks that a class has a constructor for a subclass"),
 			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),
 			entry("ensemble.EpochMigration", "repairs the epoch files that earlier releases have changed"),

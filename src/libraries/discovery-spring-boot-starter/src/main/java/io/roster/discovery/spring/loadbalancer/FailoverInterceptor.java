@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 
 import io.roster.discovery.lane.Baggage;
+import io.roster.discovery.spring.failover.RequestWithHeaders;
 import io.roster.discovery.spring.lane.CurrentLane;
 import org.jspecify.annotations.Nullable;
 

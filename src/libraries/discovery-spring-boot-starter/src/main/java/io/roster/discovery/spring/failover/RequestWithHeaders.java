@@ -1,4 +1,4 @@
-package io.roster.discovery.spring.loadbalancer;
+package io.roster.discovery.spring.failover;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
@@ -7,11 +7,11 @@ import org.springframework.http.client.support.HttpRequestWrapper;
 /**
  * {@link HttpRequestWrapper} that replaces the headers of a request.
  */
-final class RequestWithHeaders extends HttpRequestWrapper {
+public final class RequestWithHeaders extends HttpRequestWrapper {
 
 	private final HttpHeaders headers;
 
-	RequestWithHeaders(HttpRequest request, HttpHeaders headers) {
+	public RequestWithHeaders(HttpRequest request, HttpHeaders headers) {
 		super(request);
 		this.headers = headers;
 	}
