@@ -1,6 +1,7 @@
 package io.roster.entitytests;
 
 import java.io.Serializable;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +63,26 @@ abstract class Article {
 		void decode() {
 			this.name = this.name.toLowerCase(Locale.ROOT);
 		}
+
+	}
+
+	@Entity(name = "Derived")
+	static class Derived extends Article {
+
+		transient boolean available;
+
+		@PostLoad
+		void derive() {
+			this.available = this.stock > 0;
+		}
+
+	}
+
+	@Entity(name = "Priced")
+	static class Priced extends Article {
+
+		@Column(columnDefinition = "numeric")
+		BigDecimal price = new BigDecimal("0.40");
 
 	}
 

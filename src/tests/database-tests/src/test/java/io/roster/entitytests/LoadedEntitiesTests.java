@@ -1,6 +1,8 @@
 package io.roster.entitytests;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mybatis.spring.SqlSessionFactoryBean;
 import org.mybatis.spring.SqlSessionTemplate;
 
@@ -124,7 +128,7 @@ class LoadedEntitiesTests {
 	@Test
 	void aConflictWithUnsavedChangesNamesTheEntity() {
 		withOutdatedPurchase((purchase) -> {
-			purchase.label.receipt = 7;
+			purchase.total = 7;
 			assertThatThrownBy(() -> locked(() -> purchase().total++)).isInstanceOf(ConcurrencyFailureException.class)
 				.hasMessageContaining("Purchase 1 is older than the lock");
 		});
@@ -135,6 +139,8 @@ class LoadedEntitiesTests {
 	void anUnchangedEmbeddableSurvivesARefresh() {
 		withOutdatedPurchase((purchase) -> {
 			Purchase.Label label = purchase.label;
+			Hibernate.initialize(purchase.tags);
+			this.store.asOtherWriter(() -> purchase().tags.add(1L));
 			locked(this::purchase);
 			this.store.inTransaction(() -> label.receipt = 7);
 		});
@@ -145,6 +151,7 @@ class LoadedEntitiesTests {
 	void aChangeOfAReplacedCollectionFails() {
 		withOutdatedPurchase((purchase) -> {
 			Purchase.Item item = purchase.items.get(0);
+			this.store.jdbc.update("update purchase_items set reserved = 2");
 			locked(this::purchase);
 			assertThat(Hibernate.isInitialized(purchase.items)).isTrue();
 			assertThatThrownBy(() -> this.store.inTransaction(() -> item.reserved = 1))
@@ -207,10 +214,11 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void anAssociationToAnOutdatedEntityWarns(CapturedOutput output) {
+	void anAssociationToAConflictingEntityWarns(CapturedOutput output) {
 		withOutdatedPurchase((purchase) -> {
+			purchase.total = 7;
 			this.store.methods.navigate(() -> this.store.entities.find(Purchase.Line.class, 1L));
-			assertThat(purchase.total).isZero();
+			assertThat(purchase.total).isEqualTo(7);
 		});
 		assertThat(output).contains("Methods.navigate may have used", "an association leads to");
 	}
@@ -251,6 +259,7 @@ class LoadedEntitiesTests {
 			article.stock++;
 			this.store.methods.locked(article, NOTHING);
 			assertThat(this.store.number("select stock + views from dynamic where id = " + article.id)).isEqualTo(6);
+			this.store.jdbc.update("update dynamic set views = 9 where id = ?", article.id);
 			article.views++;
 			assertThatThrownBy(() -> this.store.methods.locked(article, NOTHING))
 				.isInstanceOf(ConcurrencyFailureException.class);
@@ -329,6 +338,10 @@ class LoadedEntitiesTests {
 			this.store.entities.unwrap(Session.class).enableFilter("available");
 			this.store.methods.locked(bundle, NOTHING);
 			this.store.jdbc.update("update bundle set stock = 1");
+			this.store.methods.locked(bundle, () -> assertThat(bundle.parts).isEmpty());
+			assertThat(bundle.stock).isOne();
+			this.store.jdbc.update("update bundle set stock = 2");
+			this.store.jdbc.update("update dynamic set stock = 1 where parts_id = ?", bundle.id);
 			assertThatThrownBy(() -> this.store.methods.locked(bundle, () -> assertThat(bundle.parts).isEmpty()))
 				.isInstanceOf(ConcurrencyFailureException.class);
 		});
@@ -359,6 +372,181 @@ class LoadedEntitiesTests {
 			this.store.methods.locked(kit, NOTHING);
 			assertThat(kit.parts).extracting((part) -> part.id).containsExactlyInAnyOrder(pen.id, ink.id, ink.id);
 		});
+	}
+
+	@Test
+	void changesOfDifferentColumnsAreBothSaved() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.label.receipt = 7;
+			locked(() -> purchase().total++);
+		});
+		assertThat(purchase().total).isEqualTo(2);
+		assertThat(purchase().label.receipt).isEqualTo(7);
+	}
+
+	@Test
+	void anUpdatedColumnIsNotWrittenBack() {
+		withOutdatedPurchase((purchase) -> {
+			locked(this::purchase);
+			this.store.jdbc.update("update purchase set total = 5");
+			this.store.inTransaction(NOTHING);
+		});
+		assertThat(purchase().total).isEqualTo(5);
+	}
+
+	@Test
+	void aChangedChildDoesNotPreventTheUpdateOfItsParent() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.firstLine().quantity = 3;
+			locked(() -> purchase().total++);
+		});
+		assertThat(this.store.number("select total + quantity from purchase, line")).isEqualTo(5);
+	}
+
+	@Test
+	void anEntityBehindAnAssociationIsCurrent() {
+		withOutdatedPurchase(
+				(purchase) -> locked(() -> this.store.entities.find(Purchase.Line.class, 1L).purchase.total++));
+		assertThat(purchase().total).isEqualTo(2);
+	}
+
+	@Test
+	void theSameTextOnBothSidesIsNoConflict() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.code = "paid";
+			this.store.asOtherWriter(() -> purchase().code = "paid");
+			locked(() -> purchase().total++);
+		});
+		assertThat(purchase().total).isEqualTo(2);
+	}
+
+	@Test
+	void theSameIncrementOnBothSidesFailsIfAnotherColumnDiffers() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.total++;
+			this.store.asOtherWriter(() -> purchase().code = "paid");
+			assertThatThrownBy(() -> locked(this::purchase)).isInstanceOf(ConcurrencyFailureException.class);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void ownSqlAndNewChildrenInOneTransactionAreNoConflict(boolean loadsChildren) {
+		this.store.inTransaction(() -> LongStream.of(2, 3).forEach((lineId) -> locked(() -> {
+			Purchase.Line line = new Purchase.Line();
+			line.id = lineId;
+			line.purchase = purchase();
+			if (loadsChildren) {
+				Hibernate.initialize(line.purchase.lines);
+			}
+			this.store.entities.persist(line);
+			this.store.entities.flush();
+			this.store.jdbc.update("update purchase set total = total + 1");
+		})));
+		assertThat(purchase().total).isEqualTo(2);
+	}
+
+	@Test
+	void aChangeOfAReplacedEmbeddableFails() {
+		this.store.inRequest(() -> {
+			Purchase.Label label = purchase().label;
+			this.store.asOtherWriter(() -> purchase().label.receipt = 1);
+			locked(() -> assertThat(purchase().label.receipt).isOne());
+			assertThatThrownBy(() -> this.store.inTransaction(() -> label.receipt++))
+				.hasMessageContaining("from its entity again");
+		});
+	}
+
+	@Test
+	void aChangeThatLooksLikeRoundingIsCopiedWithTheOtherColumns() {
+		withLoaded(new Article.Priced(), (article) -> {
+			this.store.jdbc.update("update priced set price = 0, stock = 1");
+			this.store.methods.locked(article, () -> assertThat(article.price).isEqualByComparingTo(BigDecimal.ZERO));
+		});
+	}
+
+	@Test
+	void stateThatPostLoadDerivesIsCurrent() {
+		withLoaded(new Article.Derived(), (article) -> {
+			this.store.jdbc.update("update derived set stock = 1");
+			this.store.methods.locked(article, () -> assertThat(article.available).isTrue());
+		});
+	}
+
+	@Test
+	void aRowThatAnotherWriterHasHiddenIsNotFound() {
+		withLoaded(new Article.Restricted(), (article) -> {
+			this.store.asOtherWriter(() -> find(article).stock = -1);
+			locked(() -> assertThat(find(article)).isNull());
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 1000 })
+	void anOutdatedEntityCostsOneStatementAndNoLazyRows(int lines) {
+		insertLines(lines);
+		withOutdatedPurchase((purchase) -> {
+			this.store.statistics().clear();
+			this.store.methods.locked(purchase, NOTHING);
+			assertThat(purchase.total).isOne();
+			assertThat(this.store.statements()).isOne();
+			assertThat(this.store.statistics().getEntityLoadCount()).as("the purchase and its two wallets")
+				.isEqualTo(3);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 1000 })
+	void aLoadedCollectionIsComparedWithoutTheLazyCollectionsOfOtherEntities(int lines) {
+		insertLines(lines);
+		this.store.save(2);
+		this.store.inRequest(() -> {
+			this.store.find(2).firstLine();
+			List<Purchase> purchases = List.of(purchase(), this.store.find(2));
+			int loaded = this.store.entities.unwrap(Session.class).getStatistics().getEntityCount();
+			this.store.statistics().clear();
+			this.store.methods.locked(purchases, NOTHING);
+			assertThat(this.store.statements()).isEqualTo(2);
+			assertThat(this.store.statistics().getEntityLoadCount()).isEqualTo(loaded);
+		});
+	}
+
+	@Test
+	void thePropertySwitchesTheCheckAndTheAdviceOff() throws IOException {
+		try (Store unchecked = new Store("roster.locks.entity-check.enabled=false")) {
+			assertThat(unchecked.hasRepositoryAdvice()).isFalse();
+			unchecked.save(1);
+			unchecked.inRequest(() -> {
+				Purchase purchase = unchecked.find(1);
+				unchecked.jdbc.update("update purchase set total = 1");
+				unchecked.methods.locked(purchase,
+						() -> assertThat(unchecked.purchases.findByCode("P1").total).isZero());
+			});
+		}
+		assertThat(this.store.hasRepositoryAdvice()).isTrue();
+	}
+
+	@Test
+	void aLinkageErrorOfTheMethodIsNotAttributedToHibernate() {
+		LinkageError error = new NoSuchMethodError();
+		withOutdatedPurchase((purchase) -> assertThatThrownBy(() -> locked(() -> {
+			throw error;
+		})).isSameAs(error));
+	}
+
+	@Test
+	void anAssignedCollectionInAnOutdatedEntityFails() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.tags = new HashSet<>(purchase.tags);
+			this.store.asOtherWriter(() -> purchase().tags.add(1L));
+			assertThatThrownBy(() -> locked(this::purchase)).isInstanceOf(ConcurrencyFailureException.class);
+		});
+		assertThat(this.store.number("select count(*) from purchase_tags")).isOne();
+	}
+
+	private void insertLines(int count) {
+		this.store.jdbc.update(
+				"insert into line (id, quantity, purchase_id) select 10 + n, 0, 1 from generate_series(1, ?) n", count);
 	}
 
 	/** Saves an entity, and runs a request that has loaded it again. */

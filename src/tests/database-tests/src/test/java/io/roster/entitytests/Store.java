@@ -10,6 +10,7 @@ import io.roster.locks.spring.WithLock;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.SessionFactory;
+import org.hibernate.stat.Statistics;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;
@@ -36,40 +37,44 @@ final class Store implements AutoCloseable {
 
 	private final Database database = new Database(Database.Product.POSTGRESQL);
 
-	final ConfigurableApplicationContext context = start(this.database);
+	final ConfigurableApplicationContext context;
 
-	final EntityManager entities = this.context.getBean(EntityManager.class);
+	final EntityManager entities;
 
-	final JdbcTemplate jdbc = this.context.getBean(JdbcTemplate.class);
+	final JdbcTemplate jdbc;
 
-	final Purchases purchases = this.context.getBean(Purchases.class);
+	final Purchases purchases;
 
-	final Methods methods = createMethods();
+	final Methods methods;
 
-	Store() throws IOException {
+	Store(String... properties) throws IOException {
+		this.context = start(this.database, properties);
+		this.entities = this.context.getBean(EntityManager.class);
+		this.jdbc = this.context.getBean(JdbcTemplate.class);
+		this.purchases = this.context.getBean(Purchases.class);
+		assertThat(hasRepositoryAdvice()).isFalse();
+		this.methods = this.context.getBean("methods", Methods.class);
 		assertThat(org.hibernate.Version.getVersionString()).startsWith(System.getProperty("entities.hibernate", "7"));
 		this.jdbc.execute("create table booking (purchase bigint)");
 	}
 
-	private static ConfigurableApplicationContext start(Database database) {
+	private static ConfigurableApplicationContext start(Database database, String... properties) {
 		StandardEnvironment environment = new StandardEnvironment();
 		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
 				"spring.main.banner-mode=off", "spring.datasource.url=" + database.url(),
 				"spring.jpa.hibernate.ddl-auto=create-only",
 				"spring.jpa.properties.hibernate.generate_statistics=true");
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, properties);
 		return new SpringApplicationBuilder(Application.class).environment(environment).run();
 	}
 
-	private Methods createMethods() {
+	boolean hasRepositoryAdvice() {
 		Advised repository = (Advised) this.purchases;
 		// Exception translation may put a second proxy around the repository.
 		if (AopProxyUtils.getSingletonTarget(repository) instanceof Advised inner) {
 			repository = inner;
 		}
-		assertThat(repository.toProxyConfigString()).doesNotContain("RepositoryPostProcessor");
-		Methods created = this.context.getBean("methods", Methods.class);
-		assertThat(repository.toProxyConfigString()).contains("RepositoryPostProcessor");
-		return created;
+		return repository.toProxyConfigString().contains("RepositoryPostProcessor");
 	}
 
 	void deleteAll() {
@@ -103,10 +108,11 @@ final class Store implements AutoCloseable {
 	}
 
 	long statements() {
-		return this.entities.getEntityManagerFactory()
-			.unwrap(SessionFactory.class)
-			.getStatistics()
-			.getPrepareStatementCount();
+		return statistics().getPrepareStatementCount();
+	}
+
+	Statistics statistics() {
+		return this.entities.getEntityManagerFactory().unwrap(SessionFactory.class).getStatistics();
 	}
 
 	void inTransaction(Runnable work) {

@@ -70,7 +70,12 @@ public final class WithLockAutoConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static WithLockPostProcessor rosterWithLockPostProcessor(BeanFactory beans, Environment environment,
 			WithLockUsage usage) {
-		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment), usage);
+		return new WithLockPostProcessor(new LockAnnotation(WithLock.class, beans, environment), usage,
+				checksEntities(environment));
+	}
+
+	private static boolean checksEntities(Environment environment) {
+		return environment.getProperty(EntityCheckProperties.PREFIX + ".enabled", Boolean.class, true);
 	}
 
 	/**
@@ -127,8 +132,12 @@ public final class WithLockAutoConfiguration {
 	 */
 	@Bean
 	@ConditionalOnClass(name = { "org.hibernate.Session", "org.springframework.data.jpa.repository.JpaRepository" })
-	static BeanPostProcessor rosterWithLockRepositoryPostProcessor(WithLockUsage usage) {
-		return new RepositoryPostProcessor(usage::whenFound);
+	static BeanPostProcessor rosterWithLockRepositoryPostProcessor(WithLockUsage usage, Environment environment) {
+		return new RepositoryPostProcessor((addAdvice) -> {
+			if (checksEntities(environment)) {
+				usage.whenFound(addAdvice);
+			}
+		});
 	}
 
 	/**

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import jakarta.persistence.OptimisticLockException;
 import org.hibernate.Hibernate;
-import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.AttributeMapping;
@@ -56,7 +54,7 @@ final class EntityRefresh {
 	 * @return whether the entity was added
 	 */
 	boolean tryAdd(ManagedEntity root, StoredEntities stored) {
-		if (root.isReadOnly()) {
+		if (root.isReadOnly() || !root.isRefreshable(stored.copyOf(root.key()))) {
 			return false;
 		}
 		Map<EntityKey, ManagedEntity> reached = new LinkedHashMap<>();
@@ -122,6 +120,8 @@ final class EntityRefresh {
 	 * entity, in which case the transaction is marked for rollback
 	 */
 	void run() {
+		// Columns may have been updated since the entities were added.
+		this.affected.replaceAll((key, entity) -> entity.withCurrentValues());
 		try {
 			for (ManagedEntity entity : this.outdated) {
 				this.session.refresh(entity.instance());
@@ -171,9 +171,7 @@ final class EntityRefresh {
 				replaced.add(property);
 			}
 		}
-		if (!replaced.isEmpty()) {
-			this.session.addEventListeners(new ReplacedValuesListener(entity.toString(), replaced));
-		}
+		ReplacedValuesListener.watch(this.session, entity, replaced);
 	}
 
 	/**
@@ -199,27 +197,6 @@ final class EntityRefresh {
 						+ "Repeat the request, or load and change the entity only under the lock")
 					.formatted(entity, method, reason),
 				cause);
-	}
-
-	/**
-	 * A session listener that fails a flush if the application has modified an object
-	 * that a refresh replaced. The flush would otherwise miss that modification.
-	 */
-	private record ReplacedValuesListener(String entity, List<Property> properties) implements SessionEventListener {
-
-		/**
-		 * Throws an {@link OptimisticLockException} if a replaced value has been
-		 * modified. The modified values are then no longer watched, so each fails only
-		 * one flush.
-		 */
-		@Override
-		public void flushStart() {
-			if (this.properties.removeIf(Property::isChanged)) {
-				throw new OptimisticLockException(this.entity + " was refreshed under a lock, and a value from before "
-						+ "the refresh was changed. After the locked call, get the value from its entity again");
-			}
-		}
-
 	}
 
 }

@@ -42,14 +42,17 @@ final class HibernateListener
 	/**
 	 * Refreshes the entity returned by {@code find} or {@code getReference} if it is
 	 * outdated and a refresh is safe, and fails if it has conflicting changes. Makes
-	 * {@code find} return {@code null} if the row has been deleted. Ignores other kinds
-	 * of load.
+	 * {@code find} return {@code null} if the row has been deleted. Follows the
+	 * associations of a proxy that is being initialized.
 	 */
 	@Override
 	public void onLoad(LoadEvent event, LoadType type) {
-		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
+		LoadedEntities.withSessionCheck(() -> event.getSession(), (check) -> checkLoaded(check, event, type));
+	}
+
+	private static void checkLoaded(SessionCheck check, LoadEvent event, LoadType type) {
 		Object entity = event.getResult();
-		if (check == null || entity == null) {
+		if (entity == null) {
 			return;
 		}
 		if (GET.equals(type)) {
@@ -57,6 +60,9 @@ final class HibernateListener
 		}
 		else if (LOAD.equals(type)) {
 			check.check(List.of(entity));
+		}
+		else if (IMMEDIATE_LOAD.equals(type)) {
+			check.inspect(List.of(entity));
 		}
 	}
 
@@ -66,22 +72,16 @@ final class HibernateListener
 	 */
 	@Override
 	public void onPostLoad(PostLoadEvent event) {
-		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
-		if (check != null) {
-			check.recordRead(event.getEntity());
-		}
+		LoadedEntities.withSessionCheck(() -> event.getSession(), (check) -> check.recordRead(event.getEntity()));
 	}
 
 	/**
-	 * Records the outdated entities in a newly loaded collection for a later warning,
-	 * without refreshing them.
+	 * Updates the columns of the outdated entities in a newly loaded collection.
 	 */
 	@Override
 	public void onInitializeCollection(InitializeCollectionEvent event) {
-		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
-		if (check != null) {
-			check.inspect(EntityCandidates.findIn(event.getCollection()));
-		}
+		LoadedEntities.withSessionCheck(() -> event.getSession(),
+				(check) -> check.inspect(EntityCandidates.findIn(event.getCollection())));
 	}
 
 	/**
@@ -90,9 +90,9 @@ final class HibernateListener
 	 */
 	@Override
 	public void onAutoFlush(AutoFlushEvent event) {
-		SessionCheck check = LoadedEntities.findSessionCheck(event.getSession());
-		if (check != null && !LoadedEntities.isInRepositoryCall()) {
-			check.recordQuery(event.getQuerySpaces());
+		if (!LoadedEntities.isInRepositoryCall()) {
+			LoadedEntities.withSessionCheck(() -> event.getSession(),
+					(check) -> check.recordQuery(event.getQuerySpaces()));
 		}
 	}
 

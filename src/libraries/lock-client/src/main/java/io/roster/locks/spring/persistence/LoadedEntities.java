@@ -5,6 +5,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.aopalliance.intercept.MethodInvocation;
@@ -37,18 +39,21 @@ public final class LoadedEntities {
 
 	private int runningRepositoryCalls;
 
+	private LoadedEntities(Object method) {
+		this.method = method;
+	}
+
 	/**
 	 * Creates a {@link SessionCheck} for each open Hibernate session of the current
 	 * thread that already contains entities, and registers the {@link HibernateListener}
 	 * with its factory.
 	 */
-	private LoadedEntities(Object method) {
-		this.method = method;
+	private void addSessionChecks() {
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
 			SessionImplementor session = findOpenSession(resource);
 			if (session != null && session.getStatistics().getEntityCount() > 0) {
 				HibernateListener.registerWith(session.getFactory());
-				this.checksBySession.put(session, new SessionCheck(session, method.toString()));
+				this.checksBySession.put(session, new SessionCheck(session, this.method.toString()));
 			}
 		}
 	}
@@ -84,15 +89,16 @@ public final class LoadedEntities {
 			throws Throwable {
 		LoadedEntities enclosing = CURRENT.get();
 		if (enclosing != null && !hasNewLock) {
-			enclosing.checkArguments(invocation);
+			HibernateSpi.use(() -> enclosing.checkArguments(invocation));
 			return invocation.proceed();
 		}
 		LoadedEntities entities = new LoadedEntities(method);
+		HibernateSpi.use(entities::addSessionChecks);
 		CURRENT.set(entities);
 		try {
-			entities.checkArguments(invocation);
+			HibernateSpi.use(() -> entities.checkArguments(invocation));
 			Object result = invocation.proceed();
-			entities.warnOnce();
+			HibernateSpi.use(entities::warnOnce);
 			return result;
 		}
 		finally {
@@ -117,7 +123,7 @@ public final class LoadedEntities {
 		try {
 			Object result = repositoryCall.proceed();
 			Object content = (result instanceof Streamable<?> page) ? page.toList() : result;
-			entities.check(EntityCandidates.findIn(content));
+			HibernateSpi.use(() -> entities.check(EntityCandidates.findIn(content)));
 			return result;
 		}
 		finally {
@@ -126,12 +132,21 @@ public final class LoadedEntities {
 	}
 
 	/**
-	 * Returns the {@link SessionCheck} of the current locked call for the given session,
-	 * or {@code null} if there is no such call or the session needs no check.
+	 * Calls the action with the session's {@link SessionCheck}, if the current locked
+	 * call has one. Takes a supplier, because getting an event's session already uses the
+	 * SPI.
 	 */
-	static @Nullable SessionCheck findSessionCheck(@Nullable Object session) {
+	static void withSessionCheck(Supplier<Object> session, Consumer<SessionCheck> action) {
 		LoadedEntities entities = CURRENT.get();
-		return (entities != null) ? entities.checksBySession.get(session) : null;
+		if (entities == null) {
+			return;
+		}
+		HibernateSpi.use(() -> {
+			SessionCheck check = entities.checksBySession.get(session.get());
+			if (check != null) {
+				action.accept(check);
+			}
+		});
 	}
 
 	/**

@@ -10,18 +10,21 @@ import java.util.stream.Stream;
 
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
+import org.hibernate.metamodel.mapping.AttributeMapping;
+import org.hibernate.metamodel.mapping.BasicValuedModelPart;
 import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only view of an entity in a Hibernate session, with the property values that the
- * entity had when the view was created. In the methods of this class, {@code copy} is the
- * same entity as freshly read from the database.
+ * A view of an entity in a Hibernate session, with the property values that the entity
+ * had when the view was created. In the methods of this class, {@code copy} is the same
+ * entity as freshly read from the database.
  */
 final class ManagedEntity {
 
@@ -76,6 +79,29 @@ final class ManagedEntity {
 		return (entry != null) ? new ManagedEntity(session, instance, entry) : null;
 	}
 
+	ManagedEntity withCurrentValues() {
+		return new ManagedEntity(this.session, this.instance, this.entry);
+	}
+
+	@Nullable Object loadedValueOf(AttributeMapping mapping) {
+		return this.entry.getLoadedState()[mapping.getStateArrayPosition()];
+	}
+
+	/**
+	 * Sets a property in the entity and in Hibernate's snapshot, so that it does not
+	 * count as changed. The public way to a new snapshot, {@code Session.setReadOnly},
+	 * covers all properties, and would hide the application's unsaved changes from the
+	 * flush.
+	 */
+	void setValue(AttributeMapping mapping, @Nullable Object value, @Nullable Object snapshot) {
+		mapping.setValue(this.instance, value);
+		this.entry.getLoadedState()[mapping.getStateArrayPosition()] = snapshot;
+	}
+
+	boolean hasChangedColumn() {
+		return flattenProperties().anyMatch((part) -> !part.isCollection() && part.isChanged());
+	}
+
 	Object instance() {
 		return this.instance;
 	}
@@ -121,9 +147,37 @@ final class ManagedEntity {
 		return this.readOnly;
 	}
 
-	/** Returns whether an {@code @SQLRestriction} can hide the row. */
-	boolean isRestricted() {
-		return this.entry.getPersister().hasWhereRestrictions();
+	/**
+	 * Returns whether a row that was not found still has the values that the session
+	 * knows. In that case, the session's own update has hidden the row behind an
+	 * {@code @SQLRestriction}.
+	 */
+	boolean isHiddenByOwnUpdate() {
+		EntityPersister type = this.entry.getPersister();
+		if (!type.hasWhereRestrictions()) {
+			return false;
+		}
+		// Unlike a find, this query ignores the restriction.
+		Object[] row = type.getDatabaseSnapshot(this.entry.getId(), this.session);
+		if (row == null) {
+			return false;
+		}
+		return this.properties.stream()
+			.filter((property) -> property.mapping() instanceof BasicValuedModelPart)
+			.noneMatch((column) -> column.isChangedInDatabase(row[column.mapping().getStateArrayPosition()]));
+	}
+
+	/**
+	 * Returns whether the application has assigned a collection, which has no snapshot to
+	 * compare.
+	 */
+	boolean hasReplacedCollection() {
+		return flattenProperties().filter(Property::isCollection)
+			.anyMatch((part) -> !(part.current() instanceof PersistentCollection) && part.isChanged());
+	}
+
+	boolean hasLoadedCollection() {
+		return flattenProperties().anyMatch((part) -> part.isCollection() && Hibernate.isInitialized(part.current()));
 	}
 
 	/** Returns whether an enabled filter applies to a loaded collection. */
@@ -160,14 +214,40 @@ final class ManagedEntity {
 	}
 
 	/**
-	 * Returns whether any value in the database {@linkplain Property#isOutdated differs}
-	 * from the value that the session loaded. Ignores rounding, collections that have not
-	 * been loaded, changes saved by the owning side of an association, and read-only
-	 * properties whose columns another property writes.
+	 * Returns whether a column or a to-one association is {@linkplain Property#isOutdated
+	 * outdated}. Ignores read-only properties whose columns another property writes.
 	 */
-	boolean differsFrom(ManagedEntity copy) {
+	boolean hasOutdatedColumn(ManagedEntity copy) {
 		return anyPropertyMatches(copy, (property) -> !Columns.isReadOnlyDuplicate(property.mapping(), this.properties),
-				Property::isOutdated);
+				(part, stored) -> !part.isCollection() && part.isOutdated(stored));
+	}
+
+	/** Returns whether a loaded collection has other elements in the database. */
+	boolean hasOutdatedCollection(ManagedEntity copy) {
+		return anyPropertyMatches(copy, (part, stored) -> part.isCollection() && part.isOutdated(stored));
+	}
+
+	/**
+	 * Returns whether the loaded collections are current, apart from missing entities
+	 * that the open transaction has written.
+	 */
+	boolean lacksOnlyOwnRows(ManagedEntity copy) {
+		return !anyPropertyMatches(copy, (part, stored) -> part.isCollection() && part.isOutdated(stored)
+				&& part.isOutdated(withoutOwnRows(stored, copy.session)));
+	}
+
+	private List<Object> withoutOwnRows(@Nullable Object storedCollection, SessionImplementor copies) {
+		List<Object> elements = new ArrayList<>(EntityCandidates.findIn(storedCollection));
+		elements.removeIf((element) -> isOwnRow(of(copies, element)));
+		return elements;
+	}
+
+	private boolean isOwnRow(@Nullable ManagedEntity copy) {
+		if (copy == null) {
+			return false;
+		}
+		ManagedEntity original = of(this.session, this.session.getPersistenceContext().getEntity(copy.key()));
+		return original != null && original.isWrittenByTransaction();
 	}
 
 	/**

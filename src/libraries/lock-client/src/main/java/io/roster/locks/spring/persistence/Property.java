@@ -112,6 +112,35 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
+	 * Returns whether this property is a loaded column or to-one association whose stored
+	 * value is not exactly the loaded value.
+	 */
+	boolean isOtherColumnValue(@Nullable Object stored) {
+		if (isCollection() || !ValueComparison.isFetched(this.loaded)) {
+			return false;
+		}
+		return !ValueComparison.EXACT.isSame(this.mapping, this.loaded, stored) && !isSavedByOwningSide(stored);
+	}
+
+	/**
+	 * Returns whether the application has already assigned the stored value. Numbers do
+	 * not count, because two writers that each subtract 1 also arrive at the same value.
+	 */
+	boolean isAlreadySetTo(@Nullable Object stored) {
+		return !(stored instanceof Number) && ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
+	}
+
+	boolean isCollection() {
+		return this.mapping.isPluralAttributeMapping();
+	}
+
+	/** Returns whether the application can modify the value without its entity. */
+	boolean isMutable() {
+		return this.mapping instanceof EmbeddableValuedModelPart
+				|| this.mapping.getAttributeMetadata().getMutabilityPlan().isMutable();
+	}
+
+	/**
 	 * Returns whether writing the current value would undo a change by another writer:
 	 * the value has changed in the database, and the current value differs from it. A
 	 * conflict fails the call, so a difference is ignored if it may have another cause: a

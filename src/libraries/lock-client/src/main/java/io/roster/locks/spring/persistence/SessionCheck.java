@@ -23,9 +23,9 @@ import org.springframework.dao.ConcurrencyFailureException;
 
 /**
  * Compares the entities of one Hibernate session with the database during one locked
- * call. An entity that matches its row is never modified. An outdated entity is
- * refreshed, provided that the refresh neither discards unsaved changes nor changes a
- * version. Otherwise the entity is left as it is.
+ * call. An entity that matches its row is never modified. Outdated columns get a
+ * {@link ColumnUpdate}. Where that is not enough, an entity that the method receives or
+ * loads gets an {@link EntityRefresh}. If neither is safe, the entity is left as it is.
  */
 final class SessionCheck {
 
@@ -40,6 +40,9 @@ final class SessionCheck {
 	private final Set<Object> checked = identitySet();
 
 	/** The entities that the method can reach through an association. */
+	private final Set<Object> reached = identitySet();
+
+	/** The reached entities whose columns have been compared with their rows. */
 	private final Set<Object> inspected = identitySet();
 
 	/** The checked entities whose rows no longer exist. */
@@ -119,8 +122,8 @@ final class SessionCheck {
 
 	/**
 	 * Compares the entities among the candidates, and the entities to which they cascade
-	 * a refresh, with the database if they were loaded before the call. Refreshes
-	 * outdated entities where that is safe, and {@linkplain #inspect inspects} the other
+	 * a refresh, with the database if they were loaded before the call. Updates outdated
+	 * entities where that is safe, and {@linkplain #inspect inspects} the other
 	 * associations. Each entity is checked only once, unless its row could not be read.
 	 * Does nothing unless the session is {@linkplain #isIdle() idle}.
 	 * @throws ConcurrencyFailureException if saving an entity would overwrite a change by
@@ -132,36 +135,42 @@ final class SessionCheck {
 			return;
 		}
 		List<ManagedEntity> olderThanLock = new ArrayList<>();
-		List<Object> associated = new ArrayList<>();
+		List<ManagedEntity> received = new ArrayList<>();
 		Deque<Object> pending = new ArrayDeque<>(candidates);
 		while (!pending.isEmpty()) {
 			ManagedEntity entity = ManagedEntity.of(this.session, pending.remove());
 			if (entity != null && this.checked.add(entity.instance())) {
 				pending.addAll(entity.associatedEntities(Property::cascadesRefresh));
-				associated.addAll(entity.associatedEntities(Property::refersToEntities));
-				if (isOlderThanLock(entity)) {
+				received.add(entity);
+				if (isOlderThanLock(entity) && !isKnownToBeCurrent(entity)) {
 					olderThanLock.add(entity);
 				}
 			}
 		}
 		EntityRefresh refresh = new EntityRefresh(this.session, this.method);
-		boolean wasCompared = tryCompare(olderThanLock, (stored) -> collectOutdated(olderThanLock, stored, refresh));
+		boolean wasCompared = tryCompare(olderThanLock, (stored) -> updateOutdated(olderThanLock, stored, refresh));
 		if (wasCompared) {
 			runWithoutChecks(olderThanLock, refresh::run);
+		}
+		List<Object> associated = new ArrayList<>();
+		for (ManagedEntity entity : received) {
+			associated.addAll(entity.withCurrentValues().associatedEntities(Property::refersToEntities));
 		}
 		inspect(associated);
 		forgetDetachedEntities();
 	}
 
+	private boolean isKnownToBeCurrent(ManagedEntity entity) {
+		return this.inspected.contains(entity.instance()) && !entity.hasLoadedCollection();
+	}
+
 	/**
-	 * Compares each entity with its database copy and adds the outdated entities to the
-	 * refresh. Clears an entity's earlier problem, and records a new one instead of
-	 * adding the entity if it has been {@linkplain #recordDeleted deleted}, has an
-	 * outdated version or cannot be refreshed.
+	 * Updates the columns of each outdated entity, or else adds the entity to the
+	 * refresh, or else records a problem.
 	 * @throws ConcurrencyFailureException if an entity cannot be refreshed and saving it
 	 * would overwrite a change by another writer
 	 */
-	private void collectOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
+	private void updateOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
 			this.problems.remove(entity.instance());
 			ManagedEntity copy = stored.copyOf(entity.key());
@@ -171,28 +180,68 @@ final class SessionCheck {
 			else if (entity.hasOtherVersionThan(copy)) {
 				this.problems.put(entity.instance(), entity + " has an outdated version");
 			}
-			else if (entity.differsFrom(copy) && !refresh.tryAdd(entity, stored)) {
-				if (entity.conflictsWith(copy)) {
-					throw EntityRefresh.createConflictException(entity, this.method,
-							"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
-				}
-				this.problems.put(entity.instance(), entity + " differs from the database, and cannot be refreshed");
+			else if (needsRefresh(entity, copy, stored) || !tryUpdateColumns(entity, copy)) {
+				refreshOrReport(entity, copy, stored, refresh);
 			}
 		}
 	}
 
+	private boolean tryUpdateColumns(ManagedEntity entity, ManagedEntity copy) {
+		if (!entity.hasOutdatedColumn(copy)) {
+			return true;
+		}
+		if (!new ColumnUpdate(this.session, entity, copy).tryApply()) {
+			return false;
+		}
+		if (entity.withCurrentValues().hasOutdatedColumn(copy)) {
+			this.problems.put(entity.instance(), "another writer has made the same change to " + entity);
+		}
+		return true;
+	}
+
+	private boolean needsRefresh(ManagedEntity entity, ManagedEntity copy, StoredEntities stored) {
+		if (entity.hasOutdatedCollection(copy)) {
+			return true;
+		}
+		// An immutable part, such as a view, is refreshed only together with its owner.
+		return entity.hasOutdatedColumn(copy) && entity.associatedEntities(Property::cascadesRefresh)
+			.stream()
+			.anyMatch((part) -> isReadOnlyAndOutdated(part, stored));
+	}
+
+	private boolean isReadOnlyAndOutdated(Object instance, StoredEntities stored) {
+		ManagedEntity entity = ManagedEntity.of(this.session, instance);
+		if (entity == null || !entity.isReadOnly()) {
+			return false;
+		}
+		ManagedEntity copy = stored.copyOf(entity.key());
+		return copy != null && entity.hasOutdatedColumn(copy);
+	}
+
+	private void refreshOrReport(ManagedEntity entity, ManagedEntity copy, StoredEntities stored,
+			EntityRefresh refresh) {
+		if (refresh.tryAdd(entity, stored)) {
+			return;
+		}
+		boolean wasUpdated = entity.lacksOnlyOwnRows(copy) && tryUpdateColumns(entity, copy);
+		if (!wasUpdated && entity.conflictsWith(copy)) {
+			throw EntityRefresh.createConflictException(entity, this.method,
+					"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
+		}
+		this.problems.put(entity.instance(), entity + " differs from the database, and cannot be refreshed");
+	}
+
 	/**
 	 * Records a problem for an entity whose row was not found, unless the current
-	 * transaction has written the row. Also marks the entity as deleted, unless a
-	 * restriction may merely be hiding the row.
+	 * transaction has written the row. Also marks the entity as deleted, unless the
+	 * session itself has hidden the row.
 	 */
 	private void recordDeleted(ManagedEntity entity) {
 		if (entity.isWrittenByTransaction()) {
 			return;
 		}
-		if (entity.isRestricted()) {
-			// The session's own update may have hidden the row.
-			this.problems.put(entity.instance(), entity + " was deleted, or its @SQLRestriction hides it");
+		if (entity.isHiddenByOwnUpdate()) {
+			this.problems.put(entity.instance(), entity + " is hidden by its @SQLRestriction");
 		}
 		else {
 			this.deleted.add(entity.instance());
@@ -201,30 +250,60 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Compares the {@linkplain #isUnprotected unprotected} entities among the candidates
-	 * with the database, once each, and records a problem for each entity with a writable
-	 * value that has changed there. Does not refresh them, and ignores deleted rows. Does
-	 * nothing unless the session is {@linkplain #isIdle() idle}.
+	 * Updates the columns of the {@linkplain #isUnprotected unprotected} entities among
+	 * the candidates and behind their to-one associations. The method may never use these
+	 * entities, so a conflict is only recorded as a problem, and deleted rows are
+	 * ignored. Does nothing unless the session is {@linkplain #isIdle() idle}.
 	 */
 	void inspect(List<Object> candidates) {
-		if (!isIdle()) {
+		if (candidates.isEmpty() || !isIdle()) {
 			return;
 		}
-		List<ManagedEntity> olderThanLock = new ArrayList<>();
-		for (Object candidate : candidates) {
-			ManagedEntity entity = ManagedEntity.of(this.session, candidate);
-			if (entity != null && isUnprotected(entity) && this.inspected.add(entity.instance())) {
-				olderThanLock.add(entity);
-			}
-		}
-		tryCompare(olderThanLock, (stored) -> {
-			for (ManagedEntity entity : olderThanLock) {
+		List<ManagedEntity> unprotected = findUnprotected(candidates);
+		List<Object> currentTargets = new ArrayList<>();
+		tryCompare(unprotected, (stored) -> {
+			for (ManagedEntity entity : unprotected) {
 				ManagedEntity copy = stored.copyOf(entity.key());
-				if (copy != null && entity.isChangedInDatabase(copy)) {
+				if (copy == null) {
+					continue;
+				}
+				if (entity.hasOutdatedColumn(copy) && entity.hasOutdatedCollection(copy)) {
+					this.problems.put(entity.instance(), "an association leads to an outdated collection of " + entity);
+				}
+				if (tryUpdateColumns(entity, copy)) {
+					this.inspected.add(entity.instance());
+					currentTargets.addAll(toOneTargetsOf(entity.withCurrentValues()));
+				}
+				else if (entity.isChangedInDatabase(copy)) {
 					this.problems.put(entity.instance(), "an association leads to " + entity + ", which is outdated");
 				}
 			}
 		});
+		// An updated association may lead to an entity that has not been reached yet.
+		inspect(currentTargets);
+	}
+
+	private List<ManagedEntity> findUnprotected(List<Object> candidates) {
+		List<ManagedEntity> unprotected = new ArrayList<>();
+		Deque<Object> pending = new ArrayDeque<>(candidates);
+		while (!pending.isEmpty()) {
+			ManagedEntity entity = ManagedEntity.of(this.session, pending.remove());
+			if (entity != null && this.reached.add(entity.instance())) {
+				pending.addAll(toOneTargetsOf(entity));
+				if (isUnprotected(entity)) {
+					unprotected.add(entity);
+				}
+			}
+		}
+		return unprotected;
+	}
+
+	/**
+	 * Omits collections. Otherwise a loop over the lines of an order would read all lines
+	 * in each call.
+	 */
+	private static List<Object> toOneTargetsOf(ManagedEntity entity) {
+		return entity.associatedEntities((property) -> !property.isCollection());
 	}
 
 	/**
@@ -317,8 +396,8 @@ final class SessionCheck {
 	 * current transaction.
 	 */
 	private boolean isUnprotected(ManagedEntity entity) {
-		return isOlderThanLock(entity) && !this.checked.contains(entity.instance()) && !entity.isVersioned()
-				&& !entity.isWrittenByTransaction();
+		boolean wasCompared = this.checked.contains(entity.instance()) || this.inspected.contains(entity.instance());
+		return isOlderThanLock(entity) && !wasCompared && !entity.isVersioned() && !entity.isWrittenByTransaction();
 	}
 
 	/**
@@ -337,13 +416,13 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Removes detached entities from each of {@link #readDuringCall}, {@link #checked}
-	 * and {@link #inspected} that has grown to more than twice the size of the session.
-	 * This frees the entities of a batch job that clears its session periodically.
+	 * Removes detached entities from each tracking set that has grown to more than twice
+	 * the size of the session. This frees the entities of a batch job that clears its
+	 * session periodically.
 	 */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();
-		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.inspected)) {
+		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.reached, this.inspected)) {
 			if (entities.size() > limit) {
 				entities.removeIf(this::isDetached);
 			}

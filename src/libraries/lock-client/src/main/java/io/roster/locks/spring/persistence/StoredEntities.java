@@ -13,7 +13,9 @@ import org.hibernate.FlushMode;
 import org.hibernate.Hibernate;
 import org.hibernate.ObjectNotFoundException;
 import org.hibernate.Session;
+import org.hibernate.engine.spi.CollectionKey;
 import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,12 @@ final class StoredEntities {
 
 	private final SessionImplementor session;
 
-	private StoredEntities(SessionImplementor session) {
+	private final SessionImplementor original;
+
+	private int knownCollections;
+
+	private StoredEntities(SessionImplementor original, SessionImplementor session) {
+		this.original = original;
 		this.session = session;
 	}
 
@@ -42,7 +49,7 @@ final class StoredEntities {
 	static void read(SessionImplementor original, List<ManagedEntity> entities, Consumer<StoredEntities> action) {
 		original.doWork((connection) -> {
 			try (Session temporary = openTemporarySession(original, connection)) {
-				StoredEntities stored = new StoredEntities(temporary.unwrap(SessionImplementor.class));
+				StoredEntities stored = new StoredEntities(original, temporary.unwrap(SessionImplementor.class));
 				stored.prepareBatches(entities);
 				action.accept(stored);
 			}
@@ -109,7 +116,25 @@ final class StoredEntities {
 
 	/** Returns the copy of an entity, or {@code null} if its row does not exist. */
 	@Nullable ManagedEntity copyOf(EntityKey key) {
-		return ManagedEntity.of(this.session, find(key));
+		Object copy = find(key);
+		excludeLazyCollectionsFromBatches();
+		return ManagedEntity.of(this.session, copy);
+	}
+
+	/** Keeps a batch from reading collections that the application has not loaded. */
+	private void excludeLazyCollectionsFromBatches() {
+		PersistenceContext copies = this.session.getPersistenceContext();
+		if (copies.getCollectionEntriesSize() == this.knownCollections) {
+			return;
+		}
+		this.knownCollections = copies.getCollectionEntriesSize();
+		copies.forEachCollectionEntry((collection, entry) -> {
+			CollectionKey key = new CollectionKey(entry.getLoadedPersister(), entry.getLoadedKey());
+			Object originalCollection = this.original.getPersistenceContext().getCollection(key);
+			if (originalCollection == null || !Hibernate.isInitialized(originalCollection)) {
+				copies.getBatchFetchQueue().removeBatchLoadableCollection(entry);
+			}
+		}, false);
 	}
 
 	/**

@@ -136,7 +136,7 @@ enum ValueComparison {
 	}
 
 	/** Returns the key of an entity, or the entity itself if it has no id yet. */
-	private static @Nullable Object keyOf(EntityValuedModelPart association, @Nullable Object entity) {
+	static @Nullable Object keyOf(EntityValuedModelPart association, @Nullable Object entity) {
 		if (entity == null) {
 			return null;
 		}

@@ -5,11 +5,12 @@
  * <li>{@code LoadedEntities} tracks one locked call. It receives entities from the
  * arguments, from {@code HibernateListener} and from {@code RepositoryPostProcessor}.
  * <li>{@code SessionCheck} compares each {@code ManagedEntity} with its copy in
- * {@code StoredEntities}, and decides whether to refresh, to fail or to warn.
- * <li>{@code EntityRefresh} calls Hibernate's refresh.
+ * {@code StoredEntities}, and decides whether to update, to fail or to warn.
+ * <li>{@code ColumnUpdate} copies the outdated columns.
+ * <li>{@code EntityRefresh} calls Hibernate's refresh where that is not enough.
  * </ol>
- * These classes read Hibernate's mapping model and its loaded state. They never modify
- * that state and never flush a session.
+ * These classes never flush a session. Only {@code ManagedEntity.setValue} writes
+ * Hibernate's snapshot of an entity.
  */
 @NullMarked
 package io.roster.locks.spring.persistence;

@@ -29,6 +29,12 @@ final class TransactionHolds implements MethodInterceptor {
 	private static final boolean HAS_MYBATIS = HAS_TRANSACTIONS
 			&& LockedMethod.isClassPresent("org.mybatis.spring.SqlSessionHolder");
 
+	private final boolean checksEntities;
+
+	TransactionHolds(boolean checksEntities) {
+		this.checksEntities = checksEntities;
+	}
+
 	/**
 	 * Returns whether the current thread has an actual transaction with active
 	 * synchronization. Returns {@code false} if Spring's transaction support is absent.
@@ -74,7 +80,7 @@ final class TransactionHolds implements MethodInterceptor {
 		if (HAS_MYBATIS && hasNewLock) {
 			MyBatisCaches.clear();
 		}
-		if (HAS_HIBERNATE) {
+		if (HAS_HIBERNATE && this.checksEntities) {
 			return LoadedEntities.invokeWithChecks(invocation, call.method, hasNewLock);
 		}
 		return invocation.proceed();

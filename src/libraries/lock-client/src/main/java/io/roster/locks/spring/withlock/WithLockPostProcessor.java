@@ -43,11 +43,11 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	 * Creates a post-processor whose advisor applies {@link TransactionHolds} to the
 	 * annotated methods.
 	 */
-	public WithLockPostProcessor(LockAnnotation annotation, WithLockUsage usage) {
+	public WithLockPostProcessor(LockAnnotation annotation, WithLockUsage usage, boolean checksEntities) {
 		this.usage = usage;
 		this.annotation = annotation;
 		this.detector = new TaskDetector(annotation);
-		this.advisor = annotation.createAdvisor(new TransactionHolds());
+		this.advisor = annotation.createAdvisor(new TransactionHolds(checksEntities));
 	}
 
 	/**
