@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,13 +51,14 @@ final class CopiedProperties {
 	 * whole content is replaced.
 	 * @param index the index of the element of {@code name} that is a property of this
 	 * bean
-	 * @param text the new value, or {@code null} if the property no longer has one
+	 * @param text supplies the resolved value, or {@code null} if there is none. Is
+	 * called only for a property that the bean has, so that a misspelled key stays unread
 	 * @return {@code null} if the property was transferred, and otherwise the name that
 	 * the caller must still bind: the full name for an ordinary value, or the name cut
 	 * off after the first element that matches no readable property or field
 	 */
 	static @Nullable ConfigurationPropertyName transfer(Object bean, Object copy, ConfigurationPropertyName name,
-			int index, @Nullable String text) {
+			int index, Supplier<@Nullable String> text) {
 		if (replaceContent(bean, copy)) {
 			return null;
 		}
@@ -72,7 +74,7 @@ final class CopiedProperties {
 		if (!isLastElement && old != null && newValue != null && isMutableBean(old)) {
 			return transfer(old, newValue, name, index + 1, text);
 		}
-		if (isLastElement && isSetByBinding(bean, property, text) && !(old instanceof Collection)) {
+		if (isLastElement && isSetByBinding(bean, property, text.get()) && !(old instanceof Collection)) {
 			return name;
 		}
 		if (!isLastElement && old instanceof Map<?, ?> entries && newValue instanceof Map<?, ?> fresh) {

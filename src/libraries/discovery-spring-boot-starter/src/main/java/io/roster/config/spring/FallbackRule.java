@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import io.roster.config.spring.ImportedConfig.CheckResult;
 import io.roster.config.spring.ImportedConfig.Refusal;
+import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.ReportOnConfig;
 
 /**
@@ -47,7 +48,7 @@ final class FallbackRule {
 		if (byTransaction.isEmpty()) {
 			return Optional.empty();
 		}
-		List<ReportOnConfig> reports = this.peers.read(UsageReport.applicationName(this.config.environment));
+		List<ReportOnConfig> reports = readPeerReports();
 		for (List<Refusal> step : byTransaction.values()) {
 			List<ReportOnConfig> current = reports.stream().filter((report) -> hasRead(report, step)).toList();
 			if (current.isEmpty()) {
@@ -61,6 +62,16 @@ final class FallbackRule {
 			}
 		}
 		return Optional.empty();
+	}
+
+	/** The instances without a lane serve the requests of a lane that is empty. */
+	private List<ReportOnConfig> readPeerReports() {
+		String application = UsageReport.applicationName(this.config.environment);
+		List<ReportOnConfig> reports = this.peers.read(application);
+		if (reports.isEmpty() && Lanes.laneOf(application) != null) {
+			return this.peers.read(Lanes.serviceOf(application));
+		}
+		return reports;
 	}
 
 	private boolean needsConfirmation(Refusal refusal) {

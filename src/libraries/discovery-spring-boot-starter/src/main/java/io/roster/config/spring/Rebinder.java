@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -186,6 +187,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 */
 	private Set<ConfigurationPropertyName> transferFromCopy(Object bean, @Nullable Object copy,
 			ConfigurationPropertyName prefix, List<PropertyChange> changes) {
+		Binder binder = Binder.get(this.config.environment);
 		Set<ConfigurationPropertyName> toBind = new HashSet<>();
 		for (PropertyChange change : changes) {
 			for (ConfigurationPropertyName property : change.names()) {
@@ -196,10 +198,8 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 					toBind.add(ChangeCheck.enclosingList(property));
 					continue;
 				}
-				String text = change.after();
-				if (text == null) {
-					text = Binder.get(this.config.environment).bind(property, Bindable.of(String.class)).orElse(null);
-				}
+				Supplier<@Nullable String> text = () -> binder.bind(property, Bindable.of(String.class))
+					.orElse(change.after());
 				ConfigurationPropertyName remaining = CopiedProperties.transfer(bean, copy, property,
 						prefix.getNumberOfElements(), text);
 				if (remaining != null) {

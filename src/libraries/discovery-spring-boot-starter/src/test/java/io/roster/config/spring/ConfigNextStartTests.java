@@ -135,6 +135,28 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	void theFirstInstanceOfALaneLeavesOutAStepThatTheInstancesWithoutALaneRefuse() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "laned", true);
+		operator.write("shop.price=2", "limit.number=3");
+		try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
+			operator.push("shop.price=x", "limit.number=4");
+			try (ConfigurableApplicationContext canary = operator.run(Beans.class, "roster.lane=canary")) {
+				assertThat(state(canary)).isEqualTo("2 {}{} 3").isEqualTo(state(running));
+			}
+		}
+	}
+
+	@Test
+	void aPlaceholderThatResolvesToNothingGivesTheDefault() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "blank", true);
+		operator.write("limit.number=1", "shop.seats=9");
+		try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
+			operator.push("shop.seats=${SEATS_OF_SHOP:}");
+			assertThat(running.getBean(Shop.class).seats).isEqualTo(4);
+		}
+	}
+
+	@Test
 	void emptiedValuesGiveTheDefaultsWithAndWithoutARestart() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "emptied", true);
 		operator.write("limit.number=1", "shop.seats=9", "shop.pause=9s");

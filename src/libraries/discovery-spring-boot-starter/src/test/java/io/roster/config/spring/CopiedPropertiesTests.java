@@ -18,7 +18,7 @@ class CopiedPropertiesTests {
 	@Test
 	void aChangeOfOneEntryKeepsEntriesWithoutAValue() {
 		Plans bean = new Plans(10);
-		CopiedProperties.transfer(bean, new Plans(20), ConfigurationPropertyName.of("limits.free"), 0, "1");
+		CopiedProperties.transfer(bean, new Plans(20), ConfigurationPropertyName.of("limits.free"), 0, () -> "1");
 		assertThat(bean.getLimits()).containsExactly(entry("unlimited", null), entry("free", 20));
 	}
 
