@@ -103,7 +103,7 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 		RunningCalls calls = this.callsToAwait;
 		this.callsToAwait = null;
 		if (calls != null) {
-			calls.awaitReleases();
+			calls.awaitBeforeDestruction();
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.ScriptedReplica;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,30 @@ class ApplicationChangesTests {
 		all.withUserConfiguration(OwnPackage.class, VendorAutoConfiguration.class)
 			.run((context) -> assertThat(context).hasBean("vendorProvider"));
 		assertThat(log).doesNotContain("is used instead");
+	}
+
+	@Test
+	@Tag("slow")
+	void lockedWorkThatEndsAfterItsExecutorIsDestroyedReleasesItsLock(CapturedOutput log) {
+		ExecutorService executor = Executors.newSingleThreadExecutor();
+		try (ScriptedReplica replica = new ScriptedReplica(ScriptedReplica.holds("7"))) {
+			this.runner.withPropertyValues("roster.locks.client.urls=" + replica.url())
+				.withBean(ExecutorService.class, () -> executor,
+						(definition) -> definition.setDestroyMethodName("shutdown"))
+				.withBean(LockedWork.class)
+				.run((context) -> {
+					LockedWork work = context.getBean(LockedWork.class);
+					CompletableFuture<Boolean> started = new CompletableFuture<>();
+					Future<?> task = executor.submit(() -> work.run(() -> {
+						started.complete(true);
+						await().atMost(BOUND).until(executor::isShutdown);
+					}));
+					assertThat(started).succeedsWithin(BOUND);
+					context.close();
+					assertThat(task).succeedsWithin(BOUND);
+				});
+		}
+		assertThat(log).doesNotContain("is still running");
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import io.roster.locks.client.LockClient;
 import org.slf4j.Logger;
@@ -25,8 +26,20 @@ public final class RunningCalls implements AutoCloseable {
 
 	private final Set<CountedLock> heldLocks = ConcurrentHashMap.newKeySet();
 
+	private final Duration timeout;
+
+	private final LongSupplier ticker;
+
+	private volatile long waitedNanos;
+
 	public RunningCalls(LockClient client) {
+		this(client, SHUTDOWN_TIMEOUT, System::nanoTime);
+	}
+
+	RunningCalls(LockClient client, Duration timeout, LongSupplier ticker) {
 		this.client = client;
+		this.timeout = timeout;
+		this.ticker = ticker;
 	}
 
 	/**
@@ -38,24 +51,31 @@ public final class RunningCalls implements AutoCloseable {
 	}
 
 	/**
-	 * Waits up to ten seconds for the tracked locks to be released.
+	 * Waits up to five of the shutdown's ten seconds for the tracked locks to be
+	 * released. The rest remains for work that ends only when it is interrupted, or when
+	 * a bean is destroyed.
 	 */
-	public void awaitReleases() {
+	public void awaitBeforeDestruction() {
+		long start = this.ticker.getAsLong();
+		awaitReleases(this.timeout.dividedBy(2));
+		this.waitedNanos = this.ticker.getAsLong() - start;
+	}
+
+	private void awaitReleases(Duration limit) {
 		CompletableFuture<?>[] releases = this.heldLocks.stream()
 			.map((countedLock) -> countedLock.ended)
 			.toArray(CompletableFuture<?>[]::new);
-		CompletableFuture.allOf(releases)
-			.completeOnTimeout(null, SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-			.join();
+		CompletableFuture.allOf(releases).completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS).join();
 	}
 
 	/**
-	 * Waits as {@link #awaitReleases} does. For each remaining lock, logs a warning and
-	 * keeps the lock for its TTL, so that closing the client does not free it.
+	 * Waits for the tracked locks during the rest of the ten seconds. For each remaining
+	 * lock, logs a warning and keeps the lock for its TTL, so that closing the client
+	 * does not free it.
 	 */
 	@Override
 	public void close() {
-		awaitReleases();
+		awaitReleases(this.timeout.minusNanos(this.waitedNanos));
 		for (CountedLock countedLock : this.heldLocks) {
 			log.warn("The application is stopping while work under lock {} is still running. The lock is kept for {}",
 					countedLock.lock.lock(), countedLock.lock.ttl());
