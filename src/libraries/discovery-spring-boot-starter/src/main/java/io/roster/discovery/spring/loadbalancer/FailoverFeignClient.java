@@ -299,18 +299,18 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		}
 
 		/**
-		 * Returns the client's own transformers, followed by the beans of other classes.
-		 * An application may have passed a second instance of a bean's class to the
-		 * client.
+		 * Returns the client's own transformers, followed by all beans. Leaves out the
+		 * client's instances of a bean's class, so that no transformation runs twice.
 		 */
 		private List<LoadBalancerFeignRequestTransformer> transformers(Object original) {
-			List<LoadBalancerFeignRequestTransformer> own = readTransformers(original);
-			Set<Class<?>> ownClasses = own.stream().map(ClassUtils::getUserClass).collect(Collectors.toSet());
-			Stream<LoadBalancerFeignRequestTransformer> others = this.beans
+			List<LoadBalancerFeignRequestTransformer> declared = this.beans
 				.getBeanProvider(LoadBalancerFeignRequestTransformer.class)
 				.orderedStream()
-				.filter((bean) -> !ownClasses.contains(ClassUtils.getUserClass(bean)));
-			return Stream.concat(own.stream(), others).toList();
+				.toList();
+			Set<Class<?>> beanClasses = declared.stream().map(ClassUtils::getUserClass).collect(Collectors.toSet());
+			Stream<LoadBalancerFeignRequestTransformer> own = readTransformers(original).stream()
+				.filter((transformer) -> !beanClasses.contains(ClassUtils.getUserClass(transformer)));
+			return Stream.concat(own, declared.stream()).toList();
 		}
 
 		// Spring Cloud has no getter, and a native image may hide the field.

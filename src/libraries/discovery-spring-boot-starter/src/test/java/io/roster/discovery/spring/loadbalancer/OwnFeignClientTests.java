@@ -36,6 +36,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.blocking.retry.BlockingLoadBalancedRetryFactory;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -43,6 +44,9 @@ import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalance
 import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -177,6 +181,54 @@ class OwnFeignClientTests {
 		assertThat(log).contains("The Feign client 'own'", "no failover");
 	}
 
+	@Test
+	void aVisibleFieldOfASubclassKeepsItsValue() {
+		class WithField extends CountingClient {
+
+			String token = "a";
+
+		}
+		assertThat(((WithField) asBean(new WithField())).token).isEqualTo("a");
+	}
+
+	@Test
+	void aFinalMethodOfASubclassReadsInitializedFields() {
+		class WithFinalMethod extends CountingClient {
+
+			private final List<String> tokens = List.of("a");
+
+			final List<String> tokens() {
+				return this.tokens;
+			}
+
+		}
+		assertThat(((WithFinalMethod) asBean(new WithFinalMethod())).tokens()).containsExactly("a");
+	}
+
+	@Test
+	void aSubclassWithAPrivateListenerIsKept() {
+		Client client = new CountingClient() {
+			@EventListener(ContextClosedEvent.class)
+			@SuppressWarnings("UnusedMethod") // Spring calls listeners
+			private void reset() {
+				OwnFeignClientTests.this.ownCalls.set(0);
+			}
+		};
+		assertThat(asBean(client)).isSameAs(client);
+	}
+
+	@Test
+	void eachTransformerBeanRunsOnceIfTheClientHasOneOfTheSameClass() throws IOException {
+		CountingTransformer first = context.getBean("first", CountingTransformer.class);
+		CountingTransformer second = context.getBean("second", CountingTransformer.class);
+		first.calls().set(0);
+		second.calls().set(0);
+		post(asBean(new FeignBlockingLoadBalancerClient(this::exchange, this.balancer, this.factory, List.of(first))),
+				"/");
+		assertThat(first.calls()).hasValue(this.exchanges.get());
+		assertThat(second.calls()).hasValue(this.exchanges.get());
+	}
+
 	private void assertFailover(Client client) throws IOException {
 		int requests = 0;
 		while (requests < 200 && this.exchanges.get() == requests) {
@@ -221,8 +273,28 @@ class OwnFeignClientTests {
 
 	}
 
+	record CountingTransformer(AtomicInteger calls) implements LoadBalancerFeignRequestTransformer {
+
+		@Override
+		public Request transformRequest(Request request, ServiceInstance instance) {
+			this.calls.incrementAndGet();
+			return request;
+		}
+
+	}
+
 	@EnableAutoConfiguration
 	static class Application {
+
+		@Bean
+		CountingTransformer first() {
+			return new CountingTransformer(new AtomicInteger());
+		}
+
+		@Bean
+		CountingTransformer second() {
+			return new CountingTransformer(new AtomicInteger());
+		}
 
 	}
 
