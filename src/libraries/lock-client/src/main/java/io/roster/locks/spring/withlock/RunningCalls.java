@@ -76,6 +76,8 @@ public final class RunningCalls implements AutoCloseable {
 	@Override
 	public void close() {
 		awaitReleases(this.timeout.minusNanos(this.waitedNanos));
+		// The wait can end before the callback that removes a released lock has run.
+		this.heldLocks.removeIf((countedLock) -> countedLock.ended.isDone());
 		for (CountedLock countedLock : this.heldLocks) {
 			log.warn("The application is stopping while work under lock {} is still running. The lock is kept for {}",
 					countedLock.lock.lock(), countedLock.lock.ttl());
