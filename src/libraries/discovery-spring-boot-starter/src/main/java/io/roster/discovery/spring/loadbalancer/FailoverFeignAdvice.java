@@ -1,9 +1,7 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
 import java.util.Objects;
@@ -51,7 +49,7 @@ record FailoverFeignAdvice(Failover failover, CurrentLane lane) implements Metho
 			}
 			return client;
 		}
-		if (SubclassProxies.canExtend(client.getClass()) && !canBypassProxy(client.getClass())) {
+		if (SubclassProxies.canExtend(client.getClass()) && !SubclassProxies.canBypassProxy(client.getClass())) {
 			return SubclassProxies.create(client, advice);
 		}
 		logger.warn(
@@ -59,36 +57,6 @@ record FailoverFeignAdvice(Failover failover, CurrentLane lane) implements Metho
 						+ "or a field is not private. Its calls have no failover by Roster, and do not forward lanes",
 				name);
 		return client;
-	}
-
-	/**
-	 * Returns whether other code can reach the fields of a proxy, which are not
-	 * initialized.
-	 */
-	private static boolean canBypassProxy(Class<?> type) {
-		if (type == Object.class) {
-			return false;
-		}
-		return Arrays.stream(type.getDeclaredFields()).anyMatch(FailoverFeignAdvice::isExposed)
-				|| Arrays.stream(type.getDeclaredMethods()).anyMatch(FailoverFeignAdvice::runsOnProxy)
-				|| canBypassProxy(type.getSuperclass());
-	}
-
-	private static boolean isExposed(Field field) {
-		int modifiers = field.getModifiers();
-		return !field.isSynthetic() && !Modifier.isStatic(modifiers) && !Modifier.isPrivate(modifiers);
-	}
-
-	private static boolean runsOnProxy(Method method) {
-		int modifiers = method.getModifiers();
-		if (Modifier.isStatic(modifiers)) {
-			return false;
-		}
-		if (Modifier.isPrivate(modifiers)) {
-			// Spring rejects a private @EventListener or @Scheduled method of a proxy.
-			return method.getAnnotations().length > 0;
-		}
-		return Modifier.isFinal(modifiers);
 	}
 
 	private static boolean hasFailover(Advised proxy) {

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.proxy;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
@@ -28,6 +29,36 @@ public final class SubclassProxies {
 		}
 		return Stream.of(type.getDeclaredConstructors())
 			.anyMatch((constructor) -> !Modifier.isPrivate(constructor.getModifiers()));
+	}
+
+	/**
+	 * Returns whether other code can reach the fields of a proxy, which are not
+	 * initialized.
+	 */
+	public static boolean canBypassProxy(Class<?> type) {
+		if (type == Object.class) {
+			return false;
+		}
+		return Stream.of(type.getDeclaredFields()).anyMatch(SubclassProxies::isExposed)
+				|| Stream.of(type.getDeclaredMethods()).anyMatch(SubclassProxies::runsOnProxy)
+				|| canBypassProxy(type.getSuperclass());
+	}
+
+	private static boolean isExposed(Field field) {
+		int modifiers = field.getModifiers();
+		return !field.isSynthetic() && !Modifier.isStatic(modifiers) && !Modifier.isPrivate(modifiers);
+	}
+
+	private static boolean runsOnProxy(Method method) {
+		int modifiers = method.getModifiers();
+		if (Modifier.isStatic(modifiers)) {
+			return false;
+		}
+		if (Modifier.isPrivate(modifiers)) {
+			// Spring rejects a private @EventListener or @Scheduled method of a proxy.
+			return method.getAnnotations().length > 0;
+		}
+		return Modifier.isFinal(modifiers);
 	}
 
 	/** Creates a proxy that extends the class of the bean, and applies the advice. */
@@ -69,7 +100,7 @@ public final class SubclassProxies {
 	 * {@code Object}. Such a method would run on the proxy, whose fields are not
 	 * initialized.
 	 */
-	public static boolean hasFinalMethod(Class<?> type) {
+	private static boolean hasFinalMethod(Class<?> type) {
 		return Stream.of(type.getMethods())
 			.filter((method) -> method.getDeclaringClass() != Object.class)
 			.anyMatch((method) -> Modifier.isFinal(method.getModifiers()));
