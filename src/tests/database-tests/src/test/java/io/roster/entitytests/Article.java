@@ -2,10 +2,13 @@ package io.roster.entitytests;
 
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
+import jakarta.persistence.Access;
+import jakarta.persistence.AccessType;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -74,6 +77,25 @@ abstract class Article {
 		@PostLoad
 		void derive() {
 			this.available = this.stock > 0;
+		}
+
+	}
+
+	@Entity(name = "Rented")
+	static class Rented extends Article {
+
+		private LocalDate due = LocalDate.EPOCH;
+
+		boolean reminded = true;
+
+		@Access(AccessType.PROPERTY)
+		LocalDate getDue() {
+			return this.due;
+		}
+
+		void setDue(LocalDate due) {
+			this.due = due;
+			this.reminded = false;
 		}
 
 	}

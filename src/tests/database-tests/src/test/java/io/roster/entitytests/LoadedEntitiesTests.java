@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -385,6 +386,46 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
+	void aChangeThatIsDerivedFromAnOutdatedColumnWarns(CapturedOutput output) {
+		withOutdatedPurchase((purchase) -> {
+			purchase.label.receipt = purchase.total + 7;
+			this.store.methods.derive(this::purchase);
+		});
+		assertThat(output).containsPattern("Methods.derive may have used .* based on outdated values");
+	}
+
+	@Test
+	void aConflictFailsAlsoIfAnAssociationHasLedToTheEntityFirst() {
+		withOutdatedPurchase((purchase) -> {
+			Purchase.Line line = purchase.firstLine();
+			purchase.label.receipt = 7;
+			insertLines(1);
+			assertThatThrownBy(() -> this.store.methods.locked(line, this::purchase))
+				.isInstanceOf(ConcurrencyFailureException.class);
+		});
+	}
+
+	@Test
+	void theSameExtensionOfADateOnBothSidesFailsIfAnotherColumnDiffers() {
+		withLoaded(new Article.Rented(), (article) -> {
+			article.setDue(article.getDue().plusDays(1));
+			this.store.jdbc.update("update rented set due = due + 1, stock = 1");
+			assertThatThrownBy(() -> this.store.methods.locked(article, NOTHING))
+				.isInstanceOf(ConcurrencyFailureException.class);
+		});
+	}
+
+	@Test
+	void theSetterOfAnOutdatedColumnChangesNoOtherColumn() {
+		withLoaded(new Article.Rented(), (article) -> {
+			this.store.jdbc.update("update rented set due = due + 1");
+			this.store.methods.locked(article, NOTHING);
+			assertThat(article.getDue()).isEqualTo("1970-01-02");
+			assertThat(article.reminded).isTrue();
+		});
+	}
+
+	@Test
 	void anUpdatedColumnIsNotWrittenBack() {
 		withOutdatedPurchase((purchase) -> {
 			locked(this::purchase);
@@ -405,8 +446,8 @@ class LoadedEntitiesTests {
 
 	@Test
 	void anEntityBehindAnAssociationIsCurrent() {
-		withOutdatedPurchase(
-				(purchase) -> locked(() -> this.store.entities.find(Purchase.Line.class, 1L).purchase.total++));
+		withOutdatedPurchase((purchase) -> locked(
+				() -> Objects.requireNonNull(this.store.entities.find(Purchase.Line.class, 1L).purchase).total++));
 		assertThat(purchase().total).isEqualTo(2);
 	}
 

@@ -182,6 +182,11 @@ final class Store implements AutoCloseable {
 		}
 
 		@WithLock("purchases")
+		void derive(Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
 		void refresh(Runnable work) {
 			work.run();
 		}

@@ -54,6 +54,7 @@ final class ColumnUpdate {
 		if (outdated.stream().anyMatch((property) -> property.isChanged() || !isCopyable(property))) {
 			return false;
 		}
+		List<Property> others = this.entity.properties().stream().filter((property) -> !differs(property)).toList();
 		List<Property> replaced = new ArrayList<>();
 		for (Property property : outdated) {
 			AttributeMapping mapping = property.mapping();
@@ -68,10 +69,22 @@ final class ColumnUpdate {
 				}
 			}
 		}
+		others.forEach(this::restore);
 		ReplacedValuesListener.watch(this.session, this.entity, replaced);
 		evictFromSecondLevelCache();
 		callbacks().postLoad(this.entity.instance());
 		return true;
+	}
+
+	/** With property access, the setter of one column may have changed another. */
+	private void restore(Property property) {
+		AttributeMapping mapping = property.mapping();
+		Object instance = this.entity.instance();
+		boolean isLoadedColumn = mapping instanceof BasicValuedModelPart
+				&& ValueComparison.isFetched(property.current());
+		if (isLoadedColumn && !ValueComparison.EXACT.isSame(mapping, property.current(), mapping.getValue(instance))) {
+			mapping.setValue(instance, property.current());
+		}
 	}
 
 	private boolean hasPostLoadCallback() {

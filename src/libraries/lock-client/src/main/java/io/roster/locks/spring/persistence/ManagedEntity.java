@@ -297,7 +297,11 @@ final class ManagedEntity {
 		if (copy == null) {
 			return this.properties.stream().noneMatch(Property::isChanged);
 		}
-		return !hasOtherVersionThan(copy) && !anyPropertyMatches(copy, Property::isUnsaved);
+		return !hasOtherVersionThan(copy) && !hasUnsavedChanges(copy);
+	}
+
+	boolean hasUnsavedChanges(ManagedEntity copy) {
+		return anyPropertyMatches(copy, Property::isUnsaved);
 	}
 
 	/**

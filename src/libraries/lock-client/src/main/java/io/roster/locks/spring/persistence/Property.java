@@ -123,11 +123,14 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 	}
 
 	/**
-	 * Returns whether the application has already assigned the stored value. Numbers do
-	 * not count, because two writers that each subtract 1 also arrive at the same value.
+	 * Returns whether the application has already assigned the stored value. Amounts,
+	 * dates and lists do not count, because two writers that each add 1 also arrive at
+	 * the same value.
 	 */
 	boolean isAlreadySetTo(@Nullable Object stored) {
-		return !(stored instanceof Number) && ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
+		boolean isLabel = stored == null || stored instanceof String || stored instanceof Enum
+				|| stored instanceof Boolean;
+		return isLabel && ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
 	}
 
 	boolean isCollection() {

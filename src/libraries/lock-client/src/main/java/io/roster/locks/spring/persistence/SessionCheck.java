@@ -45,6 +45,12 @@ final class SessionCheck {
 	/** The reached entities whose columns have been compared with their rows. */
 	private final Set<Object> inspected = identitySet();
 
+	/**
+	 * The reached entities with an outdated collection that were in conflict with their
+	 * rows. Updating the columns hides that conflict from a later check.
+	 */
+	private final Set<Object> conflicting = identitySet();
+
 	/** The checked entities whose rows no longer exist. */
 	private final Set<Object> deleted = identitySet();
 
@@ -172,7 +178,9 @@ final class SessionCheck {
 	 */
 	private void updateOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
-			this.problems.remove(entity.instance());
+			if (!this.inspected.contains(entity.instance())) {
+				this.problems.remove(entity.instance());
+			}
 			ManagedEntity copy = stored.copyOf(entity.key());
 			if (copy == null) {
 				recordDeleted(entity);
@@ -190,11 +198,12 @@ final class SessionCheck {
 		if (!entity.hasOutdatedColumn(copy)) {
 			return true;
 		}
+		boolean hasUnsavedChanges = entity.hasUnsavedChanges(copy);
 		if (!new ColumnUpdate(this.session, entity, copy).tryApply()) {
 			return false;
 		}
-		if (entity.withCurrentValues().hasOutdatedColumn(copy)) {
-			this.problems.put(entity.instance(), "another writer has made the same change to " + entity);
+		if (hasUnsavedChanges) {
+			this.problems.put(entity.instance(), entity + " has changes that may be based on outdated values");
 		}
 		return true;
 	}
@@ -224,7 +233,7 @@ final class SessionCheck {
 			return;
 		}
 		boolean wasUpdated = entity.lacksOnlyOwnRows(copy) && tryUpdateColumns(entity, copy);
-		if (!wasUpdated && entity.conflictsWith(copy)) {
+		if (!wasUpdated && (entity.conflictsWith(copy) || this.conflicting.contains(entity.instance()))) {
 			throw EntityRefresh.createConflictException(entity, this.method,
 					"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
 		}
@@ -269,6 +278,9 @@ final class SessionCheck {
 				}
 				if (entity.hasOutdatedColumn(copy) && entity.hasOutdatedCollection(copy)) {
 					this.problems.put(entity.instance(), "an association leads to an outdated collection of " + entity);
+					if (entity.conflictsWith(copy)) {
+						this.conflicting.add(entity.instance());
+					}
 				}
 				if (tryUpdateColumns(entity, copy)) {
 					this.inspected.add(entity.instance());
@@ -422,7 +434,8 @@ final class SessionCheck {
 	 */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();
-		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.reached, this.inspected)) {
+		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.reached, this.inspected,
+				this.conflicting)) {
 			if (entities.size() > limit) {
 				entities.removeIf(this::isDetached);
 			}
