@@ -452,13 +452,12 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void theSameTextOnBothSidesIsNoConflict() {
+	void theSameStatusOnBothSidesFailsIfAnotherColumnDiffers() {
 		withOutdatedPurchase((purchase) -> {
 			purchase.code = "paid";
 			this.store.asOtherWriter(() -> purchase().code = "paid");
-			locked(() -> purchase().total++);
+			assertThatThrownBy(() -> locked(this::purchase)).isInstanceOf(ConcurrencyFailureException.class);
 		});
-		assertThat(purchase().total).isEqualTo(2);
 	}
 
 	@Test

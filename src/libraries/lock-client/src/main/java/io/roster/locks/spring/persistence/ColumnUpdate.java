@@ -100,8 +100,7 @@ final class ColumnUpdate {
 	 * rounding, such as from 0.40 to 0, may be part of that change.
 	 */
 	private boolean differs(Property property) {
-		return property.anyPartMatches(storedValueOf(property),
-				(part, stored) -> part.isOtherColumnValue(stored) && !part.isAlreadySetTo(stored));
+		return property.anyPartMatches(storedValueOf(property), Property::isOtherColumnValue);
 	}
 
 	/**

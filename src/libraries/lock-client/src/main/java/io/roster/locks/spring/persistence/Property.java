@@ -122,17 +122,6 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 		return !ValueComparison.EXACT.isSame(this.mapping, this.loaded, stored) && !isSavedByOwningSide(stored);
 	}
 
-	/**
-	 * Returns whether the application has already assigned the stored value. Amounts,
-	 * dates and lists do not count, because two writers that each add 1 also arrive at
-	 * the same value.
-	 */
-	boolean isAlreadySetTo(@Nullable Object stored) {
-		boolean isLabel = stored == null || stored instanceof String || stored instanceof Enum
-				|| stored instanceof Boolean;
-		return isLabel && ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
-	}
-
 	boolean isCollection() {
 		return this.mapping.isPluralAttributeMapping();
 	}
