@@ -1,6 +1,8 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -10,13 +12,11 @@ import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.spring.Peer;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.netty.channel.AbortedException;
 
-import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.HttpComponentsClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
@@ -61,10 +61,14 @@ class ConnectionFailureOfClientsTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
-	void anInterruptedReadOnAVirtualThreadIsCancelled() throws Exception {
-		try (Peer peer = Peer.silent(); Socket socket = new Socket("127.0.0.1", peer.port())) {
-			Future<Throwable> failure = new VirtualThreadTaskExecutor().submit(() -> {
+	void anInterruptedReadIsCancelled() throws Exception {
+		// Without virtual threads, only the socket of a channel reacts to an interrupt.
+		boolean isVirtual = Runtime.version().feature() >= 21;
+		SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+		executor.setVirtualThreads(isVirtual);
+		try (Peer peer = Peer.silent(); Socket socket = isVirtual ? new Socket() : SocketChannel.open().socket()) {
+			socket.connect(new InetSocketAddress("127.0.0.1", peer.port()));
+			Future<Throwable> failure = executor.submit(() -> {
 				Thread.currentThread().interrupt();
 				return catchThrowable(() -> socket.getInputStream().read());
 			});
