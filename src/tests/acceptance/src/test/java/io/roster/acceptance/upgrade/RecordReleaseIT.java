@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,11 +77,31 @@ class RecordReleaseIT {
 		Map<String, JsonNode> common = new TreeMap<>();
 		one.forEach((call, answer) -> common.put(call,
 				Answers.common(answer, Objects.requireNonNull(other.get(call))).orElseThrow()));
+		common.forEach(RecordReleaseIT::removeWritesOfTheStart);
 		Files.writeString(data.answers(),
 				JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(common));
 		Path archive = folder().resolve(DataFolder.ARCHIVE);
 		Archive.pack(data.folder(), archive);
 		assertThat(Files.size(archive)).isLessThan(MAX_BYTES);
+	}
+
+	/**
+	 * Each start raises the floor of the tokens, and registers the reserves again. These
+	 * writes are not part of the data, and their zxids can agree by chance.
+	 */
+	private static void removeWritesOfTheStart(String call, JsonNode answer) {
+		if (call.startsWith("/api/v1/locks")) {
+			((ObjectNode) answer).remove("revision");
+		}
+		if (call.startsWith("/api/v1/services/") && answer.path("instances") instanceof ArrayNode instances) {
+			instances.removeIf((instance) -> !instance.has("registeredAt"));
+		}
+		for (JsonNode service : answer.path("services")) {
+			if (service.path("name").asString("").equals("rentals")) {
+				// Its counts include the new registration of its reserve.
+				((ObjectNode) service).retain("name");
+			}
+		}
 	}
 
 	/** Also completes the folders of earlier releases. */
