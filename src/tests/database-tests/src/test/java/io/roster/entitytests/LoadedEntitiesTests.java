@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -215,11 +214,10 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void anAssociationToAConflictingEntityWarns(CapturedOutput output) {
+	void anOutdatedEntityBehindAnAssociationWarns(CapturedOutput output) {
 		withOutdatedPurchase((purchase) -> {
-			purchase.total = 7;
 			this.store.methods.navigate(() -> this.store.entities.find(Purchase.Line.class, 1L));
-			assertThat(purchase.total).isEqualTo(7);
+			assertThat(purchase.total).isZero();
 		});
 		assertThat(output).contains("Methods.navigate may have used", "an association leads to");
 	}
@@ -376,21 +374,22 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void changesOfDifferentColumnsAreBothSaved() {
+	void aColumnThatIsDerivedFromAnOutdatedColumnFails() {
 		withOutdatedPurchase((purchase) -> {
-			purchase.label.receipt = 7;
-			locked(() -> purchase().total++);
+			purchase.label.receipt = purchase.total + 7;
+			assertThatThrownBy(() -> locked(this::purchase)).isInstanceOf(ConcurrencyFailureException.class);
 		});
-		assertThat(purchase().total).isEqualTo(2);
-		assertThat(purchase().label.receipt).isEqualTo(7);
+		assertThat(purchase().label.receipt).isZero();
 	}
 
 	@Test
-	void aChangeThatIsDerivedFromAnOutdatedColumnWarns(CapturedOutput output) {
+	void aChangedCollectionOfAnOutdatedEntityIsSavedWithAWarning(CapturedOutput output) {
 		withOutdatedPurchase((purchase) -> {
-			purchase.label.receipt = purchase.total + 7;
-			this.store.methods.derive(this::purchase);
+			purchase.addLine(2);
+			this.store.methods.derive(() -> purchase().total++);
 		});
+		assertThat(purchase().total).isEqualTo(2);
+		assertThat(this.store.number("select count(*) from line")).isEqualTo(2);
 		assertThat(output).containsPattern("Methods.derive may have used .* based on outdated values");
 	}
 
@@ -445,10 +444,30 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void anEntityBehindAnAssociationIsCurrent() {
-		withOutdatedPurchase((purchase) -> locked(
-				() -> Objects.requireNonNull(this.store.entities.find(Purchase.Line.class, 1L).purchase).total++));
+	void ownSqlThatIsRepeatedInAnEntityBehindAnAssociationCountsOnce() {
+		this.store.inTransaction(() -> {
+			Purchase purchase = purchase();
+			this.store.jdbc.update("update purchase set total = total + 1");
+			this.store.methods.locked(purchase.firstLine(), NOTHING);
+			purchase.total++;
+		});
+		assertThat(purchase().total).isOne();
+	}
+
+	@Test
+	void anEntityBehindAnAssociationIsCurrentOnceTheMethodFindsIt() {
+		withOutdatedPurchase((purchase) -> this.store.methods.locked(purchase.firstLine(), () -> purchase().total++));
 		assertThat(purchase().total).isEqualTo(2);
+	}
+
+	@Test
+	void aLoadedChildInALazyCollectionOfAnOutdatedParentIsCurrent() {
+		withOutdatedPurchase((purchase) -> {
+			this.store.entities.find(Purchase.Line.class, 1L);
+			this.store.jdbc.update("update line set quantity = 1");
+			locked(() -> purchase().firstLine().quantity++);
+		});
+		assertThat(this.store.number("select quantity from line")).isEqualTo(2);
 	}
 
 	@Test
@@ -548,6 +567,23 @@ class LoadedEntitiesTests {
 			this.store.methods.locked(purchases, NOTHING);
 			assertThat(this.store.statements()).isEqualTo(2);
 			assertThat(this.store.statistics().getEntityLoadCount()).isEqualTo(loaded);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 1000 })
+	void anOutdatedEnhancedEntityCostsOneStatementAndOneRow(int lines) {
+		insertLines(lines);
+		this.store.jdbc.execute("insert into catalog (id, edition) values (1, 1); update line set catalog_id = 1");
+		this.store.inRequest(() -> {
+			Object catalog = this.store.entities.find(Store.CATALOG, 1L);
+			this.store.jdbc.update("update catalog set edition = 2");
+			this.store.statistics().clear();
+			this.store.methods.locked(catalog, NOTHING);
+			assertThat(catalog).hasFieldOrPropertyWithValue("edition", 2L);
+			assertThat(Hibernate.isPropertyInitialized(catalog, "preface")).isFalse();
+			assertThat(this.store.statements()).isOne();
+			assertThat(this.store.statistics().getEntityLoadCount()).isOne();
 		});
 	}
 

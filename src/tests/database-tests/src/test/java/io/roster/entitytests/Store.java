@@ -1,6 +1,7 @@
 package io.roster.entitytests;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +11,9 @@ import io.roster.locks.spring.WithLock;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.SessionFactory;
+import org.hibernate.bytecode.enhance.spi.DefaultEnhancementContext;
+import org.hibernate.bytecode.enhance.spi.Enhancer;
+import org.hibernate.bytecode.internal.bytebuddy.BytecodeProviderImpl;
 import org.hibernate.stat.Statistics;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.test.context.support.TestPropertySourceUtils;
@@ -34,6 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** An application with JPA on PostgreSQL. */
 final class Store implements AutoCloseable {
+
+	static final Class<?> CATALOG = defineEnhanced("io.roster.entitytests.Catalog");
 
 	private final Database database = new Database(Database.Product.POSTGRESQL);
 
@@ -58,6 +65,21 @@ final class Store implements AutoCloseable {
 		this.jdbc.execute("create table booking (purchase bigint)");
 	}
 
+	/**
+	 * Runs here, and not in the build, so that each version of Hibernate uses its own
+	 * enhancer.
+	 */
+	private static Class<?> defineEnhanced(String name) {
+		try {
+			byte[] original = new ClassPathResource(name.replace('.', '/') + ".class").getContentAsByteArray();
+			Enhancer enhancer = new BytecodeProviderImpl().getEnhancer(new DefaultEnhancementContext());
+			return MethodHandles.lookup().defineClass(enhancer.enhance(name, original));
+		}
+		catch (IOException | IllegalAccessException ex) {
+			throw new IllegalStateException("Cannot enhance " + name, ex);
+		}
+	}
+
 	private static ConfigurableApplicationContext start(Database database, String... properties) {
 		StandardEnvironment environment = new StandardEnvironment();
 		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
@@ -79,7 +101,7 @@ final class Store implements AutoCloseable {
 
 	void deleteAll() {
 		this.jdbc.execute("""
-				delete from booking; delete from payment; delete from line_notes; delete from line;
+				delete from booking; delete from payment; delete from line_notes; delete from line; delete from catalog;
 				delete from purchase_items; delete from purchase_tags; delete from purchase; delete from wallet""");
 	}
 

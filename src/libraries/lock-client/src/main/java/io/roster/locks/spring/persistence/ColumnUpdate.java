@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the outdated columns of one entity their values from the database. Unlike
- * Hibernate's refresh, the update does not cascade, leaves collections alone, and keeps
- * the application's changes of other columns.
+ * Hibernate's refresh, the update does not cascade and leaves collections alone.
  */
 final class ColumnUpdate {
 
@@ -39,15 +38,19 @@ final class ColumnUpdate {
 
 	/**
 	 * Updates all outdated columns, or none.
-	 * @return {@code false} if the application has changed an outdated column, or if the
-	 * entity needs more than copied values to be current
+	 * @return {@code false} if the application has changed a column, or if the entity
+	 * needs more than copied values to be current
 	 */
 	boolean tryApply() {
 		if (this.entity.isReadOnly() || this.entity.isWrittenByTransaction() || this.entity.hasReplacedCollection()) {
 			return false;
 		}
+		// The application may have derived its change from an outdated column.
+		if (this.entity.hasUnsavedColumn(this.copy)) {
+			return false;
+		}
 		// A callback expects the values of the row. It might decode a value twice.
-		if (hasPostLoadCallback() && (this.entity.hasChangedColumn() || this.copy.hasChangedColumn())) {
+		if (hasPostLoadCallback() && this.copy.hasChangedColumn()) {
 			return false;
 		}
 		List<Property> outdated = this.entity.properties().stream().filter(this::differs).toList();

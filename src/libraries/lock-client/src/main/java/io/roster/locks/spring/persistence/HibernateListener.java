@@ -76,12 +76,12 @@ final class HibernateListener
 	}
 
 	/**
-	 * Updates the columns of the outdated entities in a newly loaded collection.
+	 * Looks for outdated entities in a newly loaded collection.
 	 */
 	@Override
 	public void onInitializeCollection(InitializeCollectionEvent event) {
 		LoadedEntities.withSessionCheck(() -> event.getSession(),
-				(check) -> check.inspect(EntityCandidates.findIn(event.getCollection())));
+				(check) -> check.checkElements(event.getCollection()));
 	}
 
 	/**

@@ -176,8 +176,8 @@ final class ManagedEntity {
 			.anyMatch((part) -> !(part.current() instanceof PersistentCollection) && part.isChanged());
 	}
 
-	boolean hasLoadedCollection() {
-		return flattenProperties().anyMatch((part) -> part.isCollection() && Hibernate.isInitialized(part.current()));
+	boolean hasUnsavedColumn(ManagedEntity copy) {
+		return anyPropertyMatches(copy, (part, stored) -> !part.isCollection() && part.isUnsaved(stored));
 	}
 
 	/** Returns whether an enabled filter applies to a loaded collection. */

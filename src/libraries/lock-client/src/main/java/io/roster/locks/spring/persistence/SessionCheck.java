@@ -14,8 +14,10 @@ import jakarta.persistence.EntityNotFoundException;
 import org.hibernate.Hibernate;
 import org.hibernate.HibernateException;
 import org.hibernate.UnresolvableObjectException;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.proxy.HibernateProxy;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,8 @@ import org.springframework.dao.ConcurrencyFailureException;
 /**
  * Compares the entities of one Hibernate session with the database during one locked
  * call. An entity that matches its row is never modified. Outdated columns get a
- * {@link ColumnUpdate}. Where that is not enough, an entity that the method receives or
- * loads gets an {@link EntityRefresh}. If neither is safe, the entity is left as it is.
+ * {@link ColumnUpdate}. Where that is not enough, the entity gets an
+ * {@link EntityRefresh}. If neither is safe, the entity is left as it is.
  */
 final class SessionCheck {
 
@@ -41,15 +43,6 @@ final class SessionCheck {
 
 	/** The entities that the method can reach through an association. */
 	private final Set<Object> reached = identitySet();
-
-	/** The reached entities whose columns have been compared with their rows. */
-	private final Set<Object> inspected = identitySet();
-
-	/**
-	 * The reached entities with an outdated collection that were in conflict with their
-	 * rows. Updating the columns hides that conflict from a later check.
-	 */
-	private final Set<Object> conflicting = identitySet();
 
 	/** The checked entities whose rows no longer exist. */
 	private final Set<Object> deleted = identitySet();
@@ -69,6 +62,8 @@ final class SessionCheck {
 	 * Whether a comparison or a refresh is in progress, whose loads must not be checked.
 	 */
 	private boolean comparing;
+
+	private boolean hasUpdatedColumns;
 
 	SessionCheck(SessionImplementor session, String method) {
 		this.session = session;
@@ -148,7 +143,7 @@ final class SessionCheck {
 			if (entity != null && this.checked.add(entity.instance())) {
 				pending.addAll(entity.associatedEntities(Property::cascadesRefresh));
 				received.add(entity);
-				if (isOlderThanLock(entity) && !isKnownToBeCurrent(entity)) {
+				if (isOlderThanLock(entity)) {
 					olderThanLock.add(entity);
 				}
 			}
@@ -166,10 +161,6 @@ final class SessionCheck {
 		forgetDetachedEntities();
 	}
 
-	private boolean isKnownToBeCurrent(ManagedEntity entity) {
-		return this.inspected.contains(entity.instance()) && !entity.hasLoadedCollection();
-	}
-
 	/**
 	 * Updates the columns of each outdated entity, or else adds the entity to the
 	 * refresh, or else records a problem.
@@ -178,9 +169,7 @@ final class SessionCheck {
 	 */
 	private void updateOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
-			if (!this.inspected.contains(entity.instance())) {
-				this.problems.remove(entity.instance());
-			}
+			this.problems.remove(entity.instance());
 			ManagedEntity copy = stored.copyOf(entity.key());
 			if (copy == null) {
 				recordDeleted(entity);
@@ -202,6 +191,7 @@ final class SessionCheck {
 		if (!new ColumnUpdate(this.session, entity, copy).tryApply()) {
 			return false;
 		}
+		this.hasUpdatedColumns = true;
 		if (hasUnsavedChanges) {
 			this.problems.put(entity.instance(), entity + " has changes that may be based on outdated values");
 		}
@@ -233,7 +223,7 @@ final class SessionCheck {
 			return;
 		}
 		boolean wasUpdated = entity.lacksOnlyOwnRows(copy) && tryUpdateColumns(entity, copy);
-		if (!wasUpdated && (entity.conflictsWith(copy) || this.conflicting.contains(entity.instance()))) {
+		if (!wasUpdated && entity.conflictsWith(copy)) {
 			throw EntityRefresh.createConflictException(entity, this.method,
 					"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
 		}
@@ -259,40 +249,45 @@ final class SessionCheck {
 	}
 
 	/**
-	 * Updates the columns of the {@linkplain #isUnprotected unprotected} entities among
-	 * the candidates and behind their to-one associations. The method may never use these
-	 * entities, so a conflict is only recorded as a problem, and deleted rows are
-	 * ignored. Does nothing unless the session is {@linkplain #isIdle() idle}.
+	 * Handles the entities in a collection that has just been loaded. An update of
+	 * columns does not load lazy collections, so its cascade continues here.
+	 */
+	void checkElements(PersistentCollection<?> collection) {
+		List<Object> elements = EntityCandidates.findIn(collection);
+		if (this.hasUpdatedColumns && this.checked.contains(collection.getOwner()) && cascadesRefresh(collection)) {
+			check(elements);
+		}
+		else {
+			inspect(elements);
+		}
+	}
+
+	private boolean cascadesRefresh(PersistentCollection<?> collection) {
+		CollectionPersister type = this.session.getFactory()
+			.getMappingMetamodel()
+			.getCollectionDescriptor(collection.getRole());
+		return new Property(type.getAttributeMapping(), collection, collection).cascadesRefresh();
+	}
+
+	/**
+	 * Records a problem for each outdated, {@linkplain #isUnprotected unprotected} entity
+	 * among the candidates and behind their to-one associations. Changes nothing, because
+	 * the lock may have nothing to do with these entities. Does nothing unless the
+	 * session is {@linkplain #isIdle() idle}.
 	 */
 	void inspect(List<Object> candidates) {
 		if (candidates.isEmpty() || !isIdle()) {
 			return;
 		}
 		List<ManagedEntity> unprotected = findUnprotected(candidates);
-		List<Object> currentTargets = new ArrayList<>();
 		tryCompare(unprotected, (stored) -> {
 			for (ManagedEntity entity : unprotected) {
 				ManagedEntity copy = stored.copyOf(entity.key());
-				if (copy == null) {
-					continue;
-				}
-				if (entity.hasOutdatedColumn(copy) && entity.hasOutdatedCollection(copy)) {
-					this.problems.put(entity.instance(), "an association leads to an outdated collection of " + entity);
-					if (entity.conflictsWith(copy)) {
-						this.conflicting.add(entity.instance());
-					}
-				}
-				if (tryUpdateColumns(entity, copy)) {
-					this.inspected.add(entity.instance());
-					currentTargets.addAll(toOneTargetsOf(entity.withCurrentValues()));
-				}
-				else if (entity.isChangedInDatabase(copy)) {
+				if (copy != null && entity.isChangedInDatabase(copy)) {
 					this.problems.put(entity.instance(), "an association leads to " + entity + ", which is outdated");
 				}
 			}
 		});
-		// An updated association may lead to an entity that has not been reached yet.
-		inspect(currentTargets);
 	}
 
 	private List<ManagedEntity> findUnprotected(List<Object> candidates) {
@@ -408,7 +403,7 @@ final class SessionCheck {
 	 * current transaction.
 	 */
 	private boolean isUnprotected(ManagedEntity entity) {
-		boolean wasCompared = this.checked.contains(entity.instance()) || this.inspected.contains(entity.instance());
+		boolean wasCompared = this.checked.contains(entity.instance());
 		return isOlderThanLock(entity) && !wasCompared && !entity.isVersioned() && !entity.isWrittenByTransaction();
 	}
 
@@ -434,8 +429,7 @@ final class SessionCheck {
 	 */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();
-		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.reached, this.inspected,
-				this.conflicting)) {
+		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.reached)) {
 			if (entities.size() > limit) {
 				entities.removeIf(this::isDetached);
 			}
