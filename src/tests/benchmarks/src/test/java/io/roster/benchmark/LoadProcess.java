@@ -46,6 +46,15 @@ final class LoadProcess implements AutoCloseable {
 		answer();
 	}
 
+	/**
+	 * Takes the first lock, and returns the nanoseconds for that and for creating the
+	 * client.
+	 */
+	long timeFirstLock(String lock) throws Exception {
+		this.process.send("first " + lock);
+		return Long.parseLong(answer());
+	}
+
 	/** Ends the warm-up. */
 	void forget() throws Exception {
 		this.process.send("forget");

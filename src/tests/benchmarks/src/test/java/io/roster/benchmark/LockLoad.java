@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.roster.benchmark.LoadProcess.Load;
 import io.roster.coordination.Coordination;
 import io.roster.locks.client.LockClient;
+import org.slf4j.LoggerFactory;
 
 /**
  * Clients in a process of their own: each acquires a lock and gives it back, again and
@@ -37,14 +38,23 @@ final class LockLoad {
 	/** What was measured, by what was asked for. */
 	private final Map<Load, Outcomes> measured = new HashMap<>();
 
-	private LockLoad(PairFactory factory) {
-		this.factory = factory;
+	/** How long it took to create the client. Curator also connects in that time. */
+	private final long creationNanos;
+
+	private LockLoad(String kind, String address) throws Exception {
+		// An application has started its logging before it creates a client.
+		LoggerFactory.getILoggerFactory();
+		long start = System.nanoTime();
+		this.factory = factory(kind, address);
+		this.creationNanos = System.nanoTime() - start;
 	}
 
 	/**
 	 * Obeys {@code run <load> <milliseconds>}, answered with {@code ran} when it is done;
-	 * {@code forget}, which ends the warm-up; and {@code tell <load>}, answered with
-	 * {@link Outcomes#toString()}. A load is written as {@link Load#toString()}.
+	 * {@code first <lock>}, answered with the nanoseconds for creating the client and
+	 * acquiring the lock; {@code forget}, which ends the warm-up; and
+	 * {@code tell <load>}, answered with {@link Outcomes#toString()}. A load is written
+	 * as {@link Load#toString()}.
 	 * @param args {@code client}, {@code http}, {@code axios} or {@code java} and the
 	 * address of a lock service, {@code curator} and an ensemble, or {@code etcd} and the
 	 * addresses of its members; then, for TLS, the file with the certificate of the
@@ -54,7 +64,7 @@ final class LockLoad {
 		if (args.length > 2) {
 			TlsBenchmark.trust(Path.of(args[2]));
 		}
-		LockLoad load = new LockLoad(factory(args[0], args[1]));
+		LockLoad load = new LockLoad(args[0], args[1]);
 		ChildProcess.say(ChildProcess.READY);
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -88,12 +98,23 @@ final class LockLoad {
 				run(Load.parse(words[1]), Duration.ofMillis(Long.parseLong(words[2])));
 				ChildProcess.say("ran");
 			}
+			case "first" -> ChildProcess.say(Long.toString(this.creationNanos + timeAcquire(words[1])));
 			case "forget" -> {
 				this.measured.clear();
 				ChildProcess.say("forgotten");
 			}
 			case "tell" -> ChildProcess.say(outcomes(Load.parse(words[1])).toString());
 			default -> throw new IllegalArgumentException(words[0]);
+		}
+	}
+
+	private long timeAcquire(String lock) throws Exception {
+		long start = System.nanoTime();
+		try (Pair pair = this.factory.create(lock)) {
+			pair.acquire();
+			long nanos = System.nanoTime() - start;
+			pair.release();
+			return nanos;
 		}
 	}
 

@@ -36,6 +36,7 @@ final class SingleClientBenchmark {
 			WithLockBenchmark.run(url, report);
 			compareNewClients("warm servers", service, connectString, report);
 		}
+		LightLoadBenchmark.run(connectString, folder, report);
 	}
 
 	private static void compareNewClients(String servers, RunningApplication service, String connectString,
