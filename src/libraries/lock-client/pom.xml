@@ -39,11 +39,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Relocated into the jar. Not optional, because a build that stops before "package" uses the plain classes. -->
-    <dependency>
-      <groupId>com.grack</groupId>
-      <artifactId>nanojson</artifactId>
-    </dependency>
     <!-- Follows SSL bundles, in an application with Spring Boot. -->
     <dependency>
       <groupId>io.roster</groupId>
@@ -178,8 +173,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- Otherwise a second build would add nanojson to a jar that already has it. -->
-          <forceCreation>true</forceCreation>
           <archive>
             <manifestEntries>
               <!-- Java derives the same name from the files of releases without this entry. -->
@@ -212,42 +205,6 @@
                 <!-- Otherwise Java generates classes for "a" + b before the first lock of a process. -->
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- nanojson is a named module, which programs on the module path would have to require. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <id>relocate-nanojson</id>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <artifactSet>
-                <includes>
-                  <include>com.grack:nanojson</include>
-                </includes>
-              </artifactSet>
-              <relocations>
-                <relocation>
-                  <pattern>com.grack.nanojson</pattern>
-                  <shadedPattern>io.roster.shaded.nanojson</shadedPattern>
-                </relocation>
-              </relocations>
-              <filters>
-                <filter>
-                  <artifact>com.grack:nanojson</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                  </excludes>
-                </filter>
-              </filters>
             </configuration>
           </execution>
         </executions>

@@ -1,24 +1,22 @@
 package io.roster.locks.client;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import com.grack.nanojson.JsonParser;
-import com.grack.nanojson.JsonParserException;
-import com.grack.nanojson.JsonWriter;
+import io.roster.locks.client.json.JsonReader;
+import io.roster.locks.client.json.JsonReader.Numeral;
+import io.roster.locks.client.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON value with lenient accessors. An absent field yields {@link #MISSING}, so the
  * service may send more or fewer fields than this client knows.
  * <p>
- * The build relocates nanojson into the client's jar, so an application on the module
- * path need not require it. Jackson would delay the first lock of a process.
+ * The client uses no JSON library. Jackson would delay the first lock of a process, and
+ * an application on the module path would have to require it. The nanojson library, which
+ * the {@code roster} command uses, allocates large buffers for each document.
  *
- * @param value a result of {@link JsonParser}, or {@code null} if the value is missing
+ * @param value a result of {@link JsonReader}, or {@code null} if the value is missing
  */
 record Json(@Nullable Object value) {
 
@@ -34,10 +32,7 @@ record Json(@Nullable Object value) {
 			return MISSING;
 		}
 		try {
-			return new Json(JsonParser.any().from(json));
-		}
-		catch (JsonParserException ex) {
-			throw new IllegalArgumentException("this is not JSON: " + ex.getMessage(), ex);
+			return new Json(JsonReader.read(json));
 		}
 		catch (StackOverflowError ex) {
 			throw new IllegalArgumentException("this is not JSON: it is nested too deeply for this thread's stack", ex);
@@ -45,49 +40,10 @@ record Json(@Nullable Object value) {
 	}
 
 	/**
-	 * Serializes a value as JSON that can be sent over both HTTP and WebSocket. A value
-	 * that has no JSON type is written as a string.
+	 * Serializes a value as JSON that can be sent over both HTTP and WebSocket.
 	 */
 	static String write(@Nullable Object value) {
-		return escapeUnpairedSurrogates(JsonWriter.string(toJsonType(value)));
-	}
-
-	private static @Nullable Object toJsonType(@Nullable Object value) {
-		if (value instanceof Map<?, ?> fields) {
-			Map<String, @Nullable Object> object = new LinkedHashMap<>();
-			for (Map.Entry<?, ?> field : fields.entrySet()) {
-				object.put(String.valueOf(field.getKey()), toJsonType(field.getValue()));
-			}
-			return object;
-		}
-		if (value instanceof Collection<?> elements) {
-			List<@Nullable Object> array = new ArrayList<>();
-			for (Object element : elements) {
-				array.add(toJsonType(element));
-			}
-			return array;
-		}
-		if (value == null || value instanceof Number || value instanceof Boolean) {
-			return value;
-		}
-		return value.toString();
-	}
-
-	// UTF-8 cannot encode half of a surrogate pair, so the shared WebSocket would fail.
-	private static String escapeUnpairedSurrogates(String json) {
-		StringBuilder escaped = new StringBuilder(json.length());
-		int index = 0;
-		while (index < json.length()) {
-			int codePoint = json.codePointAt(index);
-			if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
-				escaped.append("\\u").append(Integer.toHexString(codePoint));
-			}
-			else {
-				escaped.appendCodePoint(codePoint);
-			}
-			index += Character.charCount(codePoint);
-		}
-		return escaped.toString();
+		return JsonWriter.write(value);
 	}
 
 	boolean isMissing() {
@@ -118,13 +74,10 @@ record Json(@Nullable Object value) {
 	 * Returns the elements of this array, or an empty list if this value is not an array.
 	 */
 	List<Json> elements() {
-		List<Json> elements = new ArrayList<>();
 		if (this.value instanceof List<?> array) {
-			for (Object element : array) {
-				elements.add(new Json(element));
-			}
+			return array.stream().map(Json::new).toList();
 		}
-		return elements;
+		return List.of();
 	}
 
 	/**
@@ -132,18 +85,19 @@ record Json(@Nullable Object value) {
 	 * value.
 	 */
 	String text() {
-		if (this.value instanceof String || this.value instanceof Number || this.value instanceof Boolean) {
+		if (this.value instanceof String || this.value instanceof Numeral || this.value instanceof Boolean) {
 			return String.valueOf(this.value);
 		}
 		return "";
 	}
 
 	/**
-	 * Returns this number as a {@code long}, or 0 if this value is not a number.
+	 * Returns this number as a {@code long}, which is exact up to 2^53, or 0 if this
+	 * value is not a number.
 	 */
 	long number() {
-		if (this.value instanceof Number number) {
-			return number.longValue();
+		if (this.value instanceof Numeral number) {
+			return (long) Double.parseDouble(number.text());
 		}
 		return 0;
 	}

@@ -2,12 +2,9 @@ package io.roster.locks.client;
 
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 import com.sun.management.ThreadMXBean;
-import io.roster.locks.Mode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,18 +14,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 class JsonTests {
 
-	/** The fixed buffers of one parser and one writer. */
-	private static final int NANOJSON_BUFFER_BYTES = (64 + 10) * 1024;
-
 	@Test
-	void aShortTextMakesLittleGarbageBesidesTheBuffersOfNanojson() {
+	void aShortTextMakesLittleGarbage() {
 		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 		sent("loads the classes");
 		long before = threads.getCurrentThreadAllocatedBytes();
 		for (int i = 0; i < 100; i++) {
 			sent("owner");
 		}
-		assertThat((threads.getCurrentThreadAllocatedBytes() - before) / 100).isLessThan(NANOJSON_BUFFER_BYTES + 5_000);
+		assertThat((threads.getCurrentThreadAllocatedBytes() - before) / 100).isLessThan(5_000);
 	}
 
 	@Test
@@ -51,20 +45,15 @@ class JsonTests {
 	@Test
 	void readsEveryKindOfValue() {
 		assertThat(Json.read(" { \"a\" :\t[ true, false, null, 0, -1.5e-3, 2E+2, { }, [ ] ],\r\n\"b\": \"\" } "))
-			.hasToString("{\"a\":[true,false,null,0,-0.0015,200.0,{},[]],\"b\":\"\"}");
+			.hasToString("{\"a\":[true,false,null,0,-1.5e-3,2E+2,{},[]],\"b\":\"\"}");
 		assertThat(Json.read("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u004A\"").text()).isEqualTo("\"\\/\b\f\n\r\tJ");
-	}
-
-	@Test
-	void writesValuesWithoutAJsonTypeAsStrings() {
-		assertThat(Json.write(Map.of("a", List.of(Duration.ofSeconds(3), Mode.SHARED, 1))))
-			.isEqualTo("{\"a\":[\"PT3S\",\"SHARED\",1]}");
 	}
 
 	@Test
 	void readsAThousandLevels() {
 		String deepest = "[".repeat(1000) + "]".repeat(1000);
 		assertThat(Json.read(deepest).elements()).hasSize(1);
+		assertThatIllegalArgumentException().isThrownBy(() -> Json.read("[" + deepest + "]"));
 	}
 
 	@Test

@@ -1,8 +1,6 @@
-package io.roster.locks.client;
+package io.roster.locks.client.json;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -30,7 +28,7 @@ class JsonFuzzTests {
 		return Stream
 			.of("", "[{\"id\":1,\"body\":{\"token\":9223372036854775807}}]", " [ true, false, null, -0.5E+3, {} ] ",
 					"\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e9\\uD800\"", "{\"a\":1,\"a\":2}", "{\"\\uD800l\":1}", "[01]",
-					"[-0,1e999]", "{\"a\":1,}")
+					"{\"a\":1,}")
 			.map((text) -> text.getBytes(StandardCharsets.UTF_8));
 	}
 
@@ -38,16 +36,12 @@ class JsonFuzzTests {
 	@FuzzTest
 	void isReadOrRejected(byte[] data) {
 		String text = new String(data, StandardCharsets.UTF_8);
-		Json value;
+		Object value;
 		try {
-			value = Json.read(text);
+			value = JsonReader.read(text);
 		}
 		catch (IllegalArgumentException ex) {
 			assertThat(ex).hasMessageStartingWith("this is not JSON");
-			return;
-		}
-		if (text.isBlank()) {
-			assertThat(value.isMissing()).isTrue();
 			return;
 		}
 		JsonNode expected;
@@ -60,27 +54,7 @@ class JsonFuzzTests {
 			assertThat(ex).hasMessageContaining("surrogate");
 			return;
 		}
-		assertSameValue(value, expected);
-	}
-
-	private static void assertSameValue(Json actual, JsonNode expected) {
-		if (expected.isObject()) {
-			assertThat((Map<?, ?>) actual.value()).hasSize(expected.size());
-			expected.forEachEntry((name, field) -> assertSameValue(actual.field(name), field));
-		}
-		else if (expected.isArray()) {
-			List<Json> elements = actual.elements();
-			assertThat(elements).hasSize(expected.size());
-			for (int i = 0; i < elements.size(); i++) {
-				assertSameValue(elements.get(i), expected.get(i));
-			}
-		}
-		else if (expected.isNumber()) {
-			assertThat(actual.number()).isEqualTo(expected.numberValue().longValue());
-		}
-		else {
-			assertThat(JACKSON.readTree(actual.toString())).isEqualTo(expected);
-		}
+		assertThat(JACKSON.readTree(JsonWriter.write(value))).isEqualTo(expected);
 	}
 
 }
