@@ -29,7 +29,11 @@ final class ClientThreads implements Timer, Executor {
 
 	private static final long RETRY_MS = 500;
 
-	private static final long MAX_TICK_NANOS = TimeUnit.SECONDS.toNanos(4);
+	/**
+	 * The delay of a tick, which is shorter than the time until the first renewal of a
+	 * one-second lease.
+	 */
+	private static final long TICK_MS = 200;
 
 	/**
 	 * Whether a tick is scheduled. A tick is a placeholder task that avoids wake-ups: a
@@ -112,9 +116,7 @@ final class ClientThreads implements Timer, Executor {
 		try {
 			var scheduled = this.timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
 			if (!this.tickScheduled.getAndSet(true)) {
-				// The tick is due before the tasks of later leases with a similar TTL.
-				long tick = Math.min(delay.toNanos() / 2, MAX_TICK_NANOS);
-				var unused = this.timer.schedule(() -> this.tickScheduled.set(false), tick, TimeUnit.NANOSECONDS);
+				var unused = this.timer.schedule(() -> this.tickScheduled.set(false), TICK_MS, TimeUnit.MILLISECONDS);
 			}
 			return () -> scheduled.cancel(false);
 		}

@@ -139,9 +139,7 @@ final class LeaseCalls {
 	CompletableFuture<ServiceResponse> acquire(long waitUntil, long giveUpAt) {
 		return this.client.replicas().send(() -> {
 			this.acquireAttempts.incrementAndGet();
-			// Duration.dividedBy uses BigDecimal, which is slow in a young JVM.
-			Duration halfTtl = Duration.ofNanos(TimeUnit.NANOSECONDS.convert(this.ttl) / 2);
-			Duration maxWaitPerCall = shorter(halfTtl, MAX_WAIT_PER_CALL);
+			Duration maxWaitPerCall = shorter(this.ttl.dividedBy(2), MAX_WAIT_PER_CALL);
 			Duration wait = shorter(timeUntil(waitUntil), maxWaitPerCall);
 			return buildAcquireRequest(this.ttl, wait, null);
 		}, giveUpAt);
