@@ -267,11 +267,26 @@ public final class Directory implements AutoCloseable {
 	 * @return the last known list
 	 */
 	public ServiceList instances(String service) {
+		return createServiceList(indexWatching(service), service);
+	}
+
+	/**
+	 * Returns the instances as {@link #instances} does, without the cost of determining
+	 * their revision, staleness and age.
+	 * @param service the name of the service, which need not exist
+	 * @return the last known instances, or {@code null} if they have not been loaded
+	 */
+	public @Nullable List<Instance> instancesIfLoaded(String service) {
+		ServiceIndex currentIndex = indexWatching(service);
+		return currentIndex.isLoaded(service) ? currentIndex.service(service).instances() : null;
+	}
+
+	private ServiceIndex indexWatching(String service) {
 		ServiceIndex currentIndex = this.index;
 		if (currentIndex.namesLoaded() && !currentIndex.isLoaded(service)) {
 			watchService(service);
 		}
-		return createServiceList(currentIndex, service);
+		return currentIndex;
 	}
 
 	/**

@@ -109,6 +109,15 @@ class DirectoryOnDemandTests {
 	}
 
 	@Test
+	void instancesIfLoadedStartsToReadAnUnreadService() {
+		assertThat(this.directory.instancesIfLoaded("bikesvc")).isNull();
+		await().atMost(Application.BOUND).until(() -> this.directory.instancesIfLoaded("bikesvc") != null);
+		assertThat(this.directory.instancesIfLoaded("bikesvc")).hasSize(3)
+			.isSameAs(this.directory.instances("bikesvc").instances());
+		assertThat(this.directory.instancesIfLoaded("nobody")).isEmpty();
+	}
+
+	@Test
 	void whatNobodyAsksForIsKnownByNameAlone() throws Exception {
 		assertThat(this.directory.services().services()).containsExactly(entry("bikesvc", ServiceCatalog.NOT_LOADED),
 				entry("carsvc", ServiceCatalog.NOT_LOADED), entry("shipsvc", ServiceCatalog.NOT_LOADED));

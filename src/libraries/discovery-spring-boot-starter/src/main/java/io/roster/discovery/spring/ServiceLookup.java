@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.coordination.Subscription;
+import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
@@ -226,7 +227,8 @@ public final class ServiceLookup {
 	 * @return an unmodifiable list, empty if there is no such instance
 	 */
 	public List<ServiceInstance> routable(String requestedName) {
-		return routable(all(requestedName));
+		ServiceList list = all(requestedName);
+		return routable(list.name(), list.instances());
 	}
 
 	/**
@@ -242,21 +244,21 @@ public final class ServiceLookup {
 		if (!this.namesReady.isDone()) {
 			return null;
 		}
-		ServiceList list = this.directory.instances(this.names.find(requestedName));
-		return list.loaded() ? routable(list) : null;
+		String service = this.names.find(requestedName);
+		List<Instance> instances = this.directory.instancesIfLoaded(service);
+		return (instances != null) ? routable(service, instances) : null;
 	}
 
 	/**
 	 * Returns the routable instances of a list, updating the service's cache entry or
 	 * evicting it if the list is empty.
 	 */
-	private List<ServiceInstance> routable(ServiceList list) {
-		String service = list.name();
-		if (list.instances().isEmpty()) {
+	private List<ServiceInstance> routable(String service, List<Instance> instances) {
+		if (instances.isEmpty()) {
 			this.routable.remove(service);
 			return List.of();
 		}
-		return RoutableList.update(this.routable, service, list.instances());
+		return RoutableList.update(this.routable, service, instances);
 	}
 
 	/**

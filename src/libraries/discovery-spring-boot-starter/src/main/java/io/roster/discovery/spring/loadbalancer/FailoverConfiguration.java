@@ -191,10 +191,6 @@ class FailoverConfiguration {
 			return new FailoverProxyExchange.Replacement(beans);
 		}
 
-		/**
-		 * Creates the load balancer callback that stores the first {@link Attempt} of a
-		 * request for {@link FailoverProxyExchange}.
-		 */
 		@Bean
 		GatewayAttempts rosterGatewayAttempts(Failover failover) {
 			return new GatewayAttempts(failover);

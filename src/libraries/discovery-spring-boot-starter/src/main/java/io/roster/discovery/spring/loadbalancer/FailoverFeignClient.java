@@ -139,10 +139,12 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		if (this.properties == null) {
 			return false;
 		}
-		return this.properties.getConfig()
-			.values()
-			.stream()
-			.anyMatch((client) -> Objects.equals(client.getConnectTimeout(), FEIGN_CONNECT_MILLIS));
+		for (FeignClientProperties.FeignClientConfiguration client : this.properties.getConfig().values()) {
+			if (Objects.equals(client.getConnectTimeout(), FEIGN_CONNECT_MILLIS)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**

@@ -43,18 +43,21 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 
 	private final ObservationRegistry observations;
 
+	private final @Nullable GatewayAttempts gateway;
+
 	private final Map<WeakIdentityKey, Attempt> attempts = new ConcurrentHashMap<>();
 
 	private final ReferenceQueue<Object> abandoned = new ReferenceQueue<>();
 
-	InFlightRequests(ServiceBalancers balancers, ObservationRegistry observations) {
+	InFlightRequests(ServiceBalancers balancers, ObservationRegistry observations, @Nullable GatewayAttempts gateway) {
 		this.balancers = balancers;
 		this.observations = observations;
+		this.gateway = gateway;
 	}
 
 	/**
 	 * Ends the attempts of earlier requests that were garbage collected without
-	 * completing.
+	 * completing, and prepares the first attempt of a request of the gateway on WebMVC.
 	 */
 	@Override
 	public void onStart(Request<Object> request) {
@@ -64,6 +67,9 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 				// The time and the cause of the request's end are unknown.
 				attempt.end(AttemptOutcome.UNKNOWN);
 			}
+		}
+		if (this.gateway != null) {
+			this.gateway.prepare(request);
 		}
 	}
 

@@ -68,8 +68,9 @@ public final class RosterLoadBalancerAutoConfiguration {
 	 */
 	@Bean
 	InFlightRequests rosterInFlightRequests(ServiceBalancers balancers,
-			ObjectProvider<ObservationRegistry> observations) {
-		return new InFlightRequests(balancers, observations.getIfUnique(() -> ObservationRegistry.NOOP));
+			ObjectProvider<ObservationRegistry> observations, ObjectProvider<GatewayAttempts> gateway) {
+		return new InFlightRequests(balancers, observations.getIfUnique(() -> ObservationRegistry.NOOP),
+				gateway.getIfAvailable());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -30,7 +30,7 @@ class InFlightRequestsTests {
 			UnaryOperator.identity(), null, (instance, ejection) -> {
 			}, true);
 
-	private final InFlightRequests requests = new InFlightRequests(this.balancers, ObservationRegistry.NOOP);
+	private final InFlightRequests requests = new InFlightRequests(this.balancers, ObservationRegistry.NOOP, null);
 
 	private final ServiceInstance instance = new DefaultServiceInstance("a", "bikes", "127.0.0.1", 1, false);
 
