@@ -24,7 +24,8 @@ import org.springframework.context.ApplicationContext;
 /**
  * The application of the part "call". Its class path decides whether it has Roster. It
  * answers each line {@code <client> <target> <threads> <duration>} with a
- * {@link CallCost}, and ends if a call fails or has a wrong answer.
+ * {@link CallCost}, and ends if a call fails or has a wrong answer. It answers a line
+ * with only {@code <client>} with a {@link CallCheck}.
  */
 final class CallApplication {
 
@@ -80,11 +81,16 @@ final class CallApplication {
 		ChildProcess.say(ChildProcess.READY);
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
-			String[] words = line.split(" ", -1);
-			CallCost cost = measure(CallClient.valueOf(words[0]), words[1], Integer.parseInt(words[2]),
-					Duration.parse(words[3]));
-			ChildProcess.say(cost.line());
+			ChildProcess.say(answer(line.split(" ", -1)));
 		}
+	}
+
+	private String answer(String[] words) throws Exception {
+		CallClient client = CallClient.valueOf(words[0]);
+		if (words.length == 1) {
+			return CallCheck.run(createCall(client, CallCheck.SERVICE), this.context).line();
+		}
+		return measure(client, words[1], Integer.parseInt(words[2]), Duration.parse(words[3])).line();
 	}
 
 	private CallCost measure(CallClient client, String target, int threads, Duration time) throws Exception {

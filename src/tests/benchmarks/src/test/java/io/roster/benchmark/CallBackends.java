@@ -53,6 +53,8 @@ final class CallBackends implements AutoCloseable {
 
 	private final List<Integer> grpcPorts;
 
+	private final int refusingPort = FreePorts.next();
+
 	private final Server grpc;
 
 	private final Process nginx;
@@ -96,6 +98,11 @@ final class CallBackends implements AutoCloseable {
 
 	List<Integer> httpPorts(int instances) {
 		return this.httpPorts.subList(0, instances);
+	}
+
+	/** Returns the ports of {@link CallCheck#SERVICE}. */
+	List<Integer> halfDeadPorts() {
+		return List.of(this.httpPorts.get(0), this.refusingPort);
 	}
 
 	List<Integer> grpcPorts(int instances) {

@@ -16,8 +16,8 @@ import io.roster.discovery.registration.Registrar;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * The CPU time and the allocated bytes of a healthy call. The same application runs with
- * Roster and without it, with the Actuator, warm and in turns. Both also call a fixed
+ * The CPU time and the allocated bytes of a healthy call. The same application runs in
+ * each {@link CallSetup}, with the Actuator, warm and in turns. All also call a fixed
  * address, which is the limit, and a control for differences between the JVMs.
  */
 final class CallBenchmark {
@@ -54,8 +54,8 @@ final class CallBenchmark {
 				Registrar registrar = Registrar
 					.over(coordination.mirror(RosterProvider.ROOT, MirrorOptions.ownNodes()))) {
 			backends.awaitReady();
+			CallContender.httpServices(backends).forEach((service, ports) -> register(registrar, service, ports));
 			for (int size : CallContender.SIZES) {
-				register(registrar, CallContender.httpService(size), backends.httpPorts(size));
 				register(registrar, CallContender.grpcService(size), backends.grpcPorts(size));
 			}
 			for (CallStack stack : this.chosen.stream().map((client) -> client.stack).distinct().toList()) {
@@ -74,35 +74,54 @@ final class CallBenchmark {
 
 	private void measure(CallStack stack, CallBackends backends) throws Exception {
 		List<CallClient> clients = this.chosen.stream().filter((client) -> client.stack == stack).toList();
-		try (CallContender roster = CallContender.roster(stack, backends, this.connectString);
-				CallContender peer = CallContender.peer(stack, backends)) {
-			roster.awaitReady();
-			peer.awaitReady();
-			warmUp(clients, roster, peer);
+		try (CallContender roster = new CallContender(CallSetup.ROSTER, stack, backends, this.connectString);
+				CallContender peer = new CallContender(CallSetup.PEER, stack, backends, this.connectString);
+				CallContender equipped = new CallContender(CallSetup.EQUIPPED_PEER, stack, backends,
+						this.connectString)) {
+			List<CallContender> contenders = List.of(roster, peer, equipped);
+			for (CallContender contender : contenders) {
+				contender.awaitReady();
+			}
+			check(clients.stream().filter(CallSetup.EQUIPPED_PEER::supports).toList(), contenders);
+			warmUp(clients, contenders);
 			List<CallRow> rows = rows(clients, THREADS);
 			for (int round = 0; round < this.rounds; round++) {
-				runRound(rows, roster, peer);
+				runRound(rows, contenders);
 			}
 			this.report.table(CallRow.HEADING, rows.stream().map(CallRow::cells).toList(), notes());
 		}
 	}
 
-	private void warmUp(List<CallClient> clients, CallContender roster, CallContender peer) throws Exception {
+	private void check(List<CallClient> clients, List<CallContender> contenders) throws Exception {
+		List<String> heading = new ArrayList<>(List.of(CallCheck.CALLS + " calls"));
+		contenders.forEach((contender) -> heading.add(contender.setup.title));
+		List<List<String>> rows = new ArrayList<>();
+		for (CallClient client : clients) {
+			List<String> cells = new ArrayList<>(List.of(client.title));
+			for (CallContender contender : contenders) {
+				cells.add(contender.check(client).toString());
+			}
+			rows.add(cells);
+		}
+		this.report.table(heading, rows, List.of("One of the two instances refuses connections."));
+	}
+
+	private void warmUp(List<CallClient> clients, List<CallContender> contenders) throws Exception {
 		// Many threads would starve the compilers, so only the first and the last round
 		// have them.
 		List<CallRow> rows = rows(clients, List.of(2));
-		long end = System.nanoTime() + this.warmUp.multipliedBy(2L * clients.size()).toNanos();
+		long end = System.nanoTime() + this.warmUp.multipliedBy((long) contenders.size() * clients.size()).toNanos();
 		List<CallRow> crowded = rows(clients, List.of(CallApplication.MOST_THREADS));
-		runRound(crowded, roster, peer);
+		runRound(crowded, contenders);
 		for (int i = 0; System.nanoTime() - end < 0; i++) {
-			rows.get(i % rows.size()).runRound(roster, peer, this.turn);
+			rows.get(i % rows.size()).runRound(contenders, this.turn);
 		}
-		runRound(crowded, roster, peer);
+		runRound(crowded, contenders);
 	}
 
-	private void runRound(List<CallRow> rows, CallContender roster, CallContender peer) throws Exception {
+	private void runRound(List<CallRow> rows, List<CallContender> contenders) throws Exception {
 		for (CallRow row : rows) {
-			row.runRound(roster, peer, this.turn);
+			row.runRound(contenders, this.turn);
 		}
 	}
 
@@ -122,7 +141,8 @@ final class CallBenchmark {
 				"The caller's CPU time and allocated bytes: the median [lowest to highest] of %s rounds of %s ms, after %s s of warm-up for each client."
 					.formatted(this.rounds, this.turn.toMillis(), this.warmUp.toSeconds()),
 				"The peer has no Roster. It uses a fixed list with Spring Cloud LoadBalancer, or with gRPC's round_robin.",
-				"The compilers' time is not counted. The last column relates it to the counted time, for Roster and the peer: it is small in a warm JVM.");
+				"The equipped peer adds spring-retry, the load balancer's retries and Micrometer statistics, and the gateways' Retry filter.",
+				"The compilers' time is not counted. The last column relates it to the counted time, for each contender: it is small in a warm JVM.");
 	}
 
 }

@@ -3,7 +3,9 @@ package io.roster.benchmark;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -26,49 +28,66 @@ final class CallContender implements AutoCloseable {
 
 	private static final Duration BOUND = Duration.ofMinutes(3);
 
-	private final boolean roster;
+	final CallSetup setup;
 
 	private final CallBackends backends;
 
 	private final ChildProcess process;
 
-	private CallContender(boolean roster, CallStack stack, CallBackends backends, List<String> properties)
-			throws IOException {
-		this.roster = roster;
+	CallContender(CallSetup setup, CallStack stack, CallBackends backends, String connectString) throws IOException {
+		this.setup = setup;
 		this.backends = backends;
 		List<String> without = new ArrayList<>(stack.without());
-		without.addAll(List.of("spring-retry", "resilience4j", "spring-cloud-zookeeper-config"));
-		if (!roster) {
-			without.addAll(List.of(ChildProcess.ROSTER, "spring-cloud-zookeeper", "curator", "zookeeper"));
-		}
+		without.addAll(setup.without());
+		without.addAll(List.of("resilience4j", "spring-cloud-zookeeper-config"));
 		List<String> arguments = new ArrayList<>(List.of(stack.name()));
-		arguments.addAll(properties);
-		arguments.addAll(stack.route(0, "http", httpTarget(FIXED)));
-		for (int i = 0; i < SIZES.size(); i++) {
-			arguments.addAll(stack.route(i + 1, "lb", httpService(SIZES.get(i))));
-		}
+		arguments.addAll(loadBalancerProperties(connectString));
+		arguments.addAll(routes(stack));
 		this.process = ChildProcess.launchWithout(without, JVM, CallApplication.class,
 				arguments.toArray(String[]::new));
 	}
 
-	static CallContender roster(CallStack stack, CallBackends backends, String connectString) throws IOException {
-		return new CallContender(true, stack, backends,
-				List.of("spring.cloud.zookeeper.connect-string=" + connectString,
-						"spring.cloud.zookeeper.discovery.instance-host=" + CallBackends.HOST));
+	private List<String> loadBalancerProperties(String connectString) {
+		if (this.setup == CallSetup.ROSTER) {
+			return List.of("spring.cloud.zookeeper.connect-string=" + connectString,
+					"spring.cloud.zookeeper.discovery.instance-host=" + CallBackends.HOST);
+		}
+		List<String> properties = new ArrayList<>();
+		httpServices(this.backends).forEach((service, ports) -> {
+			for (int i = 0; i < ports.size(); i++) {
+				properties.add("spring.cloud.discovery.client.simple.instances.%s[%s].uri=http://%s:%s"
+					.formatted(service, i, CallBackends.HOST, ports.get(i)));
+			}
+		});
+		if (this.setup == CallSetup.EQUIPPED_PEER) {
+			properties.add("spring.cloud.loadbalancer.retry.enabled=true");
+			properties.add("spring.cloud.loadbalancer.stats.micrometer.enabled=true");
+		}
+		return properties;
 	}
 
-	static CallContender peer(CallStack stack, CallBackends backends) throws IOException {
-		List<String> properties = new ArrayList<>();
-		for (int size : SIZES) {
-			for (int i = 0; i < size; i++) {
-				properties.add("spring.cloud.discovery.client.simple.instances.%s[%s].uri=http://%s:%s"
-					.formatted(httpService(size), i, CallBackends.HOST, backends.httpPorts(size).get(i)));
+	private List<String> routes(CallStack stack) {
+		List<String> properties = new ArrayList<>(stack.route(0, "http", httpTarget(FIXED)));
+		int index = 0;
+		for (String service : httpServices(this.backends).keySet()) {
+			index++;
+			properties.addAll(stack.route(index, "lb", service));
+			if (this.setup == CallSetup.EQUIPPED_PEER) {
+				properties.addAll(stack.retryFilter(index));
 			}
 		}
-		return new CallContender(false, stack, backends, properties);
+		return properties;
 	}
 
-	static String httpService(int instances) {
+	/** Returns the ports of each HTTP service, in the order of the gateway's routes. */
+	static Map<String, List<Integer>> httpServices(CallBackends backends) {
+		Map<String, List<Integer>> services = new LinkedHashMap<>();
+		SIZES.forEach((size) -> services.put(httpService(size), backends.httpPorts(size)));
+		services.put(CallCheck.SERVICE, backends.halfDeadPorts());
+		return services;
+	}
+
+	private static String httpService(int instances) {
 		return "with-" + instances + "-http";
 	}
 
@@ -83,13 +102,26 @@ final class CallContender implements AutoCloseable {
 	/** Blocks while the application makes calls for the given time. */
 	CallCost run(CallClient client, int instances, int threads, Duration time) throws Exception {
 		String target = (client == CallClient.GRPC) ? grpcTarget(instances) : httpTarget(instances);
-		this.process.send(client + " " + target + " " + threads + " " + time);
-		ChildProcess.Line answer = this.process.next(BOUND.plus(time));
-		if (answer == null || answer.text().equals(CallApplication.FAILED)) {
-			throw new IllegalStateException(
-					client + " has failed to call " + target + (this.roster ? " with Roster" : " without Roster"));
+		return CallCost.parse(ask(client + " " + target + " " + threads + " " + time, BOUND.plus(time)));
+	}
+
+	/** Fails unless the client retries and measures exactly if its setup should. */
+	CallCheck check(CallClient client) throws Exception {
+		CallCheck check = CallCheck.parse(ask(client.name(), BOUND));
+		if (!check.isExpectedOf(this.setup)) {
+			throw new IllegalStateException("%s of %s does not retry and measure as intended. Of %s calls, %s"
+				.formatted(client, this.setup, CallCheck.CALLS, check));
 		}
-		return CallCost.parse(answer.text());
+		return check;
+	}
+
+	private String ask(String command, Duration bound) throws Exception {
+		this.process.send(command);
+		ChildProcess.Line answer = this.process.next(bound);
+		if (answer == null || answer.text().equals(CallApplication.FAILED)) {
+			throw new IllegalStateException(this.setup + " has failed to run '" + command + "'");
+		}
+		return answer.text();
 	}
 
 	private String httpTarget(int instances) {
@@ -103,7 +135,7 @@ final class CallContender implements AutoCloseable {
 		if (instances == FIXED) {
 			return "static://" + CallBackends.HOST + ":" + this.backends.grpcPorts(1).get(0);
 		}
-		if (this.roster) {
+		if (this.setup == CallSetup.ROSTER) {
 			return "discovery:///" + grpcService(instances);
 		}
 		return this.backends.grpcPorts(instances)

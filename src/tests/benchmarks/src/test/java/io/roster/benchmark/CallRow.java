@@ -2,16 +2,23 @@ package io.roster.benchmark;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The rounds of one load, with Roster and without it.
+ * The rounds of one load, for each contender.
  */
 final class CallRow {
 
 	static final List<String> HEADING = List.of("one healthy call", "instances", "threads", "Roster, microseconds",
-			"peer, microseconds", "Roster / peer", "Roster, bytes", "peer, bytes", "compilers");
+			"peer, microseconds", "equipped peer, microseconds", "Roster / peer", "Roster / equipped peer",
+			"Roster, bytes", "peer, bytes", "equipped peer, bytes", "compilers");
 
 	private final CallClient client;
 
@@ -19,9 +26,9 @@ final class CallRow {
 
 	private final int threads;
 
-	private final List<CallCost> ours = new ArrayList<>();
+	private final Map<CallSetup, List<CallCost>> costs = new EnumMap<>(CallSetup.class);
 
-	private final List<CallCost> theirs = new ArrayList<>();
+	private int rounds;
 
 	CallRow(CallClient client, int instances, int threads) {
 		this.client = client;
@@ -29,30 +36,40 @@ final class CallRow {
 		this.threads = threads;
 	}
 
-	/** Gives each contender one turn. Their order alternates between the rounds. */
-	void runRound(CallContender roster, CallContender peer, Duration turn) throws Exception {
-		if (this.ours.size() % 2 == 0) {
-			this.ours.add(run(roster, turn));
-			this.theirs.add(run(peer, turn));
+	/** Gives each contender one turn. Their order rotates between the rounds. */
+	void runRound(List<CallContender> contenders, Duration turn) throws Exception {
+		List<CallContender> order = new ArrayList<>(contenders);
+		order.removeIf((contender) -> !contender.setup.supports(this.client));
+		Collections.rotate(order, this.rounds);
+		this.rounds++;
+		for (CallContender contender : order) {
+			CallCost cost = contender.run(this.client, this.instances, this.threads, turn);
+			this.costs.computeIfAbsent(contender.setup, (setup) -> new ArrayList<>()).add(cost);
 		}
-		else {
-			this.theirs.add(run(peer, turn));
-			this.ours.add(run(roster, turn));
-		}
-	}
-
-	private CallCost run(CallContender contender, Duration turn) throws Exception {
-		return contender.run(this.client, this.instances, this.threads, turn);
 	}
 
 	List<String> cells() {
-		List<Double> ratios = IntStream.range(0, this.ours.size())
-			.mapToObj((round) -> this.ours.get(round).micros() / this.theirs.get(round).micros())
-			.toList();
 		String size = (this.instances == CallContender.FIXED) ? "a fixed address" : String.valueOf(this.instances);
-		return List.of(this.client.title, size, String.valueOf(this.threads), micros(this.ours), micros(this.theirs),
-				Rounds.spread("%.2f [%.2f to %.2f]", ratios), bytes(this.ours), bytes(this.theirs),
-				compilers(this.ours) + ", " + compilers(this.theirs));
+		List<String> cells = new ArrayList<>(List.of(this.client.title, size, String.valueOf(this.threads)));
+		cells.addAll(cells(CallRow::micros, CallSetup.values()));
+		cells.addAll(cells(this::ratioTo, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
+		cells.addAll(cells(CallRow::bytes, CallSetup.values()));
+		cells.add(this.costs.values().stream().map(CallRow::compilers).collect(Collectors.joining(", ")));
+		return cells;
+	}
+
+	private List<String> cells(Function<List<CallCost>, String> figure, CallSetup... setups) {
+		return Stream.of(setups)
+			.map((setup) -> setup.supports(this.client) ? figure.apply(this.costs.get(setup)) : "")
+			.toList();
+	}
+
+	private String ratioTo(List<CallCost> peer) {
+		List<CallCost> roster = this.costs.get(CallSetup.ROSTER);
+		List<Double> ratios = IntStream.range(0, this.rounds)
+			.mapToObj((round) -> roster.get(round).micros() / peer.get(round).micros())
+			.toList();
+		return Rounds.spread("%.2f [%.2f to %.2f]", ratios);
 	}
 
 	private static String micros(List<CallCost> costs) {

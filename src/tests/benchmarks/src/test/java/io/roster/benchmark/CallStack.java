@@ -29,10 +29,30 @@ enum CallStack {
 
 	/** Returns the properties of a gateway route from {@code /<host>} to the host. */
 	List<String> route(int index, String scheme, String host) {
-		String gateway = (this == SERVLET) ? "webmvc" : "webflux";
-		String route = "spring.cloud.gateway.server." + gateway + ".routes[" + index + "].";
+		String route = routePrefix(index);
 		return List.of(route + "id=route" + index, route + "uri=" + scheme + "://" + host,
 				route + "predicates[0]=Path=/" + host);
+	}
+
+	/**
+	 * Returns the properties of a route's Retry filter. The gateways ignore the load
+	 * balancer's retry settings.
+	 */
+	List<String> retryFilter(int index) {
+		String filter = routePrefix(index) + "filters[0]";
+		if (this == REACTIVE) {
+			return List.of(filter + "=Retry=2");
+		}
+		// This filter does not look for an IOException among the causes. Its variant on
+		// spring-retry is deprecated.
+		return List.of(filter + ".name=Retry", filter + ".args.retries=2",
+				filter + ".args.exceptions=java.lang.RuntimeException",
+				"spring.cloud.gateway.server.webmvc.use-framework-retry-filter=true");
+	}
+
+	private String routePrefix(int index) {
+		String gateway = (this == SERVLET) ? "webmvc" : "webflux";
+		return "spring.cloud.gateway.server." + gateway + ".routes[" + index + "].";
 	}
 
 }
