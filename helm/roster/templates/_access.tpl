@@ -1,35 +1,40 @@
-{{/* The name of a Secret, of (list $ "access"): with the release's name even in the release "roster", others share its namespace. */}}
+{{/*
+Returns the name of a Secret. The name has a prefix even in the release "roster", because other software may share the
+namespace.
+Arguments: root, suffix (such as "access").
+*/}}
 {{- define "roster.secretName" -}}
-{{- $root := index . 0 -}}
-{{ $root.Values.fullnameOverride | default $root.Release.Name | trunc 40 | trimSuffix "-" }}-{{ index . 1 }}
+{{ .root.Values.fullnameOverride | default .root.Release.Name | trunc 40 | trimSuffix "-" }}-{{ .suffix }}
 {{- end }}
 
 {{- define "roster.accessSecret" -}}
-{{ .Values.access.existingSecret | default (include "roster.secretName" (list . "access")) }}
+{{ .Values.access.existingSecret | default (include "roster.secretName" (dict "root" . "suffix" "access")) }}
 {{- end }}
 
 {{- define "roster.ensembleSecret" -}}
-{{ .Values.ensembleAccess.existingSecret | default (include "roster.secretName" (list . "zookeeper")) }}
+{{ .Values.ensembleAccess.existingSecret | default (include "roster.secretName" (dict "root" . "suffix" "zookeeper")) }}
 {{- end }}
 
-{{/* A variable from a Secret, of (list "NAME" "secret" "key"). */}}
+{{/* Renders an environment variable that is read from a Secret. Arguments: name, secret, key. */}}
 {{- define "roster.secretVariable" -}}
-- name: {{ index . 0 }}
+- name: {{ .name }}
   valueFrom:
     secretKeyRef:
-      name: {{ index . 1 }}
-      key: {{ index . 2 }}
+      name: {{ .secret }}
+      key: {{ .key }}
 {{- end }}
 
-{{/* Who may call a service. */}}
+{{/* Renders the environment variables that define who may call registry-server and lock-service. */}}
 {{- define "roster.callers" -}}
 {{- $root := . -}}
+{{- $secret := include "roster.accessSecret" . -}}
 {{- range $i, $role := list "operator" "client" "viewer" }}
 - name: ROSTER_ACCESS_APIKEYS_{{ $i }}_PRINCIPAL
   value: {{ $role }}
 - name: ROSTER_ACCESS_APIKEYS_{{ $i }}_ROLE
   value: {{ $role }}
-{{ include "roster.secretVariable" (list (printf "ROSTER_ACCESS_APIKEYS_%d_HASH" $i) (include "roster.accessSecret" $root) (printf "%s-hash" $role)) }}
+{{- $variable := printf "ROSTER_ACCESS_APIKEYS_%d_HASH" $i }}
+{{ include "roster.secretVariable" (dict "name" $variable "secret" $secret "key" (printf "%s-hash" $role)) }}
 {{- end }}
 {{- range $i, $key := .Values.access.apiKeys }}
 {{- $prefix := printf "ROSTER_ACCESS_APIKEYS_%d" (add 3 $i) }}
@@ -40,10 +45,11 @@
 - name: {{ $prefix }}_HASH
   value: {{ $key.hash | quote }}
 {{- end }}
-{{- /* A further key where the Secret has one. The last one, because a list of properties has no gaps. */}}
-{{- range list "principal" "role" "hash" }}
-{{- $variable := printf "ROSTER_ACCESS_APIKEYS_%d_%s" (add 3 (len ($root.Values.access.apiKeys | default list))) (. | upper) }}
-{{ include "roster.secretVariable" (list $variable (include "roster.accessSecret" $root) (printf "additional-%s" .)) }}
+{{- /* The Secret's optional additional key comes last, because a list of properties must have no gaps. */}}
+{{- $lastIndex := add 3 (len (.Values.access.apiKeys | default list)) }}
+{{- range $field := list "principal" "role" "hash" }}
+{{- $variable := printf "ROSTER_ACCESS_APIKEYS_%d_%s" $lastIndex (upper $field) }}
+{{ include "roster.secretVariable" (dict "name" $variable "secret" $secret "key" (printf "additional-%s" $field)) }}
       optional: true
 {{- end }}
 {{- with .Values.access.jwt }}
@@ -67,11 +73,11 @@
 {{- end }}
 {{- end }}
 {{- if include "roster.signIn" . }}
-{{ include "roster.secretVariable" (list "ROSTER_ACCESS_SESSION_KEY" (include "roster.accessSecret" .) "session-key") }}
+{{ include "roster.secretVariable" (dict "name" "ROSTER_ACCESS_SESSION_KEY" "secret" $secret "key" "session-key") }}
 {{- end }}
 {{- end }}
 
-{{/* Where people sign in to the console. */}}
+{{/* Renders the environment variables for the sign-in to the console, or nothing if no issuer is set. */}}
 {{- define "roster.signIn" -}}
 {{- with .Values.access.signIn }}
 {{- if .issuerUri }}
@@ -82,12 +88,14 @@
   value: {{ .clientId | quote }}
 - name: {{ $client }}_CLIENTNAME
   value: {{ .name | quote }}
-{{ include "roster.secretVariable" (list (printf "%s_CLIENTSECRET" $client) (required "access.signIn.secret must name a Secret with the key client-secret." .secret) "client-secret") }}
+{{- $secret := required "access.signIn.secret must name a Secret with the key client-secret." .secret }}
+{{ include "roster.secretVariable" (dict
+  "name" (printf "%s_CLIENTSECRET" $client) "secret" $secret "key" "client-secret") }}
 {{- end }}
 {{- end }}
 {{- end }}
 
-{{/* The ensemble's user of Roster's own services, who are the applications' user besides. */}}
+{{/* Renders the ZooKeeper credentials of Roster's services: their own user, and also the applications' user. */}}
 {{- define "roster.ensembleService" -}}
 {{- if .Values.ensembleAccess.byCertificate }}
 - name: ROSTER_ZOOKEEPER_USERNAME
@@ -96,16 +104,20 @@
   value: CN=applications
 {{- else if .Values.ensembleAccess.enabled }}
 {{- $secret := include "roster.ensembleSecret" . }}
-{{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_USERNAME" $secret "username") }}
-{{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_PASSWORD" $secret "password") }}
-{{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_CLIENTS_0_USERNAME" $secret "client-username") }}
-{{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_CLIENTS_0_PASSWORD" $secret "client-password") }}
-{{- include "roster.whileReplaced" (list "ROSTER_ZOOKEEPER_ADDITIONAL_0" $secret "additional") }}
-{{- include "roster.whileReplaced" (list "ROSTER_ZOOKEEPER_CLIENTS_1" $secret "client-additional") }}
+{{ include "roster.secretVariable" (dict "name" "ROSTER_ZOOKEEPER_USERNAME" "secret" $secret "key" "username") }}
+{{ include "roster.secretVariable" (dict "name" "ROSTER_ZOOKEEPER_PASSWORD" "secret" $secret "key" "password") }}
+{{ include "roster.secretVariable" (dict
+  "name" "ROSTER_ZOOKEEPER_CLIENTS_0_USERNAME" "secret" $secret "key" "client-username") }}
+{{ include "roster.secretVariable" (dict
+  "name" "ROSTER_ZOOKEEPER_CLIENTS_0_PASSWORD" "secret" $secret "key" "client-password") }}
+{{- include "roster.whileReplaced" (dict
+  "namePrefix" "ROSTER_ZOOKEEPER_ADDITIONAL_0" "secret" $secret "keyPrefix" "additional") }}
+{{- include "roster.whileReplaced" (dict
+  "namePrefix" "ROSTER_ZOOKEEPER_CLIENTS_1" "secret" $secret "keyPrefix" "client-additional") }}
 {{- end }}
 {{- end }}
 
-{{/* The ensemble's user of applications. */}}
+{{/* Renders the ZooKeeper credentials of an application. */}}
 {{- define "roster.ensembleClient" -}}
 {{- if .Values.ensembleAccess.byCertificate }}
 - name: ROSTER_ZOOKEEPER_USERNAME
@@ -114,18 +126,23 @@
   value: x509:CN=roster:cdrwa
 {{- else if .Values.ensembleAccess.enabled }}
 {{- $secret := include "roster.ensembleSecret" . }}
-{{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_USERNAME" $secret "client-username") }}
-{{ include "roster.secretVariable" (list "ROSTER_ZOOKEEPER_PASSWORD" $secret "client-password") }}
-{{- include "roster.whileReplaced" (list "ROSTER_ZOOKEEPER_ADDITIONAL_0" $secret "client-additional") }}
+{{ include "roster.secretVariable" (dict "name" "ROSTER_ZOOKEEPER_USERNAME" "secret" $secret "key" "client-username") }}
+{{ include "roster.secretVariable" (dict "name" "ROSTER_ZOOKEEPER_PASSWORD" "secret" $secret "key" "client-password") }}
+{{- include "roster.whileReplaced" (dict
+  "namePrefix" "ROSTER_ZOOKEEPER_ADDITIONAL_0" "secret" $secret "keyPrefix" "client-additional") }}
 {{- end }}
 {{- end }}
 
-{{/* Refuses values that contradict each other, and a change between passwords and certificates: the znodes belong to the old users. */}}
+{{/*
+Fails if the values of ensembleAccess contradict each other. Also fails if an upgrade switches between passwords and
+certificates, because the znodes belong to the old users.
+*/}}
 {{- define "roster.checkEnsembleAccess" -}}
 {{- $access := .Values.ensembleAccess -}}
 {{- if $access.byCertificate -}}
-{{- if not (include "roster.tls" (list . "mutual")) -}}
-{{- fail (printf "ensembleAccess.byCertificate needs tls.mode \"mutual\", and it is %q." (include "roster.tlsMode" .)) -}}
+{{- if not (include "roster.tls" (dict "root" . "atLeast" "mutual")) -}}
+{{- $mode := include "roster.tlsMode" . -}}
+{{- fail (printf "ensembleAccess.byCertificate needs tls.mode \"mutual\", and it is %q." $mode) -}}
 {{- else if not $access.enabled -}}
 {{- fail "ensembleAccess.byCertificate needs ensembleAccess.enabled." -}}
 {{- else if $access.existingSecret -}}
@@ -133,20 +150,30 @@
 {{- end -}}
 {{- end -}}
 {{- if .Release.IsUpgrade -}}
-{{- with (lookup "apps/v1" "Deployment" .Release.Namespace (include "roster.name" (list . "registry-server"))).spec -}}
+{{- $name := include "roster.name" (dict "root" . "part" "registry-server") -}}
+{{- $wantsCertificate := $access.byCertificate | default false -}}
+{{- with (lookup "apps/v1" "Deployment" .Release.Namespace $name).spec -}}
 {{- range (first .template.spec.containers).env -}}
-{{- if and (eq .name "ROSTER_ZOOKEEPER_USERNAME") (ne (eq (.value | default "") "CN=roster") ($access.byCertificate | default false)) -}}
-{{- fail "ensembleAccess.byCertificate cannot change in a running installation: the znodes belong to its present users. Keep the value, or install anew with empty volumes." -}}
+{{- $usesCertificate := eq (.value | default "") "CN=roster" -}}
+{{- if and (eq .name "ROSTER_ZOOKEEPER_USERNAME") (ne $usesCertificate $wantsCertificate) -}}
+{{- fail (cat
+  "ensembleAccess.byCertificate cannot change in a running installation: the znodes belong to its present users."
+  "Keep the value, or install anew with empty volumes.") -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
 
-{{/* A second user, of (list "VARIABLE" "secret" "additional"), where the Secret has one. */}}
+{{/*
+Renders the optional variables of a second user, which the Secret contains while users are being replaced.
+Arguments: namePrefix (of the variables), secret, keyPrefix (of the Secret's keys).
+*/}}
 {{- define "roster.whileReplaced" }}
-{{- range list "username" "password" }}
-{{ include "roster.secretVariable" (list (printf "%s_%s" (index $ 0) (. | upper)) (index $ 1) (printf "%s-%s" (index $ 2) .)) }}
+{{- range $field := list "username" "password" }}
+{{- $name := printf "%s_%s" $.namePrefix (upper $field) }}
+{{- $key := printf "%s-%s" $.keyPrefix $field }}
+{{ include "roster.secretVariable" (dict "name" $name "secret" $.secret "key" $key) }}
       optional: true
 {{- end }}
 {{- end }}

@@ -1,25 +1,46 @@
 {{/*
-One application, of (dict "root" $ "part" "registry-server" "port" 8760 "values" .Values.registryServer "environment" "- name: ...").
-With "connectString" it connects elsewhere than to the members. "https" says what it is where the services have HTTPS: "server" or "caller".
-A server shows ZooKeeper the certificate of the services, and all others that of the applications.
+Renders the Deployment, Service, ServiceAccount and PodDisruptionBudget of an application.
+Arguments:
+  root           the chart's context
+  part           the application's name, such as "registry-server"
+  port           the HTTP port
+  values         the application's values, such as .Values.registryServer
+  environment    additional environment variables, as YAML
+  connectString  optional: the ZooKeeper servers to use instead of the members
+  https          optional: the application's role if HTTPS is enabled, "server" or "caller"
+
+A "server" presents the services' certificate to ZooKeeper. All others present the applications' certificate.
 */}}
 {{- define "roster.application" -}}
 {{- $root := .root -}}
-{{- $name := include "roster.name" (list $root .part) -}}
-{{- $labels := include "roster.labels" (list $root .part) -}}
-{{- $selector := include "roster.selector" (list $root .part) -}}
-{{- $https := and (include "roster.tls" (list $root "offered")) (.https | default "") -}}
+{{- $name := include "roster.name" (dict "root" $root "part" .part) -}}
+{{- $labels := include "roster.labels" (dict "root" $root "part" .part) -}}
+{{- $selector := include "roster.selector" (dict "root" $root "part" .part) -}}
+{{- $https := and (include "roster.tls" (dict "root" $root "atLeast" "offered")) (.https | default "") -}}
 {{- $server := eq (.https | default "") "server" -}}
-{{- $certificate := list $root ($server | ternary "services" "applications") -}}
+{{- $certificate := dict "root" $root "kind" ($server | ternary "services" "applications") -}}
 {{- $ports := $server | ternary (include "roster.servicePorts" $root) "http" | splitList " " -}}
 {{- $numbers := dict "http" .port "https" (include "roster.httpsPort" .port) -}}
 {{- $main := first $ports -}}
-{{- $own := dict "root" $root "https" $https "certificate" $certificate "port" .port "first" (get $numbers $main) "both" (rest $ports) "connectString" .connectString "environment" .environment -}}
-{{- $pod := dict "root" $root "part" .part "values" .values "image" (include "roster.image" (list .values.image $root)) "labels" (include "roster.clientLabel" . | fromYaml) -}}
-{{- $_ := set $pod "variables" (include "roster.applicationVariables" $own) -}}
-{{- $_ = set $pod "mounts" (include "roster.clientMounts" $own) -}}
-{{- $_ = set $pod "volumes" (include "roster.clientVolumes" $own) -}}
-{{ include "roster.accountAndBudget" (list $root .part) }}
+{{- $client := dict
+  "root" $root
+  "https" $https
+  "certificate" $certificate
+  "mainPort" (get $numbers $main)
+  "plainPort" .port
+  "hasBothPorts" (gt (len $ports) 1)
+  "connectString" .connectString
+  "environment" .environment -}}
+{{- $pod := dict
+  "root" $root
+  "part" .part
+  "values" .values
+  "image" (include "roster.image" (dict "root" $root "image" .values.image))
+  "labels" (include "roster.clientLabel" . | fromYaml)
+  "variables" (include "roster.applicationVariables" $client)
+  "mounts" (include "roster.clientMounts" $client)
+  "volumes" (include "roster.clientVolumes" $client) -}}
+{{ include "roster.accountAndBudget" (dict "root" $root "part" .part) }}
 ---
 apiVersion: v1
 kind: Service
@@ -45,7 +66,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 spec:
   replicas: {{ .values.replicas }}
-  # As long as helm waits by the documentation. By default, Kubernetes gives up after ten minutes.
+  # Matches the timeout of the helm commands in the documentation. Kubernetes' default is ten minutes.
   progressDeadlineSeconds: 900
   selector:
     matchLabels: {{- $selector | nindent 6 }}
@@ -57,7 +78,7 @@ spec:
     metadata: {{- include "roster.podMetadata" $pod | nindent 6 }}
     spec:
       {{- include "roster.podSpec" $pod | nindent 6 }}
-      # The pause before the stop, and then at most 30 s in which the application leaves and ends the requests under way.
+      # Covers the preStop pause, and up to 30 s in which the application deregisters and completes its requests.
       terminationGracePeriodSeconds: 45
       containers:
         - name: {{ .part }}
@@ -92,21 +113,21 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # Until every node has taken this pod out of the Service: a new request finds another one.
+                # Waits until every node has removed this pod from the Service, so that new requests go to other pods.
                 command: [sleep, "5"]
           resources: {{- toYaml .values.resources | nindent 12 }}
       {{- include "roster.volumes" $pod | nindent 6 }}
 {{- end }}
 
 {{- define "roster.applicationVariables" -}}
-# The application listens on loopback alone unless it is told otherwise.
+# By default, the application listens only on the loopback address.
 - name: SERVER_ADDRESS
   value: 0.0.0.0
 - name: SERVER_PORT
-  value: {{ .first | quote }}
-{{- if .both }}
+  value: {{ .mainPort | quote }}
+{{- if .hasBothPorts }}
 - name: ROSTER_ACCESS_PLAINPORT
-  value: {{ .port | quote }}
+  value: {{ .plainPort | quote }}
 {{- end }}
 - name: SPRING_CLOUD_ZOOKEEPER_CONNECT_STRING
   value: {{ .connectString | default (include "roster.connectString" .root) | quote }}
@@ -119,14 +140,17 @@ spec:
 {{ . }}
 {{- end }}
 {{- if .https }}
-{{ include "roster.httpsEnvironment" (list .root .https) }}
+{{ include "roster.httpsEnvironment" (dict "root" .root "role" .https) }}
 {{- end }}
 {{- end }}
 
-{{/* Of an application or a test: (dict "root" $ "https" "caller" "certificate" (list $ "applications")). */}}
+{{/*
+The next two templates render the volume mounts and the volumes of an application or a test.
+Arguments: root, https ("server", "caller" or empty), certificate (the arguments of roster.tlsVolume).
+*/}}
 {{- define "roster.clientMounts" -}}
 - {name: tmp, mountPath: /tmp}
-{{- if include "roster.ensembleTls" (list .root "preferred") }}
+{{- if include "roster.ensembleTls" (dict "root" .root "atLeast" "preferred") }}
 {{ include "roster.tlsMount" .root }}
 {{- end }}
 {{- if .https }}
@@ -136,10 +160,10 @@ spec:
 
 {{- define "roster.clientVolumes" -}}
 - {name: tmp, emptyDir: {}}
-{{- if include "roster.ensembleTls" (list .root "preferred") }}
+{{- if include "roster.ensembleTls" (dict "root" .root "atLeast" "preferred") }}
 {{ include "roster.tlsVolume" .certificate }}
 {{- end }}
 {{- if .https }}
-{{ include "roster.httpsVolumes" (list .root .https) }}
+{{ include "roster.httpsVolumes" (dict "root" .root "role" .https) }}
 {{- end }}
 {{- end }}

@@ -1,53 +1,69 @@
-{{/* Whether the pods of the chart call registry-server and lock-service by HTTPS: not before each replica accepts it. */}}
+{{/*
+Returns "true" if the chart's pods call registry-server and lock-service over HTTPS. They do so from the mode
+"preferred" on, when every replica already accepts HTTPS.
+*/}}
 {{- define "roster.https" -}}
-{{ include "roster.tls" (list . "preferred") }}
+{{ include "roster.tls" (dict "root" . "atLeast" "preferred") }}
 {{- end }}
 
-{{/* Also the name of the port that they call. */}}
+{{/* Returns the scheme that the chart's pods use, which is also the name of the port. */}}
 {{- define "roster.scheme" -}}
 {{ if include "roster.https" . }}https{{ else }}http{{ end }}
 {{- end }}
 
-{{/* The port with TLS, of the port without: 8763 for 8760. A running release needs both for a time. */}}
+{{/* Returns the HTTPS port for an HTTP port: 8763 for 8760. A release needs both ports while it moves to TLS. */}}
 {{- define "roster.httpsPort" -}}
 {{ add . 3 }}
 {{- end }}
 
-{{/* The port that the pods of the chart call, of (list $ 8770). */}}
+{{/* Returns the port that the chart's pods call. Arguments: root, port (the HTTP port). */}}
 {{- define "roster.port" -}}
-{{ if include "roster.https" (index . 0) }}{{ include "roster.httpsPort" (index . 1) }}{{ else }}{{ index . 1 }}{{ end }}
+{{ if include "roster.https" .root }}{{ include "roster.httpsPort" .port }}{{ else }}{{ .port }}{{ end }}
 {{- end }}
 
-{{/* The names of the open ports of both services, separated by spaces. */}}
+{{/* Returns the names of the open ports of registry-server and lock-service, separated by spaces. */}}
 {{- define "roster.servicePorts" -}}
-{{ if include "roster.tls" (list . "required") }}https{{ else if include "roster.tls" (list . "offered") }}https http{{ else }}http{{ end }}
-{{- end }}
-
-{{- define "roster.httpsSecret" -}}
-{{ include "roster.tlsSecret" (list . "http") }}
-{{- end }}
-
-{{/* The name that the certificate must have for a service, of (list $ "lock-service"). Java rejects a URL whose host ends with a namespace such as "2026-shop". */}}
-{{- define "roster.httpsHost" -}}
-{{ include "roster.name" . }}.{{ (index . 0).Release.Namespace }}.svc
-{{- end }}
-
-{{/* Where pods of the release call a service, of (list $ "lock-service" 8770). */}}
-{{- define "roster.url" -}}
-{{- if include "roster.https" (index . 0) -}}
-https://{{ include "roster.httpsHost" . }}:{{ include "roster.httpsPort" (index . 2) }}
+{{- if include "roster.tls" (dict "root" . "atLeast" "required") -}}
+https
+{{- else if include "roster.tls" (dict "root" . "atLeast" "offered") -}}
+https http
 {{- else -}}
-http://{{ include "roster.name" . }}:{{ index . 2 }}
+http
 {{- end -}}
 {{- end }}
 
-{{/* The SSL bundle "http", of a pod that calls the services (list $ "caller") or is one of them (list $ "server"). */}}
+{{- define "roster.httpsSecret" -}}
+{{ include "roster.tlsSecret" (dict "root" . "kind" "http") }}
+{{- end }}
+
+{{/*
+Returns the host name that a service's certificate must contain. The name ends with ".svc", because Java rejects a URL
+whose host ends with a namespace such as "2026-shop".
+Arguments: root, part.
+*/}}
+{{- define "roster.httpsHost" -}}
+{{ include "roster.name" . }}.{{ .root.Release.Namespace }}.svc
+{{- end }}
+
+{{/* Returns the URL at which the chart's pods call a service. Arguments: root, part, port (the HTTP port). */}}
+{{- define "roster.url" -}}
+{{- if include "roster.https" .root -}}
+https://{{ include "roster.httpsHost" . }}:{{ include "roster.httpsPort" .port }}
+{{- else -}}
+http://{{ include "roster.name" . }}:{{ .port }}
+{{- end -}}
+{{- end }}
+
+{{/*
+Renders the variables of the SSL bundle "http".
+Arguments: root, role ("server" for registry-server and lock-service, "caller" for a pod that calls them).
+*/}}
 {{- define "roster.httpsEnvironment" -}}
 - name: SPRING_SSL_BUNDLE_PEM_HTTP_TRUSTSTORE_CERTIFICATE
   value: /https/ca.crt
 - name: SPRING_SSL_BUNDLE_PEM_HTTP_RELOADONUPDATE
   value: "true"
-{{- if eq (index . 1) "server" }}
+{{- if eq .role "server" }}
 - name: SPRING_SSL_BUNDLE_PEM_HTTP_KEYSTORE_CERTIFICATE
   value: /https/tls.crt
 - name: SPRING_SSL_BUNDLE_PEM_HTTP_KEYSTORE_PRIVATEKEY
@@ -57,7 +73,7 @@ http://{{ include "roster.name" . }}:{{ index . 2 }}
 {{- end }}
 {{- end }}
 
-{{/* The certificates, and the script of command.yaml. On the path, it stands before the command of the image. */}}
+{{/* Mounts the certificates and the script of command.yaml. The script precedes the image's command on the PATH. */}}
 {{- define "roster.httpsMounts" -}}
 - name: https
   mountPath: /https
@@ -68,19 +84,22 @@ http://{{ include "roster.name" . }}:{{ index . 2 }}
   readOnly: true
 {{- end }}
 
-{{/* Only the services get the key, of (list $ "caller") or (list $ "server"). */}}
+{{/*
+Renders the volumes for HTTPS. Only a server gets the private key.
+Arguments: root, role ("server" or "caller").
+*/}}
 {{- define "roster.httpsVolumes" -}}
-{{- $root := index . 0 -}}
+{{- $root := .root -}}
 - name: https
   secret:
     secretName: {{ include "roster.httpsSecret" $root }}
     items:
-      {{- range eq (index . 1) "server" | ternary (list "ca.crt" "tls.crt" "tls.key") (list "ca.crt") }}
+      {{- range eq .role "server" | ternary (list "ca.crt" "tls.crt" "tls.key") (list "ca.crt") }}
       - key: {{ . }}
         path: {{ . }}
       {{- end }}
 - name: command
   configMap:
-    name: {{ include "roster.secretName" (list $root "command") }}
+    name: {{ include "roster.secretName" (dict "root" $root "suffix" "command") }}
     defaultMode: 0555
 {{- end }}

@@ -1,12 +1,15 @@
-{{/* An Ingress for one application, of (dict "root" $ "part" "lock-service" "values" .Values.lockService.ingress), where there is a host; "console" lists the paths of a page. */}}
+{{/*
+Renders the Ingress of an application, or nothing if no host is set.
+Arguments: root, part, values (such as .Values.lockService.ingress), console (optional: the paths of the web console).
+*/}}
 {{- define "roster.ingress" -}}
 {{- if .values.host }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "roster.name" (list .root .part) }}
-  labels: {{- include "roster.labels" (list .root .part) | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" .root "part" .part) }}
+  labels: {{- include "roster.labels" (dict "root" .root "part" .part) | nindent 4 }}
   {{- with .values.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
@@ -23,15 +26,15 @@ spec:
     - host: {{ .values.host | quote }}
       http:
         paths:
-          # Not the actuator: it is the cluster's own.
+          # The actuator is left out, because it is only for use inside the cluster.
           {{- $paths := list "/api" "/v3/api-docs" "/swagger-ui" "/swagger-ui.html" }}
           {{- range concat $paths (.console | default list) }}
           - path: {{ . }}
-            {{- /* Some releases of ingress-nginx refuse a dot in a path of the other types. */}}
+            {{- /* Some releases of ingress-nginx reject a dot in a path of the type Exact or Prefix. */}}
             pathType: {{ contains "." . | ternary "ImplementationSpecific" (eq . "/" | ternary "Exact" "Prefix") }}
             backend:
               service:
-                name: {{ include "roster.name" (list $.root $.part) }}
+                name: {{ include "roster.name" (dict "root" $.root "part" $.part) }}
                 port:
                   name: {{ include "roster.scheme" $.root }}
           {{- end }}

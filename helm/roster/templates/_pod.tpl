@@ -1,55 +1,75 @@
 {{/*
-What all pods have in common. Each template takes (dict "root" $ "part" "lock-service" "values" .Values.lockService). A value of the part
-replaces the value of the same name at the top. Any of them is missing in an upgrade with the values of an older chart.
+The templates in this file render what all pods have in common. Most of them take a "pod": a dict with root, part and
+values (such as .Values.lockService), and the further entries that their comments name.
+*/}}
+
+{{/*
+Returns a pod setting as YAML. The part's value replaces the top-level value of the same name. Both may be missing in an
+upgrade that reuses the values of an older chart.
+Arguments: pod, key.
 */}}
 {{- define "roster.podValue" -}}
-{{- $pod := index . 0 -}}
-{{- with get ($pod.values | default dict) (index . 1) | default (get $pod.root.Values (index . 1)) }}{{ toYaml . }}{{ end -}}
+{{- $partValue := get (.pod.values | default dict) .key -}}
+{{- $topLevelValue := get .pod.root.Values .key -}}
+{{- with $partValue | default $topLevelValue }}{{ toYaml . }}{{ end -}}
 {{- end }}
 
-{{/* With "labels" and "annotations" of the chart, which have priority. */}}
+{{/* Renders a pod's metadata. The chart's own "labels" and "annotations" take precedence over the user's. */}}
 {{- define "roster.podMetadata" -}}
-{{- $labels := include "roster.labels" (list .root .part) | fromYaml -}}
-labels: {{- merge $labels (.labels | default dict) (include "roster.podValue" (list . "podLabels") | fromYaml) | toYaml | nindent 2 }}
-{{- with merge (dict) (.annotations | default dict) (include "roster.podValue" (list . "podAnnotations") | fromYaml) }}
+{{- $labels := include "roster.labels" (dict "root" .root "part" .part) | fromYaml -}}
+{{- $userLabels := include "roster.podValue" (dict "pod" . "key" "podLabels") | fromYaml -}}
+{{- $userAnnotations := include "roster.podValue" (dict "pod" . "key" "podAnnotations") | fromYaml -}}
+labels: {{- merge $labels (.labels | default dict) $userLabels | toYaml | nindent 2 }}
+{{- with merge (dict) (.annotations | default dict) $userAnnotations }}
 annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* With "account" if the pod has that of another part. */}}
+{{/* Renders the common fields of a pod's spec. With "account", the pod uses the ServiceAccount of that part. */}}
 {{- define "roster.podSpec" -}}
-serviceAccountName: {{ include "roster.name" (list .root (.account | default .part)) }}
+serviceAccountName: {{ include "roster.name" (dict "root" .root "part" (.account | default .part)) }}
 automountServiceAccountToken: false
-# Kubernetes' own LOCK_SERVICE_PORT and the like are not to be taken for properties.
+# Spring would read Kubernetes' service variables, such as LOCK_SERVICE_PORT, as properties.
 enableServiceLinks: false
-{{- $logins := list }}
-{{- range concat (.root.Values.imagePullSecrets | default list) ((.root.Values.global | default dict).imagePullSecrets | default list) }}
-{{- $logins = append $logins (kindIs "string" . | ternary (dict "name" .) .) }}
+{{- $globalPullSecrets := (.root.Values.global | default dict).imagePullSecrets | default list }}
+{{- $pullSecrets := list }}
+{{- range concat (.root.Values.imagePullSecrets | default list) $globalPullSecrets }}
+{{- $pullSecrets = append $pullSecrets (kindIs "string" . | ternary (dict "name" .) .) }}
 {{- end }}
-{{- with uniq $logins }}
+{{- with uniq $pullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
-{{- $defaults := include "roster.podDefaults" (list .root .part) | fromYaml }}
+{{- $defaults := include "roster.podDefaults" (dict "root" .root "part" .part) | fromYaml }}
 {{- range $field := list "affinity" "nodeSelector" "priorityClassName" "tolerations" "topologySpreadConstraints" }}
-{{- with include "roster.podValue" (list $ $field) | default (hasKey $defaults $field | ternary (get $defaults $field | toYaml) "") }}
+{{- $default := hasKey $defaults $field | ternary (get $defaults $field | toYaml) "" }}
+{{- with include "roster.podValue" (dict "pod" $ "key" $field) | default $default }}
 {{ $field }}: {{- . | nindent 2 }}
 {{- end }}
 {{- end }}
-{{- /* A context with runAsNonRoot is complete: so OpenShift can choose the user. */}}
-{{- $context := include "roster.podValue" (list . "podSecurityContext") | fromYaml }}
-securityContext: {{- include "roster.over" (list (hasKey $context "runAsNonRoot" | ternary dict $defaults.securityContext) $context) | nindent 2 }}
+{{- /* A context that sets runAsNonRoot gets no defaults, so that OpenShift can choose the user. */}}
+{{- $context := include "roster.podValue" (dict "pod" . "key" "podSecurityContext") | fromYaml }}
+{{- $contextDefaults := hasKey $context "runAsNonRoot" | ternary dict $defaults.securityContext }}
+securityContext: {{- include "roster.over" (dict "defaults" $contextDefaults "fields" $context) | nindent 2 }}
 {{- end }}
 
-{{/* Fields over their defaults, of (list $defaults $fields). Helm's merge would skip false and 0. */}}
+{{/* Overrides defaults with the given fields. Helm's merge would skip false and 0. Arguments: defaults, fields. */}}
 {{- define "roster.over" -}}
-{{- $all := index . 0 | deepCopy -}}
-{{- range $field, $value := index . 1 }}{{ $_ := set $all $field $value }}{{ end -}}
+{{- $all := .defaults | deepCopy -}}
+{{- range $field, $value := .fields }}{{ $_ := set $all $field $value }}{{ end -}}
 {{ toYaml $all }}
 {{- end }}
 
-{{/* Of (list $ "zookeeper"). Pods of one part are on different nodes and in different zones where there are enough: one node must do, too. */}}
+{{/*
+Returns the default pod settings. A part's pods prefer different nodes and zones, but can also run on a single node.
+Arguments: root, part.
+*/}}
 {{- define "roster.podDefaults" -}}
-securityContext: {runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  seccompProfile: {type: RuntimeDefault}
 topologySpreadConstraints:
   {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
   - maxSkew: 1
@@ -68,20 +88,23 @@ affinity:
             matchLabels: {{- include "roster.selector" . | nindent 14 }}
 {{- end }}
 
-{{/* Of an image's values and the root: (list .Values.lockService.image $). */}}
+{{/* Returns an image reference. Arguments: root, image (such as .Values.lockService.image). */}}
 {{- define "roster.image" -}}
-{{- $image := index . 0 -}}
-{{ $image.repository }}:{{ $image.tag | default (index . 1).Chart.AppVersion }}{{ with $image.digest }}@{{ . }}{{ end }}
+{{ .image.repository }}:{{ .image.tag | default .root.Chart.AppVersion }}{{ with .image.digest }}@{{ . }}{{ end }}
 {{- end }}
 
-{{/* With "image", and with the chart's own "variables" and "mounts" as text. */}}
+{{/* Renders the common fields of a container. Takes a pod with "image", and with "variables" and "mounts" as YAML. */}}
 {{- define "roster.container" -}}
 {{- $values := .values | default dict -}}
 image: {{ .image | quote }}
 imagePullPolicy: {{ .root.Values.imagePullPolicy }}
 securityContext:
-  {{- $defaults := fromYaml "{allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}" }}
-  {{- include "roster.over" (list $defaults (include "roster.podValue" (list . "containerSecurityContext") | fromYaml)) | nindent 2 }}
+  {{- $defaults := dict
+    "allowPrivilegeEscalation" false
+    "readOnlyRootFilesystem" true
+    "capabilities" (dict "drop" (list "ALL")) }}
+  {{- $context := include "roster.podValue" (dict "pod" . "key" "containerSecurityContext") | fromYaml }}
+  {{- include "roster.over" (dict "defaults" $defaults "fields" $context) | nindent 2 }}
 {{- with include "roster.variables" . }}
 env: {{- . | nindent 2 }}
 {{- end }}
@@ -89,52 +112,68 @@ env: {{- . | nindent 2 }}
 envFrom: {{- toYaml . | nindent 2 }}
 {{- end }}
 volumeMounts: {{- .mounts | trim | nindent 2 }}
-  {{- with include "roster.podValue" (list . "extraVolumeMounts") }}{{ . | nindent 2 }}{{ end }}
+  {{- with include "roster.podValue" (dict "pod" . "key" "extraVolumeMounts") }}{{ . | nindent 2 }}{{ end }}
 {{- end }}
 
-{{/* With the chart's own "volumes" as text. Kubernetes would refuse wrong names only after a part of the upgrade. */}}
+{{/*
+Renders the volumes. Takes a pod with the chart's own "volumes" as YAML. Fails on a duplicate or unknown volume name,
+which Kubernetes would reject only after a part of the upgrade has been applied.
+*/}}
 {{- define "roster.volumes" -}}
+{{- $extraVolumes := include "roster.podValue" (dict "pod" . "key" "extraVolumes") -}}
+{{- $extraMounts := include "roster.podValue" (dict "pod" . "key" "extraVolumeMounts") -}}
 {{- $names := list -}}
-{{- range concat (.volumes | trim | fromYamlArray) (include "roster.podValue" (list . "extraVolumes") | default "[]" | fromYamlArray) -}}
-{{- if has .name $names }}{{ fail (printf "extraVolumes: the pods of %s have a volume %q already. Choose another name." $.part .name) }}{{ end -}}
+{{- range concat (.volumes | trim | fromYamlArray) ($extraVolumes | default "[]" | fromYamlArray) -}}
+{{- if has .name $names -}}
+{{- fail (printf "extraVolumes: the pods of %s have a volume %q already. Choose another name." $.part .name) -}}
+{{- end -}}
 {{- $names = append $names .name -}}
 {{- end -}}
-{{- range include "roster.podValue" (list . "extraVolumeMounts") | default "[]" | fromYamlArray -}}
-{{- if not (has .name $names) }}{{ fail (printf "extraVolumeMounts: the pods of %s have no volume %q. The extraVolumes of a part replace those at the top." $.part .name) }}{{ end -}}
+{{- range $extraMounts | default "[]" | fromYamlArray -}}
+{{- if not (has .name $names) -}}
+{{- fail (cat
+  (printf "extraVolumeMounts: the pods of %s have no volume %q." $.part .name)
+  "The extraVolumes of a part replace those at the top.") -}}
+{{- end -}}
 {{- end -}}
 volumes: {{- .volumes | trim | nindent 2 }}
-  {{- with include "roster.podValue" (list . "extraVolumes") }}{{ . | nindent 2 }}{{ end }}
+  {{- with $extraVolumes }}{{ . | nindent 2 }}{{ end }}
 {{- end }}
 
-{{/* Each name once. The user's variable replaces the chart's, but flags of the JVM are added: the last of two flags counts. */}}
+{{/*
+Renders a pod's environment variables, each name once. A user's variable replaces the chart's variable. The user's JVM
+flags are appended instead, and the JVM uses the last of two conflicting flags.
+*/}}
 {{- define "roster.variables" -}}
-{{- $own := dict -}}
+{{- $userVariables := dict -}}
 {{- range $name, $value := (.values | default dict).env -}}
-{{- $_ := set $own $name (dict "name" $name "value" $value) -}}
+{{- $_ := set $userVariables $name (dict "name" $name "value" $value) -}}
 {{- end -}}
 {{- range $name, $source := (.values | default dict).envValueFrom -}}
-{{- $_ := set $own $name (dict "name" $name "valueFrom" $source) -}}
+{{- $_ := set $userVariables $name (dict "name" $name "valueFrom" $source) -}}
 {{- end -}}
 {{- $all := list -}}
 {{- range .variables | default "" | fromYamlArray -}}
-{{- $theirs := get $own .name -}}
-{{- if not $theirs -}}
+{{- $userVariable := get $userVariables .name -}}
+{{- if not $userVariable -}}
 {{- $all = append $all . -}}
 {{- else if has .name (list "JAVA_TOOL_OPTIONS" "SERVER_JVMFLAGS") -}}
-{{- if hasKey $theirs "valueFrom" -}}
-{{- fail (printf "envValueFrom.%s would hide the chart's flags. Read the Secret into FLAGS, and set env.%s to \"$(FLAGS)\"." .name .name) -}}
+{{- if hasKey $userVariable "valueFrom" -}}
+{{- fail (cat
+  (printf "envValueFrom.%s would hide the chart's flags." .name)
+  (printf "Read the Secret into FLAGS, and set env.%s to \"$(FLAGS)\"." .name)) -}}
 {{- end -}}
-{{- $_ := set $theirs "value" (printf "%s %s" .value $theirs.value) -}}
+{{- $_ := set $userVariable "value" (printf "%s %s" .value $userVariable.value) -}}
 {{- end -}}
 {{- end -}}
-{{- /* A value can use $(NAME) only of a variable before it. */ -}}
-{{- range $own -}}
+{{- /* Variables with valueFrom come first, because $(NAME) can only refer to an earlier variable. */ -}}
+{{- range $userVariables -}}
 {{- $all = hasKey . "valueFrom" | ternary (prepend $all .) (append $all .) -}}
 {{- end -}}
 {{- with $all }}{{ toYaml . }}{{ end -}}
 {{- end }}
 
-{{/* The ServiceAccount of a part's pods, and their PodDisruptionBudget, of (list $ "zookeeper"). */}}
+{{/* Renders the ServiceAccount and the PodDisruptionBudget of a part. Arguments: root, part. */}}
 {{- define "roster.accountAndBudget" -}}
 apiVersion: v1
 kind: ServiceAccount
@@ -143,8 +182,9 @@ metadata:
   labels: {{- include "roster.labels" . | nindent 4 }}
 automountServiceAccountToken: false
 ---
-{{- /* By the version, because a template that is made without a cluster knows no API versions. */}}
-apiVersion: {{ semverCompare ">=1.21.0-0" (index . 0).Capabilities.KubeVersion.Version | ternary "policy/v1" "policy/v1beta1" }}
+{{- /* Uses the Kubernetes version, because the API versions are unknown when Helm renders without a cluster. */}}
+{{- $hasPolicyV1 := semverCompare ">=1.21.0-0" .root.Capabilities.KubeVersion.Version }}
+apiVersion: {{ $hasPolicyV1 | ternary "policy/v1" "policy/v1beta1" }}
 kind: PodDisruptionBudget
 metadata:
   name: {{ include "roster.name" . }}

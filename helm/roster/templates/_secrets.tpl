@@ -1,18 +1,26 @@
-{{/* The metadata of a Secret that the chart makes, of (list $ "name" "access"). It never changes, so a restored Secret causes no conflict. */}}
+{{/*
+Renders the kind and metadata of a generated Secret. They never change, so a restored Secret causes no conflict.
+Arguments: root, name, part.
+*/}}
 {{- define "roster.secretHead" -}}
+{{- $labels := include "roster.labels" (dict "root" .root "part" .part) | fromYaml -}}
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ index . 1 }}
-  labels: {{- omit (include "roster.labels" (list (index . 0) (index . 2)) | fromYaml) "helm.sh/chart" | toYaml | nindent 4 }}
+  name: {{ .name }}
+  labels: {{- omit $labels "helm.sh/chart" | toYaml | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
 {{- end }}
 
-{{/* A Secret of the chart that no pod uses any more, of the same. It stays in the release: Helm cannot roll back to an object that it has let go. */}}
+{{/*
+Renders a generated Secret that no pod uses any more. The Secret stays in the release, because Helm cannot roll back to
+an object that it no longer manages.
+Arguments: root, name, part.
+*/}}
 {{- define "roster.unusedSecret" -}}
-{{- $name := index . 1 -}}
-{{- with index . 0 -}}
+{{- $name := .name -}}
+{{- with .root -}}
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name) -}}
 {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $known) .Release.Name }}
 {{ include "roster.secretHead" $ }}
@@ -23,16 +31,18 @@ data: {{- toYaml $known.data | nindent 2 }}
 {{- end -}}
 {{- end }}
 
-{{/* The names of a Service, separated by spaces, of (list $ "zookeeper"). */}}
+{{/* Returns the DNS names of a Service, separated by spaces. Arguments: root, part. */}}
 {{- define "roster.hostNames" -}}
 {{- $name := include "roster.name" . -}}
-{{- $namespace := (index . 0).Release.Namespace -}}
+{{- $namespace := .root.Release.Namespace -}}
 {{ $name }} {{ $name }}.{{ $namespace }} {{ $name }}.{{ $namespace }}.svc {{ include "roster.domain" . }}
 {{- end }}
 
 {{/*
-A Secret with a certificate and its issuer, of (dict "root" $ "name" "…" "issuer" "…" "hosts" (list …) "addresses" (list …)). Nobody keeps the
-key of the issuer, so a renewal brings a new one: it waits in next-…, and stands in ca.crt before and until all certificates have changed.
+Renders a Secret with a certificate and its issuer. The issuer's key is not stored, so a renewal creates a new issuer.
+The new files are staged in the keys "next-*". ca.crt contains both issuers from before the switch until all
+certificates have changed.
+Arguments: root, name, issuer, hosts (a list), addresses (a list).
 */}}
 {{- define "roster.certificates" -}}
 {{- $name := .name -}}
@@ -48,33 +58,52 @@ key of the issuer, so a renewal brings a new one: it waits in next-…, and stan
 {{- range $key, $value := $next }}{{ $_ := set $known (printf "next-%s" $key) $value }}{{ end -}}
 {{- $_ := set $known "ca.crt" (printf "%s%s" (get $known "ca.crt" | b64dec) (get $next "ca.crt" | b64dec) | b64enc) -}}
 {{- else if eq $step "switch" -}}
-{{- range list "tls.crt" "tls.key" -}}
-{{- $_ := set $known . (get $known (printf "next-%s" .) | required (printf "The Secret %s has no next certificate. First upgrade with tls.renewal=prepare." $name)) -}}
+{{- $message := printf "The Secret %s has no next certificate. First upgrade with tls.renewal=prepare." $name -}}
+{{- range $key := list "tls.crt" "tls.key" -}}
+{{- $_ := set $known $key (get $known (printf "next-%s" $key) | required $message) -}}
 {{- end -}}
 {{- else if and (not $step) (get $known "next-tls.crt") (eq (get $known "tls.crt") (get $known "next-tls.crt")) -}}
-{{- /* Emptied, because Helm cannot remove what kubectl has restored. */ -}}
-{{- $known = dict "ca.crt" (get $known "next-ca.crt") "tls.crt" (get $known "tls.crt") "tls.key" (get $known "tls.key") "next-ca.crt" "" "next-tls.crt" "" "next-tls.key" "" -}}
+{{- /* The staged keys are emptied, because Helm cannot remove keys that kubectl has restored. */ -}}
+{{- $known = dict
+  "ca.crt" (get $known "next-ca.crt")
+  "tls.crt" (get $known "tls.crt")
+  "tls.key" (get $known "tls.key")
+  "next-ca.crt" ""
+  "next-tls.crt" ""
+  "next-tls.key" "" -}}
 {{- end -}}
-{{ include "roster.secretHead" (list .root $name "tls") }}
+{{ include "roster.secretHead" (dict "root" .root "name" $name "part" "tls") }}
 type: kubernetes.io/tls
 data: {{- toYaml $known | nindent 2 }}
 {{- end }}
 
+{{/* Generates an issuer and a certificate. Takes the arguments of roster.certificates. */}}
 {{- define "roster.newCertificate" -}}
-{{- /* ZooKeeper keeps only one of two issuers that have the same name. */ -}}
+{{- /* The name contains the time, because ZooKeeper keeps only one of two issuers with the same name. */ -}}
 {{- $issuer := genCA (printf "%s in %s, %s" .issuer .root.Release.Namespace (now | date "2006-01-02 15:04:05")) 3650 -}}
 {{- $certificate := genSignedCert (first .hosts) (.addresses | default list) (concat .hosts) 3650 $issuer -}}
-{{ dict "ca.crt" ($issuer.Cert | b64enc) "tls.crt" ($certificate.Cert | b64enc) "tls.key" ($certificate.Key | b64enc) | toYaml }}
+{{- $data := dict
+  "ca.crt" ($issuer.Cert | b64enc)
+  "tls.crt" ($certificate.Cert | b64enc)
+  "tls.key" ($certificate.Key | b64enc) -}}
+{{ toYaml $data }}
 {{- end }}
 
-{{/* Refuses a certificate of the chart that was made for another clusterDomain. A name stands in a certificate as plain text. */}}
+{{/*
+Fails if the members' certificate was generated for another clusterDomain. A text search is enough, because a
+certificate stores its host names as plain text.
+*/}}
 {{- define "roster.checkMemberNames" -}}
-{{- $name := include "roster.secretName" (list . "zookeeper-tls") -}}
-{{- $wanted := include "roster.domain" (list . "zookeeper-headless") -}}
+{{- $name := include "roster.secretName" (dict "root" . "suffix" "zookeeper-tls") -}}
+{{- $wanted := include "roster.domain" (dict "root" . "part" "zookeeper-headless") -}}
 {{- with get ((lookup "v1" "Secret" .Release.Namespace $name).data | default dict) "tls.crt" -}}
 {{- $certificate := regexReplaceAll "-----[A-Z ]+-----|\\s" (b64dec .) "" | b64dec -}}
-{{- if and (contains "zookeeper-headless" $certificate) (not (regexMatch (printf "%s[^-.a-z0-9]" (regexQuoteMeta $wanted)) $certificate)) -}}
-{{- fail (printf "The certificate in the Secret %s is not for *.%s: clusterDomain has changed, and the members could not connect. Delete the Secret, repeat this command, and give the new ca.crt to the applications." $name $wanted) -}}
+{{- $hasWantedDomain := regexMatch (printf "%s[^-.a-z0-9]" (regexQuoteMeta $wanted)) $certificate -}}
+{{- if and (contains "zookeeper-headless" $certificate) (not $hasWantedDomain) -}}
+{{- fail (cat
+  (printf "The certificate in the Secret %s is not for *.%s:" $name $wanted)
+  "clusterDomain has changed, and the members could not connect."
+  "Delete the Secret, repeat this command, and give the new ca.crt to the applications.") -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

@@ -1,4 +1,4 @@
-{{/* The value tls.mode. It is missing in an upgrade with the values of an older chart. */}}
+{{/* Returns tls.mode. The value is missing in an upgrade that reuses the values of an older chart. */}}
 {{- define "roster.tlsMode" -}}
 {{ (.Values.tls | default dict).mode | default "none" }}
 {{- end }}
@@ -7,42 +7,45 @@
 none offered preferred required mutual
 {{- end }}
 
-{{/* Whether tls.mode is this step or a later one, of (list $ "preferred"): then the step is among the modes up to tls.mode. */}}
+{{/* Returns "true" if tls.mode is the given mode or a later one. Arguments: root, atLeast (a mode). */}}
 {{- define "roster.tls" -}}
 {{- $modes := include "roster.tlsModes" . -}}
-{{- if contains (index . 1) (regexFind (printf ".*%s" (include "roster.tlsMode" (index . 0))) $modes) }}true{{ end -}}
+{{- $reachedModes := regexFind (printf ".*%s" (include "roster.tlsMode" .root)) $modes -}}
+{{- if contains .atLeast $reachedModes }}true{{ end -}}
 {{- end }}
 
-{{/* The same for the connections to ZooKeeper: an external ensemble may have no TLS. */}}
+{{/* Like roster.tls, for connections to ZooKeeper: an external ensemble may have no TLS. Arguments: root, atLeast. */}}
 {{- define "roster.ensembleTls" -}}
-{{- $external := (index . 0).Values.externalEnsemble -}}
+{{- $external := .root.Values.externalEnsemble -}}
 {{- if not (and $external.connectString (eq (toString $external.tls) "false")) }}{{ include "roster.tls" . }}{{ end -}}
 {{- end }}
 
-{{/* The user's Secret with a certificate, of (list $ "zookeeper"); nothing if there is none. */}}
+{{/* Returns the name of the user's TLS Secret, if any. Arguments: root, kind (a key of tls.existingSecrets). */}}
 {{- define "roster.existingTlsSecret" -}}
-{{ get (((index . 0).Values.tls | default dict).existingSecrets | default dict) (index . 1) }}
+{{ get ((.root.Values.tls | default dict).existingSecrets | default dict) .kind }}
 {{- end }}
 
 {{/*
-The Secret with a certificate, of (list $ "zookeeper"). The chart makes the certificates of clients only together with that of the servers.
-So there may be none for "services" and "applications".
+Returns the name of a TLS Secret. The result can be empty for "services" and "applications", because the chart generates
+client certificates only if it also generates the certificate of the ZooKeeper servers.
+Arguments: root, kind (a key of tls.existingSecrets).
 */}}
 {{- define "roster.tlsSecret" -}}
-{{- $root := index . 0 -}}
-{{- $kind := index . 1 -}}
-{{- if include "roster.existingTlsSecret" . -}}
-{{ include "roster.existingTlsSecret" . }}
-{{- else if or (eq $kind "http") (not (or $root.Values.externalEnsemble.connectString (include "roster.existingTlsSecret" (list $root "zookeeper")))) -}}
-{{ include "roster.secretName" (list $root (printf "%s-tls" $kind)) }}
+{{- $existing := include "roster.existingTlsSecret" . -}}
+{{- $existingForServers := include "roster.existingTlsSecret" (dict "root" .root "kind" "zookeeper") -}}
+{{- $generatesForServers := not (or .root.Values.externalEnsemble.connectString $existingForServers) -}}
+{{- if $existing -}}
+{{ $existing }}
+{{- else if or (eq .kind "http") $generatesForServers -}}
+{{ include "roster.secretName" (dict "root" .root "suffix" (printf "%s-tls" .kind)) }}
 {{- end -}}
 {{- end }}
 
-{{/* What zoo.cfg says about it, of a member and of an observer. */}}
+{{/* Renders the TLS settings in zoo.cfg, for members and observers. */}}
 {{- define "roster.tlsConfig" -}}
-{{- $required := include "roster.tls" (list . "required") -}}
-{{- $mutual := include "roster.tls" (list . "mutual") -}}
-{{- if include "roster.tls" (list . "offered") -}}
+{{- $required := include "roster.tls" (dict "root" . "atLeast" "required") -}}
+{{- $mutual := include "roster.tls" (dict "root" . "atLeast" "mutual") -}}
+{{- if include "roster.tls" (dict "root" . "atLeast" "offered") -}}
 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
 sslQuorum={{ ne (include "roster.tlsMode" .) "offered" }}
 portUnification={{ not $required }}
@@ -73,16 +76,19 @@ secureClientPort=2181
 {{- end -}}
 {{- end }}
 
-{{/* The end of a server's line in zoo.cfg: it would open a port without TLS. */}}
+{{/* Returns the client port for the end of a server's line in zoo.cfg. It has no TLS, so "required" omits it. */}}
 {{- define "roster.plainPort" -}}
-{{ if not (include "roster.tls" (list . "required")) }};2181{{ end }}
+{{ if not (include "roster.tls" (dict "root" . "atLeast" "required")) }};2181{{ end }}
 {{- end }}
 
 {{/*
-The shell function "key", of the name of a Secret: prints the key in PKCS #8, as ZooKeeper reads it. Helm and cert-manager write RSA keys in
-PKCS #1 by default, which is the last part of PKCS #8.
+Renders the shell function "key", which prints the private key in PKCS #8, the format that ZooKeeper reads. By default,
+Helm and cert-manager write RSA keys in PKCS #1. Such a key only lacks the header of PKCS #8.
+Takes the name of the Secret.
 */}}
 {{- define "roster.tlsKey" -}}
+{{- $versionAndAlgorithm := `\x02\x01\x00\x30\x0d\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x01\x01\x05\x00` -}}
+{{- $pkcs8Header := printf `\x30\x82$(length $((size + 22)))%s\x04\x82$(length $size)` $versionAndAlgorithm -}}
 umask 077
 length() { printf '\\x%02x\\x%02x' $(($1 / 256)) $(($1 % 256)); }
 key() {
@@ -95,7 +101,7 @@ key() {
     sed '/-----/d' /tls/tls.key | base64 -d >/tmp/tls.der
     size=$(stat -c %s /tmp/tls.der)
     echo '-----BEGIN PRIVATE KEY-----'
-    { printf "\x30\x82$(length $((size + 22)))\x02\x01\x00\x30\x0d\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x01\x01\x05\x00\x04\x82$(length $size)"; cat /tmp/tls.der; } | base64
+    { printf "{{ $pkcs8Header }}"; cat /tmp/tls.der; } | base64
     echo '-----END PRIVATE KEY-----'
   else
     echo "tls.key of the Secret {{ . }} is neither PKCS #8 nor RSA: set privateKey.encoding to PKCS8" >&2
@@ -104,17 +110,17 @@ key() {
 }
 {{- end }}
 
-{{/* Makes the files that a ZooKeeper server reads, and makes them again when Kubernetes has renewed a Secret. */}}
+{{/* Renders a script that writes a ZooKeeper server's TLS files, and rewrites them when a mounted Secret changes. */}}
 {{- define "roster.tlsFiles" -}}
-{{- if include "roster.tls" (list . "offered") -}}
-{{- $secret := include "roster.tlsSecret" (list . "zookeeper") -}}
+{{- if include "roster.tls" (dict "root" . "atLeast" "offered") -}}
+{{- $secret := include "roster.tlsSecret" (dict "root" . "kind" "zookeeper") -}}
 {{ include "roster.tlsKey" $secret }}
 replace() { cmp -s /tmp/new "$1" || mv /tmp/new "$1"; }
-{{- if include "roster.tls" (list . "mutual") }}
+{{- if include "roster.tls" (dict "root" . "atLeast" "mutual") }}
 issuers() { tr -d ' \r\n' <"$1" | grep -o 'BEGINCERTIFICATE-----[^-]*'; }
 {{- end }}
 certificates() {
-  {{- if include "roster.tls" (list . "mutual") }}
+  {{- if include "roster.tls" (dict "root" . "atLeast" "mutual") }}
   for kind in services applications; do
     if grep -qxFf <(issuers /tls/ca.crt) <(issuers /tls/$kind.crt); then
       echo "ca.crt of tls.existingSecrets.$kind has an issuer of the Secret {{ $secret }}: a client could join as a member. Use another issuer." >&2
@@ -132,11 +138,12 @@ while sleep 60; do certificates; done &
 {{- end }}
 
 {{/*
-Refuses to leave out a step: members with the old and the new configuration would not understand each other, or would refuse the pods that
-have not restarted. The configuration says which step was the last one.
+Fails if an upgrade skips a TLS mode. Members with the old and the new configuration could not communicate, or would
+reject the pods that have not restarted yet. The previous mode is read from the installed zoo.cfg.
 */}}
 {{- define "roster.checkTlsStep" -}}
-{{- $known := (lookup "v1" "ConfigMap" .Release.Namespace (include "roster.name" (list . "zookeeper"))).data | default dict -}}
+{{- $name := include "roster.name" (dict "root" . "part" "zookeeper") -}}
+{{- $known := (lookup "v1" "ConfigMap" .Release.Namespace $name).data | default dict -}}
 {{- with index $known "zoo.cfg" -}}
 {{- $config := . -}}
 {{- $last := "none" -}}
@@ -147,61 +154,81 @@ have not restarted. The configuration says which step was the last one.
 {{- end -}}
 {{- end -}}
 {{- $mode := include "roster.tlsMode" $ -}}
-{{- if not (or (eq $last $mode) (contains (printf "%s %s" $last $mode) $modes) (contains (printf "%s %s" $mode $last) $modes)) -}}
-{{- fail (printf "tls.mode cannot change from %q to %q at once: connections would fail. Go by one step: %s. Wait for the end of each upgrade." $last $mode (replace " " ", " $modes)) -}}
+{{- $isStepUp := contains (printf "%s %s" $last $mode) $modes -}}
+{{- $isStepDown := contains (printf "%s %s" $mode $last) $modes -}}
+{{- if not (or (eq $last $mode) $isStepUp $isStepDown) -}}
+{{- fail (cat
+  (printf "tls.mode cannot change from %q to %q at once: connections would fail." $last $mode)
+  (printf "Go by one step: %s. Wait for the end of each upgrade." (replace " " ", " $modes))) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
 
 {{/*
-With an external ensemble, no configuration says which step was the last one. Refuses to close the only port that callers have, by the ports
-of the Service. Other steps may be left out: the ensemble may require TLS already.
+Fails if an upgrade closes the only port of the installed Service. This check is for an external ensemble, where no
+zoo.cfg shows the previous mode. Other modes may be skipped, because the ensemble may already require TLS.
 */}}
 {{- define "roster.checkOpenPort" -}}
-{{- $name := include "roster.name" (list . "lock-service") -}}
+{{- $name := include "roster.name" (dict "root" . "part" "lock-service") -}}
 {{- $ports := ((lookup "v1" "Service" .Release.Namespace $name).spec | default dict).ports | default list -}}
 {{- if eq (len $ports) 1 -}}
 {{- $port := first $ports -}}
 {{- if not (has $port.name (include "roster.servicePorts" . | splitList " ")) -}}
-{{- fail (printf "tls.mode cannot change to %q at once: it closes the port %v, the only one that callers of %s have. First upgrade to \"preferred\", and let all callers change their port." (include "roster.tlsMode" .) $port.port $name) -}}
+{{- fail (cat
+  (printf "tls.mode cannot change to %q at once:" (include "roster.tlsMode" .))
+  (printf "it closes the port %v, the only one that callers of %s have." $port.port $name)
+  "First upgrade to \"preferred\", and let all callers change their port.") -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
 
-{{/* Refuses Secrets that are missing, and one Secret for two purposes: the pods of one could pass as those of the other. */}}
+{{/*
+Fails if a required TLS Secret is not set. Also fails if one Secret is used for two kinds of pods, because one kind
+could then impersonate the other.
+*/}}
 {{- define "roster.checkTlsSecrets" -}}
 {{- $external := .Values.externalEnsemble.connectString -}}
-{{- if not (include "roster.ensembleTls" (list . "offered")) -}}
-{{- if include "roster.tls" (list . "mutual") }}{{ fail "tls.mode \"mutual\" is about ZooKeeper, and externalEnsemble.tls is false. Use \"required\"." }}{{ end -}}
-{{- else if and $external (not (include "roster.existingTlsSecret" (list . "zookeeper"))) -}}
-{{- fail "tls.existingSecrets.zookeeper must name the Secret that has the ca.crt of your ensemble. If the ensemble has no TLS, set externalEnsemble.tls to false." -}}
+{{- if not (include "roster.ensembleTls" (dict "root" . "atLeast" "offered")) -}}
+{{- if include "roster.tls" (dict "root" . "atLeast" "mutual") -}}
+{{- fail "tls.mode \"mutual\" is about ZooKeeper, and externalEnsemble.tls is false. Use \"required\"." -}}
+{{- end -}}
+{{- else if and $external (not (include "roster.existingTlsSecret" (dict "root" . "kind" "zookeeper"))) -}}
+{{- fail (cat
+  "tls.existingSecrets.zookeeper must name the Secret that has the ca.crt of your ensemble."
+  "If the ensemble has no TLS, set externalEnsemble.tls to false.") -}}
 {{- end -}}
 {{- $seen := dict -}}
-{{- range $kind := concat (empty $external | ternary (list "zookeeper") list) (list "http" "services" "applications") -}}
-{{- $name := include "roster.tlsSecret" (list $ $kind) -}}
-{{- if and (not $name) (include "roster.tls" (list $ "mutual")) -}}
-{{- fail (printf "tls.existingSecrets.%s must name a Secret: tls.mode is \"mutual\", and the chart makes no certificates of clients if tls.existingSecrets.zookeeper is set." $kind) -}}
+{{- $serverKinds := empty $external | ternary (list "zookeeper") list -}}
+{{- range $kind := concat $serverKinds (list "http" "services" "applications") -}}
+{{- $name := include "roster.tlsSecret" (dict "root" $ "kind" $kind) -}}
+{{- if and (not $name) (include "roster.tls" (dict "root" $ "atLeast" "mutual")) -}}
+{{- fail (cat
+  (printf "tls.existingSecrets.%s must name a Secret: tls.mode is \"mutual\"," $kind)
+  "and the chart makes no certificates of clients if tls.existingSecrets.zookeeper is set.") -}}
 {{- else if and $name (hasKey $seen $name) -}}
-{{- fail (printf "tls.existingSecrets.%s and tls.existingSecrets.%s are both the Secret %s. Give each a certificate of its own." (get $seen $name) $kind $name) -}}
+{{- fail (cat
+  (printf "tls.existingSecrets.%s and tls.existingSecrets.%s are both the Secret %s." (get $seen $name) $kind $name)
+  "Give each a certificate of its own.") -}}
 {{- end -}}
 {{- $_ := set $seen $name $kind -}}
 {{- end -}}
 {{- end }}
 
-{{/* The configuration of a server that needs more than all have. */}}
+{{/* Renders a script that copies the shared zoo.cfg, so that a server can add its own settings. */}}
 {{- define "roster.ownConfig" -}}
 cp /conf/zoo.cfg /tmp/zoo.cfg
-{{- if include "roster.tls" (list . "required") }}
+{{- if include "roster.tls" (dict "root" . "atLeast" "required") }}
 echo "secureClientPortAddress=$POD_IP" >>/tmp/zoo.cfg
 {{- end }}
 {{- end }}
 
 {{/*
-How an application of Spring Boot connects to ZooKeeper, of (list $ "services") or (list $ "applications"). It has its certificate before the
-members ask for one.
+Renders the variables with which a Spring Boot application connects to ZooKeeper over TLS. The application gets its
+client certificate before the members require one.
+Arguments: root, kind ("services" or "applications").
 */}}
 {{- define "roster.tlsEnvironment" -}}
-{{- if include "roster.ensembleTls" (list (index . 0) "preferred") }}
+{{- if include "roster.ensembleTls" (dict "root" .root "atLeast" "preferred") }}
 - name: ROSTER_ZOOKEEPER_SSL_BUNDLE
   value: ensemble
 - name: SPRING_SSL_BUNDLE_PEM_ENSEMBLE_TRUSTSTORE_CERTIFICATE
@@ -224,17 +251,18 @@ members ask for one.
 {{- end }}
 
 {{/*
-The issuers that a pod trusts, and its own certificate and key, of (list $ "zookeeper"), (list $ "services") or (list $ "applications").
-No pod gets the key of another kind.
+Renders the volume with the issuers that a pod trusts, and with its own certificate and key. A pod never gets the key of
+another kind.
+Arguments: root, kind ("zookeeper", "services" or "applications").
 */}}
 {{- define "roster.tlsVolume" -}}
-{{- $root := index . 0 -}}
-{{- $server := eq (index . 1) "zookeeper" -}}
+{{- $root := .root -}}
+{{- $server := eq .kind "zookeeper" -}}
 - name: tls
   projected:
     sources:
       - secret:
-          name: {{ include "roster.tlsSecret" (list $root "zookeeper") }}
+          name: {{ include "roster.tlsSecret" (dict "root" $root "kind" "zookeeper") }}
           items:
             - {key: ca.crt, path: ca.crt}
       {{- with include "roster.tlsSecret" . }}
@@ -244,10 +272,10 @@ No pod gets the key of another kind.
             - {key: tls.crt, path: tls.crt}
             - {key: tls.key, path: tls.key}
       {{- end }}
-      {{- if and $server (include "roster.tls" (list $root "mutual")) }}
+      {{- if and $server (include "roster.tls" (dict "root" $root "atLeast" "mutual")) }}
       {{- range list "services" "applications" }}
       - secret:
-          name: {{ include "roster.tlsSecret" (list $root .) }}
+          name: {{ include "roster.tlsSecret" (dict "root" $root "kind" .) }}
           items:
             - {key: ca.crt, path: {{ . }}.crt}
       {{- end }}

@@ -1,19 +1,30 @@
 {{/*
-ZooKeeper servers of one kind, of (dict "root" $ "part" "zookeeper" "service" "zookeeper-headless" "replicas" 3 "start" "…" "keep" true).
-The last one says whether their data outlive them.
+Renders the StatefulSet, ServiceAccount and PodDisruptionBudget of the members or the observers.
+Arguments:
+  root      the chart's context
+  part      "zookeeper" or "observer"
+  service   the part name of the headless Service
+  replicas  the number of servers
+  start     the start script
+  keep      whether the data is stored on persistent volumes
 */}}
 {{- define "roster.zookeeperServers" -}}
 {{- $root := .root -}}
 {{- $values := $root.Values.zookeeper -}}
-{{- $name := include "roster.name" (list $root .part) -}}
-{{- $labels := include "roster.labels" (list $root .part) -}}
-{{- $selector := include "roster.selector" (list $root .part) -}}
-{{- $pod := dict "root" $root "part" .part "values" $values "image" (include "roster.zookeeperImage" $root) -}}
-{{- $_ := set $pod "annotations" (dict "checksum/config" (include (print $root.Template.BasePath "/zookeeper-config.yaml") $root | sha256sum)) -}}
-{{- $_ = set $pod "variables" (include "roster.zookeeperVariables" $root) -}}
-{{- $_ = set $pod "mounts" (include "roster.zookeeperMounts" $root) -}}
-{{- $_ = set $pod "volumes" (include "roster.zookeeperVolumes" .) -}}
-{{ include "roster.accountAndBudget" (list $root .part) }}
+{{- $name := include "roster.name" (dict "root" $root "part" .part) -}}
+{{- $labels := include "roster.labels" (dict "root" $root "part" .part) -}}
+{{- $selector := include "roster.selector" (dict "root" $root "part" .part) -}}
+{{- $config := include (print $root.Template.BasePath "/zookeeper-config.yaml") $root -}}
+{{- $pod := dict
+  "root" $root
+  "part" .part
+  "values" $values
+  "image" (include "roster.zookeeperImage" $root)
+  "annotations" (dict "checksum/config" (sha256sum $config))
+  "variables" (include "roster.zookeeperVariables" $root)
+  "mounts" (include "roster.zookeeperMounts" $root)
+  "volumes" (include "roster.zookeeperVolumes" .) -}}
+{{ include "roster.accountAndBudget" (dict "root" $root "part" .part) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -22,13 +33,13 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 spec:
   replicas: {{ .replicas }}
-  serviceName: {{ include "roster.name" (list $root .service) }}
-  # One after the other would wait for ever: the first is not ready before the second is there.
+  serviceName: {{ include "roster.name" (dict "root" $root "part" .service) }}
+  # An ordered start would never finish, because the first member is not ready until the second one runs.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:
-    # A change of the configuration changes an annotation, and so restarts the members, one at a time.
+    # The checksum annotation restarts the servers, one at a time, when the configuration changes.
     metadata: {{- include "roster.podMetadata" $pod | nindent 6 }}
     spec:
       {{- include "roster.podSpec" $pod | nindent 6 }}
@@ -49,22 +60,24 @@ spec:
               containerPort: 3888
             - name: metrics
               containerPort: 7000
-          # The port opens when the database has been read, which takes its time where there is much of it.
+          # The port opens after the database has been loaded, which is slow for a large database.
           startupProbe:
             exec:
               command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181']
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 150
-          # Any answer, with or without a quorum: killing members that wait for one would keep it from coming back.
-          # The system accepts connections for a frozen process, too. Only a timeout ends "read" with more than 128.
+          # Accepts any response, with or without a quorum: killing members that wait for a quorum would prevent it.
+          # A connection is not enough, because the kernel also accepts connections for a frozen process.
+          # "read" exits with more than 128 only after a timeout.
           livenessProbe:
             exec:
               command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && { read -rt 8 -d "" -u 3; (($? < 128)); }']
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
-          # Part of a quorum: "ruok" says imok without one. Bash alone: a child process would outlive the timeout.
+          # Checks that the server is part of a quorum. "ruok" would return imok even without a quorum.
+          # Uses only Bash builtins, because a child process would outlive the timeout.
           readinessProbe:
             exec:
               command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && read -rt 4 -d "" -u 3; [[ $REPLY == *Mode:* ]]']
@@ -95,10 +108,10 @@ spec:
   value: {{ .Values.zookeeper.heapMiB | quote }}
 - name: SERVER_JVMFLAGS
   value: "-XX:+ExitOnOutOfMemoryError {{ include "roster.dnsFlags" . }}"
-# It would be open to the pod's network.
+# JMX would be reachable from the pod network.
 - name: JMXDISABLE
   value: "true"
-{{- if include "roster.tls" (list . "offered") }}
+{{- if include "roster.tls" (dict "root" . "atLeast" "offered") }}
 - name: POD_IP
   valueFrom: {fieldRef: {fieldPath: status.podIP}}
 {{- end }}
@@ -110,16 +123,17 @@ spec:
 - {name: config, mountPath: /conf/zoo.cfg, subPath: zoo.cfg, readOnly: true}
 - {name: scratch, mountPath: /logs, subPath: logs}
 - {name: scratch, mountPath: /tmp, subPath: tmp}
-{{- if include "roster.tls" (list . "offered") }}
+{{- if include "roster.tls" (dict "root" . "atLeast" "offered") }}
 {{ include "roster.tlsMount" . }}
 {{- end }}
 {{- end }}
 
+{{/* Takes the arguments of roster.zookeeperServers. */}}
 {{- define "roster.zookeeperVolumes" -}}
-- {name: config, configMap: {name: {{ include "roster.name" (list .root "zookeeper") }}}}
+- {name: config, configMap: {name: {{ include "roster.name" (dict "root" .root "part" "zookeeper") }}}}
 - {name: scratch, emptyDir: {}}
-{{- if include "roster.tls" (list .root "offered") }}
-{{ include "roster.tlsVolume" (list .root "zookeeper") }}
+{{- if include "roster.tls" (dict "root" .root "atLeast" "offered") }}
+{{ include "roster.tlsVolume" (dict "root" .root "kind" "zookeeper") }}
 {{- end }}
 {{- if not .keep }}
 - {name: data, emptyDir: {}}
@@ -128,5 +142,5 @@ spec:
 {{- end }}
 
 {{- define "roster.zookeeperImage" -}}
-{{ include "roster.image" (list .Values.zookeeper.image .) }}
+{{ include "roster.image" (dict "root" . "image" .Values.zookeeper.image) }}
 {{- end }}

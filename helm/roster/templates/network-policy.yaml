@@ -3,16 +3,16 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "roster.name" (list $ "zookeeper") }}
-  labels: {{- include "roster.labels" (list $ "zookeeper") | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" "zookeeper") }}
+  labels: {{- include "roster.labels" (dict "root" $ "part" "zookeeper") | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "roster.selector" (list $ "zookeeper") | nindent 6 }}
+    matchLabels: {{- include "roster.selector" (dict "root" $ "part" "zookeeper") | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
     - from:
         - podSelector:
-            matchLabels: {{- include "roster.selector" (list $ "zookeeper") | nindent 14 }}
+            matchLabels: {{- include "roster.selector" (dict "root" $ "part" "zookeeper") | nindent 14 }}
       ports:
         - port: quorum
         - port: election
@@ -21,7 +21,7 @@ spec:
     {{- if include "roster.observers" $ }}
     - from:
         - podSelector:
-            matchLabels: {{- include "roster.selector" (list $ "observer") | nindent 14 }}
+            matchLabels: {{- include "roster.selector" (dict "root" $ "part" "observer") | nindent 14 }}
       ports:
         - port: quorum
         - port: election
@@ -33,11 +33,11 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "roster.name" (list $ "observer") }}
-  labels: {{- include "roster.labels" (list $ "observer") | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" "observer") }}
+  labels: {{- include "roster.labels" (dict "root" $ "part" "observer") | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "roster.selector" (list $ "observer") | nindent 6 }}
+    matchLabels: {{- include "roster.selector" (dict "root" $ "part" "observer") | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
     {{- include "roster.ensembleClients" $ | nindent 4 }}
@@ -52,14 +52,14 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "roster.name" (list $ .) }}
-  labels: {{- include "roster.labels" (list $ .) | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" .) }}
+  labels: {{- include "roster.labels" (dict "root" $ "part" .) | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "roster.selector" (list $ .) | nindent 6 }}
+    matchLabels: {{- include "roster.selector" (dict "root" $ "part" .) | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-    # From everywhere, and nothing but HTTP: who may do what is asked there.
+    # Allows only HTTP and HTTPS, from any source. Authorization is up to the application.
     - ports:
         {{- range hasPrefix "demo-" . | ternary "http" (include "roster.servicePorts" $) | splitList " " }}
         - port: {{ . }}
@@ -67,10 +67,10 @@ spec:
         {{- include "roster.tunnelPort" $ | nindent 8 }}
 {{- end }}
 {{- end }}
-{{/* Who may use a ZooKeeper server, and who may read its metrics. */}}
+{{/* Renders the ingress rules for the client port and the metrics port of a ZooKeeper server. */}}
 {{- define "roster.ensembleClients" -}}
 - from:
-    # Applications of this namespace, Roster's own among them, and those of namespaces that are named.
+    # Labelled pods in this namespace, including Roster's own, and in the selected namespaces.
     - podSelector:
         matchLabels: {{- include "roster.clientLabel" $ | nindent 10 }}
     - namespaceSelector: {{- toYaml .Values.networkPolicy.clientNamespaces | nindent 8 }}
@@ -85,7 +85,7 @@ spec:
     - port: metrics
     {{- include "roster.tunnelPort" $ | nindent 4 }}
 {{- end }}
-{{/* In Istio's ambient mode, all traffic between pods comes by this port. */}}
+{{/* Renders the port that carries all traffic between pods in Istio's ambient mode. */}}
 {{- define "roster.tunnelPort" -}}
 {{ if .Values.networkPolicy.istioAmbient }}- port: 15008{{ end }}
 {{- end }}

@@ -1,9 +1,10 @@
 {{- if not .Values.externalEnsemble.connectString }}
+{{- /* The pods have a checksum of this output. Any change restarts the servers, even that of a "#" comment. */}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "roster.name" (list $ "zookeeper") }}
-  labels: {{- include "roster.labels" (list $ "zookeeper") | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" "zookeeper") }}
+  labels: {{- include "roster.labels" (dict "root" $ "part" "zookeeper") | nindent 4 }}
 data:
   # Mounted, and not made by the image from variables, so that the root file system can be read-only.
   zoo.cfg: |
@@ -33,6 +34,7 @@ data:
     {{- . | nindent 4 }}
     {{- end }}
     {{- range $i := until (int .Values.zookeeper.members) }}
-    server.{{ add1 $i }}={{ include "roster.member" (list $ $i) }}:2888:3888{{ include "roster.plainPort" $ }}
+    {{- $host := include "roster.member" (dict "root" $ "ordinal" $i) }}
+    server.{{ add1 $i }}={{ $host }}:2888:3888{{ include "roster.plainPort" $ }}
     {{- end }}
 {{- end }}

@@ -5,14 +5,14 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "roster.name" (list $ "observer") }}
-  labels: {{- include "roster.labels" (list $ "observer") | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" "observer") }}
+  labels: {{- include "roster.labels" (dict "root" $ "part" "observer") | nindent 4 }}
     roster/headless: "true"
 spec:
   clusterIP: None
-  # An observer that has lost the leader can say so.
+  # Keeps an observer reachable after it has lost the leader, so that it can report its state.
   publishNotReadyAddresses: true
-  selector: {{- include "roster.selector" (list $ "observer") | nindent 4 }}
+  selector: {{- include "roster.selector" (dict "root" $ "part" "observer") | nindent 4 }}
   ports:
     - name: client
       port: 2181
@@ -22,16 +22,25 @@ spec:
       port: 7000
       targetPort: metrics
 ---
-{{ include "roster.zookeeperServers" (dict "root" $ "part" "observer" "service" "observer" "replicas" .Values.zookeeper.observers "start" (include "roster.startObserver" $) "keep" false) }}
+{{ include "roster.zookeeperServers" (dict
+  "root" $
+  "part" "observer"
+  "service" "observer"
+  "replicas" .Values.zookeeper.observers
+  "start" (include "roster.startObserver" $)
+  "keep" false) }}
 {{- end }}
 {{/*
-An observer adds itself to the members' configuration. The members do not list it, so none of them restarts when observers come and go.
-Its id must be greater than theirs: a member calls back who has a smaller one, at the address in its own list.
+Renders an observer's start script. The observer adds itself to its copy of the members' configuration. The members do
+not list observers, so no member restarts when observers are added or removed. An observer's id must be greater than the
+members' ids: a member connects back to a server with a smaller id, at the address in the member's own list.
 
-While members elect, they still name the old leader to an observer. It then tries to reach this one for initLimit, 20 s, and the sessions
-of all its applications expire. So it gives up after one tick, and asks again at least once a second.
+During an election, the members still report the old leader to an observer. By default, the observer would try to reach
+that leader for initLimit (20 s), and the sessions of all its applications would expire. With these settings, it gives
+up after one tick, and asks again at least once a second.
 */}}
 {{- define "roster.startObserver" -}}
+{{- $domain := include "roster.domain" (dict "root" $ "part" "observer") -}}
 {{ with include "roster.tlsFiles" . }}{{ . }}
 {{ end -}}
 id=$((${HOSTNAME##*-} + 101))
@@ -40,7 +49,7 @@ id=$((${HOSTNAME##*-} + 101))
   echo peerType=observer
   echo connectToLearnerMasterLimit=1
   echo fastleader.maxNotificationInterval=1000
-  echo "server.$id=$HOSTNAME.{{ include "roster.domain" (list $ "observer") }}:2888:3888:observer{{ include "roster.plainPort" $ }}"
+  echo "server.$id=$HOSTNAME.{{ $domain }}:2888:3888:observer{{ include "roster.plainPort" $ }}"
 } >>/tmp/zoo.cfg
 ZOO_MY_ID=$id exec /docker-entrypoint.sh zkServer.sh start-foreground /tmp/zoo.cfg
 {{- end }}

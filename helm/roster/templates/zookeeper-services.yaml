@@ -1,10 +1,10 @@
 {{- if not .Values.externalEnsemble.connectString }}
-{{- $labels := include "roster.labels" (list $ "zookeeper") }}
-{{- $selector := include "roster.selector" (list $ "zookeeper") }}
+{{- $labels := include "roster.labels" (dict "root" $ "part" "zookeeper") }}
+{{- $selector := include "roster.selector" (dict "root" $ "part" "zookeeper") }}
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "roster.name" (list $ "zookeeper-headless") }}
+  name: {{ include "roster.name" (dict "root" $ "part" "zookeeper-headless") }}
   labels: {{- $labels | nindent 4 }}
     roster/headless: "true"
 spec:
@@ -32,7 +32,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "roster.name" (list $ "zookeeper") }}
+  name: {{ include "roster.name" (dict "root" $ "part" "zookeeper") }}
   labels: {{- $labels | nindent 4 }}
 spec:
   selector: {{- $selector | nindent 4 }}

@@ -2,8 +2,8 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "roster.name" (list $ "roster-dashboard") }}
-  labels: {{- include "roster.monitoringLabels" (list $ "roster-dashboard") | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" "roster-dashboard") }}
+  labels: {{- include "roster.monitoringLabels" (dict "root" $ "part" "roster-dashboard") | nindent 4 }}
     grafana_dashboard: "1"
 data:
   roster.json: |

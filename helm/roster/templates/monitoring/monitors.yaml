@@ -4,11 +4,11 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "roster.name" (list $ .) }}
-  labels: {{- include "roster.monitoringLabels" (list $ .) | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" .) }}
+  labels: {{- include "roster.monitoringLabels" (dict "root" $ "part" .) | nindent 4 }}
 spec:
   selector:
-    matchLabels: {{- include "roster.selector" (list $ .) | nindent 6 }}
+    matchLabels: {{- include "roster.selector" (dict "root" $ "part" .) | nindent 6 }}
   targetLabels: [app.kubernetes.io/name, app.kubernetes.io/instance]
   endpoints:
     - port: {{ include "roster.scheme" $ }}
@@ -16,8 +16,8 @@ spec:
       {{- if include "roster.https" $ }}
       scheme: https
       tlsConfig:
-        # Prometheus calls each pod by its address.
-        serverName: {{ include "roster.httpsHost" (list $ .) }}
+        # Prometheus connects to each pod's IP address, which the certificate does not contain.
+        serverName: {{ include "roster.httpsHost" (dict "root" $ "part" .) }}
         ca:
           secret:
             name: {{ include "roster.httpsSecret" $ }}
@@ -36,12 +36,12 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "roster.name" (list $ .) }}
-  labels: {{- include "roster.monitoringLabels" (list $ .) | nindent 4 }}
+  name: {{ include "roster.name" (dict "root" $ "part" .) }}
+  labels: {{- include "roster.monitoringLabels" (dict "root" $ "part" .) | nindent 4 }}
 spec:
   selector:
-    matchLabels: {{- include "roster.selector" (list $ .) | nindent 6 }}
-      # The other Service of the members would make every target twice.
+    matchLabels: {{- include "roster.selector" (dict "root" $ "part" .) | nindent 6 }}
+      # Selects only the headless Service. The members' other Service would duplicate every target.
       roster/headless: "true"
   targetLabels: [app.kubernetes.io/name, app.kubernetes.io/instance]
   endpoints:
@@ -51,9 +51,10 @@ spec:
 {{- end }}
 {{- end }}
 {{- end }}
+{{- /* Renders the labels of a monitoring object. Arguments: root, part. */}}
 {{- define "roster.monitoringLabels" -}}
 {{- include "roster.labels" . }}
-{{- with (index . 0).Values.monitoring.labels }}
+{{- with .root.Values.monitoring.labels }}
 {{ toYaml . }}
 {{- end }}
 {{- end }}

@@ -1,27 +1,39 @@
-{{/* A pod of "helm test", of (dict "root" $ "name" "test-locks" "image" "…" "environment" "- name: …" "script" "…"). */}}
+{{/* Renders a pod for "helm test". Arguments: root, name, image, environment (variables as YAML), script. */}}
 {{- define "roster.test" -}}
 {{- $https := include "roster.https" .root -}}
 {{- $memory := empty $https | ternary "192Mi" "384Mi" -}}
-{{- $own := dict "root" .root "https" (and $https "caller") "certificate" (list .root "applications") -}}
-{{- $pod := dict "root" .root "part" .name "account" "registry-server" "image" .image "labels" (include "roster.clientLabel" . | fromYaml) -}}
-{{- $_ := set $pod "variables" (printf "- {name: JAVA_TOOL_OPTIONS, value: -Xmx96m}\n%s" (.environment | default "")) -}}
-{{- $_ = set $pod "mounts" (printf "%s\n- {name: tmp, mountPath: /logs}\n%s" (include "roster.clientMounts" $own) (and $https "- {name: programs, mountPath: /usr/local/bin}")) -}}
-{{- $_ = set $pod "volumes" (printf "%s\n%s" (include "roster.clientVolumes" $own) (and $https "- {name: programs, emptyDir: {}}")) -}}
-{{- /* "helm uninstall" leaves hooks alone. One that failed stays for its log, until the next test. */ -}}
-{{- $_ = set $pod "annotations" (dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded") -}}
+{{- $certificate := dict "root" .root "kind" "applications" -}}
+{{- $client := dict "root" .root "https" (and $https "caller") "certificate" $certificate -}}
+{{- $programsMount := and $https "- {name: programs, mountPath: /usr/local/bin}" -}}
+{{- $programsVolume := and $https "- {name: programs, emptyDir: {}}" -}}
+{{- /* "helm uninstall" does not delete hooks. A failed pod is kept for its log, until the next test. */ -}}
+{{- $annotations := dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" -}}
+{{- $pod := dict
+  "root" .root
+  "part" .name
+  "account" "registry-server"
+  "image" .image
+  "labels" (include "roster.clientLabel" . | fromYaml)
+  "annotations" $annotations
+  "variables" (printf "- {name: JAVA_TOOL_OPTIONS, value: -Xmx96m}\n%s" (.environment | default ""))
+  "mounts" (printf "%s\n- {name: tmp, mountPath: /logs}\n%s" (include "roster.clientMounts" $client) $programsMount)
+  "volumes" (printf "%s\n%s" (include "roster.clientVolumes" $client) $programsVolume) -}}
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "roster.name" (list .root .name) }}
+  name: {{ include "roster.name" (dict "root" .root "part" .name) }}
   {{- include "roster.podMetadata" $pod | nindent 2 }}
 spec:
   restartPolicy: Never
   {{- include "roster.podSpec" $pod | nindent 2 }}
   {{- if $https }}
-  # The shell has no TLS, and ZooKeeper's image has no command "roster".
+  # Copies the command "roster", because Bash does not support TLS and ZooKeeper's image lacks the command.
   initContainers:
     - name: command
-      {{- include "roster.container" (dict "root" .root "image" (include "roster.testImage" .root) "mounts" "- {name: programs, mountPath: /programs}") | nindent 6 }}
+      {{- include "roster.container" (dict
+        "root" .root
+        "image" (include "roster.testImage" .root)
+        "mounts" "- {name: programs, mountPath: /programs}") | nindent 6 }}
       command: [cp, /usr/local/bin/roster, /usr/local/share/roster/roster-command.jar, /programs]
       resources: {{- include "roster.testResources" $memory | nindent 8 }}
   {{- end }}
@@ -37,10 +49,10 @@ spec:
 {{- end }}
 
 {{- define "roster.testImage" -}}
-{{ include "roster.image" (list .Values.registryServer.image .) }}
+{{ include "roster.image" (dict "root" . "image" .Values.registryServer.image) }}
 {{- end }}
 
-{{/* Of the memory, such as "192Mi". */}}
+{{/* Renders the resources of a test container. Takes the amount of memory, such as "192Mi". */}}
 {{- define "roster.testResources" -}}
 requests:
   cpu: 50m
@@ -49,7 +61,10 @@ limits:
   memory: {{ . }}
 {{- end }}
 
-{{/* The shell's own way to ask an HTTP server, and the command for HTTPS: the images need neither curl nor wget. */}}
+{{/*
+Renders shell functions that call the services: with Bash for HTTP, and with the command "roster" for HTTPS. The images
+therefore need neither curl nor wget.
+*/}}
 {{- define "roster.http" -}}
 {{- if include "roster.https" . -}}
 # ask ARGUMENTS: runs the command "roster". Sets $answer and $last, what was asked.

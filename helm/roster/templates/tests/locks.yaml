@@ -7,7 +7,7 @@ ask lock --owner "helm test" --wait 30s helm-test -- printenv ROSTER_FENCING_TOK
 # The wait is shorter than the time to live of the first lease.
 ask lock --owner "helm test" --wait 10s helm-test -- true || fail "the lease was not released"
 {{- else }}
-host={{ include "roster.name" (list $ "lock-service") }}
+host={{ include "roster.name" (dict "root" $ "part" "lock-service") }}
 lease=$(cat /proc/sys/kernel/random/uuid)
 path=/api/v1/locks/helm-test/leases/$lease
 http PUT $host 8770 $path '{"owner":"helm test","mode":"EXCLUSIVE","ttl":"30s","wait":"30s"}'
@@ -26,5 +26,11 @@ done
 fail "the lease is not gone"
 {{- end }}
 {{- end }}
-{{- $environment := include "roster.secretVariable" (list "API_KEY" (include "roster.accessSecret" $) "client") }}
-{{- include "roster.test" (dict "root" $ "name" "test-locks" "image" (include "roster.testImage" $) "environment" $environment "script" (include "roster.testLocks" $)) }}
+{{- $secret := include "roster.accessSecret" $ }}
+{{- $environment := include "roster.secretVariable" (dict "name" "API_KEY" "secret" $secret "key" "client") }}
+{{- include "roster.test" (dict
+  "root" $
+  "name" "test-locks"
+  "image" (include "roster.testImage" $)
+  "environment" $environment
+  "script" (include "roster.testLocks" $)) }}

@@ -1,5 +1,5 @@
 {{- define "roster.testQuorum" -}}
-{{- if include "roster.tls" (list $ "required") -}}
+{{- if include "roster.tls" (dict "root" $ "atLeast" "required") -}}
 {{ include "roster.http" $ }}
 # The members answer only by TLS, which registry-server can.
 # The exit code also tells of the applications.
@@ -7,9 +7,15 @@ ask status
 [[ $answer == *'members answer'* && $answer != *'! ZooKeeper'* ]] || fail "not every member serves"
 echo "$answer"
 {{- else -}}
+{{- $members := list -}}
+{{- range $i := until (int .Values.zookeeper.members) -}}
+{{- $members = append $members (include "roster.member" (dict "root" $ "ordinal" $i)) -}}
+{{- end -}}
+{{- $observers := include "roster.observers" $ | replace ":2181" "" | replace "," " " -}}
+{{- $service := include "roster.name" (dict "root" $ "part" "zookeeper") -}}
 # Every member and every observer serves, and exactly one leads (or stands alone).
 leaders=0
-for host in {{ range $i := until (int .Values.zookeeper.members) }}{{ include "roster.member" (list $ $i) }} {{ end }}{{ include "roster.observers" $ | replace ":2181" "" | replace "," " " }} {{ include "roster.name" (list $ "zookeeper") }}; do
+for host in {{ join " " $members }} {{ $observers }} {{ $service }}; do
   mode=$(exec 3<>"/dev/tcp/$host/2181" && printf srvr >&3 && grep ^Mode: <&3) || { echo "$host is not part of a quorum"; exit 1; }
   echo "$host $mode"
   [[ $host == *.* && $mode =~ leader|standalone ]] && leaders=$((leaders + 1))
@@ -18,10 +24,15 @@ done
 {{- end }}
 {{- end }}
 {{- define "roster.testQuorumEnvironment" -}}
-{{- if include "roster.tls" (list $ "required") }}
-{{ include "roster.secretVariable" (list "API_KEY" (include "roster.accessSecret" $) "client") }}
+{{- if include "roster.tls" (dict "root" $ "atLeast" "required") }}
+{{ include "roster.secretVariable" (dict "name" "API_KEY" "secret" (include "roster.accessSecret" $) "key" "client") }}
 {{- end }}
 {{- end }}
 {{- if not .Values.externalEnsemble.connectString }}
-{{- include "roster.test" (dict "root" $ "name" "test-quorum" "image" (include "roster.zookeeperImage" $) "environment" (include "roster.testQuorumEnvironment" $) "script" (include "roster.testQuorum" $)) }}
+{{- include "roster.test" (dict
+  "root" $
+  "name" "test-quorum"
+  "image" (include "roster.zookeeperImage" $)
+  "environment" (include "roster.testQuorumEnvironment" $)
+  "script" (include "roster.testQuorum" $)) }}
 {{- end }}

@@ -7,12 +7,12 @@ instances() {
 {{- if include "roster.https" $ }}
   ask --json services $service && answer=${answer//[[:space:]]/}
 {{- else }}
-  http GET {{ include "roster.name" (list $ "registry-server") }} 8760 /api/v1/services/$service
+  http GET {{ include "roster.name" (dict "root" $ "part" "registry-server") }} 8760 /api/v1/services/$service
   [[ $status == 200 ]]
 {{- end }}
 }
-{{- if include "roster.tls" (list $ "mutual") }}
-{{ include "roster.tlsKey" (include "roster.tlsSecret" (list $ "applications")) }}
+{{- if include "roster.tls" (dict "root" $ "atLeast" "mutual") }}
+{{ include "roster.tlsKey" (include "roster.tlsSecret" (dict "root" $ "kind" "applications")) }}
 { key && cat /tls/tls.crt; } >/tmp/tls.pem || exit 1
 CLIENT_JVMFLAGS+=" -Dzookeeper.ssl.keyStore.location=/tmp/tls.pem -Dzookeeper.ssl.keyStore.type=PEM"
 {{- end }}
@@ -54,14 +54,24 @@ fail "the instance is not gone"
 {{- define "roster.testRegistrationEnvironment" -}}
 - name: CONNECT_STRING
   value: {{ include "roster.connectString" $ | quote }}
-{{- if include "roster.ensembleTls" (list $ "preferred") }}
+{{- if include "roster.ensembleTls" (dict "root" $ "atLeast" "preferred") }}
 - name: CLIENT_JVMFLAGS
-  value: "-Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM"
+  value: >-
+    -Dzookeeper.client.secure=true
+    -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+    -Dzookeeper.ssl.trustStore.location=/tls/ca.crt
+    -Dzookeeper.ssl.trustStore.type=PEM
 {{- end }}
-{{ include "roster.secretVariable" (list "API_KEY" (include "roster.accessSecret" $) "client") }}
+{{ include "roster.secretVariable" (dict "name" "API_KEY" "secret" (include "roster.accessSecret" $) "key" "client") }}
 {{- if and .Values.ensembleAccess.enabled (not .Values.ensembleAccess.byCertificate) }}
-{{ include "roster.secretVariable" (list "ZOOKEEPER_USER" (include "roster.ensembleSecret" $) "client-username") }}
-{{ include "roster.secretVariable" (list "ZOOKEEPER_PASSWORD" (include "roster.ensembleSecret" $) "client-password") }}
+{{- $secret := include "roster.ensembleSecret" $ }}
+{{ include "roster.secretVariable" (dict "name" "ZOOKEEPER_USER" "secret" $secret "key" "client-username") }}
+{{ include "roster.secretVariable" (dict "name" "ZOOKEEPER_PASSWORD" "secret" $secret "key" "client-password") }}
 {{- end }}
 {{- end }}
-{{- include "roster.test" (dict "root" $ "name" "test-registration" "image" (include "roster.zookeeperImage" $) "environment" (include "roster.testRegistrationEnvironment" $) "script" (include "roster.testRegistration" $)) }}
+{{- include "roster.test" (dict
+  "root" $
+  "name" "test-registration"
+  "image" (include "roster.zookeeperImage" $)
+  "environment" (include "roster.testRegistrationEnvironment" $)
+  "script" (include "roster.testRegistration" $)) }}
