@@ -19,20 +19,11 @@ class RegistryAccessRules {
 
 	private static final String INSTANCES = "/api/v1/services/{name}/instances";
 
-	/**
-	 * The paths under which Eureka clients address an application.
-	 */
 	private static final List<String> EUREKA_APP_PATHS = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
 
-	/**
-	 * The paths that Consul clients call to change their registrations.
-	 */
 	private static final List<String> CONSUL_REGISTRATION_PATHS = List.of("/service/register",
 			"/service/deregister/{*id}", "/service/maintenance/{*id}", "/check/register", "/check/deregister/{*check}");
 
-	/**
-	 * The paths that Consul clients call periodically to report the status of a check.
-	 */
 	private static final List<String> CONSUL_HEARTBEATS = List.of("/check/pass/{*check}", "/check/warn/{*check}",
 			"/check/fail/{*check}", "/check/update/{*check}");
 

@@ -138,11 +138,6 @@ public class ConfigTree {
 		return new VersionsView(key.application(), key.key(), isBehind || this.values.stale(), versions);
 	}
 
-	/**
-	 * Returns the recorded versions of a property together with its current version,
-	 * newest first.
-	 * @param nodes the znodes of the property, or {@code null} if it does not exist
-	 */
 	private List<PropertyVersion> versions(PropertyKey key, @Nullable PropertyNodes nodes) {
 		List<PropertyVersion> versions = new ArrayList<>(getRecordedVersions(key));
 		if (nodes != null) {
@@ -209,9 +204,6 @@ public class ConfigTree {
 		}
 	}
 
-	/**
-	 * Returns whether the znode was last modified after the given time.
-	 */
 	private static boolean isModifiedAfter(Instant since, Node node) {
 		return PropertyNodes.stat(node).getMtime() > since.toEpochMilli();
 	}
@@ -295,11 +287,6 @@ public class ConfigTree {
 		return toCurrentVersion(nodes, getRecordedVersions(key));
 	}
 
-	/**
-	 * Returns the version that the znodes currently store. The author and reason are
-	 * taken from the matching recorded version if there is one with an author, and are
-	 * otherwise {@code null}.
-	 */
 	private static PropertyVersion toCurrentVersion(PropertyNodes nodes, List<PropertyVersion> recorded) {
 		Instant writtenAt = Instant.ofEpochMilli(nodes.lastModifiedMillis());
 		for (PropertyVersion candidate : recorded) {
@@ -311,10 +298,6 @@ public class ConfigTree {
 		return new PropertyVersion(nodes.version(), nodes.value(), null, null, writtenAt, true);
 	}
 
-	/**
-	 * Returns the recorded versions of a property, oldest first. If a version has several
-	 * records, a record with an author is preferred.
-	 */
 	private List<PropertyVersion> getRecordedVersions(PropertyKey key) {
 		Map<String, PropertyVersion> versions = new TreeMap<>(Comparator.comparingLong(Long::parseLong));
 		for (Node node : this.records.snapshot().children(historyPathOf(key))) {
@@ -337,11 +320,6 @@ public class ConfigTree {
 		return HISTORY_ROOT + "/" + key.application() + "/" + key.znodeName();
 	}
 
-	/**
-	 * Parses a history record, or returns {@code null} if the znode does not contain a
-	 * valid record. The version and the time default to the czxid and the creation time
-	 * of the znode. The result is never marked as current.
-	 */
 	private @Nullable PropertyVersion parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();

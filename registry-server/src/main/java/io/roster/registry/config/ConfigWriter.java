@@ -90,11 +90,6 @@ class ConfigWriter {
 		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, edits).operations();
 	}
 
-	/**
-	 * Catches up with ZooKeeper, and commits the edits in one transaction. Starts over
-	 * after a concurrent modification. The future fails after any other error, or if the
-	 * last attempt also has a conflict.
-	 */
 	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int attemptsLeft) {
 		return this.tree.catchUp()
 			.thenComposeAsync((done) -> new Transaction(this.tree, this.changes, znodes, author, edits).commit(),

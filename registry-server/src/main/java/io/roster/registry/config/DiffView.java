@@ -64,9 +64,6 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 		return diff;
 	}
 
-	/**
-	 * Returns the profiles for which a znode named {@code application,profile} exists.
-	 */
 	private static List<String> storedProfiles(String application, ConfigTree tree) {
 		return tree.requireLoadedValues()
 			.children(tree.root())

@@ -90,10 +90,6 @@ record PropertyKey(String application, String key) {
 		return requireValidApplication(application + "," + profile);
 	}
 
-	/**
-	 * Quotes a name for an error message, or describes it by its length if it is too
-	 * long.
-	 */
 	private static String quoteForMessage(String text) {
 		if (text.length() > MAX_NAME_LENGTH) {
 			return "one of " + text.length() + " characters";
@@ -101,9 +97,6 @@ record PropertyKey(String application, String key) {
 		return "'" + text + "'";
 	}
 
-	/**
-	 * Returns a description for messages, such as {@code 'ride.price' of bikesvc}.
-	 */
 	@Override
 	public String toString() {
 		return "'" + this.key + "' of " + this.application;

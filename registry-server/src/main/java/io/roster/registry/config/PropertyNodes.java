@@ -60,11 +60,6 @@ record PropertyNodes(Node node, List<Node> duplicates) {
 		}
 	}
 
-	/**
-	 * Returns a copy that includes another znode of the same property.
-	 * @param keepCurrent {@code true} if the current znode keeps providing the value,
-	 * {@code false} if the other znode takes over
-	 */
 	private PropertyNodes withDuplicate(Node other, boolean keepCurrent) {
 		List<Node> allDuplicates = new ArrayList<>(this.duplicates);
 		if (keepCurrent) {

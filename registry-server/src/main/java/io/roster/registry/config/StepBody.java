@@ -42,7 +42,6 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 		return edits;
 	}
 
-	/** Returns whether the change has a value or asks for a deletion, but not both. */
 	private static boolean hasEitherValueOrDelete(Item item) {
 		if (Boolean.TRUE.equals(item.delete())) {
 			return item.value() == null;

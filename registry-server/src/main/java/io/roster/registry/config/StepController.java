@@ -100,9 +100,6 @@ class StepController {
 		}, request);
 	}
 
-	/**
-	 * Rejects the request with one line for each problem of the files and the changes.
-	 */
 	private void requireNoProblems(String application, ConfigFile values, DiffView diff) {
 		// A document for several profiles has the same problem in each.
 		Map<String, String> fieldsByProblem = new LinkedHashMap<>();

@@ -80,10 +80,6 @@ final class Transaction {
 		edits.forEach(this::add);
 	}
 
-	/**
-	 * Checks an edit, and adds the operations that write or delete the value, clear
-	 * duplicate znodes of the property, and record the change.
-	 */
 	private void add(Edit edit) {
 		PropertyKey key = edit.key();
 		String context = this.tree.pathOf(key.application());
@@ -112,11 +108,6 @@ final class Transaction {
 		addRecords(edit, path, before);
 	}
 
-	/**
-	 * Throws an exception if the precondition of the edit is not met, or if the edit
-	 * deletes a property that does not exist.
-	 * @param version the stored version, or {@code null} if the property does not exist
-	 */
 	private static void checkPrecondition(Edit edit, @Nullable String version) {
 		if (!edit.condition().isMetBy(version)) {
 			if (version == null) {
@@ -129,11 +120,6 @@ final class Transaction {
 		}
 	}
 
-	/**
-	 * Adds the operations that create the change log entry and the history record of an
-	 * edit, preceded by a record of the previous value if that value has none. Also
-	 * arranges for missing parent znodes of the history to be created.
-	 */
 	private void addRecords(Edit edit, String path, @Nullable PropertyNodes before) {
 		PropertyKey key = edit.key();
 		String folder = ConfigTree.historyPathOf(key);
@@ -177,10 +163,6 @@ final class Transaction {
 		return operations;
 	}
 
-	/**
-	 * Returns the serialized size of the operations in bytes, including an allowance for
-	 * a chroot.
-	 */
 	private static int estimateSize(List<Op> operations) {
 		try (DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream())) {
 			new MultiOperationRecord(operations).serialize(new BinaryOutputArchive(counter), "request");

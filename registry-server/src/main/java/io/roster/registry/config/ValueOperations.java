@@ -38,9 +38,6 @@ final class ValueOperations {
 	 */
 	private final Map<String, String> valuesToWrite = new LinkedHashMap<>();
 
-	/**
-	 * The paths of the znodes whose values are to be removed.
-	 */
 	private final Set<String> pathsToClear = new HashSet<>();
 
 	/**
@@ -87,11 +84,6 @@ final class ValueOperations {
 		return operations;
 	}
 
-	/**
-	 * Adds an operation that deletes the znode, and adds its path to the deleted paths.
-	 * If the znode still has children, only empties its data, if it has any, and makes
-	 * the transaction check that a child still exists.
-	 */
 	private void addRemoval(Node node, Set<String> deleted, List<Op> operations) {
 		List<Node> children = excludeDeleted(deleted, this.snapshot.children(node.path()));
 		int version = PropertyNodes.stat(node).getVersion();
@@ -108,11 +100,6 @@ final class ValueOperations {
 		}
 	}
 
-	/**
-	 * Returns the operation that updates or creates the znode with the value.
-	 * @throws InvalidRequestException if the value is empty and the znode keeps children,
-	 * because applications would not see such a value
-	 */
 	private Op createWriteOperation(String path, String value, Set<String> deleted) {
 		if (value.isEmpty() && !excludeDeleted(deleted, this.snapshot.children(path)).isEmpty()) {
 			throw new InvalidRequestException("value",

@@ -94,11 +94,6 @@ class ValueRules {
 		}
 	}
 
-	/**
-	 * Rejects a value that is too large, is encrypted but cannot be decrypted, or has
-	 * placeholders that lead back to its own property.
-	 * @param knownValues the values against which placeholders are resolved
-	 */
 	private void validate(PropertyKey key, String value, Map<String, String> knownValues) {
 		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
 		long maxBytes = this.properties.maxValueSize().toBytes();
@@ -118,9 +113,6 @@ class ValueRules {
 		}
 	}
 
-	/**
-	 * Returns whether this server can decrypt the text.
-	 */
 	private boolean canDecrypt(String encrypted) {
 		TextEncryptor decryptor = this.encryptor.getIfAvailable();
 		try {
@@ -131,11 +123,6 @@ class ValueRules {
 		}
 	}
 
-	/**
-	 * Returns whether the value looks like a YAML or properties file: it has a line break
-	 * and at least one entry, and all other lines match {@link #NON_ENTRY_LINE}. JSON
-	 * never counts as a file.
-	 */
 	private static boolean looksLikeFile(String value) {
 		if (value.indexOf('\n') < 0) {
 			return false;
@@ -178,10 +165,6 @@ class ValueRules {
 		return knownValues;
 	}
 
-	/**
-	 * Returns whether the placeholders in the value refer to the given key, directly or
-	 * through other values.
-	 */
 	private static boolean refersTo(String key, String value, Map<String, String> knownValues) {
 		Set<String> seen = new HashSet<>();
 		Deque<String> texts = new ArrayDeque<>(List.of(value));

@@ -73,10 +73,6 @@ class ActivityFeed implements ConsoleFeed {
 		tree.onChange((application) -> config.markOutdated());
 	}
 
-	/**
-	 * Sends the current lines of all three sources, followed by their changes. The
-	 * authorization is not used.
-	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		List<Subscription> subscriptions = new ArrayList<>();
@@ -86,11 +82,6 @@ class ActivityFeed implements ConsoleFeed {
 		return () -> subscriptions.forEach(Subscription::close);
 	}
 
-	/**
-	 * Converts an event of the instance history, adding the principal and reason from the
-	 * matching change log entry, if any. For an update, the new status takes the place of
-	 * the cause.
-	 */
 	private static ActivityEvent toActivityEvent(HistoryEvent event, @Nullable ChangeView change) {
 		boolean updated = event.change() == HistoryEvent.Change.UPDATED;
 		String cause = updated ? event.status() : event.cause().name();
@@ -100,20 +91,12 @@ class ActivityFeed implements ConsoleFeed {
 				event.at(), principal, reason, null, null);
 	}
 
-	/**
-	 * Converts an election to an {@code ELECTED} event, with the previous leader and the
-	 * winner as its old and new value.
-	 */
 	private static ActivityEvent toActivityEvent(ElectionView election) {
 		return new ActivityEvent("ensemble", List.of("elections", Long.toString(election.epoch())), "ELECTED", null,
 				null, election.at(), null, null, Integer.toString(election.before().leader()),
 				Integer.toString(election.winner()));
 	}
 
-	/**
-	 * Converts a change of availability to an {@code AWAY} or {@code BACK} event, with
-	 * the prefix {@code QUORUM_} if it concerns the quorum rather than a member.
-	 */
 	private static ActivityEvent toActivityEvent(MemberChange change) {
 		String type = change.answers() ? "BACK" : "AWAY";
 		if (change.member() == MemberChange.MAJORITY) {
@@ -122,10 +105,6 @@ class ActivityFeed implements ConsoleFeed {
 		return ActivityEvent.of("ensemble", Integer.toString(change.member()), type, null, null, change.at());
 	}
 
-	/**
-	 * Converts a configuration change to a {@code WRITTEN} event, or to a {@code DELETED}
-	 * event if there is no new value. Long values are truncated.
-	 */
 	private static ActivityEvent toActivityEvent(ConfigChange change) {
 		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
 		return new ActivityEvent("config", List.of(change.application(), change.key()), type, null, null, change.at(),

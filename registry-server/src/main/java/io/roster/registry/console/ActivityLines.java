@@ -62,10 +62,6 @@ final class ActivityLines {
 		}
 	}
 
-	/**
-	 * Clears the outdated flag, recomputes the lines from the source, and sends any
-	 * differences to the subscribers.
-	 */
 	private void refresh() {
 		this.outdated.set(false);
 		List<Activity> current = ActivityFold.fold(this.source.get());

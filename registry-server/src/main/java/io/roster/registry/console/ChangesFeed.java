@@ -27,10 +27,6 @@ class ChangesFeed implements ConsoleFeed {
 
 	private final ChangeLog log;
 
-	/**
-	 * Sends the {@link #latest() latest changes} in one event, followed by an event for
-	 * each new change that does not concern a znode. The authorization is not used.
-	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		return this.log.subscribe(() -> events.accept(new StreamEvent("changes", null, this::latest)), (change) -> {

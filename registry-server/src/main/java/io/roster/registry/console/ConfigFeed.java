@@ -35,12 +35,6 @@ class ConfigFeed implements ConsoleFeed {
 
 	private final ConfigViews views;
 
-	/**
-	 * Sends the current refusals, and then a {@code config} event for each application
-	 * whose values or reports change. A change of reports also resends the refusals. If
-	 * it affects more than five applications, a single event names the shared context
-	 * {@code application} instead.
-	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		StreamEvent refusals = new StreamEvent("refusals", null, this.views::refusals);

@@ -23,10 +23,6 @@ class EnsembleStateFeed implements ConsoleFeed {
 
 	private final EnsembleMonitor ensemble;
 
-	/**
-	 * Subscribes to changes and elections. Immediately sends the state of the ensemble,
-	 * if it has been surveyed, and the known elections.
-	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		Consumer<EnsembleView> sendEnsemble = (view) -> events.accept(new StreamEvent("ensemble", null, () -> view));

@@ -32,11 +32,6 @@ class RoutingFeed implements ConsoleFeed {
 
 	private final Calls calls;
 
-	/**
-	 * Sends the current shares, reserves and calls, and sends each of them again in full
-	 * whenever it changes. All three are sent immediately, except that calls that are
-	 * still loading follow once they are loaded. The authorization is not used.
-	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		Runnable shares = () -> events.accept(new StreamEvent("shares", null, this::percentagesByLane));

@@ -30,11 +30,6 @@ class ServicesFeed implements ConsoleFeed {
 
 	private final Directory directory;
 
-	/**
-	 * Sends a snapshot immediately and again once the directory has been read from the
-	 * ensemble, and forwards changes of instances and of the staleness until the
-	 * subscription is closed. The authorization is ignored.
-	 */
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		ForwardingListener listener = new ForwardingListener(events);
@@ -97,10 +92,6 @@ class ServicesFeed implements ConsoleFeed {
 			}
 		}
 
-		/**
-		 * Sends an {@code instance} event for an added, updated or removed instance, and
-		 * a snapshot of all services for any other event.
-		 */
 		@Override
 		public void onEvent(ServiceEvent event) {
 			if (event instanceof ServiceEvent.Added added) {

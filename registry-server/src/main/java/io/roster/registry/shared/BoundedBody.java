@@ -42,11 +42,6 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
 		this.body.onSubscribe(subscription);
 	}
 
-	/**
-	 * Collects the buffers while the total size is within the limit. Once it is exceeded,
-	 * cancels the subscription, fails the body with a {@link TooLongException}, and
-	 * ignores further buffers.
-	 */
 	@Override
 	public void onNext(List<ByteBuffer> buffers) {
 		if (this.size > this.limit) {

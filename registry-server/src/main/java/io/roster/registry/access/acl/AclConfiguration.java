@@ -76,12 +76,6 @@ class AclConfiguration {
 		return new AclKeeper(coordination, plan);
 	}
 
-	/**
-	 * Returns a copy of the plan in which the team's user owns the team's znode. Does not
-	 * add the team's path to the reserved paths.
-	 * @throws InvalidConfigurationPropertyValueException if the team's settings are
-	 * invalid, or its path is {@code /} or overlaps a reserved path
-	 */
 	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, ReservedPaths reserved) {
 		String path = team.strippedPath();
 		try {

@@ -86,16 +86,10 @@ class AccessReview {
 		logOnce(this.zooKeeper.findings());
 	}
 
-	/**
-	 * Reviews the ACLs asynchronously and logs any new warnings.
-	 */
 	private void logZnodeWarnings() {
 		var unused = this.znodes.findings().thenAccept(this::logOnce);
 	}
 
-	/**
-	 * Logs the warnings that have not been logged before. Notes are ignored.
-	 */
 	private void logOnce(List<Finding> findings) {
 		for (Finding finding : findings) {
 			if (finding.severity().equals(Finding.WARNING) && this.logged.add(finding)) {

@@ -72,38 +72,23 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 		return found;
 	}
 
-	/**
-	 * Returns whether an issuer or a key for JSON Web Tokens is configured.
-	 */
 	private boolean acceptsTokens() {
 		return Stream.of("issuer-uri", "jwk-set-uri", "public-key-location").anyMatch((name) -> isSet(JWT + name));
 	}
 
-	/**
-	 * Returns whether the server listens on an address other than loopback.
-	 */
 	private boolean isOnNetwork() {
 		InetAddress address = this.server.getAddress();
 		return address == null || !address.isLoopbackAddress();
 	}
 
-	/**
-	 * Returns whether the property has a value that is not blank.
-	 */
 	private boolean isSet(String property) {
 		return !getProperty(property).isBlank();
 	}
 
-	/**
-	 * Returns the value of a property, or an empty string if it is not set.
-	 */
 	private String getProperty(String property) {
 		return this.settings.bind(property, String.class).orElseGet(() -> "");
 	}
 
-	/**
-	 * Returns the elements of a list property, or an empty list if it is not set.
-	 */
 	private <T> List<T> getListProperty(String property, Class<T> type) {
 		return this.settings.bind(property, Bindable.listOf(type)).orElseGet(List::of);
 	}

@@ -49,10 +49,6 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 			.thenApply((done) -> toFindings(states));
 	}
 
-	/**
-	 * Reads and classifies the ACL of a znode. A missing znode counts as closed, and a
-	 * lost reply as unknown.
-	 */
 	private CompletableFuture<State> readState(Znodes znodes, String path) {
 		List<ACL> acl = new ArrayList<>();
 		return znodes.readAcl(path, acl::addAll).thenApply((reply) -> switch (reply.outcome()) {
@@ -68,20 +64,14 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 	}
 
 	/**
-	 * Classifies the ACL of {@code /}: {@code TOP_OPEN} if everyone may do more than
-	 * read, and otherwise closed. Read access is harmless, because the names of the
-	 * top-level znodes are not secret.
+	 * Read access is harmless, because the names of the top-level znodes are not secret.
 	 */
 	private static State stateOfTop(List<ACL> acl) {
 		boolean worldWritable = acl.stream().anyMatch((entry) -> isWorld(entry) && entry.getPerms() != Perms.READ);
 		return worldWritable ? State.TOP_OPEN : State.CLOSED;
 	}
 
-	/**
-	 * Classifies the ACL of one of Roster's roots: foreign if this server may not change
-	 * the ACL, open if it has an entry for everyone, and otherwise closed. An ACL that
-	 * this server may not read is passed as an empty list.
-	 */
+	/** An ACL that this server may not read is passed as an empty list. */
 	private State stateOfRoot(List<ACL> acl) {
 		boolean canChangeAcl = acl.stream()
 			.anyMatch((entry) -> (entry.getPerms() & Perms.ADMIN) != 0 && appliesToThisServer(entry));
@@ -92,10 +82,6 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return openToEveryone ? State.OPEN : State.CLOSED;
 	}
 
-	/**
-	 * Returns whether the ACL entry applies to everyone, or to one of the server or
-	 * client users that this server is configured with.
-	 */
 	private boolean appliesToThisServer(ACL entry) {
 		ZnodeAccess access = this.coordination.access();
 		return isWorld(entry) || Stream.concat(access.own().stream(), access.clients().stream())
@@ -107,10 +93,6 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return entry.getId().equals(Ids.ANYONE_ID_UNSAFE);
 	}
 
-	/**
-	 * Creates one warning each for an open {@code /}, for all open roots and for all
-	 * foreign roots, if there are any. Adds a note if the state of a path is unknown.
-	 */
 	private List<Finding> toFindings(Map<String, State> states) {
 		List<Finding> found = new ArrayList<>();
 		if (states.containsValue(State.TOP_OPEN)) {
@@ -141,9 +123,6 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return found;
 	}
 
-	/**
-	 * Returns the paths that have the given state, separated by commas.
-	 */
 	private static String joinPaths(Map<String, State> states, State state) {
 		return String.join(", ", states.keySet().stream().filter((path) -> states.get(path) == state).toList());
 	}

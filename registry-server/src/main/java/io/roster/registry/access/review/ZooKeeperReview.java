@@ -63,10 +63,6 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		return found;
 	}
 
-	/**
-	 * Returns a warning for the first configured team that has the same credentials as
-	 * another team or as this installation.
-	 */
 	private Optional<Finding> checkSharedUser() {
 		Set<DigestCredentials> seen = new HashSet<>(this.coordination.access().own());
 		seen.addAll(this.coordination.access().clients());
@@ -82,10 +78,7 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	}
 
 	/**
-	 * Returns a warning if this installation uses a chroot, and the certificate of this
-	 * server or of its applications has a default subject. ZooKeeper treats the subject
-	 * as an additional user of the session, so teams with the same subject are not
-	 * isolated.
+	 * ZooKeeper treats the subject as an additional user of the session, so teams with the same subject are not isolated.
 	 */
 	private Optional<Finding> checkSharedCertificate() {
 		boolean hasChroot = connectString().matches(".*/.+");
@@ -107,10 +100,6 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 							+ "(Helm: tls.existingSecrets)."));
 	}
 
-	/**
-	 * Returns the subjects of the certificates that this server presents to ZooKeeper, or
-	 * an empty list if it has no key store.
-	 */
 	private List<String> ownSubjects() {
 		String bundle = getProperty("roster.zookeeper.ssl.bundle");
 		if (bundle.isBlank()) {
@@ -134,10 +123,6 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		}
 	}
 
-	/**
-	 * Returns a note if this server connects without TLS, or if the embedded ZooKeeper
-	 * server does not require TLS.
-	 */
 	private Optional<Finding> checkPlainText() {
 		String detail = "ZooKeeper accepts passwords and data as plain text.";
 		if (this.coordination.tls() == null) {
@@ -155,11 +140,6 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 		return Optional.empty();
 	}
 
-	/**
-	 * Returns whether ZooKeeper counts as reachable over the network. An embedded
-	 * ZooKeeper does if any members are configured. An external ZooKeeper does if the
-	 * connect string has an address other than loopback.
-	 */
 	private boolean isOnNetwork() {
 		if (isEmbedded()) {
 			return !this.settings.bind("roster.embedded.members", Bindable.listOf(String.class))
@@ -170,24 +150,14 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 			.allMatch((server) -> LOOPBACK.matcher(server.strip()).matches());
 	}
 
-	/**
-	 * Returns whether this server runs an embedded ZooKeeper, which is the case if no
-	 * connect string is configured.
-	 */
 	private boolean isEmbedded() {
 		return connectString().isBlank();
 	}
 
-	/**
-	 * Returns the configured connect string, or an empty string if there is none.
-	 */
 	private String connectString() {
 		return getProperty("spring.cloud.zookeeper.connect-string");
 	}
 
-	/**
-	 * Returns the value of a property, or an empty string if it is not set.
-	 */
 	private String getProperty(String property) {
 		return this.settings.bind(property, String.class).orElseGet(() -> "");
 	}

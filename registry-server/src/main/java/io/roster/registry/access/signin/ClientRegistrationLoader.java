@@ -57,12 +57,6 @@ final class ClientRegistrationLoader {
 		return ClientRegistration.withClientRegistration(registration).scope(scopes).build();
 	}
 
-	/**
-	 * Fetches the issuer's {@code openid-configuration} and returns a builder initialized
-	 * from it.
-	 * @throws IllegalStateException if the request fails, or the metadata names a
-	 * different issuer
-	 */
 	private static ClientRegistration.Builder fetchMetadata(String uri, IssuerConnection issuer) {
 		Map<String, Object> description;
 		try {
@@ -84,11 +78,6 @@ final class ClientRegistrationLoader {
 		return ClientRegistrations.fromOidcConfiguration(description);
 	}
 
-	/**
-	 * Builds the registration, applying those of the following properties that are set:
-	 * the client's id, secret, authentication method, name and scope, and the provider's
-	 * endpoint URIs. Other properties are ignored.
-	 */
 	private static ClientRegistration applyProperties(ClientRegistration.Builder builder,
 			OAuth2ClientProperties.Registration client, OAuth2ClientProperties.Provider provider) {
 		PropertyMapper map = PropertyMapper.get();

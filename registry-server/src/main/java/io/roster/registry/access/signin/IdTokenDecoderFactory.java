@@ -36,19 +36,11 @@ final class IdTokenDecoderFactory implements JwtDecoderFactory<ClientRegistratio
 	 */
 	private final Map<String, JwtDecoder> decoders = new ConcurrentHashMap<>();
 
-	/**
-	 * Returns the cached decoder for the registration, creating it on first use.
-	 */
 	@Override
 	public JwtDecoder createDecoder(ClientRegistration registration) {
 		return this.decoders.computeIfAbsent(registration.getRegistrationId(), (id) -> buildDecoder(registration));
 	}
 
-	/**
-	 * Builds a decoder that validates the signature and the claims of ID tokens. The keys
-	 * are fetched from the issuer's JWK set URI, which is required, using the issuer's
-	 * SSL bundle if there is one.
-	 */
 	@SuppressWarnings("removal")
 	private JwtDecoder buildDecoder(ClientRegistration registration) {
 		NimbusJwtDecoder.JwkSetUriJwtDecoderBuilder builder = NimbusJwtDecoder

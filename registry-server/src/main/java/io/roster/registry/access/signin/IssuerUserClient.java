@@ -91,9 +91,6 @@ final class IssuerUserClient {
 		this.codeAuthenticator.setJwtDecoderFactory(this.idTokens);
 	}
 
-	/**
-	 * Returns whether the issuer has a user info endpoint.
-	 */
 	private static boolean hasUserInfo(ClientRegistration registration) {
 		return StringUtils.hasText(registration.getProviderDetails().getUserInfoEndpoint().getUri());
 	}

@@ -59,9 +59,6 @@ final class SignIn {
 
 	private final FailureLog failures = new FailureLog(System::nanoTime);
 
-	/**
-	 * Whether the last attempt to read the issuer's metadata failed.
-	 */
 	private final AtomicBoolean issuerUnavailable = new AtomicBoolean();
 
 	private final AtomicBoolean warnedOfNoRefresh = new AtomicBoolean();
@@ -151,11 +148,6 @@ final class SignIn {
 		return new SignedIn(issueTokens(session, subject, result), null);
 	}
 
-	/**
-	 * Issues the tokens of a session. If the issuer has provided a refresh token, they
-	 * include a renewal token that carries the refresh token and the subject. Otherwise
-	 * they cannot be renewed.
-	 */
 	private Sessions.Tokens issueTokens(Session session, String subject, IssuerUserClient.TokenResult result) {
 		OAuth2RefreshToken refresh = result.refreshToken();
 		if (refresh == null) {
@@ -203,19 +195,10 @@ final class SignIn {
 		}
 	}
 
-	/**
-	 * Returns the message of the exception, or its class name if it has no message.
-	 */
 	private static String reason(Throwable cause) {
 		return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
 	}
 
-	/**
-	 * Runs a call to the issuer. An authentication, authorization or JWT failure is
-	 * logged, subject to a rate limit, and translated into {@link Problem#ISSUER_AWAY} if
-	 * a network or server error caused it, and otherwise into
-	 * {@link Problem#SIGN_IN_REFUSED}.
-	 */
 	private IssuerUserClient.TokenResult callIssuer(Supplier<IssuerUserClient.TokenResult> call) {
 		try {
 			return call.get();
@@ -232,10 +215,6 @@ final class SignIn {
 		}
 	}
 
-	/**
-	 * Returns the supplied session. Logs a warning and refuses the sign-in if the
-	 * supplier finds no valid name or role in the user's claims.
-	 */
 	private static Session createSessionOrRefuse(Supplier<Session> session) {
 		try {
 			return session.get();
@@ -246,10 +225,6 @@ final class SignIn {
 		}
 	}
 
-	/**
-	 * Returns the URL that signs the user out at the issuer and then redirects to the
-	 * given page, or {@code null} if the issuer has no such endpoint.
-	 */
 	private static @Nullable String signOutPage(ClientRegistration registration, OidcUser user, String page) {
 		Object endpoint = registration.getProviderDetails().getConfigurationMetadata().get("end_session_endpoint");
 		if (endpoint == null) {

@@ -76,9 +76,6 @@ class SignInController {
 		return requireSignIn().signOut(token, request).thenApply((done) -> ResponseEntity.noContent().build());
 	}
 
-	/**
-	 * Returns the {@link SignIn}, or rejects the request if no issuer is configured.
-	 */
 	private SignIn requireSignIn() {
 		return this.signIn.getIfAvailable(() -> {
 			throw Problem.SIGN_IN_REFUSED.exception("No issuer is configured.");

@@ -84,19 +84,11 @@ final class PasswordReplacement {
 		}
 	}
 
-	/**
-	 * Opens a separate session that is also authenticated with the team's old and new
-	 * credentials.
-	 */
 	private SeparateSession openSession() throws KeeperException, InterruptedException {
 		return SeparateSession.open(this.coordination, this.team.record().users(this.team.name(), encryptionKeys()),
 				MAX_RESPONSE_BYTES);
 	}
 
-	/**
-	 * Acquires the {@link TeamLock} and verifies that the team still owns its znode.
-	 * Returns a store that uses the given session.
-	 */
 	private TeamStore lock(SeparateSession session) throws KeeperException, InterruptedException {
 		TeamStore store = TeamLock.acquire(session.znodes(), this.team);
 		List<ACL> acl = new AclWalk(session.znodes()).readAcls(List.of(teamPath())).getOrDefault(teamPath(), List.of());
@@ -137,20 +129,12 @@ final class PasswordReplacement {
 		}
 	}
 
-	/**
-	 * Asks ZooKeeper whether the znode is ephemeral. Returns {@code false} if it does not
-	 * exist.
-	 */
 	private static boolean isEphemeral(SeparateSession session, String path)
 			throws KeeperException, InterruptedException {
 		List<Node> found = TeamStore.awaitReply(session.stat(path)).nodes();
 		return found.stream().map(Node::stat).anyMatch((stat) -> stat != null && stat.getEphemeralOwner() != 0);
 	}
 
-	/**
-	 * Replaces the old credentials in the ACL of one znode. Does nothing if the ACL has
-	 * none, or the znode no longer exists.
-	 */
 	private void replaceInAcl(SeparateSession session, String path, List<ACL> acl, TeamUsers users)
 			throws KeeperException, InterruptedException {
 		if (acl.stream().noneMatch((entry) -> isOld(entry, users))) {
@@ -192,10 +176,6 @@ final class PasswordReplacement {
 		return id;
 	}
 
-	/**
-	 * Returns the new credentials stored in the team's record, or empty if there are none
-	 * or they cannot be decrypted.
-	 */
 	private Optional<TeamUsers> newUsers() {
 		TeamRecord next = this.team.record().next();
 		if (next == null) {
@@ -204,9 +184,6 @@ final class PasswordReplacement {
 		return TeamUsers.decrypt(this.team.name(), next.passwords(), encryptionKeys());
 	}
 
-	/**
-	 * Returns the credentials of this server that encrypt the team's passwords.
-	 */
 	private List<DigestCredentials> encryptionKeys() {
 		return TeamUsers.encryptionKeys(this.coordination.access().own());
 	}

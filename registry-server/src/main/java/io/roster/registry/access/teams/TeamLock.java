@@ -71,11 +71,6 @@ final class TeamLock {
 		return Op.delete(lockPath(team), Znodes.ANY_VERSION);
 	}
 
-	/**
-	 * Tries once to create the ephemeral znode of the lock, and waits for the outcome,
-	 * which is {@code EXISTS} if the lock is taken. Does not check whether the team's
-	 * record has changed.
-	 */
 	private static RequestOutcome tryCreateLockNode(Znodes session, StoredTeam team)
 			throws KeeperException, InterruptedException {
 		return TeamStore

@@ -126,17 +126,10 @@ record TeamRecord(String owner, List<String> passwords, @Nullable Long removing,
 		return owners().anyMatch(users::contains);
 	}
 
-	/**
-	 * Returns the ACL ids of the current owner and, during a password replacement, of the
-	 * new owner.
-	 */
 	private Stream<Id> owners() {
 		return currentAndNext().map((record) -> new Id("digest", record.owner));
 	}
 
-	/**
-	 * Returns this record, followed by the record for the new passwords if there is one.
-	 */
 	private Stream<TeamRecord> currentAndNext() {
 		return Stream.concat(Stream.of(this), Stream.ofNullable(this.next));
 	}

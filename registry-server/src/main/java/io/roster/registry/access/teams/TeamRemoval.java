@@ -103,10 +103,6 @@ final class TeamRemoval {
 		}
 	}
 
-	/**
-	 * Marks the record as being removed and writes the change log entry in one
-	 * transaction. Returns the updated record.
-	 */
 	private StoredTeam markAsRemoving(TeamStore store, long czxid, Op change)
 			throws KeeperException, InterruptedException {
 		TeamRecord marked = this.team.record().withRemoving(czxid);
@@ -136,10 +132,6 @@ final class TeamRemoval {
 		}
 	}
 
-	/**
-	 * Returns a message that names the znode that could not be deleted, and advises
-	 * deleting it as its owner and repeating the removal.
-	 */
 	private static String notDeletableMessage(KeeperException failure) {
 		return ("The ZooKeeper users that this server knows may not delete '%s'. Delete this znode as its owner, "
 				+ "and repeat the removal.")

@@ -58,17 +58,10 @@ public final class TeamRoots {
 		}
 	}
 
-	/**
-	 * Returns the header line followed by the roots of the instances, services, locks and
-	 * configuration, one per line.
-	 */
 	private static String format(ZnodeRoots roots) {
 		return String.join("\n", HEADER_LINE, roots.instances(), roots.services(), roots.locks(), roots.config());
 	}
 
-	/**
-	 * Returns the data of the znode as UTF-8 text, or an empty string if there is none.
-	 */
 	private static String dataAsText(@Nullable Node teamNode) {
 		byte[] data = (teamNode != null) ? teamNode.data() : null;
 		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";

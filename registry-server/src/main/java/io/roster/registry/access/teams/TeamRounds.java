@@ -183,11 +183,6 @@ class TeamRounds {
 		return corrections;
 	}
 
-	/**
-	 * Returns whether the znode's current ACL matches the predicate and differs from the
-	 * given ACL. Returns {@code false} if the znode is missing or its ACL may not be
-	 * read.
-	 */
 	private boolean needsCorrection(String path, List<ACL> wanted, Predicate<List<ACL>> belongsToTeam)
 			throws Exception {
 		try {
@@ -200,10 +195,6 @@ class TeamRounds {
 		}
 	}
 
-	/**
-	 * Sets the ACL of a znode. Returns {@code false} if the znode is missing or its ACL
-	 * may not be changed.
-	 */
 	private static boolean trySetAcl(SeparateSession session, String path, List<ACL> acl) throws Exception {
 		try {
 			session.setAcl(path, acl);

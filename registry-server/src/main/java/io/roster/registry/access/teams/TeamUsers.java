@@ -45,10 +45,6 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		return of(team, KeyGenerators.secureRandom(2 * PASSWORD_BYTES).generateKey());
 	}
 
-	/**
-	 * Creates both users of a team, named {@code <team>} and {@code <team>-apps}. Each
-	 * password is one half of the given bytes in hexadecimal.
-	 */
 	private static TeamUsers of(TeamName team, byte[] passwords) {
 		HexFormat hex = HexFormat.of();
 		return new TeamUsers(new DigestCredentials(team.text(), hex.formatHex(passwords, 0, PASSWORD_BYTES)),
@@ -69,10 +65,6 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		return keys.stream().map(this::encryptFor).toList();
 	}
 
-	/**
-	 * Encrypts both passwords with one key, and returns the nonce and the ciphertext in
-	 * Base64.
-	 */
 	private String encryptFor(DigestCredentials key) {
 		byte[] nonce = KeyGenerators.secureRandom(NONCE_BYTES).generateKey();
 		byte[] passwords = HexFormat.of().parseHex(this.servers.password() + this.applications.password());
@@ -103,9 +95,6 @@ record TeamUsers(DigestCredentials servers, DigestCredentials applications) {
 		return Optional.empty();
 	}
 
-	/**
-	 * Decrypts one ciphertext. Returns empty if it is malformed or the key is wrong.
-	 */
 	private static Optional<TeamUsers> decryptOne(TeamName team, String ciphertext, DigestCredentials key) {
 		try {
 			byte[] bytes = Base64.getDecoder().decode(ciphertext);

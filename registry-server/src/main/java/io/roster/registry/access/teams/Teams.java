@@ -57,9 +57,6 @@ class Teams {
 
 	private final ZnodeRoots roots;
 
-	/**
-	 * Returns the paths of the teams in {@code roster.zookeeper.teams}.
-	 */
 	private List<String> configuredPaths() {
 		return this.properties.teams().stream().map(AclProperties.Team::strippedPath).toList();
 	}
@@ -102,10 +99,6 @@ class Teams {
 				nullIfNegative(quota.getByteHardLimit()));
 	}
 
-	/**
-	 * Parses a quota or usage znode. Returns empty statistics if the data is missing or
-	 * malformed.
-	 */
 	private static StatsTrack parseStats(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
 		if (data == null) {
@@ -184,10 +177,6 @@ class Teams {
 				Op.create(paths.get(0), FencingFloor.data(), acl, CreateMode.PERSISTENT));
 	}
 
-	/**
-	 * Rejects the request if this server has no ZooKeeper password or is connected
-	 * through a chroot.
-	 */
 	private void requireCanManageTeams(List<DigestCredentials> keys) {
 		if (keys.isEmpty()) {
 			throw Problem.TEAM_REFUSED.exception("This server has no ZooKeeper user with a password. "
@@ -199,10 +188,6 @@ class Teams {
 		}
 	}
 
-	/**
-	 * Rejects a name whose znode overlaps a path of ZooKeeper, of Roster or of a
-	 * configured team.
-	 */
 	private void requireNotReserved(TeamName name) {
 		ReservedPaths reserved = ReservedPaths.of(this.roots, this.properties).with(configuredPaths());
 		String root = reserved.findOverlap(name.path()).orElse(null);
@@ -229,18 +214,11 @@ class Teams {
 		}
 	}
 
-	/**
-	 * Returns the client's current connect string, without a trailing slash.
-	 */
 	private String connectString() {
 		return this.coordination.client().getZookeeperClient().getCurrentConnectionString().replaceFirst("/$", "");
 	}
 
-	/**
-	 * Returns a mutable list of the operations that create the team's znode, quota znodes
-	 * and record. ZooKeeper computes the actual usage when the statistics znode is
-	 * created.
-	 */
+	/** ZooKeeper computes the actual usage when the statistics znode is created. */
 	private static List<Op> creationOperations(Znodes znodes, TeamName name, TeamRecord record, StatsTrack quota) {
 		String path = name.path();
 		StatsTrack used = new StatsTrack();
@@ -276,10 +254,6 @@ class Teams {
 		log.info("The old passwords of the team {} were removed by {}", name.text(), author.by());
 	}
 
-	/**
-	 * Prepares a password replacement. Rejects the request if the team does not exist or
-	 * is being removed, or if this server cannot manage teams.
-	 */
 	private PasswordReplacement prepareReplacement(TeamName name, Author author)
 			throws KeeperException, InterruptedException {
 		StoredTeam team = requireTeam(name);
@@ -312,10 +286,6 @@ class Teams {
 		log.info("The team {} was removed by {}", name.text(), author.by());
 	}
 
-	/**
-	 * Returns the record of a team. Rejects the request if the name is reserved or the
-	 * team does not exist.
-	 */
 	private StoredTeam requireTeam(TeamName name) throws KeeperException, InterruptedException {
 		requireNotReserved(name);
 		StoredTeam team = TeamStore.of(this.coordination).find(name);
@@ -325,9 +295,6 @@ class Teams {
 		return team;
 	}
 
-	/**
-	 * Returns a supplier of the operation that records the action in the change log.
-	 */
 	private Supplier<Op> changeLogOperation(ChangeLogEntry.Action action, TeamName name, Author author) {
 		return () -> this.changes.toOperation(ChangeLogEntry.ofZnode(action, name.path(), author));
 	}

@@ -121,10 +121,6 @@ class AgentController extends ConsulErrors {
 				RegistrationOwner.of(request));
 	}
 
-	/**
-	 * Converts a reason to a single line of limited length for display in the console.
-	 * Returns {@code null} if the reason is missing or blank.
-	 */
 	private static @Nullable String toSingleLine(@Nullable String reason) {
 		if (reason == null) {
 			return null;
@@ -146,8 +142,7 @@ class AgentController extends ConsulErrors {
 	}
 
 	/**
-	 * Removes the leading slash from a captured id. The id is captured as the rest of the
-	 * path because it may contain slashes, as in Consul.
+	 * The id is captured as the rest of the path because it may contain slashes, as in Consul.
 	 */
 	private static String stripLeadingSlash(String path) {
 		return path.startsWith("/") ? path.substring(1) : path;
@@ -224,11 +219,6 @@ class AgentController extends ConsulErrors {
 		return reportCheckStatus(check, report.text("Status"), report.text("Output"), request);
 	}
 
-	/**
-	 * Stores the status and output that a client reports for a TTL check, which counts as
-	 * a heartbeat and updates the status of the instance. Rejects unknown statuses and
-	 * checks without a TTL.
-	 */
 	private CompletableFuture<Void> reportCheckStatus(String check, String status, String output,
 			HttpServletRequest request) {
 		HealthCheck.State state = ConsulRegistration.parseState(status);
@@ -287,9 +277,6 @@ class AgentController extends ConsulErrors {
 		return this.clients.findByCheck(scope, checkId, clientAddress).orElse(derivedId);
 	}
 
-	/**
-	 * Creates the exception for an unknown service or check id, which results in 404.
-	 */
 	private static RuntimeException unknownIdException(String kind, String id) {
 		return Problem.INSTANCE_GONE.exception("Unknown " + kind + " ID '" + id + "' at the address of this client.");
 	}

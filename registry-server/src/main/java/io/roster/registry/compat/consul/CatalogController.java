@@ -131,9 +131,7 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * Creates a query for the instances' checks in the given state, or in any state for
-	 * {@code null}. The checks are filtered before serialization, because only a few of
-	 * them are critical.
+	 * The checks are filtered before serialization, because only a few of them are critical.
 	 */
 	private Query<InstanceCheck> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State requiredState) {
 		Supplier<List<InstanceCheck>> found = () -> entries.get()
@@ -146,9 +144,7 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * Returns a filter for the instances that have all requested tags, ignoring case.
-	 * Empty tags are ignored. The tags are read directly from the request, because Spring
-	 * would split a tag at its commas.
+	 * The tags are read directly from the request, because Spring would split a tag at its commas.
 	 */
 	private static Predicate<Entry> createTagFilter(HttpServletRequest request) {
 		String[] tags = request.getParameterValues("tag");

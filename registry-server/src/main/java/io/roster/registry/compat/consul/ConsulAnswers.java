@@ -77,9 +77,6 @@ class ConsulAnswers {
 		return new CompositeBody(parts);
 	}
 
-	/**
-	 * Adds the brackets and commas that turn the entries into a JSON array.
-	 */
 	private static List<byte[]> toJsonArray(List<byte[]> entries) {
 		if (entries.isEmpty()) {
 			return List.of(CompositeBody.EMPTY_ARRAY);
@@ -172,9 +169,6 @@ class ConsulAnswers {
 
 		private final List<byte[]> parts;
 
-		/**
-		 * Returns a fixed description that does not depend on the content.
-		 */
 		@Override
 		public String getDescription() {
 			return "an answer to a client of Consul";

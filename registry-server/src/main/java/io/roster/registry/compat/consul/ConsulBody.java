@@ -62,10 +62,6 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return field.replace("_", "").toLowerCase(Locale.ROOT);
 	}
 
-	/**
-	 * Returns a field, ignoring case and underscores in its name, or a
-	 * {@link MissingNode} if it is absent.
-	 */
 	private JsonNode get(String field) {
 		return this.fields.getOrDefault(normalizeName(field), MissingNode.getInstance());
 	}
@@ -119,10 +115,6 @@ record ConsulBody(Map<String, JsonNode> fields) {
 		return !get(field).isMissingNode() && hasNonZeroValue(get(field));
 	}
 
-	/**
-	 * Returns whether the node is, or contains at any depth, a value other than
-	 * {@code null}, a blank string, 0 or {@code false}.
-	 */
 	private static boolean hasNonZeroValue(JsonNode value) {
 		if (value.isContainer()) {
 			return value.valueStream().anyMatch(ConsulBody::hasNonZeroValue);

@@ -101,13 +101,8 @@ final class ConsulCheck {
 	}
 
 	/**
-	 * Creates the probe for an HTTP check, with the scheme, port, path and query of its
-	 * URL. The probe always connects to the instance's address. The host of the URL,
-	 * which is often {@code localhost}, is only used for the {@code Host} header, and its
-	 * credentials become an {@code Authorization} header. The check's own headers
-	 * override both.
-	 * @throws InvalidRequestException if the URL is not a valid HTTP or HTTPS URL, the
-	 * method is neither {@code GET} nor {@code HEAD}, or the interval is missing
+	 * The probe always connects to the instance's address.
+	 * The host of the URL, which is often {@code localhost}, is only used for the {@code Host} header, and its credentials become an {@code Authorization} header.
 	 */
 	private static Probe createHttpProbe(ConsulBody check, String address) {
 		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);
@@ -147,20 +142,13 @@ final class ConsulCheck {
 		return createProbe(check, address, port, secure, path + query, method, Map.copyOf(headers));
 	}
 
-	/**
-	 * Converts the credentials of a URL to the value of an {@code Authorization} header.
-	 * ISO 8859-1 keeps each escaped byte unchanged.
-	 */
+	/** ISO 8859-1 keeps each escaped byte unchanged. */
 	private static String basicAuthorization(String rawUserInfo) {
 		String credentials = rawUserInfo.contains(":") ? rawUserInfo : rawUserInfo + ":";
 		byte[] bytes = UriUtils.decode(credentials, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
 		return "Basic " + Base64.getEncoder().encodeToString(bytes);
 	}
 
-	/**
-	 * Parses a URI and escapes its non-ASCII characters. Returns {@code null} if the URI
-	 * is invalid.
-	 */
 	private static @Nullable URI parseUri(String text) {
 		try {
 			return URI.create(URI.create(text).toASCIIString());
@@ -170,21 +158,12 @@ final class ConsulCheck {
 		}
 	}
 
-	/**
-	 * Creates a probe that connects to the instance's address, with TLS if
-	 * {@code TCPUseTLS} is set. Only the port of the {@code TCP} field is used, and it is
-	 * required.
-	 */
 	private static Probe createTcpProbe(ConsulBody check, String address) {
 		return createProbe(check, address, parsePort(check.text("TCP"), 0), check.has("TCPUseTLS"), null, "GET",
 				Map.of());
 	}
 
-	/**
-	 * Returns the port of a {@code host:port} string, or the default if it has none. The
-	 * colons within a bracketed IPv6 address are ignored.
-	 * @throws InvalidRequestException if the result is not a valid port
-	 */
+	/** The colons within a bracketed IPv6 address are ignored. */
 	private static int parsePort(String authority, int defaultPort) {
 		String text = authority.substring(authority.lastIndexOf(':') + 1);
 		boolean portMissing = authority.indexOf(':') < 0 || text.indexOf(']') >= 0 || text.isEmpty();
@@ -201,11 +180,7 @@ final class ConsulCheck {
 		return port;
 	}
 
-	/**
-	 * Creates a probe with the interval, timeout and thresholds of the check, each
-	 * clamped to its supported range. The interval is required. A {@code null} path means
-	 * a TCP probe.
-	 */
+	/** A {@code null} path means a TCP probe. */
 	private static Probe createProbe(ConsulBody check, String address, int port, boolean secure, @Nullable String path,
 			String method, Map<String, String> headers) {
 		Duration interval = check.duration("Interval", Duration.ZERO);

@@ -74,9 +74,6 @@ class ConsulClients implements ClientStates.Listener {
 		states.subscribe(this);
 	}
 
-	/**
-	 * Records that all registrations have been read.
-	 */
 	@Override
 	public void loaded() {
 		this.loaded = true;
@@ -89,12 +86,6 @@ class ConsulClients implements ClientStates.Listener {
 		return this.loaded;
 	}
 
-	/**
-	 * Stores and indexes the new state of a Consul registration, and notifies the
-	 * listeners if the registration is new or has visibly changed. A {@code null} state
-	 * removes the registration without a notification. Ignores the registrations of other
-	 * protocols.
-	 */
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (!RegistrationKey.clientOf(registrationId).equals(ConsulRegistration.CLIENT)) {

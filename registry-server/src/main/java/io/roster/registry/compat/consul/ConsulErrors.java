@@ -43,9 +43,6 @@ abstract class ConsulErrors {
 		return reject(HttpStatus.BAD_REQUEST, "Invalid value: " + ex.getMessage() + ".", request);
 	}
 
-	/**
-	 * Creates an error response, and logs a warning unless the request is a {@code GET}.
-	 */
 	private static ResponseEntity<String> reject(HttpStatus status, String message, HttpServletRequest request) {
 		if (!request.getMethod().equals("GET")) {
 			// Replace control characters so that a client cannot forge log lines.

@@ -37,14 +37,8 @@ class ConsulOverview {
 
 	private final Map<String, Integer> instancesPerNode = new TreeMap<>();
 
-	/**
-	 * The instances that have a check in a given state, grouped by state and service.
-	 */
 	private final Map<HealthCheck.State, Map<String, List<Instance>>> byState = new EnumMap<>(HealthCheck.State.class);
 
-	/**
-	 * The instances that have at least one check, grouped by service.
-	 */
 	private final Map<String, List<Instance>> instancesWithChecks = new TreeMap<>();
 
 	/**
@@ -68,18 +62,10 @@ class ConsulOverview {
 		return found.values().stream().flatMap(List::stream).map(this.views::toEntry).filter(Objects::nonNull).toList();
 	}
 
-	/**
-	 * Returns the mutable map from service to instances for a check state, creating the
-	 * map if necessary.
-	 */
 	private Map<String, List<Instance>> inState(HealthCheck.State state) {
 		return this.byState.computeIfAbsent(state, (key) -> new TreeMap<>());
 	}
 
-	/**
-	 * Indexes the services that have changed since the last query, or all services if the
-	 * changes are unknown. Skips lanes.
-	 */
 	private void update() {
 		Set<String> changed = this.index.takeChangedServices();
 		if (changed == null) {
@@ -93,9 +79,6 @@ class ConsulOverview {
 		}
 	}
 
-	/**
-	 * Replaces the indexed nodes and checks of a service with its current ones.
-	 */
 	private void reindex(String service) {
 		List<Entry> entries = this.views.entries(Stream.of(service));
 		for (String node : this.nodesByService.getOrDefault(service, List.of())) {
@@ -119,9 +102,6 @@ class ConsulOverview {
 			.toList();
 	}
 
-	/**
-	 * Stores the values of a service, or removes its entry if there are none.
-	 */
 	private static <T> void putOrRemove(Map<String, List<T>> byService, String service, List<T> values) {
 		if (values.isEmpty()) {
 			byService.remove(service);

@@ -75,11 +75,6 @@ final class ConsulPeer {
 		return new IOException("the agent responded with " + response.statusCode() + " to " + path);
 	}
 
-	/**
-	 * Sends a request with the ACL token, if any, and returns the response regardless of
-	 * its status.
-	 * @throws IOException if the request fails, times out or is interrupted
-	 */
 	private HttpResponse<byte[]> call(String path, String method, String body) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.address + path))
 			.timeout(TIMEOUT)

@@ -46,9 +46,6 @@ import org.springframework.stereotype.Component;
 @Component
 class ConsulPeerSync implements AutoCloseable {
 
-	/**
-	 * The metadata key that marks exported instances.
-	 */
 	private static final String MARKER_KEY = "registered-by";
 
 	private static final String ROSTER = "roster";
@@ -234,9 +231,6 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns whether the metadata of the service contains {@code registered-by=roster}.
-	 */
 	private static boolean isExportedByRoster(JsonNode service) {
 		return service.path("Meta").path(MARKER_KEY).asString("").equals(ROSTER);
 	}
@@ -305,11 +299,6 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Creates the request body that registers an instance with the agent, including a
-	 * passing TTL check. The metadata and the weight are restricted to Consul's limits.
-	 * The tags of a lane are replaced with {@link #LANE_TAG}.
-	 */
 	private ObjectNode createRegistrationBody(String id, ConsulViews.Entry entry) {
 		ObjectNode body = this.views.toServiceJson(entry);
 		body.remove("Datacenter");
@@ -326,10 +315,6 @@ class ConsulPeerSync implements AutoCloseable {
 		return body;
 	}
 
-	/**
-	 * Returns the metadata entries that are within Consul's limits, plus the marker for
-	 * exported instances.
-	 */
 	private static ObjectNode toConsulMetadata(JsonNode all) {
 		ObjectNode metadata = JsonNodeFactory.instance.objectNode();
 		for (Map.Entry<String, JsonNode> entry : all.properties()) {
@@ -346,10 +331,6 @@ class ConsulPeerSync implements AutoCloseable {
 		return metadata.put(MARKER_KEY, ROSTER);
 	}
 
-	/**
-	 * Fetches the instances of the agent's datacenter, except for the Consul servers and
-	 * the instances that Roster has exported.
-	 */
 	private Map<RegistrationKey, ClientRegistration> fetchInstances(ConsulPeer agent) throws IOException {
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
 		for (String service : agent.get("/v1/catalog/services").propertyNames()) {
@@ -375,11 +356,6 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Converts an entry of Consul's health API to a registration and adds it to the map.
-	 * The instance is out of service if any of its checks is critical. An invalid entry
-	 * is skipped and logged once.
-	 */
 	private void addRegistration(JsonNode entry, Map<RegistrationKey, ClientRegistration> all) {
 		ObjectNode service = ((ObjectNode) entry.path("Service")).deepCopy();
 		boolean healthy = entry.path("Checks")

@@ -21,10 +21,6 @@ class ConsulPort implements WebServerFactoryCustomizer<TomcatServletWebServerFac
 
 	private final ConsulProperties properties;
 
-	/**
-	 * Opens the additional port. Does nothing if the configured port is negative.
-	 * @throws IllegalStateException if the main port uses TLS
-	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		if (this.properties.port() < 0) {

@@ -142,10 +142,6 @@ class ConsulQueries {
 		}
 	}
 
-	/**
-	 * Rejects a request whose {@code dc} parameter names a datacenter other than the
-	 * configured one.
-	 */
 	private void requireDatacenter(HttpServletRequest request) {
 		String datacenter = request.getParameter("dc");
 		if (StringUtils.hasLength(datacenter) && !datacenter.equals(this.properties.datacenter())) {
@@ -162,10 +158,6 @@ class ConsulQueries {
 		return value != null && !Set.of("false", "f", "0").contains(value.toLowerCase(Locale.ROOT));
 	}
 
-	/**
-	 * Returns the {@code index} parameter, or 0 if it is missing.
-	 * @throws InvalidRequestException if the value is not a non-negative number
-	 */
 	private static long parseIndex(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("index"), "");
 		if (!text.matches("\\d{0,18}")) {
@@ -175,8 +167,7 @@ class ConsulQueries {
 	}
 
 	/**
-	 * Returns the {@code wait} parameter, limited to the maximum. As in Consul, 0 or no
-	 * value selects the default, and any other number needs a unit.
+	 * As in Consul, 0 or no value selects the default, and any other number needs a unit.
 	 */
 	private static Duration parseWait(HttpServletRequest request) {
 		String text = Objects.requireNonNullElse(request.getParameter("wait"), "");

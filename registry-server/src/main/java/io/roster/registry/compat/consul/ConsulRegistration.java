@@ -47,9 +47,6 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	private static final int MAX_PORT = 65_535;
 
-	/**
-	 * The wildcard addresses, which a server uses to listen on all interfaces.
-	 */
 	private static final Set<String> WILDCARD_ADDRESSES = Set.of("0.0.0.0", "::", "[::]");
 
 	/**
@@ -121,12 +118,6 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return state.fields().path(REPLICATED).asBoolean(false);
 	}
 
-	/**
-	 * Builds the instance's metadata from {@code Meta}, any {@code Tags}, and
-	 * {@code Weights.Passing}. That weight is added only if it is not 1 and {@code Meta}
-	 * has no weight. The tags form one entry, separated by commas or, if that is
-	 * ambiguous, as a JSON array. Rejects the reserved status key.
-	 */
 	private static Map<String, String> readMetadata(ConsulBody body) {
 		Map<String, String> metadata = new LinkedHashMap<>(body.map("Meta"));
 		if (metadata.containsKey(InstanceData.STATUS_KEY)) {
@@ -147,8 +138,7 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * Validates the address and port, and creates the instance data. A Consul service may
-	 * have no port (0), in which case the data has neither address nor port.
+	 * A Consul service may have no port (0), in which case the data has neither address nor port.
 	 */
 	private static InstanceData createInstanceData(String address, int port) {
 		if (port == 0) {
@@ -160,11 +150,6 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		return InvalidRequestException.checked("Address", () -> InstanceData.at(address, validPort));
 	}
 
-	/**
-	 * Parses the {@code Check} and {@code Checks} fields, ignoring an empty
-	 * {@code Check}. The default check id is {@code service:<id>}, followed by a number
-	 * if there are several checks.
-	 */
 	private static List<HealthCheck> readChecks(ConsulBody body, String id, String name, String address) {
 		List<ConsulBody> definitions = new ArrayList<>();
 		// As in Consul, an empty Check is ignored.

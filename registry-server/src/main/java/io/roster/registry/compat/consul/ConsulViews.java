@@ -146,11 +146,6 @@ class ConsulViews {
 				effectiveChecks(instance, state), tags, ConsulRegistration.isReplicated(state));
 	}
 
-	/**
-	 * Returns the checks of the registration, if there is one. Adds a critical
-	 * maintenance check if the registration has a status override other than {@code UP},
-	 * or if the instance is not {@code UP} although no check fails.
-	 */
 	private static List<HealthCheck> effectiveChecks(Instance instance, @Nullable ClientState state) {
 		List<HealthCheck> checks = new ArrayList<>();
 		if (state != null) {
@@ -189,11 +184,6 @@ class ConsulViews {
 		return toNodeJson(name, "Meta");
 	}
 
-	/**
-	 * Returns a node in Consul's format. The name also serves as the node's address, and
-	 * determines its id.
-	 * @param metadataField the name of the field for the node's metadata, which is empty
-	 */
 	private ObjectNode toNodeJson(String name, String metadataField) {
 		ObjectNode node = JSON.objectNode();
 		node.put("ID", UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
@@ -255,10 +245,6 @@ class ConsulViews {
 		return json.put("Type", checkType(check));
 	}
 
-	/**
-	 * Returns Consul's name for the type of a check: {@code ttl}, {@code http},
-	 * {@code tcp}, or {@code maintenance} if it has neither a TTL nor a probe.
-	 */
 	private static String checkType(HealthCheck check) {
 		if (check.ttlMs() > 0) {
 			return "ttl";

@@ -157,9 +157,6 @@ final class DnsAnswers {
 		}
 	}
 
-	/**
-	 * Returns the header of a message, or {@code null} if it cannot be parsed.
-	 */
 	private static @Nullable Header parseHeader(byte[] query) {
 		try {
 			return new Header(query);
@@ -170,9 +167,6 @@ final class DnsAnswers {
 		}
 	}
 
-	/**
-	 * Creates an empty response with the id, opcode and RD flag of the query.
-	 */
 	private static Message createEmptyResponse(Header queryHeader) {
 		Message response = new Message(queryHeader.getID());
 		response.getHeader().setFlag(Flags.QR);
@@ -183,11 +177,6 @@ final class DnsAnswers {
 		return response;
 	}
 
-	/**
-	 * Adds the question, the records and the response code to an empty response, and
-	 * returns that response. Adds an EDNS record only if the query has one. An
-	 * unsupported EDNS version results in BADVERS, without answers.
-	 */
 	private Message completeResponse(Message response, Message query) {
 		Record question = query.getQuestion();
 		if (question != null) {
@@ -209,15 +198,6 @@ final class DnsAnswers {
 		return response;
 	}
 
-	/**
-	 * Validates a query, adds the matching records to the response, and returns the
-	 * response code. The code is NOTIMP for an unsupported opcode, FORMERR for a
-	 * malformed query, REFUSED for a zone transfer or another zone or class, and SERVFAIL
-	 * until the directory is loaded.
-	 * <p>
-	 * Any other response is authoritative, with NXDOMAIN for an unknown name, and
-	 * receives the zone's SOA record if it has no answers.
-	 */
 	private int resolve(Message response, Message query, @Nullable Record question) {
 		Header queryHeader = query.getHeader();
 		if (queryHeader.getOpcode() != Opcode.QUERY) {
@@ -305,10 +285,6 @@ final class DnsAnswers {
 		return Optional.empty();
 	}
 
-	/**
-	 * Adds the SRV record of an instance, and an additional address record if the
-	 * instance has an IP address. Skips an instance without a target or port.
-	 */
 	private void addSrvRecord(Message response, Name name, Instance instance) {
 		Name target = targetName(instance);
 		Integer port = instance.port();
@@ -349,10 +325,6 @@ final class DnsAnswers {
 		}
 	}
 
-	/**
-	 * Converts a label to lower case, and escapes its special bytes as decimal codes in
-	 * zone file syntax.
-	 */
 	private static String escape(String label) {
 		StringBuilder escaped = new StringBuilder();
 		for (byte each : label.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8)) {
@@ -368,10 +340,6 @@ final class DnsAnswers {
 		return escaped.toString();
 	}
 
-	/**
-	 * Returns an A or AAAA record for the instance, or an empty result if the instance
-	 * has no IP address.
-	 */
 	private Optional<Record> createAddressRecord(Name name, Instance instance) {
 		String host = instance.address();
 		if (host == null) {
@@ -385,9 +353,7 @@ final class DnsAnswers {
 		});
 	}
 
-	/**
-	 * Parses an IP address without a DNS lookup. The result is empty for a host name.
-	 */
+	/** Parses an IP address without a DNS lookup. */
 	private static Optional<InetAddress> parseIpAddress(String address) {
 		try {
 			return Optional.of(Address.getByAddress(address));

@@ -73,10 +73,6 @@ final class DnsNameResolver {
 				&& (labels.size() == 1 || findService(labels.subList(1, labels.size())).isPresent());
 	}
 
-	/**
-	 * Resolves labels in SRV form as a service only. Resolves other labels as a service
-	 * or, if there is no such service, as an instance.
-	 */
 	private Optional<Resolution> findServiceOrInstance(List<String> labels) {
 		boolean isSrvName = labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1));
 		if (isSrvName) {
@@ -89,10 +85,6 @@ final class DnsNameResolver {
 		return findService(labels).map((each) -> new Resolution(each, true)).or(() -> findInstance(labels));
 	}
 
-	/**
-	 * Finds the instance that the first label identifies, in the service that the other
-	 * labels name.
-	 */
 	private Optional<Resolution> findInstance(List<String> labels) {
 		if (labels.size() < 2) {
 			return Optional.empty();
@@ -121,10 +113,6 @@ final class DnsNameResolver {
 		return id;
 	}
 
-	/**
-	 * Returns the instances of all services that the labels name, ignoring case, or an
-	 * empty result if there is no such service.
-	 */
 	private Optional<List<Instance>> findService(List<String> labels) {
 		List<String> services = currentNameIndex().services().getOrDefault(String.join(".", labels), List.of());
 		return services.stream()
@@ -132,10 +120,6 @@ final class DnsNameResolver {
 			.reduce((first, second) -> Stream.concat(first.stream(), second.stream()).toList());
 	}
 
-	/**
-	 * Returns the cached index of service names, rebuilding it first if the directory has
-	 * changed.
-	 */
 	private NameIndex currentNameIndex() {
 		NameIndex index = this.names;
 		if (!index.revision().equals(this.directory.revision())) {
@@ -158,9 +142,6 @@ final class DnsNameResolver {
 		return index;
 	}
 
-	/**
-	 * Returns the labels of a name in lower case, without the labels of the zone.
-	 */
 	private List<String> relativeLabels(Name name) {
 		List<String> labels = new ArrayList<>();
 		for (int i = 0; i < name.labels() - this.zone.labels(); i++) {

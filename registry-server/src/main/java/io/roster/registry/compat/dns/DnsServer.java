@@ -79,11 +79,6 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Binds the TCP and UDP sockets and starts their threads. Retries only if the
-	 * configured port is 0, which selects a random port.
-	 * @throws IllegalStateException if the last attempt fails
-	 */
 	private void bind(int tries) {
 		try {
 			InetAddress address = InetAddress.getByName(this.properties.address());
@@ -116,20 +111,12 @@ final class DnsServer implements AutoCloseable {
 		return (socket != null) ? socket.getLocalPort() : -1;
 	}
 
-	/**
-	 * Logs a warning about a failed operation, unless the server has been closed.
-	 */
 	private void logFailure(String operation, Throwable ex) {
 		if (!this.closed) {
 			log.warn("{} failed", operation, ex);
 		}
 	}
 
-	/**
-	 * Accepts TCP connections until the server is closed, and serves each on its own
-	 * thread. Evicts another connection first if the limit is reached. A failure is
-	 * logged, and does not end the loop.
-	 */
 	private void accept(ServerSocket listening) {
 		while (!this.closed) {
 			try {
@@ -146,10 +133,6 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Serves a connection on its own thread. Closes the connection and rethrows the
-	 * failure if the task cannot be started.
-	 */
 	private void serveAsync(Socket connection) {
 		try {
 			this.threads.execute(() -> serve(connection));
@@ -183,10 +166,6 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Answers length-prefixed queries until the connection ends, times out, or delivers a
-	 * message that is not a query. Then closes the connection.
-	 */
 	private void serve(Socket connection) {
 		try (connection) {
 			connection.setSoTimeout(Math.toIntExact(this.properties.tcpIdle().toMillis()));
@@ -215,10 +194,6 @@ final class DnsServer implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Closes the listening sockets and all TCP connections, and interrupts the threads
-	 * without waiting for them.
-	 */
 	@Override
 	public void close() {
 		this.closed = true;

@@ -30,9 +30,6 @@ import lombok.extern.slf4j.Slf4j;
 @Slf4j
 final class DnsUdpListener implements AutoCloseable {
 
-	/**
-	 * The minimum interval between two scans for new local addresses.
-	 */
 	private static final Duration SCAN_INTERVAL = Duration.ofSeconds(1);
 
 	private final DnsAnswers answers;
@@ -43,9 +40,6 @@ final class DnsUdpListener implements AutoCloseable {
 
 	private final boolean wildcard;
 
-	/**
-	 * The additional sockets, by local address.
-	 */
 	private final Map<String, DatagramChannel> channelsByAddress = new HashMap<>();
 
 	private final ByteBuffer buffer = ByteBuffer.allocate(DnsAnswers.MAX_TCP_SIZE);
@@ -121,10 +115,6 @@ final class DnsUdpListener implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Opens and stores the additional socket for a local address. A failure is only
-	 * logged.
-	 */
 	private void listen(String name, InetSocketAddress address) {
 		try {
 			this.channelsByAddress.put(name, open(address, true));

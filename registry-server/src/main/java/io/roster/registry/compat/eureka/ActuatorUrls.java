@@ -41,10 +41,6 @@ record ActuatorUrls(String health, String info) {
 		return this.health.startsWith("https:");
 	}
 
-	/**
-	 * Returns the management scheme from the metadata if it is valid, or else the
-	 * instance's own scheme.
-	 */
 	private static String scheme(Instance instance) {
 		String scheme = instance.metadata().getOrDefault("management.scheme", "").toLowerCase(Locale.ROOT);
 		if (scheme.equals("http") || scheme.equals("https")) {
@@ -53,19 +49,12 @@ record ActuatorUrls(String health, String info) {
 		return instance.secure() ? "https" : "http";
 	}
 
-	/**
-	 * Returns the management port from the metadata if it is valid, or else the default.
-	 */
 	private static int port(Map<String, String> metadata, int defaultPort) {
 		String port = metadata.getOrDefault("management.port", "");
 		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= MAX_PORT;
 		return valid ? Integer.parseInt(port) : defaultPort;
 	}
 
-	/**
-	 * Joins the base path and the endpoint into an encoded absolute path without
-	 * duplicate slashes.
-	 */
 	private static String path(String base, String endpoint) {
 		String path = ("/" + base + "/" + endpoint).replaceAll("/+", "/");
 		return UriUtils.encodePath(path, StandardCharsets.UTF_8);

@@ -42,9 +42,7 @@ class EurekaApplications {
 
 	private final EurekaList list = new EurekaList();
 
-	/**
-	 * The services in the list, by name. Guarded by {@code this}.
-	 */
+	/** Guarded by {@code this}. */
 	private Map<String, Service> services = new HashMap<>();
 
 	/**
@@ -138,17 +136,11 @@ class EurekaApplications {
 			.collect(Collectors.toSet());
 	}
 
-	/**
-	 * Replaces the registrations of a service in {@link #servicesByRegistration}.
-	 */
 	private void indexRegistrations(String service, List<Instance> before, List<Instance> now) {
 		registrationIds(before).forEach((id) -> this.servicesByRegistration.remove(id, service));
 		registrationIds(now).forEach((id) -> this.servicesByRegistration.add(id, service));
 	}
 
-	/**
-	 * Returns the registration ids of those instances that have one.
-	 */
 	private static Stream<String> registrationIds(List<Instance> instances) {
 		return instances.stream().map(Instance::registrationId).filter(Objects::nonNull);
 	}
@@ -192,9 +184,7 @@ class EurekaApplications {
 	}
 
 	/**
-	 * Returns a value that changes whenever the directory or a registration record
-	 * changes.
-	 * @throws ProblemException if the data is not loaded yet
+	 * Returns a value that changes whenever the directory or a registration record changes.
 	 */
 	private String revision() {
 		Problem.requireLoaded(this.directory.loaded() && this.states.loaded(), this.directory::refusal);

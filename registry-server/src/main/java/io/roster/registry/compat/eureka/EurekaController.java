@@ -158,12 +158,7 @@ class EurekaController {
 		writeDocument(this.applications.list().withAddress("secureVipAddress", address), request, response);
 	}
 
-	/**
-	 * Writes a document to the response, or responds with 404 if the document is
-	 * {@code null}. Uses JSON if the {@code Accept} header contains {@code json}, and
-	 * otherwise XML, even for a wildcard. Uses gzip if {@code Accept-Encoding} names it.
-	 * The document provides its bytes, so no message converter is needed.
-	 */
+	/** The document provides its bytes, so no message converter is needed. */
 	private static void writeDocument(@Nullable EurekaDocument document, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		if (document == null) {

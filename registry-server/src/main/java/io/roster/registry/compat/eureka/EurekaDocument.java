@@ -42,9 +42,6 @@ final class EurekaDocument {
 		return this.plain.computeIfAbsent(format, this::joinPlainParts);
 	}
 
-	/**
-	 * Concatenates the texts of the parts as UTF-8, caching the text of each part.
-	 */
 	private byte[] joinPlainParts(Format format) {
 		return this.parts.stream()
 			.map((part) -> part.plain.computeIfAbsent(format, part.text))
@@ -52,10 +49,6 @@ final class EurekaDocument {
 			.getBytes(StandardCharsets.UTF_8);
 	}
 
-	/**
-	 * Joins the parts into a single gzip stream. Each part is compressed separately on
-	 * first use, and then cached.
-	 */
 	private byte[] joinCompressedParts(Format format) {
 		return GzipPart.join(this.parts.stream()
 			.map((part) -> part.compressed.computeIfAbsent(format, part.text.andThen(GzipPart::of)))

@@ -116,10 +116,6 @@ final class EurekaList {
 		this.documentCache.clear();
 	}
 
-	/**
-	 * Returns the mutable list of the instances with the same id, creating the list if
-	 * necessary.
-	 */
 	private List<EurekaInstance> withSameId(EurekaInstance instance) {
 		return this.byId.computeIfAbsent(instance.id(), (id) -> new ArrayList<>(1));
 	}
@@ -173,10 +169,6 @@ final class EurekaList {
 		return instance.app() + separator + instance.id();
 	}
 
-	/**
-	 * Returns a pair of field name and address for each plain and secure virtual address
-	 * of an instance.
-	 */
 	private static Stream<List<String>> addressKeys(EurekaInstance instance) {
 		return Stream.of("vipAddress", "secureVipAddress").flatMap((field) -> {
 			String addresses = instance.json().path(field).asString("");

@@ -44,11 +44,6 @@ final class EurekaPages {
 		return new EurekaDocument(parts);
 	}
 
-	/**
-	 * Returns the text that precedes the first application: the opening of the document,
-	 * the version as {@code versions__delta}, and the hash code unless it is
-	 * {@code null}.
-	 */
 	private static String header(Format format, long version, @Nullable String hash) {
 		StringBuilder text = new StringBuilder();
 		text.append(format.select("{\"applications\":{", "<applications>"));
@@ -60,7 +55,6 @@ final class EurekaPages {
 		return text.toString();
 	}
 
-	/** Returns the text that closes the last application, if any, and the document. */
 	private static String footer(Format format, boolean hasApplications) {
 		String documentEnd = format.select("]}}", "</applications>");
 		if (hasApplications) {

@@ -116,10 +116,6 @@ final class EurekaPeer {
 		}
 	}
 
-	/**
-	 * Creates an item of a replication batch. Only a {@code Register} item contains the
-	 * whole instance, with its status override cleared.
-	 */
 	private static ObjectNode createChange(String action, JsonNode instance) {
 		ObjectNode change = JsonNodeFactory.instance.objectNode();
 		change.put("appName", instance.get("app").asString()).put("id", instance.get("instanceId").asString());

@@ -46,11 +46,6 @@ class EurekaPeers implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Sends the pending registrations, cancellations and heartbeats to each peer in turn,
-	 * for all instances that did not come from a Eureka server. Blocks while they are
-	 * sent. Does nothing until the instances are loaded.
-	 */
 	private void replicate(List<EurekaPeer> peers) {
 		try {
 			Map<String, JsonNode> instances = new HashMap<>();

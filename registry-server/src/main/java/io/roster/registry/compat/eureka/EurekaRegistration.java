@@ -234,12 +234,7 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return host;
 	}
 
-	/**
-	 * Returns the id after checking that it is usable as a path segment. Clients put the
-	 * id into the path of each heartbeat without encoding it.
-	 * @throws InvalidRequestException if the id is blank, or contains a slash, backslash,
-	 * semicolon, question mark or hash sign
-	 */
+	/** Clients put the id into the path of each heartbeat without encoding it. */
 	private static String requireValidId(String id) {
 		if (id.isBlank() || id.chars().anyMatch((each) -> "/\\;?#".indexOf(each) >= 0)) {
 			throw new InvalidRequestException("instanceId",
@@ -248,10 +243,6 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return id;
 	}
 
-	/**
-	 * Returns the validated service name: the first virtual address, or else the
-	 * application name in lower case.
-	 */
 	private static String serviceName(String vipAddress, String app) {
 		String first = vipAddress.split(",", 2)[0].strip();
 		String name = first.isEmpty() ? app.toLowerCase(Locale.ROOT) : first;
@@ -300,10 +291,6 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return info;
 	}
 
-	/**
-	 * Validates the host and port, and creates the instance data. Removes the brackets
-	 * around an IPv6 address.
-	 */
 	private static InstanceData createInstanceData(String host, int port) {
 		boolean bracketed = host.startsWith("[") && host.endsWith("]");
 		String address = bracketed ? host.substring(1, host.length() - 1) : host;
@@ -313,10 +300,6 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return InvalidRequestException.checked("hostName", () -> InstanceData.at(address, port));
 	}
 
-	/**
-	 * Returns the non-null scalar fields of an object as strings, except for attributes
-	 * such as {@code @class}.
-	 */
 	private static Map<String, String> readMetadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
 		for (Map.Entry<String, JsonNode> entry : node.properties()) {
@@ -330,10 +313,6 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return metadata;
 	}
 
-	/**
-	 * Returns the seconds as a duration, limited to the configured minimum and maximum
-	 * TTL.
-	 */
 	private static Duration clampTtl(int seconds, RegistrationProperties properties) {
 		Duration requested = Duration.ofSeconds(seconds);
 		if (requested.compareTo(properties.minTtl()) < 0) {
@@ -342,10 +321,6 @@ record EurekaRegistration(RegistrationKey key, ClientRegistration registration) 
 		return (requested.compareTo(properties.maxTtl()) > 0) ? properties.maxTtl() : requested;
 	}
 
-	/**
-	 * Returns the stripped text of a field, or the default if the field is missing or
-	 * blank.
-	 */
 	private static String textOrDefault(JsonNode node, String field, String defaultValue) {
 		String text = node.path(field).asString("");
 		return text.isBlank() ? defaultValue : text.strip();

@@ -48,10 +48,6 @@ final class EurekaXml {
 		return text.toString();
 	}
 
-	/**
-	 * Writes the content of an object: the field {@code $} as text, an array as one
-	 * element per value, and other fields as single elements. Skips attributes.
-	 */
 	private void writeChildren(JsonNode parent) throws XMLStreamException {
 		for (var field : parent.properties()) {
 			String name = field.getKey();
@@ -70,8 +66,7 @@ final class EurekaXml {
 	}
 
 	/**
-	 * Writes an element with its attributes and content. Skips the element if its name is
-	 * empty or too long, so that clients can still parse the rest of the document.
+	 * Skips the element if its name is empty or too long, so that clients can still parse the rest of the document.
 	 */
 	private void writeElement(String key, JsonNode value) throws XMLStreamException {
 		String name = encodeName(key);
@@ -126,10 +121,7 @@ final class EurekaXml {
 		return result.toString();
 	}
 
-	/**
-	 * Replaces the characters that XML does not allow with U+FFFD. Most control
-	 * characters are illegal even when escaped.
-	 */
+	/** Most control characters are illegal even when escaped. */
 	private static String replaceIllegalCharacters(String text) {
 		return ILLEGAL_CHARACTER.matcher(text).replaceAll("\uFFFD");
 	}

@@ -65,12 +65,6 @@ final class EurekaXmlReader {
 		return document;
 	}
 
-	/**
-	 * Reads the current element up to its end tag. Returns an object if the element has
-	 * children or attributes, or else a string. The text of an element with children is
-	 * discarded.
-	 * @throws XMLStreamException if the element is malformed, or is nested too deeply
-	 */
 	private JsonNode readElement(int depth) throws XMLStreamException {
 		if (depth > MAX_DEPTH) {
 			throw new XMLStreamException("There are more than " + MAX_DEPTH + " levels", this.reader.getLocation());

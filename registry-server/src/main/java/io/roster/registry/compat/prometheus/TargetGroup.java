@@ -79,10 +79,6 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		return instance.secure() ? "https" : "http";
 	}
 
-	/**
-	 * Returns the Actuator's {@code host:port}, using the instance's own port if there is
-	 * no valid management port. An IPv6 address is enclosed in brackets.
-	 */
 	private static String target(Instance instance) {
 		String port = instance.metadata().getOrDefault(MANAGEMENT_PORT, "");
 		boolean valid = port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= MAX_PORT;
@@ -96,9 +92,6 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 		return host + ":" + instance.port();
 	}
 
-	/**
-	 * Replaces each character other than an ASCII letter or digit with an underscore.
-	 */
 	private static String sanitizeLabelName(String key) {
 		return key.replaceAll("[^a-zA-Z0-9_]", "_");
 	}

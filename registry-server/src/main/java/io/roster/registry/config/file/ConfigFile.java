@@ -232,10 +232,6 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return false;
 	}
 
-	/**
-	 * Normalizes a property name, so that different spellings are equal. The part before
-	 * the first bracket is converted to lower case, and loses its dashes and underscores.
-	 */
 	private static String normalizeName(String name) {
 		// A map key in brackets is taken literally.
 		int literalStart = name.contains("[") ? name.indexOf('[') : name.length();
@@ -243,11 +239,6 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 				+ name.substring(literalStart);
 	}
 
-	/**
-	 * Parses the text into one property source per document, and records the names of its
-	 * YAML maps.
-	 * @throws InvalidRequestException if the text cannot be parsed
-	 */
 	private List<PropertySource<?>> load(String text, FileFormat format) {
 		try {
 			return format.load(text, (map) -> this.maps.add(normalizeName(map)));
@@ -260,10 +251,6 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		}
 	}
 
-	/**
-	 * Returns the properties of a document as strings, in their original order. Reports a
-	 * value that is not a string, a number or a boolean.
-	 */
 	private Map<String, String> toStringValues(String name, PropertySource<?> document) {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (String key : ((EnumerablePropertySource<?>) document).getPropertyNames()) {
@@ -301,10 +288,6 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return targetProfiles;
 	}
 
-	/**
-	 * Records each earlier name that the later names contain only in a different
-	 * spelling.
-	 */
 	private void recordRespelledNames(Set<String> earlier, Set<String> later) {
 		Map<String, String> spellings = new HashMap<>();
 		later.forEach((key) -> spellings.put(normalizeName(key), key));
@@ -367,10 +350,6 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return name.startsWith(ACTIVATE) || name.equals("spring.profiles");
 	}
 
-	/**
-	 * Returns the profile if it is a plain name, and rejects anything else, such as
-	 * {@code !dev}.
-	 */
 	private static String requireProfileName(String profile) {
 		if (!PROFILE.matcher(profile).matches()) {
 			throw invalid("Roster stores values for the name of a profile, such as dev, and not for '%s'."
@@ -379,9 +358,6 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		return profile;
 	}
 
-	/**
-	 * Creates an exception for the request field "text", with the given reason.
-	 */
 	private static InvalidRequestException invalid(String fact) {
 		return new InvalidRequestException("text", fact);
 	}

@@ -54,9 +54,6 @@ final class PatternOrder {
 		return !entryNames(map, byName).equals(entryNames(map, byPosition));
 	}
 
-	/**
-	 * Returns the distinct keys of the map, in the order of the given properties.
-	 */
 	private static List<String> entryNames(String map, List<Map.Entry<String, Integer>> properties) {
 		return properties.stream()
 			.map((property) -> firstElement(property.getKey().substring(map.length())))
@@ -64,10 +61,6 @@ final class PatternOrder {
 			.toList();
 	}
 
-	/**
-	 * Returns the first element of a path that begins with a dot or a bracket, without
-	 * the dot or the brackets.
-	 */
 	private static String firstElement(String path) {
 		String end = path.startsWith("[") ? "]" : "[.\\[]";
 		return path.substring(1).split(end, 2)[0];

@@ -50,10 +50,6 @@ public final class RepositoryFiles {
 		}
 	}
 
-	/**
-	 * Adds a file to the own or the shared files. Rejects an unknown extension, and a
-	 * file of another application.
-	 */
 	private void add(String name, String text) {
 		int dot = name.lastIndexOf('.');
 		String extension = name.substring(dot + 1);
@@ -72,19 +68,10 @@ public final class RepositoryFiles {
 		}
 	}
 
-	/**
-	 * Returns whether a file name without its extension is the name of the application,
-	 * optionally followed by a dash and a profile. The profile must not be empty or end
-	 * with a dash.
-	 */
 	private static boolean belongsTo(String application, String stem) {
 		return stem.equals(application) || (stem.startsWith(application + "-") && !stem.endsWith("-"));
 	}
 
-	/**
-	 * Returns the profile in a file name without its extension, or
-	 * {@link ConfigFile#NO_PROFILE} if there is none.
-	 */
 	private static String extractProfile(String application, String stem) {
 		return stem.equals(application) ? ConfigFile.NO_PROFILE : stem.substring(application.length() + 1);
 	}
@@ -162,11 +149,6 @@ public final class RepositoryFiles {
 		return file.replacedBy(file.valuesOf(profile).keySet());
 	}
 
-	/**
-	 * Formats the warning that Roster and Config Server prefer different values of a
-	 * property.
-	 * @param ownWins whether Roster prefers the application's own value
-	 */
 	private String priorityWarning(String key, String profile, boolean ownWins) {
 		String winner = ownWins ? this.application : SHARED;
 		String loser = ownWins ? SHARED : this.application;
@@ -188,9 +170,6 @@ public final class RepositoryFiles {
 		return merged;
 	}
 
-	/**
-	 * Creates an exception with the given message for the request field {@code files}.
-	 */
 	private static InvalidRequestException invalid(String fact) {
 		return new InvalidRequestException("files", fact);
 	}

@@ -35,9 +35,6 @@ public final class ContextUsage {
 
 	private final SilentInstances silent;
 
-	/**
-	 * Whether the context is shared by all applications.
-	 */
 	private final boolean isSharedContext;
 
 	/**
@@ -137,10 +134,6 @@ public final class ContextUsage {
 		return tally.view(warnings(key));
 	}
 
-	/**
-	 * Returns a warning if the property belongs to a stored list that hides elements of
-	 * the application's own list.
-	 */
 	private List<String> warnings(String key) {
 		String list = HiddenList.listOf(key);
 		Integer elements = (list != null) ? this.reports.hiddenElements().get(list) : null;
@@ -174,10 +167,6 @@ public final class ContextUsage {
 				current.stream().filter((report) -> !counted.contains(report)).map(ContextUsage::toExample));
 	}
 
-	/**
-	 * Returns the number of reports that are older than the version, using a binary
-	 * search.
-	 */
 	private static int countOlderReports(List<Report> byRevision, long version) {
 		int from = 0;
 		int to = byRevision.size();
@@ -193,9 +182,6 @@ public final class ContextUsage {
 		return from;
 	}
 
-	/**
-	 * Returns an example that names the reporting instance, without a reason.
-	 */
 	private static Example toExample(Report report) {
 		return new Example(report.instance(), null);
 	}

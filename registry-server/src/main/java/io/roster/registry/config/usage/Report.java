@@ -53,9 +53,7 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 	}
 
 	/**
-	 * Puts the entry into the map, unless the same property of the same context already
-	 * has an entry with an equal or worse state. {@link UseState} is ordered from worst
-	 * to best, beginning with {@code REFUSED} and ending with {@code IN_USE}.
+	 * {@link UseState} is ordered from worst to best, beginning with {@code REFUSED} and ending with {@code IN_USE}.
 	 */
 	private static void keepWorst(Map<List<String>, Entry> entries, Entry entry) {
 		List<String> key = List.of(entry.context(), entry.property());
@@ -65,10 +63,6 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 		}
 	}
 
-	/**
-	 * Returns the state with the same name as the note's kind, or {@code IN_USE} for
-	 * {@code USED}. A note says how the instance handles a value that it has not refused.
-	 */
 	private static UseState stateOf(Note note) {
 		return switch (note.kind()) {
 			case RESTART -> UseState.RESTART;

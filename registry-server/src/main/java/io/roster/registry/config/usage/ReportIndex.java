@@ -37,11 +37,6 @@ final class ReportIndex {
 		}
 	}
 
-	/**
-	 * Indexes a report by its application, and as complete or incomplete under each
-	 * context that it imports. Also indexes its entries by context and property, and
-	 * keeps the largest number of hidden elements for each list.
-	 */
 	private void add(Report report) {
 		if (report.application() != null) {
 			this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);

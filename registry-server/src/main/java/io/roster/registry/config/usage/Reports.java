@@ -85,9 +85,6 @@ public class Reports {
 		return () -> this.listeners.remove(listener);
 	}
 
-	/**
-	 * Notifies the listeners if any reports have changed since the last notification.
-	 */
 	private void notifyListeners() {
 		Set<String> changed = drainChangedContexts();
 		if (!changed.isEmpty()) {
@@ -95,9 +92,6 @@ public class Reports {
 		}
 	}
 
-	/**
-	 * Applies pending updates, and then returns and resets the set of changed contexts.
-	 */
 	private synchronized Set<String> drainChangedContexts() {
 		this.changes.drain(this::update);
 		Set<String> taken = this.changed;
@@ -127,11 +121,6 @@ public class Reports {
 		return new ReportIndex(this.root, this.reportsWithRefusals.values()).findRefusedValues();
 	}
 
-	/**
-	 * Stores or removes the report of one znode. If the report has changed, invalidates
-	 * the index, updates the refusals, and marks the contexts of the old and the new
-	 * report as changed.
-	 */
 	private void update(ReportData data) {
 		Report current = Report.of(data);
 		Report previous;

@@ -42,17 +42,12 @@ record SilentInstances(int count, List<String> names) {
 		return new SilentInstances(count, names);
 	}
 
-	/**
-	 * Returns the names of the registered instances for which no report has the same
-	 * name.
-	 */
 	private static List<String> findNamesWithoutReport(List<Instance> registered, List<Report> reports) {
 		Set<String> reporting = new HashSet<>();
 		reports.forEach((report) -> reporting.add(String.valueOf(report.instance())));
 		return registered.stream().map(SilentInstances::nameOf).filter((name) -> !reporting.contains(name)).toList();
 	}
 
-	/** Returns {@code address:port}, or the id if the instance has no address. */
 	private static String nameOf(Instance instance) {
 		if (instance.address() == null) {
 			return instance.id();

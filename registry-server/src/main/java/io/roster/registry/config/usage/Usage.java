@@ -77,9 +77,6 @@ public class Usage {
 		return NearestName.of(context, names);
 	}
 
-	/**
-	 * Returns the names of all registered services, as a new modifiable set.
-	 */
 	private Set<String> getServiceNames() {
 		return new TreeSet<>(this.directory.services().services().stream().map(ServiceCatalog.Entry::name).toList());
 	}

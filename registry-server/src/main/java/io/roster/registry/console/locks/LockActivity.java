@@ -95,11 +95,6 @@ final class LockActivity {
 		return ActivityDelta.between(List.of(), this.lines);
 	}
 
-	/**
-	 * Advances the read position to an audit record, and stores the record as an event if
-	 * its type is shown. The event of a waiter gets the type {@code REMOVED}. Drops the
-	 * oldest event when the limit is exceeded.
-	 */
 	private void add(JsonNode entry) {
 		this.revision = entry.path("revision").asString();
 		String change = entry.path("change").asString();

@@ -108,10 +108,6 @@ class LockServiceClient {
 		return this.http.get().sendAsync(request, BodyHandlers.ofByteArrayConsumer((chunk) -> chunk.ifPresent(chunks)));
 	}
 
-	/**
-	 * Prepares a request with the configured timeout and the given credentials.
-	 * @throws LockServiceException if no lock service is configured
-	 */
 	private HttpRequest.Builder prepareRequest(String path, @Nullable String authorization) {
 		URI api = this.properties.api();
 		if (api == null) {
@@ -125,11 +121,6 @@ class LockServiceClient {
 		return request;
 	}
 
-	/**
-	 * Waits for a response, and cancels the request on a timeout or interrupt.
-	 * @throws LockServiceException of the kind {@code FAILED} if the response is too
-	 * large, and {@code UNREACHABLE} for any other failure
-	 */
 	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response) {
 		try {
 			return response.get(this.properties.lockServiceTimeout().toNanos(), TimeUnit.NANOSECONDS);
@@ -161,10 +152,6 @@ class LockServiceClient {
 				"No answer from %s: %s".formatted(this.properties.lockService(), detail));
 	}
 
-	/**
-	 * Throws a {@link LockServiceException} unless the status is 200. The statuses 401
-	 * and 403 are reported as rejected credentials.
-	 */
 	private void requireOk(int status) {
 		if (status == 401 || status == 403) {
 			throw new LockServiceException(LocksView.FailureKind.REFUSED,

@@ -37,9 +37,6 @@ import org.springframework.web.util.UriUtils;
 @RequiredArgsConstructor
 class LockServiceController {
 
-	/**
-	 * The content types of the responses that are forwarded to the browser.
-	 */
 	private static final Set<MediaType> FORWARDED_TYPES = Set.of(MediaType.APPLICATION_JSON,
 			MediaType.APPLICATION_PROBLEM_JSON);
 
@@ -118,11 +115,6 @@ class LockServiceController {
 		return kind.exception(String.valueOf(ex.getMessage())).toResponse();
 	}
 
-	/**
-	 * Forwards a request with the caller's credentials. Returns the status and body of
-	 * the response with its {@code Retry-After} and {@code Roster-Stale} headers.
-	 * @throws LockServiceException if no JSON response is received
-	 */
 	private ResponseEntity<byte[]> forward(String method, String path, byte @Nullable [] body,
 			HttpServletRequest request) {
 		HttpResponse<byte[]> response = this.lockServiceClient.call(method, path, body,

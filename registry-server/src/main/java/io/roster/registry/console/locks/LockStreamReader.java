@@ -76,10 +76,6 @@ final class LockStreamReader {
 		}
 	}
 
-	/**
-	 * Returns the time that is left of the timeout, which is zero or negative once it has
-	 * passed.
-	 */
 	private static long remainingMillis(long startNanos, long timeoutMillis) {
 		return timeoutMillis - (System.nanoTime() - startNanos) / 1_000_000;
 	}
@@ -141,9 +137,6 @@ final class LockStreamReader {
 		}
 	}
 
-	/**
-	 * Records a changed lock and wakes the waiting thread.
-	 */
 	private synchronized void markChanged(String lock) {
 		this.changed.add(lock);
 		notifyAll();

@@ -37,10 +37,6 @@ class LocksFeed implements ConsoleFeed {
 	 */
 	private final Map<String, LocksWatch> watches = new HashMap<>();
 
-	/**
-	 * Adds the subscriber to the open watch for its credentials, or else starts a new
-	 * watch on a background thread. The watch is closed with its last subscription.
-	 */
 	@Override
 	public synchronized Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		String key = (authorization != null) ? authorization : "";
@@ -56,9 +52,6 @@ class LocksFeed implements ConsoleFeed {
 		return () -> unsubscribe(key, watch, events);
 	}
 
-	/**
-	 * Removes a subscriber, and closes and discards the watch if no subscribers remain.
-	 */
 	private synchronized void unsubscribe(String key, LocksWatch watch, Consumer<StreamEvent> events) {
 		if (watch.removeSubscriber(events)) {
 			watch.close();

@@ -111,10 +111,6 @@ record LocksView(boolean available, @Nullable FailureKind trouble, @Nullable Str
 					&& isSame(this.waitingSince, other.waitingSince) && Objects.equals(this.task, other.task);
 		}
 
-		/**
-		 * Returns whether two timestamps are both {@code null} or differ by less than the
-		 * tolerance.
-		 */
 		private static boolean isSame(@Nullable Long time, @Nullable Long other) {
 			if (time == null || other == null) {
 				return time == null && other == null;

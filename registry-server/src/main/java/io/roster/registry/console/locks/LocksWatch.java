@@ -153,10 +153,6 @@ final class LocksWatch {
 		}
 	}
 
-	/**
-	 * Fetches the deadlocks and publishes any change. Ignores an error response, but
-	 * propagates connection and authorization failures.
-	 */
 	private void readDeadlocks() {
 		try {
 			publishDeadlocks(this.lockServiceClient.read("/deadlocks", this.authorization));
@@ -169,10 +165,6 @@ final class LocksWatch {
 		}
 	}
 
-	/**
-	 * Publishes that the locks are unavailable, unless the same failure was already
-	 * published. Clears the cached locks and deadlocks.
-	 */
 	private synchronized void publishUnavailable(LocksView failure) {
 		if (!failure.equals(this.state)) {
 			this.state = failure;
@@ -226,19 +218,11 @@ final class LocksWatch {
 		}
 	}
 
-	/**
-	 * Returns a view of the last published queues and totals, marked as available. Sends
-	 * no request.
-	 */
 	private LocksView createSnapshot() {
 		return LocksView.of(List.copyOf(this.publishedQueues.values()), this.counts);
 	}
 
-	/**
-	 * Returns the totals that the lock service reported, or else computes them from the
-	 * queues, counting the locks of scheduled tasks separately. The lock service only
-	 * reports totals if its list is incomplete.
-	 */
+	/** The lock service only reports totals if its list is incomplete. */
 	private static LocksView.Counts counts(JsonNode totals, Collection<LocksView.Queue> queues) {
 		if (totals.isObject()) {
 			return new LocksView.Counts(totals.path("locks").asInt(), totals.path("held").asInt(),
@@ -249,9 +233,6 @@ final class LocksWatch {
 				locks.stream().mapToInt(LocksView.Queue::waiters).sum(), queues.size() - locks.size());
 	}
 
-	/**
-	 * Stores and publishes the deadlocks if they differ from the last published ones.
-	 */
 	private synchronized void publishDeadlocks(JsonNode list) {
 		// Ignore the revision in the response, which changes whenever any queue changes.
 		if (this.deadlocks == null || !list.path("deadlocks").equals(this.deadlocks.path("deadlocks"))) {
@@ -260,10 +241,6 @@ final class LocksWatch {
 		}
 	}
 
-	/**
-	 * Converts an entry of the lock service's list to a summary, replacing the reported
-	 * ages with timestamps.
-	 */
 	private LocksView.Queue parseQueue(JsonNode lock) {
 		String holder = lock.has("holder") ? lock.path("holder").asString() : null;
 		return new LocksView.Queue(lock.path("name").asString(), lock.path("kind").asString(),
@@ -271,10 +248,6 @@ final class LocksWatch {
 				toTimestamp(lock.path("waitingMs")), lock.get("task"));
 	}
 
-	/**
-	 * Converts an age in milliseconds to a timestamp, or returns {@code null} if the age
-	 * is missing.
-	 */
 	private @Nullable Long toTimestamp(JsonNode age) {
 		return age.isNumber() ? this.clock.millis() - age.asLong() : null;
 	}
@@ -283,9 +256,6 @@ final class LocksWatch {
 		this.subscribers.forEach((subscriber) -> subscriber.accept(event(name, data)));
 	}
 
-	/**
-	 * Creates an event without an id.
-	 */
 	private static StreamEvent event(String name, Object data) {
 		return new StreamEvent(name, null, () -> data);
 	}

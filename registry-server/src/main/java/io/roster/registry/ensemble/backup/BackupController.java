@@ -155,17 +155,10 @@ class BackupController {
 		this.backups.raiseTokens(createChangeRecord(this.lockRoot, Author.of(request, reason)));
 	}
 
-	/**
-	 * Returns the operation that records a change of the given znode in the change log.
-	 */
 	private Op createChangeRecord(String path, Author author) {
 		return this.changes.toOperation(ChangeLogEntry.ofZnode(ChangeLogEntry.Action.CHANGED, path, author));
 	}
 
-	/**
-	 * Returns the given path without trailing slashes, or {@code /} for the root.
-	 * @throws IllegalArgumentException if the result is not a valid znode path
-	 */
 	private static String normalizePath(String input) {
 		String path = input.replaceFirst("(?<=.)/+$", "");
 		PathUtils.validatePath(path);

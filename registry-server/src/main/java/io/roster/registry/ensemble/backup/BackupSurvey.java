@@ -100,11 +100,6 @@ final class BackupSurvey {
 		});
 	}
 
-	/**
-	 * Adds the given znode to the scope and the statistics, and remembers it if it is an
-	 * instance with a health check, a team record, part of a fencing token floor or a
-	 * top-level znode.
-	 */
 	private void inspect(StoredZnode znode) {
 		String path = znode.path();
 		StatPersisted stat = znode.stat();

@@ -48,10 +48,6 @@ final class Backups {
 
 	private final Clock clock;
 
-	/**
-	 * Opens a separate session that accepts large replies. Fails immediately if this
-	 * server is not connected to ZooKeeper.
-	 */
 	private SeparateSession openSession() throws KeeperException, InterruptedException {
 		if (this.coordination.sessionId().isEmpty()) {
 			throw new KeeperException.ConnectionLossException();
@@ -151,10 +147,6 @@ final class Backups {
 		}
 	}
 
-	/**
-	 * Creates the exception for an interrupted restore, which states the cause and the
-	 * number of znodes already created or changed.
-	 */
 	private static ProblemException restoreInterrupted(RestoreWrites writes, KeeperException failure) {
 		int writtenCount = writes.created.count() + writes.changed.count();
 		boolean timedOut = failure.code() == KeeperException.Code.OPERATIONTIMEOUT;

@@ -93,12 +93,6 @@ final class EnsembleReader {
 		return this.missing;
 	}
 
-	/**
-	 * Waits for the given stats and copies their znodes into the snapshot, in batches of
-	 * limited size, queuing their children. Deleted and ephemeral znodes are skipped,
-	 * unreadable ones are passed to {@link #handleUnreadable}, and oversized ones are
-	 * reported as missing.
-	 */
 	private void copyZnodes(List<PendingStat> stats) throws KeeperException, IOException, InterruptedException {
 		List<PendingRead> readings = new ArrayList<>();
 		long bytes = 0;
@@ -143,9 +137,6 @@ final class EnsembleReader {
 		return new PendingRead(path, before, acl, aclReply, childrenReply, dataReply);
 	}
 
-	/**
-	 * Completes each of the given reads and clears the list.
-	 */
 	private void completeReads(List<PendingRead> readings) throws KeeperException, IOException, InterruptedException {
 		for (PendingRead reading : readings) {
 			completeRead(reading);
@@ -195,19 +186,12 @@ final class EnsembleReader {
 		}
 	}
 
-	/**
-	 * Returns whether a list of children has the wrong size although the children did not
-	 * change between the two stats.
-	 */
 	private static boolean isTruncated(Reply children, Stat before, Stat after) {
 		boolean childrenUnchanged = after.getCversion() == before.getCversion()
 				&& after.getCzxid() == before.getCzxid();
 		return childrenUnchanged && after.getNumChildren() != children.nodes().size();
 	}
 
-	/**
-	 * Returns whether ZooKeeper has masked the password digest in the given ACL entry.
-	 */
 	private static boolean isMasked(ACL entry) {
 		return entry.getId().getScheme().equals("digest") && entry.getId().getId().endsWith(MASKED);
 	}

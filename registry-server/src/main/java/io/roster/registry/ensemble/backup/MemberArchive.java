@@ -171,9 +171,6 @@ final class MemberArchive {
 		return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
 	}
 
-	/**
-	 * Rejects the archive if it needs more bytes of heap than are available.
-	 */
 	private static void requireHeap(long availableBytes, long bytes) {
 		if (bytes > availableBytes) {
 			throw invalidArchive(

@@ -42,10 +42,6 @@ final class PathList {
 		return new RestoreView.Some(this.count, this.retained);
 	}
 
-	/**
-	 * Returns the retained paths separated by commas, followed by the number of omitted
-	 * paths, if any.
-	 */
 	@Override
 	public String toString() {
 		String paths = String.join(", ", this.retained);

@@ -174,10 +174,6 @@ final class Restore {
 		}
 	}
 
-	/**
-	 * Reads the currently registered instances of the given services and returns their
-	 * {@link #endpointKey keys}.
-	 */
 	private Set<String> readEndpointKeys(Set<String> services) throws KeeperException, InterruptedException {
 		InstanceParser parser = new InstanceParser(this.roots.instances(), null);
 		Set<String> endpoints = new HashSet<>();
@@ -191,9 +187,6 @@ final class Restore {
 		return endpoints;
 	}
 
-	/**
-	 * Returns a key that consists of the instance's service name, address and port.
-	 */
 	private static String endpointKey(Instance instance) {
 		return instance.name() + " " + instance.address() + " " + instance.port();
 	}

@@ -48,9 +48,6 @@ final class RestoreScope {
 
 	private static final Pattern SEQUENTIAL_TOP_LEVEL = Pattern.compile("/[^/]*\\d{10}");
 
-	/**
-	 * The root paths of this installation's data.
-	 */
 	private final ZnodeRoots roots;
 
 	/**
@@ -188,7 +185,6 @@ final class RestoreScope {
 		return isBelow(path, this.roots.locks()) && !isDeclaredLock(znode);
 	}
 
-	/** Returns whether the paths are equal, or one is an ancestor of the other. */
 	private static boolean isOnSameBranch(String first, String second) {
 		return isIn(first, second) || isIn(second, first);
 	}
@@ -229,12 +225,7 @@ final class RestoreScope {
 		return !counterIsIrrelevant;
 	}
 
-	/**
-	 * Returns whether the given znode is a direct child of the lock root whose data
-	 * declares a lock. A znode of the fencing token floor never qualifies. Undeclared
-	 * locks do not need a znode until they are acquired.
-	 * @param znode a znode below the lock root
-	 */
+	/** Undeclared locks do not need a znode until they are acquired. */
 	private boolean isDeclaredLock(StoredZnode znode) {
 		String name = znode.path().substring(this.roots.locks().length() + 1);
 		return !FencingFloor.isFloorZnode(name) && name.indexOf('/') < 0 && LockConfig.parse(znode.data()).declared();

@@ -67,10 +67,6 @@ final class SnapshotWriter implements AutoCloseable {
 		this.count++;
 	}
 
-	/**
-	 * Returns the number of the given ACL, assigning the next free number to a new ACL.
-	 * The open ACL always has the number -1.
-	 */
 	private long getAclNumber(List<ACL> acl) {
 		if (acl.equals(Ids.OPEN_ACL_UNSAFE)) {
 			return OPEN_ACL_NUMBER;

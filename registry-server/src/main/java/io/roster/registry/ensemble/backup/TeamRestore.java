@@ -70,10 +70,6 @@ final class TeamRestore {
 		}
 	}
 
-	/**
-	 * Returns whether ZooKeeper refuses to let the session read the given znode. Returns
-	 * {@code false} for an empty path.
-	 */
 	private static boolean isRefused(SeparateSession session, String path)
 			throws KeeperException, InterruptedException {
 		return !path.isEmpty()
@@ -152,10 +148,6 @@ final class TeamRestore {
 		}
 	}
 
-	/**
-	 * Records the team as refused, with the advice to run the command on its own server.
-	 * @return always {@code false}
-	 */
 	private boolean recordRefusal(String team, String cause) {
 		this.installationWrites.recordRefusal(team,
 				cause + ". The team must run 'roster restore' or 'roster raise-tokens' at its own server");

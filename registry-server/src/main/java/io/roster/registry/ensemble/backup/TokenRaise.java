@@ -84,10 +84,6 @@ record TokenRaise(Instant now, Instant lastWriteTime, long zxid, String ownLockR
 		return true;
 	}
 
-	/**
-	 * Returns the backup's floor for the given lock root, or {@link FencingFloor#NONE} if
-	 * there is none.
-	 */
 	private FencingFloor getSavedFloor(String lockRoot) {
 		return this.savedFloors.getOrDefault(lockRoot, FencingFloor.NONE);
 	}

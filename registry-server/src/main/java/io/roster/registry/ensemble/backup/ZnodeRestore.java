@@ -80,13 +80,7 @@ final class ZnodeRestore {
 		this.pendingBytes = 0;
 	}
 
-	/**
-	 * Creates the znode if it is missing, or updates it if its data differs from the
-	 * backup and the scope allows overwriting it. The current data may be large, so it is
-	 * read only if it has the same length. If the stat could not be read, returns that
-	 * failure without writing.
-	 * @param current the reply to the request for the znode's current stat
-	 */
+	/** The current data may be large, so it is read only if it has the same length. */
 	private CompletableFuture<ZnodeResult> createOrUpdate(StoredZnode znode, Reply current) {
 		String path = znode.path();
 		if (current.outcome() == RequestOutcome.NO_NODE) {
@@ -113,7 +107,6 @@ final class ZnodeRestore {
 		});
 	}
 
-	/** Returns the completed result for a znode that does not need a write. */
 	private static CompletableFuture<ZnodeResult> unchanged(String path, Reply reply) {
 		return CompletableFuture.completedFuture(new ZnodeResult(path, null, reply));
 	}
@@ -143,9 +136,7 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Returns the operations that create the given znode. The data of a declared lock is
-	 * written twice, because lock-service stores a declaration as the second version of
-	 * its znode.
+	 * The data of a declared lock is written twice, because lock-service stores a declaration as the second version of its znode.
 	 */
 	private List<Op> buildCreateOperations(StoredZnode znode) {
 		Op create = Op.create(znode.path(), znode.data(), getInitialAcl(znode), CreateMode.PERSISTENT);
@@ -230,10 +221,6 @@ final class ZnodeRestore {
 		return wider;
 	}
 
-	/**
-	 * Returns whether the ACL entry lets the given user, or everyone, both create and
-	 * delete children.
-	 */
 	private static boolean allowsWritingChildren(ACL entry, Id user) {
 		if ((entry.getPerms() & CHILD_PERMISSIONS) != CHILD_PERMISSIONS) {
 			return false;

@@ -56,9 +56,6 @@ class EmbeddedConfiguration {
 		return new EmbeddedMember(new MemberSetup(properties, access, ownIssuer).toConfig(), tls);
 	}
 
-	/**
-	 * Fails with a configuration error if the named SSL bundle has no key store.
-	 */
 	private static void requireKey(SslBundles bundles, String name) {
 		if (bundles.getBundle(name).getStores().getKeyStore() == null) {
 			throw new InvalidConfigurationPropertyValueException(BUNDLE, name,

@@ -28,10 +28,6 @@ record InitialZnodes(ZnodeRoots roots) {
 		return ZnodeRoots.isIn(path, ZnodeRoots.ROSTER) || isRootOrItsParent(path);
 	}
 
-	/**
-	 * Returns whether the path is the root of the instances, services, locks or
-	 * configuration, or any ancestor of these roots.
-	 */
 	private boolean isRootOrItsParent(String path) {
 		return ZnodeRoots.isIn(this.roots.instances(), path) || ZnodeRoots.isIn(this.roots.services(), path)
 				|| ZnodeRoots.isIn(this.roots.locks(), path) || ZnodeRoots.isIn(this.roots.config(), path);

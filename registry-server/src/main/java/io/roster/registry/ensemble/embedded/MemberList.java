@@ -83,10 +83,6 @@ record MemberList(EmbeddedProperties properties) {
 				reason);
 	}
 
-	/**
-	 * Returns whether the given name resolves to a loopback address or to an address of
-	 * this machine. Returns {@code false} if the name cannot be resolved.
-	 */
 	private static boolean isThisHost(String host) {
 		try {
 			InetAddress address = InetAddress.getByName(host);

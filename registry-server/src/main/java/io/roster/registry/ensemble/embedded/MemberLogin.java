@@ -41,10 +41,6 @@ final class MemberLogin extends Configuration {
 			.with("fips-mode", "false");
 	}
 
-	/**
-	 * Returns the accepted logins for {@code QuorumServer}, this member's own login for
-	 * {@code QuorumLearner}, and {@code null} for any other name.
-	 */
 	@Override
 	public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String name) {
 		return switch (name) {
@@ -54,10 +50,6 @@ final class MemberLogin extends Configuration {
 		};
 	}
 
-	/**
-	 * Returns the JAAS options with the passwords that this member accepts: each password
-	 * under its alias, and the first password of each user also under the user's name.
-	 */
 	private Map<String, String> acceptedLogins() {
 		Map<String, String> passwords = new HashMap<>();
 		for (DigestCredentials user : this.users) {
@@ -68,8 +60,7 @@ final class MemberLogin extends Configuration {
 	}
 
 	/**
-	 * Returns the JAAS options with which this member logs in. The alias is used only if
-	 * the user has several passwords, because earlier releases do not accept it.
+	 * The alias is used only if the user has several passwords, because earlier releases do not accept it.
 	 */
 	private Map<String, String> ownLogin() {
 		DigestCredentials own = this.users.get(0);

@@ -15,10 +15,6 @@ class MemberStartFailureAnalyzer extends AbstractFailureAnalyzer<MemberStartExce
 	private static final String ACTION = "Correct what the description names. The data directory is "
 			+ "roster.embedded.data-dir, and the client port is roster.embedded.client-port.";
 
-	/**
-	 * Returns an analysis with the exception's message and the same advice for every
-	 * cause, never {@code null}.
-	 */
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, MemberStartException cause) {
 		return new FailureAnalysis(String.valueOf(cause.getMessage()), ACTION, cause);

@@ -66,10 +66,6 @@ record PermittedNames(List<String> domains) {
 		}
 	}
 
-	/**
-	 * Returns the configured domains and the loopback names as subtrees, normalized,
-	 * sorted and without duplicates.
-	 */
 	private GeneralSubtree[] subtrees() {
 		return Stream.concat(this.domains.stream(), LOOPBACK.stream())
 			.map((domain) -> domain.strip().toLowerCase(Locale.ROOT))
@@ -79,10 +75,6 @@ record PermittedNames(List<String> domains) {
 			.toArray(GeneralSubtree[]::new);
 	}
 
-	/**
-	 * Parses a domain, an IP network or a single IP address for use in a name constraint.
-	 * @throws FailureAnalyzedException if the text is none of these
-	 */
 	private static GeneralName parseDomain(String domain) {
 		if (IPAddress.isValid(domain)) {
 			String prefixLength = IPAddress.isValidIPv4(domain) ? "/32" : "/128";

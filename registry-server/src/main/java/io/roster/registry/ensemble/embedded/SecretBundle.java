@@ -72,19 +72,12 @@ final class SecretBundle implements SslBundleRegistrar {
 				own.getIssuerX500Principal());
 	}
 
-	/**
-	 * Generates a random key pair on the elliptic curve P-256.
-	 */
 	private static KeyPair newKey() throws GeneralSecurityException {
 		KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
 		generator.initialize(new ECGenParameterSpec("secp256r1"));
 		return generator.generateKeyPair();
 	}
 
-	/**
-	 * Creates an SSL bundle from the given stores, with a trust manager that warns about
-	 * servers that use a different secret.
-	 */
 	private static SslBundle createBundle(SslStoreBundle stores) {
 		SslManagerBundle plain = SslManagerBundle.from(stores, SslBundleKey.NONE);
 		SslManagerBundle managers = SslManagerBundle.of(plain.getKeyManagerFactory(),

@@ -13,10 +13,6 @@ import org.springframework.core.env.MapPropertySource;
  */
 class SecretDefaults implements EnvironmentPostProcessor {
 
-	/**
-	 * Sets {@code roster.zookeeper.ssl.bundle} to {@code roster} in a property source
-	 * with the lowest precedence. Does nothing if no secret is set.
-	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (OnSecret.isSet(environment)) {

@@ -161,10 +161,6 @@ final class SecretIssuer {
 					new AuthorityKeyIdentifier(this.keyId.getKeyIdentifier())));
 	}
 
-	/**
-	 * Converts a host name or an IP address into a subject alternative name, and rejects
-	 * anything else.
-	 */
 	private static GeneralName toGeneralName(String host) {
 		if (IPAddress.isValid(host)) {
 			return new GeneralName(GeneralName.iPAddress, host);
@@ -176,10 +172,6 @@ final class SecretIssuer {
 		return new GeneralName(GeneralName.dNSName, host);
 	}
 
-	/**
-	 * Starts a certificate from this issuer that is valid from the year 2000 and never
-	 * expires.
-	 */
 	private X509v3CertificateBuilder newCertificateBuilder(BigInteger serial, X500Name subject,
 			SubjectPublicKeyInfo publicKey) {
 		// Use the root locale, because some locales have different digits or calendars.

@@ -36,10 +36,6 @@ final class SecretMismatchTrustManager extends X509ExtendedTrustManager {
 		this.delegate = (X509ExtendedTrustManager) managers.getTrustManagers()[0];
 	}
 
-	/**
-	 * Logs a warning if the certificate comes from a Roster issuer that this member does
-	 * not trust. The warning is not repeated while the host keeps the same issuer.
-	 */
 	private void warnIfSecretDiffers(X509Certificate[] chain, SSLSession handshake) {
 		X500Principal issuer = chain[0].getIssuerX500Principal();
 		boolean isRosterIssuer = issuer.getName().matches(SecretIssuer.NAME_PREFIX + "\\p{XDigit}+");
@@ -59,9 +55,6 @@ final class SecretMismatchTrustManager extends X509ExtendedTrustManager {
 			.anyMatch((accepted) -> accepted.getSubjectX500Principal().equals(issuer));
 	}
 
-	/**
-	 * Warns if the server uses a different secret, and then delegates the check.
-	 */
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
 			throws CertificateException {
@@ -69,9 +62,6 @@ final class SecretMismatchTrustManager extends X509ExtendedTrustManager {
 		this.delegate.checkServerTrusted(chain, authType, socket);
 	}
 
-	/**
-	 * Warns if the server uses a different secret, and then delegates the check.
-	 */
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
 			throws CertificateException {

@@ -62,9 +62,6 @@ final class SharedSecret {
 		}
 	}
 
-	/**
-	 * Returns the number of distinct differences between adjacent bytes.
-	 */
 	private static long countDistinctDifferences(byte[] bytes) {
 		return IntStream.range(1, bytes.length).map((i) -> (bytes[i] - bytes[i - 1]) & 0xff).distinct().count();
 	}

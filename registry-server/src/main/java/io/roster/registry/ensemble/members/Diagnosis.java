@@ -76,10 +76,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return null;
 	}
 
-	/**
-	 * Returns at most one finding that explains why this server cannot use ZooKeeper: no
-	 * quorum, refused access, an unknown quorum or no connection.
-	 */
 	private List<EnsembleFinding> serverFindings(@Nullable Boolean quorum) {
 		if (Boolean.FALSE.equals(quorum)) {
 			return List.of(FindingType.NO_QUORUM
@@ -98,10 +94,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return List.of();
 	}
 
-	/**
-	 * Returns the finding for the state of the given member, or an empty list if the
-	 * member is serving in the ensemble.
-	 */
 	private List<EnsembleFinding> memberFindings(MemberStatus member, String name, @Nullable Boolean quorum) {
 		Map<String, String> values = Map.of("member", name);
 		return switch (state(member)) {
@@ -129,11 +121,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return this.server.membersLogIn() ? FindingType.MEMBER_CANNOT_LOG_IN : FindingType.MEMBER_CANNOT_JOIN;
 	}
 
-	/**
-	 * Returns the finding that explains why the state of a member is unknown: it closes
-	 * connections, has an untrusted certificate or hides its state. Any other problem is
-	 * reported as the reason why the member is unreachable.
-	 */
 	private static EnsembleFinding explainUnknown(String name, String problem) {
 		return switch (problem) {
 			case MemberStatus.CLOSING -> FindingType.MEMBER_CLOSING.toFinding(Map.of("member", name));
@@ -143,10 +130,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		};
 	}
 
-	/**
-	 * Returns a finding if the given member has reported low disk space, and an empty
-	 * list otherwise.
-	 */
 	private List<EnsembleFinding> diskFindings(MemberStatus member, String name) {
 		MemberReport report = findReport(member);
 		LowDisk disk = (report != null) ? report.lowDisk() : null;
@@ -176,11 +159,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 				null);
 	}
 
-	/**
-	 * Returns whether the member's state is unknown because this server could not reach
-	 * it. A member that closes connections, has an untrusted certificate or hides its
-	 * state counts as reached.
-	 */
 	private boolean isUnreachable(MemberStatus member) {
 		return state(member) == MemberState.UNKNOWN
 				&& !Set.of(MemberStatus.CLOSING, MemberStatus.UNTRUSTED, MemberStatus.COMMANDS_DISABLED)
@@ -202,9 +180,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return (member.id() != null) ? this.reports.get(member.id()) : null;
 	}
 
-	/**
-	 * Returns the highest epoch in the members' responses, or 0 if there is none.
-	 */
 	private long newestEpoch() {
 		return this.status.members()
 			.stream()
@@ -213,9 +188,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			.orElse(0);
 	}
 
-	/**
-	 * Counts the voters that are in one of the given states, ignoring unlisted addresses.
-	 */
 	private long countVoters(Set<MemberState> states) {
 		return this.status.members()
 			.stream()
@@ -231,9 +203,6 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return MemberState.of(member, this.status.members().size());
 	}
 
-	/**
-	 * Returns the smallest number that is more than half of all voters.
-	 */
 	private int majority() {
 		return this.status.voters() / 2 + 1;
 	}

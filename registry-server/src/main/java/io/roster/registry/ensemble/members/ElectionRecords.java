@@ -95,10 +95,6 @@ final class ElectionRecords implements AutoCloseable {
 		this.journal.trim(this.maxElections);
 	}
 
-	/**
-	 * Parses the election in the given znode. Returns an empty result if the data is
-	 * missing or invalid.
-	 */
 	private Optional<ElectionView> parse(Node node) {
 		try {
 			return Optional.ofNullable(node.data())

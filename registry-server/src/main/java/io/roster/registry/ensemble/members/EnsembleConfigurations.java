@@ -96,10 +96,6 @@ class EnsembleConfigurations {
 			.collect(Collectors.toMap((entry) -> entry[0].strip(), (entry) -> entry[1].strip()));
 	}
 
-	/**
-	 * Returns each distinct {@code server.N} line from the config znode and from the
-	 * members, together with the sources that reported it.
-	 */
 	private static List<ConfigurationView.Server> collectServers(EnsembleSettings settings,
 			Map<String, String> configEntries) {
 		MultiValueMap<String, String> sources = MultiValueMap.fromMultiValue(new TreeMap<>());
@@ -115,11 +111,6 @@ class EnsembleConfigurations {
 		return sources.entrySet().stream().map((line) -> parseServer(line.getKey(), line.getValue())).toList();
 	}
 
-	/**
-	 * Parses a {@code server.N} line into its view. If the format is not supported, the
-	 * view has no host, ports or role, and its description states that the format is not
-	 * supported.
-	 */
 	private static ConfigurationView.Server parseServer(String line, List<String> sources) {
 		int equals = line.indexOf('=');
 		int id = Integer.parseInt(line.substring("server.".length(), equals));
@@ -137,11 +128,6 @@ class EnsembleConfigurations {
 		}
 	}
 
-	/**
-	 * Returns a sentence that explains the role and the ports of the given server entry.
-	 * @param client the client address, or {@code null} to refer to the member's own
-	 * {@code zoo.cfg} instead
-	 */
 	private static String describe(ServerEntry entry, @Nullable String client) {
 		String role = entry.observer() ? "follows without a vote" : "votes";
 		String clients = "and its own zoo.cfg says where clients connect";

@@ -181,10 +181,6 @@ public class EnsembleMonitor {
 		return this.members.tls();
 	}
 
-	/**
-	 * Returns the cached survey if it is still fresh. Otherwise queries the members,
-	 * caches the result and publishes any changes.
-	 */
 	private Survey currentSurvey() {
 		this.lock.lock();
 		try {
@@ -203,10 +199,6 @@ public class EnsembleMonitor {
 		}
 	}
 
-	/**
-	 * Returns whether the given survey is recent enough to reuse, and this server's
-	 * connection state is still the same.
-	 */
 	private boolean isFresh(Survey survey) {
 		return System.nanoTime() - survey.endedAt() <= CACHE_TIME.toNanos()
 				&& survey.wasConnected() == this.coordination.sessionId().isPresent();
@@ -232,11 +224,6 @@ public class EnsembleMonitor {
 			.view();
 	}
 
-	/**
-	 * Returns the state of this server's own connection to ZooKeeper. Omits the refusal,
-	 * which explains why ZooKeeper denies access, while this server is disconnected from
-	 * its embedded member, which reports its own reason.
-	 */
 	private Diagnosis.ServerState serverState() {
 		boolean isConnected = this.coordination.sessionId().isPresent();
 		// An embedded member gives its own reason for refusing connections.
@@ -246,21 +233,12 @@ public class EnsembleMonitor {
 		return new Diagnosis.ServerState(isConnected, !this.mirror.stale(), refusal, membersLogIn);
 	}
 
-	/**
-	 * Creates the report on this process's embedded member: its role, its epoch and any
-	 * shortage of disk space.
-	 */
 	private static MemberReport ownReport(MemberConfig config, EnsembleStatus status) {
 		Optional<MemberStatus> member = status.member(config.id());
 		return new MemberReport(member.map(MemberStatus::role).orElse(null),
 				member.map(MemberStatus::epoch).orElse(null), LowDisk.of(config.storage().dataLogDir()));
 	}
 
-	/**
-	 * Records any new election or change of availability, and notifies the listeners if
-	 * the view has changed significantly. Availability is not recorded if the survey
-	 * finds no quorum although this server is connected.
-	 */
 	private void publishChanges(EnsembleStatus status, EnsembleView view) {
 		Optional<ElectionView> election = this.elections.observe(status, Instant.now()).map(ElectionView::of);
 		election.ifPresent(this.records::add);
@@ -281,10 +259,6 @@ public class EnsembleMonitor {
 		}
 	}
 
-	/**
-	 * Passes the event to each listener. A failure is logged and does not affect the
-	 * other listeners.
-	 */
 	private static <T> void notifyListeners(List<Consumer<T>> listeners, T event) {
 		for (Consumer<T> listener : listeners) {
 			try {
@@ -296,11 +270,6 @@ public class EnsembleMonitor {
 		}
 	}
 
-	/**
-	 * Runs a survey unless the cached one is fresh. Then starts to store the embedded
-	 * member's report, unless it is the only member, and the pending elections and
-	 * availability changes.
-	 */
 	private void survey() {
 		EnsembleStatus status = status();
 		if (this.embedded != null && this.embedded.config().servers().size() > 1) {

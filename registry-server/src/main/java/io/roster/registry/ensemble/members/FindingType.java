@@ -102,10 +102,6 @@ enum FindingType {
 				replacePlaceholders(this.action, values), new TreeMap<>(values));
 	}
 
-	/**
-	 * Replaces each placeholder in the text with its value. Placeholders without a value
-	 * are left unchanged.
-	 */
 	private static String replacePlaceholders(String text, Map<String, String> values) {
 		return PLACEHOLDER.matcher(text)
 			.replaceAll((found) -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));

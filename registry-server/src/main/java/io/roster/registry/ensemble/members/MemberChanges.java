@@ -99,11 +99,6 @@ final class MemberChanges {
 		}
 	}
 
-	/**
-	 * Adds an unconfirmed change for each member with a known id, and for the quorum,
-	 * whose availability differs from the last survey. Before its first survey, each
-	 * counts as unavailable. Then remembers the new state.
-	 */
 	private void detectChanges(EnsembleStatus status, Instant now) {
 		Map<Integer, Boolean> answers = new TreeMap<>(this.lastAvailability);
 		answers.put(MemberChange.MAJORITY, status.quorum());
@@ -177,10 +172,6 @@ final class MemberChanges {
 		}
 	}
 
-	/**
-	 * Returns the stored history followed by those observed changes that are new
-	 * transitions, limited to the latest 200 entries.
-	 */
 	private static List<MemberChange> merge(List<MemberChange> stored, List<MemberChange> observed) {
 		List<MemberChange> changes = new ArrayList<>(stored);
 		Map<Integer, MemberChange> last = new HashMap<>();
@@ -208,18 +199,10 @@ final class MemberChanges {
 		return (stopped || resumed) && previous.at().isBefore(change.at());
 	}
 
-	/**
-	 * Returns the mirrored znode that stores the history, or {@code null} if there is
-	 * none.
-	 */
 	private @Nullable Node storedZnode() {
 		return this.mirror.snapshot().node(CHANGES).orElse(null);
 	}
 
-	/**
-	 * Parses the changes in the given znode. Returns an empty list if the znode is
-	 * missing or its data is invalid.
-	 */
 	private List<MemberChange> parse(@Nullable Node node) {
 		byte[] data = (node != null) ? node.data() : null;
 		if (data == null) {

@@ -84,10 +84,6 @@ final class MemberReports {
 		});
 	}
 
-	/**
-	 * Returns the path of a member's report, such as {@code member-1} below the mirror's
-	 * root.
-	 */
 	private String path(int member) {
 		return this.mirror.root() + "/member-" + member;
 	}

@@ -65,10 +65,6 @@ final class MemberSurvey {
 		}
 	}
 
-	/**
-	 * Registers a configured server as a voter or an observer, with its id and display
-	 * address. The embedded member itself is registered under its local address.
-	 */
 	private void addConfigured(ServerEntry server, EmbeddedMember embedded) {
 		MemberAddress name = server.reachableClient(embedded.config().client().port());
 		MemberAddress address = (server.id() == embedded.config().id()) ? embedded.reachableClient() : name;
@@ -108,9 +104,6 @@ final class MemberSurvey {
 		return status;
 	}
 
-	/**
-	 * Queries the given voters and all observers, and remembers the id of each address.
-	 */
 	private EnsembleStatus query(List<MemberAddress> voters) {
 		EnsembleStatus status = EnsembleStatus.of(voters, this.observers, this.ids, TIMEOUT, tls());
 		for (MemberStatus member : status.members()) {

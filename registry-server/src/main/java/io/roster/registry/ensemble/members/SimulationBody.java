@@ -35,11 +35,6 @@ record SimulationBody(
 		return InvalidRequestException.checked("candidates", () -> ElectionRules.decide(voters, checked));
 	}
 
-	/**
-	 * Converts one candidate of the request. Rejects a missing id, epoch or zxid, a
-	 * negative id or epoch, and a malformed zxid, with an error that refers to the given
-	 * field.
-	 */
 	private static Candidate toCandidate(String field, @Nullable Stand input) {
 		if (input == null || input.id() == null || input.epoch() == null || input.zxid() == null) {
 			throw new InvalidRequestException(field, field + " needs an id, an epoch and a zxid.");

@@ -62,8 +62,7 @@ enum ZooKeeperParameter {
 	}
 
 	/**
-	 * Returns the value of this parameter on the given member. Members do not report the
-	 * purge interval, so it is taken from {@code purgeHours}.
+	 * Members do not report the purge interval, so it is taken from {@code purgeHours}.
 	 */
 	private ConfigurationView.Value valueOf(MemberSettings member, @Nullable Integer purgeHours) {
 		String value = (this == PURGE_INTERVAL) ? Objects.toString(purgeHours, null) : member.value(this.key);
@@ -71,11 +70,6 @@ enum ZooKeeperParameter {
 				formatDuration(value, member.value(TICK_TIME.key)));
 	}
 
-	/**
-	 * Formats the given value as a duration, converting ticks with the given tick time.
-	 * Returns {@code null} if this parameter is not a time, a required number is missing,
-	 * or the value is zero hours.
-	 */
 	private @Nullable String formatDuration(@Nullable String value, @Nullable String tickTime) {
 		if (value == null || !value.matches("\\d{1,9}")) {
 			return null;
@@ -89,10 +83,6 @@ enum ZooKeeperParameter {
 		};
 	}
 
-	/**
-	 * Formats a number of ticks as a duration, or returns {@code null} if the tick time
-	 * is unknown.
-	 */
 	private static @Nullable String formatTicks(long ticks, @Nullable String tickTime) {
 		if (tickTime == null || !tickTime.matches("\\d{1,9}")) {
 			return null;

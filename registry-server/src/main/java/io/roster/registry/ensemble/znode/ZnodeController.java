@@ -195,10 +195,6 @@ class ZnodeController {
 		return this.streams.open(new ZnodeStream(this.mirrors, path, wanted.and(visible)));
 	}
 
-	/**
-	 * Returns whether a path within the given subtree is the subtree's root or one of its
-	 * direct children.
-	 */
 	private static boolean isSelfOrChild(String root, String path) {
 		int childSeparatorIndex = root.equals("/") ? 0 : root.length();
 		return path.equals(root) || path.lastIndexOf('/') <= childSeparatorIndex;

@@ -61,9 +61,6 @@ record ZnodeData(@Nullable String data, String encoding) {
 		};
 	}
 
-	/**
-	 * Encodes the given text as UTF-8, rejecting unpaired surrogates.
-	 */
 	private static byte[] encodeUtf8(String text) {
 		if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
 			throw new InvalidRequestException("data", "data contains an unpaired surrogate; send bytes as base64.");
@@ -71,10 +68,6 @@ record ZnodeData(@Nullable String data, String encoding) {
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
 
-	/**
-	 * Decodes Base64 text.
-	 * @throws InvalidRequestException if the text is malformed
-	 */
 	private static byte[] decodeBase64(String text) {
 		try {
 			return Base64.getDecoder().decode(text);

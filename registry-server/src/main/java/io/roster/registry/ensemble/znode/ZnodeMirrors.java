@@ -57,9 +57,6 @@ class ZnodeMirrors {
 		});
 	}
 
-	/**
-	 * Returns the separate session of the mirrors, connecting on first use.
-	 */
 	private Coordination session() {
 		if (this.session == null) {
 			this.session = Coordination.connect(

@@ -83,10 +83,6 @@ class ZnodeReads {
 		runNext();
 	}
 
-	/**
-	 * Takes a permit and runs the oldest queued task on the calling thread. Does nothing
-	 * if there is no permit or no task.
-	 */
 	private void runNext() {
 		Runnable next;
 		synchronized (this.waiting) {

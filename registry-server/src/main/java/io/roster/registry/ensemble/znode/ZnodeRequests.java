@@ -114,10 +114,6 @@ class ZnodeRequests {
 		return commit(Op.delete(path, version), ChangeLogEntry.ofZnode(Action.DELETED, path, author));
 	}
 
-	/**
-	 * Commits the given operation and its change log record in one transaction, and
-	 * completes with the znode of the operation.
-	 */
 	private CompletableFuture<Node> commit(Op operation, ChangeLogEntry change) {
 		return Tasks.withTimeout(Znodes.of(this.coordination)
 			.commit(List.of(operation, this.changes.toOperation(change)))
@@ -169,10 +165,6 @@ class ZnodeRequests {
 		});
 	}
 
-	/**
-	 * Rejects data that does not fit into one ZooKeeper request together with its change
-	 * log record, by throwing the problem {@link Problem#TOO_LARGE_FOR_ZOOKEEPER}.
-	 */
 	private static void checkRequestSize(String path, byte[] data, Author author) {
 		// The change log record repeats the path and adds the author.
 		String texts = path + path + author.by() + author.reason();

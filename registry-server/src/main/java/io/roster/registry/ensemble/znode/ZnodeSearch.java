@@ -69,10 +69,6 @@ class ZnodeSearch {
 		}));
 	}
 
-	/**
-	 * Waits up to two seconds for a permit to search.
-	 * @return whether the permit was acquired
-	 */
 	private boolean acquirePermit() {
 		try {
 			return this.searches.tryAcquire(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
@@ -114,10 +110,6 @@ class ZnodeSearch {
 						complete && this.found.size() <= this.limit));
 		}
 
-		/**
-		 * Returns whether the search has reached its limit of results, characters or
-		 * time.
-		 */
 		private boolean isLimitReached() {
 			return this.found.size() >= this.limit || this.chars > MAX_RESULT_CHARS
 					|| System.nanoTime() - this.deadline > 0;

@@ -23,24 +23,14 @@ final class ZnodeStream implements StreamSource {
 
 	private final ZnodeMirrors mirrors;
 
-	/**
-	 * The path of the watched znode.
-	 */
 	private final String path;
 
-	/**
-	 * A filter for the paths whose changes the client receives.
-	 */
 	private final Predicate<String> pathFilter;
 
 	private volatile @Nullable Mirror mirror;
 
 	private boolean awaitingInitialLoad = true;
 
-	/**
-	 * Acquires the shared mirror of the path and forwards its changes to the consumer.
-	 * @return a callback that unsubscribes and releases the mirror
-	 */
 	@Override
 	public Runnable subscribe(Consumer<StreamEvent> events) {
 		Mirror opened = this.mirrors.acquire(this.path);
@@ -52,11 +42,6 @@ final class ZnodeStream implements StreamSource {
 		};
 	}
 
-	/**
-	 * Emits a stream event for each change that passes the filter, with only the path as
-	 * its data and the mirror's revision as its id. For the initial load of the mirror,
-	 * emits only a heartbeat.
-	 */
 	private void onMirrorEvent(MirrorEvent event, Consumer<StreamEvent> events) {
 		if (event instanceof MirrorEvent.Synced && this.awaitingInitialLoad) {
 			this.awaitingInitialLoad = false;
@@ -73,9 +58,6 @@ final class ZnodeStream implements StreamSource {
 		}
 	}
 
-	/**
-	 * Returns "created", "deleted" or, for any other change, "changed".
-	 */
 	private static String eventName(NodeChange change) {
 		if (change instanceof NodeChange.Created) {
 			return "created";
@@ -86,10 +68,6 @@ final class ZnodeStream implements StreamSource {
 		return "changed";
 	}
 
-	/**
-	 * Returns a heartbeat event with the age of the mirror and whether it is stale.
-	 * Before the subscription, reports a stale mirror of age 0.
-	 */
 	@Override
 	public StreamEvent heartbeat() {
 		Mirror opened = this.mirror;

@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 @RequiredArgsConstructor
 final class ApplicationSummaries {
 
-	/**
-	 * Looks up the registered instances of an application by its name.
-	 */
 	private final Function<String, List<Instance>> instanceLookup;
 
 	private final Map<String, CallReport> reportsByPath = new HashMap<>();
@@ -103,11 +100,6 @@ final class ApplicationSummaries {
 		return this.summaries;
 	}
 
-	/**
-	 * Replaces the previous summary of an application in the indexes of callers and of
-	 * reported trouble. Invalidates the cached names if the application has gained its
-	 * first instance or lost its last.
-	 */
 	private void updateIndexes(@Nullable ApplicationSummary before, ApplicationSummary current) {
 		if (before != null) {
 			before.calls.keySet().forEach((service) -> this.callers.remove(service, before));

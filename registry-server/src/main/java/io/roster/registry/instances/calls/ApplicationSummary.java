@@ -93,9 +93,6 @@ final class ApplicationSummary {
 				|| this.calls.values().stream().anyMatch((sum) -> sum.failed().percent() > 0);
 	}
 
-	/**
-	 * Returns the address as {@code host:port}, with an IPv6 host in brackets.
-	 */
 	private static String formatAddress(Instance instance) {
 		String host = String.valueOf(instance.address());
 		if (host.contains(":")) {

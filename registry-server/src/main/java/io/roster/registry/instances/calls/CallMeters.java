@@ -79,9 +79,6 @@ final class CallMeters {
 		register(this.failingGauge, services, (service) -> this.failureRatios.getOrDefault(service, 0.0));
 	}
 
-	/**
-	 * Replaces the rows of the gauge with one row for each of the given services.
-	 */
 	private static void register(MultiGauge gauge, Set<String> services, Function<String, Number> value) {
 		gauge.register(services.stream()
 			.map((service) -> MultiGauge.Row.of(Tags.of("service", service), () -> value.apply(service)))

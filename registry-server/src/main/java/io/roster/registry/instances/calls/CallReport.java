@@ -42,10 +42,6 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 				report.truncated() || calls.size() < report.calls().size());
 	}
 
-	/**
-	 * Converts the report's entry for one service, turning ages into timestamps based on
-	 * the time when the report was written. An entry with ejections is never idle.
-	 */
 	private static Call toCall(Caller caller, Service service, Instant writtenAt) {
 		Map<Target, ReportedEjection> ejected = new HashMap<>();
 		for (FaultyInstance each : service.ejected()) {
@@ -56,10 +52,6 @@ record CallReport(Caller caller, long created, List<Call> calls, boolean truncat
 				!service.failing().isEmpty(), Map.copyOf(ejected), toFailedRequests(service, writtenAt));
 	}
 
-	/**
-	 * Returns the reported share of failed requests, or {@link FailedRequests#UNKNOWN} if
-	 * the caller is idle or reports no share.
-	 */
 	private static FailedRequests toFailedRequests(Service service, Instant writtenAt) {
 		Failures failed = service.failed();
 		if (service.idle() || failed == null) {

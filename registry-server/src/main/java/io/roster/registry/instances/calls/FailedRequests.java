@@ -18,9 +18,6 @@ record FailedRequests(int instances, int sumOfPercents, ReportedFailure worst) {
 	 */
 	static final FailedRequests UNKNOWN = new FailedRequests(0, 0, new ReportedFailure(0, "", Instant.EPOCH));
 
-	/**
-	 * The value for a caller without failed requests.
-	 */
 	private static final FailedRequests NONE = new FailedRequests(1, 0, UNKNOWN.worst);
 
 	/**

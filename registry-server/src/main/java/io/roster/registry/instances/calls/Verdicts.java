@@ -81,10 +81,6 @@ final class Verdicts {
 		this.ejections.values().removeIf(Set::isEmpty);
 	}
 
-	/**
-	 * Adds a number of instances, which may be negative, to the callers of a service. The
-	 * instances also count as voters, unless the application is in a lane.
-	 */
 	private void addCallers(String application, String service, int instances) {
 		this.callers.merge(service, instances, Integer::sum);
 		int votingInstances = isInLane(application) ? 0 : instances;
@@ -102,9 +98,6 @@ final class Verdicts {
 		return Objects.requireNonNull(this.ejections.get(target));
 	}
 
-	/**
-	 * Returns the number of active callers of the target's service.
-	 */
 	private int countCallers(Target target) {
 		return this.callers.getOrDefault(target.service(), 0);
 	}
@@ -130,11 +123,6 @@ final class Verdicts {
 		return isAlone || targets.stream().anyMatch((target) -> 2 * getVotes(target).size() <= countCallers(target));
 	}
 
-	/**
-	 * Returns an entry for each application and each service that it calls, with the
-	 * worst state first. Calls whose failures reach the threshold are at least
-	 * {@code FAILING}.
-	 */
 	private List<CallView> listCalls() {
 		Comparator<CallView> troubleFirst = Comparator.comparing(CallView::state)
 			.thenComparing(CallView::caller)
@@ -154,9 +142,7 @@ final class Verdicts {
 	}
 
 	/**
-	 * Returns the failing services, worst first, excluding services and callers that are
-	 * in a lane. The threshold applies to each application separately, so that callers of
-	 * working routes do not hide the failures of other callers.
+	 * The threshold applies to each application separately, so that callers of working routes do not hide the failures of other callers.
 	 */
 	private List<FailureView> findFailingServices() {
 		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();
@@ -178,20 +164,12 @@ final class Verdicts {
 		return failed.percent() >= this.threshold;
 	}
 
-	/**
-	 * Combines the failed requests of several applications into one entry for the
-	 * service, with the average percentage, up to 20 sorted application names, and the
-	 * reason and time of the worst report.
-	 */
 	private static FailureView toFailureView(String service, Map<String, FailedRequests> byApplication) {
 		FailedRequests all = byApplication.values().stream().reduce(FailedRequests.UNKNOWN, FailedRequests::plus);
 		List<String> names = byApplication.keySet().stream().sorted().limit(MAX_APPLICATIONS).toList();
 		return new FailureView(service, all.percent(), names, all.worst().reason(), all.worst().since());
 	}
 
-	/**
-	 * Creates the entry for a cut-off caller, with the time of its latest ejection.
-	 */
 	private static CutOffView toCutOffView(CallReport report) {
 		return new CutOffView(report.caller().application(), report.caller().instance(),
 				Collections.max(report.allEjections().values().stream().map(ReportedEjection::since).toList()));
@@ -219,11 +197,6 @@ final class Verdicts {
 		return new CallsView(listCalls(), findFailingServices(), ejected, cutOffCallers, unknown, truncated, stale);
 	}
 
-	/**
-	 * Creates the entry for an ejected instance, with the reason and time of its earliest
-	 * ejection. The instance is sick if it is up, is not in a lane, and has been ejected
-	 * by more than half of the callers outside the lanes.
-	 */
 	private EjectionView toEjectionView(Target target, Predicate<Target> isUp) {
 		ReportedEjection first = Collections.min(getVotes(target), Comparator.comparing(ReportedEjection::since));
 		List<String> names = getVotes(target).stream().map((each) -> each.caller().application()).toList();
@@ -235,10 +208,7 @@ final class Verdicts {
 				sick);
 	}
 
-	/**
-	 * Returns whether the name of an application or service includes a lane. Lanes are
-	 * experiments, which must neither raise nor suppress an alert.
-	 */
+	/** Lanes are experiments, which must neither raise nor suppress an alert. */
 	private static boolean isInLane(String name) {
 		return Lanes.laneOf(name) != null;
 	}

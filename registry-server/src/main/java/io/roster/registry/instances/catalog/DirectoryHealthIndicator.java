@@ -20,10 +20,6 @@ class DirectoryHealthIndicator implements HealthIndicator {
 
 	private final Directory directory;
 
-	/**
-	 * Returns {@code UP} if the directory has been loaded, and {@code OUT_OF_SERVICE}
-	 * otherwise. The details show its staleness, its age and any refusal by ZooKeeper.
-	 */
 	@Override
 	public Health health() {
 		Health.Builder health = this.directory.loaded() ? Health.up() : Health.outOfService();

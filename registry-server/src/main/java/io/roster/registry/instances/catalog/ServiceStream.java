@@ -55,12 +55,6 @@ class ServiceStream implements StreamSource {
 		return this.service != null;
 	}
 
-	/**
-	 * Forwards the events of the directory to the consumer, skipping the initial snapshot
-	 * if the client already has that revision. The stream of all services sends a
-	 * heartbeat after subscribing.
-	 * @return a callback that cancels the subscription
-	 */
 	@Override
 	public Runnable subscribe(Consumer<StreamEvent> events) {
 		AtomicBoolean first = new AtomicBoolean(true);
@@ -109,11 +103,6 @@ class ServiceStream implements StreamSource {
 		return new StreamEvent("heartbeat", null, () -> view);
 	}
 
-	/**
-	 * Converts a directory event to a {@code snapshot} event with the whole list, or to
-	 * an {@code added}, {@code updated} or {@code removed} event with one instance. The
-	 * revision is the event id.
-	 */
 	private StreamEvent toStreamEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Snapshot snapshot) {
 			return new StreamEvent("snapshot", event.revision(), () -> this.views.toView(snapshot.list()));

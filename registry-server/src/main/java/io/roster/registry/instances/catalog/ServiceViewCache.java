@@ -51,10 +51,6 @@ class ServiceViewCache {
 				catalog.services().stream().map(this::toCatalogEntry).toList());
 	}
 
-	/**
-	 * Returns the entry with the service's total number of instances, and the cached
-	 * number of those that are up and not suspect.
-	 */
 	private CatalogView.Entry toCatalogEntry(ServiceCatalog.Entry service) {
 		ServiceList list = this.directory.instances(service.name());
 		return new CatalogView.Entry(service.name(), service.instances(), this.upCounts.get(list).intValue());

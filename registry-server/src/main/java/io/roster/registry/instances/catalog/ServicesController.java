@@ -63,10 +63,8 @@ class ServicesController {
 	}
 
 	/**
-	 * Starts a 200 response with {@code Cache-Control: no-cache} and an ETag for the
-	 * revision. The ETag is weak, because {@code ageMs} differs in each response. Stale
-	 * data adds the suffix {@code -stale}, so that a client notices when an outage begins
-	 * and ends.
+	 * The ETag is weak, because {@code ageMs} differs in each response.
+	 * Stale data adds the suffix {@code -stale}, so that a client notices when an outage begins and ends.
 	 */
 	private static ResponseEntity.BodyBuilder okWithEtag(String revision, boolean stale) {
 		String suffix = stale ? "-stale" : "";
@@ -115,10 +113,6 @@ class ServicesController {
 		}), () -> listInstances(name));
 	}
 
-	/**
-	 * Returns a JSON response with the current instances of a service, an ETag and a
-	 * {@code Content-Length}. Fails with status 503 if the list has not been loaded yet.
-	 */
 	private ResponseEntity<ServiceView> listInstances(String name) {
 		ServiceList list = this.directory.instances(name);
 		Problem.requireLoaded(list.loaded(), this.directory::refusal);
@@ -170,10 +164,6 @@ class ServicesController {
 		});
 	}
 
-	/**
-	 * Parses the {@code wait} parameter as a duration such as {@code 30s}, and rejects
-	 * values outside 0 to 5 minutes.
-	 */
 	private static Duration parseWait(String text) {
 		Duration wait = DurationText.parse("wait", text);
 		if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {

@@ -68,11 +68,6 @@ final class CallThreads implements AutoCloseable {
 		startCalls();
 	}
 
-	/**
-	 * Starts the queued calls of all principals, as far as their shares allow. Retries
-	 * after a second if a thread cannot be created. After {@link #close()}, the rejection
-	 * is only logged.
-	 */
 	private synchronized void startCalls() {
 		try {
 			this.waiting.forEach(this::startCalls);
@@ -87,9 +82,6 @@ final class CallThreads implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Starts queued calls of one principal until its share of the threads is used up.
-	 */
 	private void startCalls(String principal, Queue<Runnable> calls) {
 		while (!calls.isEmpty()
 				&& this.running.getOrDefault(principal, 0) < MAX_RUNNING_PER_FREE_THREAD * this.freeThreads) {
@@ -101,9 +93,6 @@ final class CallThreads implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Runs a call on the current thread and then releases the thread, even on failure.
-	 */
 	private void run(String principal, Runnable call) {
 		try {
 			call.run();
@@ -113,9 +102,6 @@ final class CallThreads implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Counts one of the principal's threads as free again, and starts queued calls.
-	 */
 	private synchronized void releaseThread(String principal) {
 		this.freeThreads++;
 		int remaining = this.running.getOrDefault(principal, 0) - 1;

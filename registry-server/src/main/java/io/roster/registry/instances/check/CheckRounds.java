@@ -46,9 +46,6 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 @Slf4j
 final class CheckRounds implements SmartLifecycle {
 
-	/**
-	 * The duration above which a call counts as slow.
-	 */
 	private static final Duration SLOW_CALL_THRESHOLD = Duration.ofSeconds(1);
 
 	/**
@@ -114,11 +111,6 @@ final class CheckRounds implements SmartLifecycle {
 		this.subscription = this.states.subscribe((id, state) -> runOnTimerThread(() -> updateChecks(id, state)));
 	}
 
-	/**
-	 * Aligns the scheduled checks with the current state of a registration. Updates the
-	 * checks whose probe is unchanged, schedules new checks that have a probe, and
-	 * cancels all others. A {@code null} state cancels all checks of the registration.
-	 */
 	private void updateChecks(String id, Supplier<@Nullable ClientState> stateSupplier) {
 		ClientState state = stateSupplier.get();
 		Map<String, ScheduledCheck> before = this.scheduledChecks.getOrDefault(id, Map.of());
@@ -152,10 +144,6 @@ final class CheckRounds implements SmartLifecycle {
 		}
 	}
 
-	/**
-	 * Runs a task on the timer thread, and logs any failure. After {@link #close()}, the
-	 * task is discarded.
-	 */
 	private void runOnTimerThread(Runnable task) {
 		try {
 			this.timer.execute(() -> {
@@ -189,9 +177,6 @@ final class CheckRounds implements SmartLifecycle {
 		return this.subscription != null;
 	}
 
-	/**
-	 * Unsubscribes from the registrations and cancels all checks, but keeps the threads.
-	 */
 	@Override
 	public void stop() {
 		Subscription ended = this.subscription;
@@ -277,9 +262,6 @@ final class CheckRounds implements SmartLifecycle {
 			this.nextRun = schedule(delayMillis);
 		}
 
-		/**
-		 * Schedules one run of this check after the given delay.
-		 */
 		private ScheduledFuture<?> schedule(long millis) {
 			return CheckRounds.this.timer.schedule(() -> {
 				try {
@@ -433,11 +415,6 @@ final class CheckRounds implements SmartLifecycle {
 			this.nextRun = schedule(Math.max(backoffMillis, pauseMillis));
 		}
 
-		/**
-		 * Marks this check as passing or, if the result is critical, as newly failing in
-		 * the mass failure detection. If the failure is already stored, removes the check
-		 * from the detection instead.
-		 */
 		private void trackMassFailure(boolean critical) {
 			if (!critical) {
 				CheckRounds.this.massFailure.markPassing(this);
@@ -451,8 +428,7 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Stores the result in the registration asynchronously. A failed write is only
-		 * logged, because the next run detects the difference again.
+		 * A failed write is only logged, because the next run detects the difference again.
 		 */
 		private void storeResult(ProbeResult result) {
 			String id = this.check.id();

@@ -76,11 +76,6 @@ public final class CheckingReplicas implements AutoCloseable {
 		this.replicas.subscribe(this::onMirrorEvent);
 	}
 
-	/**
-	 * Handles an event of the replicas' mirror. Forgets the name of a deleted znode of
-	 * this process. Joins again if the session is new, the last attempt failed, or the
-	 * current znode of this replica was deleted.
-	 */
 	private void onMirrorEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Changed changed && changed.change() instanceof NodeChange.Deleted deleted) {
 			String deletedName = deleted.node().name();
@@ -93,9 +88,6 @@ public final class CheckingReplicas implements AutoCloseable {
 		joinIfAbsent();
 	}
 
-	/**
-	 * Joins if this replica is connected and has not yet joined in the current session.
-	 */
 	private void joinIfAbsent() {
 		Znodes znodes = Znodes.inStepWith(this.replicas);
 		long current = znodes.session();
@@ -104,9 +96,6 @@ public final class CheckingReplicas implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Creates the ephemeral znode of this replica asynchronously, with a new random name.
-	 */
 	private void join(Znodes znodes) {
 		String znodeName = UUID.randomUUID().toString();
 		this.currentName = znodeName;
@@ -117,11 +106,6 @@ public final class CheckingReplicas implements AutoCloseable {
 			.thenAccept((reply) -> afterJoin(znodeName, reply));
 	}
 
-	/**
-	 * Handles the result of creating the znode. A failure is retried at the next mirror
-	 * event, and also after five seconds if the ZooKeeper quota is full. Logs a full
-	 * quota once, and logs the recovery from it.
-	 */
 	private void afterJoin(String znodeName, Reply reply) {
 		if (reply.isDone()) {
 			if (this.waitingForQuota.getAndSet(false)) {

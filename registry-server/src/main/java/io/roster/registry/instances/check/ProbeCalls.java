@@ -99,11 +99,6 @@ final class ProbeCalls {
 		}
 	}
 
-	/**
-	 * Runs a probe on a connected socket, after a TLS handshake if the probe is secure. A
-	 * probe without a path passes at that point. Any other probe sends an HTTP request,
-	 * and the response status determines the result.
-	 */
 	private ProbeResult runProbe(Probe probe, Socket plain) throws IOException {
 		Socket socket = plain;
 		if (probe.secure()) {
@@ -130,7 +125,6 @@ final class ProbeCalls {
 		return new ProbeResult(toState(code), probe + ": " + code, false);
 	}
 
-	/** Maps an HTTP status: 2xx is passing, 429 is a warning, and others are critical. */
 	private static State toState(int statusCode) {
 		if (HttpStatus.Series.resolve(statusCode) == HttpStatus.Series.SUCCESSFUL) {
 			return State.PASSING;
@@ -141,11 +135,6 @@ final class ProbeCalls {
 		return State.CRITICAL;
 	}
 
-	/**
-	 * Builds the text of the HTTP/1.1 request, with {@code Connection: close} and the
-	 * probe's headers. Unless they are blank, these override the defaults for
-	 * {@code Host}, {@code User-Agent} and {@code Accept}.
-	 */
 	private static String buildRequest(Probe probe) {
 		StringBuilder request = new StringBuilder(probe.method() + " " + probe.path() + " HTTP/1.1\r\n");
 		request.append("Host: ").append(findHeader(probe, "Host").orElseGet(probe::authority)).append("\r\n");
@@ -160,9 +149,6 @@ final class ProbeCalls {
 		return request.append("\r\n").toString();
 	}
 
-	/**
-	 * Returns the probe's non-blank value for a header, ignoring the case of the name.
-	 */
 	private static Optional<String> findHeader(Probe probe, String name) {
 		return probe.headers()
 			.entrySet()
@@ -172,10 +158,6 @@ final class ProbeCalls {
 			.findFirst();
 	}
 
-	/**
-	 * Reads up to the end of the line or of the stream, and strips trailing whitespace. A
-	 * longer line is cut off after {@link #MAX_LINE_LENGTH} characters.
-	 */
 	private static String readLine(InputStream response) throws IOException {
 		StringBuilder line = new StringBuilder();
 		int next = response.read();

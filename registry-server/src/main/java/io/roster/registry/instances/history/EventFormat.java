@@ -41,10 +41,6 @@ final class EventFormat {
 			.toList();
 	}
 
-	/**
-	 * Returns a copy with the given zxid if the event's own zxid is unknown, and
-	 * otherwise the event itself.
-	 */
 	private static EventRecord withDefaultZxid(EventRecord event, long defaultZxid) {
 		if (event.zxid() == Node.UNKNOWN) {
 			return event.withZxid(defaultZxid);
@@ -74,10 +70,6 @@ final class EventFormat {
 		return bytes.toByteArray();
 	}
 
-	/**
-	 * Decompresses and parses the data of a znode. Returns the fallback if the data is
-	 * missing or malformed, and logs a warning if it is malformed.
-	 */
 	private static <T> T read(Node node, Class<T> type, T fallback) {
 		byte[] data = node.data();
 		if (data == null) {

@@ -63,9 +63,6 @@ final class EventLog {
 		return before == null && contains(eventRecord.key());
 	}
 
-	/**
-	 * Removes the oldest event, and records its zxid as discarded.
-	 */
 	private void evictOldest() {
 		EventRecord first = Objects.requireNonNull(this.ordered.pollFirst());
 		this.byKey.remove(first.key());

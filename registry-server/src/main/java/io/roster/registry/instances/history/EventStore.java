@@ -153,10 +153,6 @@ final class EventStore {
 		}
 	}
 
-	/**
-	 * Records a new batch, removes its events from the pending writes, and passes them to
-	 * the reader. Ignores known batches and other znodes.
-	 */
 	private void loadBatch(Node node, Consumer<EventRecord> reader) {
 		if (!node.name().startsWith(BATCH) || this.batches.containsKey(node.path())) {
 			return;
@@ -185,9 +181,6 @@ final class EventStore {
 		return readEvents(findBatchNodes(snapshot)).mapToLong(EventRecord::zxid).min().orElse(trimmed) - 1;
 	}
 
-	/**
-	 * Returns the zxid that last modified a znode, or 0 if the znode does not exist.
-	 */
 	private static long getModifiedZxid(Snapshot snapshot, String path) {
 		return snapshot.node(path).map(Node::stat).map(Stat::getMzxid).orElse(0L);
 	}
@@ -196,10 +189,6 @@ final class EventStore {
 		return snapshot.children(ROOT).stream().filter((node) -> node.name().startsWith(BATCH));
 	}
 
-	/**
-	 * Returns the events of the given znodes without sorting them, skipping malformed
-	 * data. An event without a zxid gets the czxid of its znode.
-	 */
 	private static Stream<EventRecord> readEvents(Stream<Node> nodes) {
 		return nodes.flatMap((node) -> EventFormat.readEvents(node).stream());
 	}
@@ -272,10 +261,6 @@ final class EventStore {
 		});
 	}
 
-	/**
-	 * Postpones all pending events after a failed transaction. Logs only the first
-	 * failure since the last successful write of events.
-	 */
 	private void postponeAfterFailure(String action, Reply reply) {
 		long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(UNSEEN_MILLIS);
 		this.pending.replaceAll((key, each) -> new Pending(each.eventRecord(), at));
@@ -285,10 +270,6 @@ final class EventStore {
 		}
 	}
 
-	/**
-	 * Returns the paths of the oldest batches whose events are all beyond the retention
-	 * period or the maximum number of events, up to {@link #BATCHES_PER_CLEANUP} batches.
-	 */
 	private List<String> findExpiredBatches() {
 		int total = this.batches.values().stream().mapToInt(Batch::events).sum();
 		Instant oldest = Instant.now().minus(this.properties.retention());
@@ -321,11 +302,6 @@ final class EventStore {
 			.toList();
 	}
 
-	/**
-	 * Replaces small batches, oldest first, with a single batch of up to
-	 * {@link #BATCH_SIZE} events, in one asynchronous transaction. Does nothing unless at
-	 * least {@link #BATCHES_PER_CLEANUP} batches fit.
-	 */
 	private void mergeSmallBatches(Znodes znodes) {
 		List<Node> merged = new ArrayList<>();
 		int size = 0;
@@ -375,10 +351,6 @@ final class EventStore {
 				() -> expiredPaths.forEach(this.batches::remove));
 	}
 
-	/**
-	 * Returns an operation that sets the data of a znode, or creates the znode if it is
-	 * missing.
-	 */
 	private Op createOrUpdateOp(String path, byte[] data) {
 		if (this.mirror.snapshot().node(path).isPresent()) {
 			return Op.setData(path, data, -1);

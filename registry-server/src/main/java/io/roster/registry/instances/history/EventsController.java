@@ -49,10 +49,6 @@ class EventsController {
 		return this.history.findAfter(revision, pageSize, service);
 	}
 
-	/**
-	 * Parses the {@code after} parameter, which defaults to 0. Rejects anything but a
-	 * non-negative number.
-	 */
 	private static long parseRevision(@Nullable String after) {
 		try {
 			long revision = (after != null) ? Long.parseLong(after) : 0;
@@ -67,10 +63,6 @@ class EventsController {
 				"after is the revision of an event, such as 4294967311, and not '" + after + "'.");
 	}
 
-	/**
-	 * Parses the {@code limit} parameter, which defaults to 100. Rejects anything but a
-	 * number from 1 to 1000.
-	 */
 	private static int parseLimit(@Nullable String limit) {
 		if (limit == null) {
 			return DEFAULT_LIMIT;

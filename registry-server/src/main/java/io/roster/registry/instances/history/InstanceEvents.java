@@ -121,11 +121,6 @@ final class InstanceEvents {
 		return observations;
 	}
 
-	/**
-	 * Removes the known instances below the root whose znodes are missing from the
-	 * snapshot or have been recreated, and adds an {@code UNSEEN} departure to the list
-	 * for each.
-	 */
 	private void removeMissing(String root, Snapshot snapshot, Instant now, List<Observation> observations) {
 		List<KnownInstance> gone = this.knownInstances.values()
 			.stream()
@@ -205,10 +200,6 @@ final class InstanceEvents {
 		return recordExists ? Cause.REMOVED : Cause.EXPIRED;
 	}
 
-	/**
-	 * Parses the instance in a znode. Returns {@code null} if the znode has no stat, is
-	 * not an instance, or is a copy from the reserve of another data centre.
-	 */
 	private @Nullable KnownInstance parseInstance(Node node) {
 		Stat stat = node.stat();
 		if (stat == null) {
@@ -230,9 +221,6 @@ final class InstanceEvents {
 				instance.port());
 	}
 
-	/**
-	 * Adds or replaces a known instance, and updates the session counts.
-	 */
 	private void put(KnownInstance instance) {
 		KnownInstance before = this.knownInstances.put(instance.path(), instance);
 		if (before != null) {
@@ -241,25 +229,16 @@ final class InstanceEvents {
 		adjustSessionCount(instance.session(), 1);
 	}
 
-	/**
-	 * Removes a known instance, and returns its {@code UNSEEN} departure without a zxid.
-	 */
 	private Observation removeUnseen(KnownInstance known, Instant now) {
 		remove(known);
 		return new Observation(known.toEventRecord(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), null);
 	}
 
-	/**
-	 * Removes a known instance, and decrements the count of its session.
-	 */
 	private void remove(KnownInstance instance) {
 		this.knownInstances.remove(instance.path());
 		adjustSessionCount(instance.session(), -1);
 	}
 
-	/**
-	 * Adjusts the number of instances of a session, and removes the entry at zero.
-	 */
 	private void adjustSessionCount(long session, int delta) {
 		this.instancesPerSession.merge(session, delta, (old, change) -> {
 			Integer sum = old + change;

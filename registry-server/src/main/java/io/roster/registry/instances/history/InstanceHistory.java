@@ -99,10 +99,6 @@ public final class InstanceHistory implements AutoCloseable {
 		this.thread.repeat(this::tick, TICK);
 	}
 
-	/**
-	 * Starts loading the stored history, marks all instance mirrors as not yet synced,
-	 * and invalidates all earlier subscriptions.
-	 */
 	private void start() {
 		this.unsyncedMirrors.addAll(this.instanceMirrors);
 		this.starts++;
@@ -156,9 +152,6 @@ public final class InstanceHistory implements AutoCloseable {
 				&& mirror.snapshot().revision() < revision);
 	}
 
-	/**
-	 * Returns the instance mirrors and the mirror of the stored history.
-	 */
 	private Stream<Mirror> mirrors() {
 		return Stream.concat(this.instanceMirrors.stream(), Stream.of(this.store.mirror()));
 	}
@@ -186,10 +179,6 @@ public final class InstanceHistory implements AutoCloseable {
 		return () -> this.listeners.remove(subscriber);
 	}
 
-	/**
-	 * Passes the events of a mirror to the listener on the history thread, until the next
-	 * restart. An event that signals a rebuilt ensemble restarts the history instead.
-	 */
 	private void subscribeTo(Mirror mirror, Consumer<MirrorEvent> listener) {
 		int start = this.starts;
 		this.subscriptions.add(mirror.subscribe((event) -> this.thread.execute(() -> {
@@ -205,11 +194,6 @@ public final class InstanceHistory implements AutoCloseable {
 		})));
 	}
 
-	/**
-	 * Handles a mirror event of the stored history by loading its new batches. At each
-	 * snapshot, records up to which zxid events have been deleted. At the first snapshot,
-	 * also restores the known instances and subscribes to the instance mirrors.
-	 */
 	private void onStoreEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			this.events.markDiscarded(EventStore.findLastDeletedZxid(event.snapshot()));
@@ -222,11 +206,6 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Adds an event that any replica has stored to the in-memory log, and notifies the
-	 * listeners if it is new. An event beyond the retention period is only recorded as
-	 * discarded.
-	 */
 	private void addStoredEvent(EventRecord eventRecord) {
 		if (isTooOld(eventRecord)) {
 			this.events.markDiscarded(eventRecord.zxid());
@@ -236,11 +215,6 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Derives history events from an event of an instance mirror, and queues those that
-	 * are neither known nor too old. Marks the history as loaded once every mirror has
-	 * delivered a snapshot.
-	 */
 	private void onInstanceEvent(Mirror mirror, MirrorEvent event) {
 		long now = System.nanoTime();
 		for (Observation observation : this.tracker.apply(mirror.root(), event, Instant.now())) {
@@ -257,9 +231,6 @@ public final class InstanceHistory implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns whether the event is older than the retention period.
-	 */
 	private boolean isTooOld(EventRecord eventRecord) {
 		return eventRecord.at().isBefore(Instant.now().minus(this.retention));
 	}
@@ -284,11 +255,6 @@ public final class InstanceHistory implements AutoCloseable {
 		this.store.tick(this.tracker::getKnownInstances);
 	}
 
-	/**
-	 * Queues an observed event for storage, unless it is already known. The cause of an
-	 * unexplained departure is determined first. A new event with a zxid is also added to
-	 * the log and passed to the listeners immediately.
-	 */
 	private void publish(Observation observation) {
 		EventRecord eventRecord = observation.eventRecord();
 		KnownInstance unexplained = observation.unexplained();
@@ -304,9 +270,6 @@ public final class InstanceHistory implements AutoCloseable {
 		this.store.add(eventRecord);
 	}
 
-	/**
-	 * Passes an event to all listeners, and logs their failures.
-	 */
 	private void notifyListeners(EventRecord eventRecord) {
 		HistoryEvent event = eventRecord.toHistoryEvent();
 		for (Consumer<HistoryEvent> listener : this.listeners) {

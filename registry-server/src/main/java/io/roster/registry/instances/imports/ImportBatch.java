@@ -67,9 +67,6 @@ final class ImportBatch {
 		return accepted.stream().anyMatch((key) -> isWritten(key, desired.get(key)));
 	}
 
-	/**
-	 * Queues a registration, or a removal if the registration is {@code null}.
-	 */
 	private void addChange(RegistrationKey key, @Nullable ClientRegistration registration) {
 		if (registration != null) {
 			this.registrations.put(key, registration);
@@ -79,10 +76,6 @@ final class ImportBatch {
 		}
 	}
 
-	/**
-	 * Returns whether this replica has already registered the instance with the same
-	 * data. Returns {@code false} for a {@code null} registration.
-	 */
 	private boolean isWritten(RegistrationKey key, @Nullable ClientRegistration registration) {
 		return registration != null && this.instances.hasImported(key, registration.data());
 	}

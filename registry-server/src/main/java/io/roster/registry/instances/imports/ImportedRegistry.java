@@ -182,9 +182,6 @@ final class ImportedRegistry implements AutoCloseable {
 		return new RegistrationKey(RemoteRegistry.CLIENT, fields.path(FROM).asString(""), fields.path(ID).asString(""));
 	}
 
-	/**
-	 * Groups the keys by service name, omitting the keys that belong to other imports.
-	 */
 	private Map<String, Set<RegistrationKey>> groupByService(Collection<RegistrationKey> keys) {
 		String prefix = scopeOf("");
 		return keys.stream()
@@ -204,17 +201,10 @@ final class ImportedRegistry implements AutoCloseable {
 		return this.registry.url() + " " + service;
 	}
 
-	/**
-	 * Returns whether this replica is responsible for importing the service.
-	 */
 	private boolean isResponsibleFor(String service) {
 		return this.local.isResponsibleFor().test("import " + scopeOf(service));
 	}
 
-	/**
-	 * Renews the imported instances of the services assigned to this replica, if a sixth
-	 * of the TTL has passed since the last renewal.
-	 */
 	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> registered) {
 		if (System.nanoTime() - this.lastRenewalNanos >= this.ttl.toNanos() / 6) {
 			this.lastRenewalNanos = System.nanoTime();
@@ -366,26 +356,15 @@ final class ImportedRegistry implements AutoCloseable {
 		return reasons.entrySet().stream().map((each) -> new FailingImport(url, each.getKey(), each.getValue()));
 	}
 
-	/**
-	 * Returns the instances of a service in the local directory, including imported ones.
-	 */
 	private Stream<Instance> listInstances(String service) {
 		return this.local.directory().instances(service).instances().stream();
 	}
 
-	/**
-	 * Returns whether the service has a routable instance that is neither suspect nor a
-	 * copy from a reserve.
-	 */
 	private boolean hasUsableLocalInstance(String service) {
 		return listInstances(service).anyMatch((instance) -> instance.routable() && !instance.suspect()
 				&& !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY));
 	}
 
-	/**
-	 * Converts the remote instances of a service into registrations, without writing
-	 * them.
-	 */
 	private Map<RegistrationKey, ClientRegistration> toRegistrations(String service,
 			Map<String, InstanceData> desired) {
 		String scope = scopeOf(service);

@@ -107,10 +107,6 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Records or removes the key of an imported registration. Ignores other
-	 * registrations.
-	 */
 	@Override
 	public void changed(String registrationId, Supplier<@Nullable ClientState> state) {
 		if (RegistrationKey.clientOf(registrationId).equals(RemoteRegistry.CLIENT)) {
@@ -124,10 +120,6 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Marks the registrations as loaded, which is one of the conditions for the imports
-	 * to run.
-	 */
 	@Override
 	public void loaded() {
 		this.loaded = true;
@@ -151,10 +143,6 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		this.thread.repeat(this::publishChanges, Duration.ofSeconds(1));
 	}
 
-	/**
-	 * Deletes the reserves of data centres that are no longer configured, and retries
-	 * later if any remain.
-	 */
 	private void deleteFormerReserves() {
 		if (!this.store.keepOnly(this.centres)) {
 			this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
@@ -182,10 +170,6 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		return () -> this.listeners.remove(listener);
 	}
 
-	/**
-	 * Updates the gauge if the data is loaded, and notifies the listeners if the reserves
-	 * or the failing imports have changed since the last notification.
-	 */
 	private void publishChanges() {
 		boolean isKnown = isLoaded();
 		ReservesView current = reserves();
@@ -198,10 +182,6 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Updates the gauge values, and registers the rows again if the set of services has
-	 * changed.
-	 */
 	private void updateGauge(ReservesView reserves) {
 		Set<String> before = this.reserveUsage.keySet();
 		Map<String, Integer> values = new HashMap<>();
@@ -217,10 +197,6 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Creates a gauge row, tagged with the service, that reports 1 while its reserve is
-	 * in use and 0 otherwise.
-	 */
 	private MultiGauge.Row<?> createGaugeRow(String service) {
 		return MultiGauge.Row.of(Tags.of("service", service), () -> this.reserveUsage.getOrDefault(service, 0));
 	}

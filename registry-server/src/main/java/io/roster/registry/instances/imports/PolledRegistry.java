@@ -44,20 +44,11 @@ final class PolledRegistry implements RemoteRegistry {
 		return this.failing;
 	}
 
-	/**
-	 * Returns the configured service names, without sending a request.
-	 */
 	@Override
 	public Set<String> services() {
 		return Set.copyOf(this.registry.services());
 	}
 
-	/**
-	 * Fetches the instances of a service. On failure, returns {@code null} and records
-	 * the reason until the next success. Logs only the first failure and the recovery. If
-	 * interrupted, restores the interrupt flag and returns {@code null} without recording
-	 * a failure.
-	 */
 	@Override
 	public @Nullable Map<String, InstanceData> instances(String service) {
 		try {
@@ -79,11 +70,6 @@ final class PolledRegistry implements RemoteRegistry {
 		return null;
 	}
 
-	/**
-	 * Requests the instances of a service over HTTP, and returns the importable instances
-	 * by id.
-	 * @throws IOException if the request fails or the status is not 200
-	 */
 	private Map<String, InstanceData> fetchInstances(String service) throws IOException, InterruptedException {
 		String path = "/services/" + URLEncoder.encode(service, StandardCharsets.UTF_8).replace("+", "%20");
 		HttpResponse<byte[]> response = BoundedCall.send(this.http.get(),

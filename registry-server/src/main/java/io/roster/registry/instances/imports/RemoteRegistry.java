@@ -40,9 +40,6 @@ interface RemoteRegistry extends AutoCloseable {
 	 */
 	Map<String, String> failures();
 
-	/**
-	 * Releases the connection to the registry. Does nothing by default.
-	 */
 	@Override
 	default void close() {
 	}

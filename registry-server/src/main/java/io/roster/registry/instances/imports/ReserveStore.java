@@ -65,9 +65,6 @@ final class ReserveStore implements AutoCloseable {
 		return this.mirror.snapshot().loaded();
 	}
 
-	/**
-	 * Returns the reserve znodes of all services and data centres.
-	 */
 	private Stream<Node> nodes() {
 		Snapshot snapshot = this.mirror.snapshot();
 		return snapshot.children(ReserveFormat.ROOT)
@@ -82,9 +79,6 @@ final class ReserveStore implements AutoCloseable {
 		return nodes().filter((node) -> node.name().equals(centre)).map(ReserveStore::serviceOf).toList();
 	}
 
-	/**
-	 * Extracts the service name from the path of a reserve znode.
-	 */
 	private static String serviceOf(Node centre) {
 		return centre.path().substring(ReserveFormat.ROOT.length() + 1, centre.path().lastIndexOf('/'));
 	}
@@ -156,10 +150,6 @@ final class ReserveStore implements AutoCloseable {
 			.thenRun(() -> this.failing.set(false)));
 	}
 
-	/**
-	 * Returns whether the znode has the given data. Empty data requires that there is no
-	 * znode.
-	 */
 	private static boolean isUpToDate(@Nullable Node node, byte[] data) {
 		if (node == null) {
 			return data.length == 0;

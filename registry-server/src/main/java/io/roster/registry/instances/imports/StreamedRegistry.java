@@ -93,10 +93,6 @@ final class StreamedRegistry implements RemoteRegistry {
 		return instances;
 	}
 
-	/**
-	 * Returns the current problem of the stream under the key {@code *}, or an empty map
-	 * if there is none.
-	 */
 	@Override
 	public synchronized Map<String, String> failures() {
 		return (this.problem != null) ? Map.of("*", this.problem) : Map.of();
@@ -110,10 +106,6 @@ final class StreamedRegistry implements RemoteRegistry {
 		return this.staleSince;
 	}
 
-	/**
-	 * Closes a failed connection and marks the lists as stale. Does nothing if the
-	 * connection is no longer the current one.
-	 */
 	private synchronized void fail(RegistrySubscriber failed, String reason) {
 		if (failed.equals(this.connection)) {
 			close();
@@ -121,11 +113,6 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 	}
 
-	/**
-	 * Marks the lists as stale for the given reason, or as current if the reason is
-	 * {@code null}. Lists that are already stale keep their {@link #staleSince()}. Logs
-	 * the beginning and the end of a problem.
-	 */
 	private void setStale(@Nullable String reason) {
 		if (reason != null && this.problem == null) {
 			log.warn("The instances of all services cannot be read from {}, so the last ones stay: {}",
@@ -187,10 +174,6 @@ final class StreamedRegistry implements RemoteRegistry {
 
 		private String eventName = "";
 
-		/**
-		 * Returns the tolerated silence in nanoseconds: three heartbeat intervals of at
-		 * least a second each.
-		 */
 		private static long computeIdleTimeout(long heartbeatMs) {
 			return TimeUnit.MILLISECONDS.toNanos(MAX_MISSED_HEARTBEATS * Math.max(heartbeatMs, 1_000));
 		}
@@ -235,10 +218,6 @@ final class StreamedRegistry implements RemoteRegistry {
 			}
 		}
 
-		/**
-		 * Keeps the subscription for cancellation, and requests all lines without a
-		 * limit.
-		 */
 		@Override
 		public void onSubscribe(Flow.Subscription subscription) {
 			this.subscription = subscription;
@@ -246,9 +225,7 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 
 		/**
-		 * Processes one line of the stream. Any line resets the idle timeout, and data
-		 * that cannot be parsed fails the connection. A data line is handled immediately,
-		 * because Roster writes the data of an event on a single line.
+		 * A data line is handled immediately, because Roster writes the data of an event on a single line.
 		 */
 		@Override
 		public void onNext(String line) {
@@ -295,11 +272,6 @@ final class StreamedRegistry implements RemoteRegistry {
 			}
 		}
 
-		/**
-		 * Applies a snapshot, or an added, updated or removed instance, to the list of a
-		 * service. Leaves out instances that have no address, or that the remote registry
-		 * has itself imported. An empty list is dropped once all snapshots have arrived.
-		 */
 		private void updateInstances(String service, JsonNode data) {
 			Map<String, InstanceData> list = new HashMap<>();
 			if (this.eventName.equals("snapshot")) {

@@ -84,10 +84,6 @@ class LaneController {
 			.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
 	}
 
-	/**
-	 * Returns the instances of each lane, sorted by lane name. Fails with status 503 if
-	 * the directory has not been loaded yet.
-	 */
 	private SortedMap<String, List<InstanceView>> groupInstancesByLane() {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);

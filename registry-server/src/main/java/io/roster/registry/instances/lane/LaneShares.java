@@ -92,11 +92,6 @@ public class LaneShares {
 			.thenCompose((shares) -> this.mirror.caughtUp().thenApply((done) -> shares));
 	}
 
-	/**
-	 * Reads the shares, writes the new share and its change log entry in one transaction,
-	 * and completes with all shares. Retries after a concurrent modification. Rejects the
-	 * same values as {@link #set}.
-	 */
 	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, boolean hasInstances,
 			Author author) {
 		return znodes.read(Shares.PATH).thenApply(Reply::node).thenCompose((node) -> {

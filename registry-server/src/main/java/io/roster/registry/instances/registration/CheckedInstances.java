@@ -70,9 +70,6 @@ public final class CheckedInstances {
 		}
 	}
 
-	/**
-	 * Returns the znode that was created later, according to its czxid.
-	 */
 	private static Node newerOf(Node first, Node second) {
 		return (first.czxid() > second.czxid()) ? first : second;
 	}

@@ -66,11 +66,7 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Assigns the next version to the changed registration, or removes the version of a
-	 * deleted one, and increments the change count. Heartbeats are ignored.
-	 * <p>
-	 * The version is stored first, so that a reader that sees the new count also finds
-	 * the version.
+	 * The version is stored first, so that a reader that sees the new count also finds the version.
 	 */
 	private void recordChange(NodeChange change) {
 		if (RegistrationRecord.isHeartbeat(change)) {
@@ -209,10 +205,6 @@ public final class ClientStates implements AutoCloseable {
 		});
 	}
 
-	/**
-	 * Returns the client state after the change, or {@code null} if the record was
-	 * deleted or has no such state.
-	 */
 	private static @Nullable ClientState stateAfter(NodeChange change) {
 		if (change instanceof NodeChange.Deleted) {
 			return null;
@@ -220,10 +212,6 @@ public final class ClientStates implements AutoCloseable {
 		return state(change.node());
 	}
 
-	/**
-	 * Parses the client state from a record znode. Returns {@code null} if the record is
-	 * unreadable, has no client data, or belongs to an expired instance.
-	 */
 	private static @Nullable ClientState state(Node node) {
 		RegistrationRecord record = RegistrationRecord.read(node.data());
 		if (record == null) {

@@ -73,10 +73,6 @@ final class Heartbeats {
 		});
 	}
 
-	/**
-	 * Converts the outcome of a heartbeat into a supplier of the renewed instance. Throws
-	 * an {@code INSTANCE_GONE} problem if the write did not succeed.
-	 */
 	private Supplier<InstanceWithTtl> toRenewedInstance(String id, WriteResult written) {
 		if (!written.reply().isDone()) {
 			throw StoredRegistration.instanceGone(id);

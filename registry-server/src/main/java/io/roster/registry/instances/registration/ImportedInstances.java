@@ -137,11 +137,6 @@ public final class ImportedInstances {
 		pendingWrites.forEach(Runnable::run);
 	}
 
-	/**
-	 * Logs a failed write and drops the cached registration, so that the next round
-	 * retries. An API problem or oversized data marks the instance as rejected through
-	 * {@link #warnOnce}. Other failures are logged at debug level.
-	 */
 	private void handleFailure(RegistrationKey key, Throwable failure) {
 		this.imported.remove(key);
 		if (failure instanceof ProblemException problem) {

@@ -113,10 +113,8 @@ class InstanceController {
 	}
 
 	/**
-	 * Returns the operation that adds a change log entry, without executing it. The entry
-	 * records the instance with its endpoint and registration, the requested status if
-	 * any, and the author. Changes of the metadata are not recorded. If the root znode of
-	 * the log is missing, also sends a request to create it.
+	 * Returns the operation that adds a change log entry, without executing it.
+	 * If the root znode of the log is missing, also sends a request to create it.
 	 */
 	private Op changeLogOp(Instance instance, InstancePatch body, Author author) {
 		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
@@ -124,14 +122,6 @@ class InstanceController {
 				endpoint, InstanceView.registrationOf(instance), author));
 	}
 
-	/**
-	 * Translates the failure of an edit into the API's exception. A
-	 * {@code NoNodeException} for the instance's own path, or any
-	 * {@link ProblemException}, means that the instance does not exist. Oversized data is
-	 * an invalid request, and an {@link IllegalArgumentException} means that the format
-	 * cannot be edited. Wraps any other failure, including a missing znode at another
-	 * path, in a {@link CompletionException}.
-	 */
 	private static RuntimeException toProblem(Instance instance, Throwable cause) {
 		boolean isInstanceDeleted = cause instanceof KeeperException.NoNodeException missing
 				&& instance.path().equals(missing.getPath());
@@ -189,10 +179,6 @@ class InstanceController {
 			return InvalidRequestException.checked("metadata", () -> new InstanceEdit(parsed, entries));
 		}
 
-		/**
-		 * Returns the requested status, or {@code null} if the patch has none.
-		 * @throws InvalidRequestException if the status is unknown
-		 */
 		private @Nullable InstanceStatus parsedStatus() {
 			if (this.status == null) {
 				return null;

@@ -50,10 +50,6 @@ record Predecessors(List<StoredRegistration> all, List<StoredRegistration> repla
 		return new Predecessors(all, replaced);
 	}
 
-	/**
-	 * Returns whether the registration was made through Roster's own API, has a health
-	 * check, and belongs to the caller.
-	 */
 	private static boolean isCheckedInstanceOf(RegistrationOwner caller, StoredRegistration other) {
 		return RegistrationRecord.isOfOwnApi(String.valueOf(other.recordPath())) && !other.checks().isEmpty()
 				&& caller.owns(Objects.requireNonNull(other.record()));
@@ -76,10 +72,6 @@ record Predecessors(List<StoredRegistration> all, List<StoredRegistration> repla
 		return checks.stream().map(this::withPreviousResult).toList();
 	}
 
-	/**
-	 * Returns the check with the result of the first replaced check that has the same
-	 * probe, or unchanged if there is none.
-	 */
 	private HealthCheck withPreviousResult(HealthCheck check) {
 		for (StoredRegistration predecessor : this.replaced) {
 			for (HealthCheck previous : predecessor.checks()) {

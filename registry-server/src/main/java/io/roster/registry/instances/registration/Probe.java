@@ -93,12 +93,7 @@ public record Probe(String address, int port, boolean secure, @Nullable String p
 		return length;
 	}
 
-	/**
-	 * Returns a human-readable description of the probe. The query is omitted, because it
-	 * can contain a password.
-	 * @return a text such as {@code GET /health at 10.0.0.7:8080} or
-	 * {@code TCP at 10.0.0.7:8080}
-	 */
+	/** The query is omitted, because it can contain a password. */
 	@Override
 	public String toString() {
 		if (this.path == null) {

@@ -53,10 +53,6 @@ record RegistrationBody(
 				Boolean.TRUE.equals(this.secure), InstanceStatus.UP, validatedMetadata());
 	}
 
-	/**
-	 * Returns the address after checking that it is present, and is a host name or an IP
-	 * address.
-	 */
 	private String validatedAddress() {
 		if (this.address == null) {
 			throw new InvalidRequestException("address", "address is missing.");
@@ -71,11 +67,6 @@ record RegistrationBody(
 		}
 	}
 
-	/**
-	 * Returns a validated copy of the metadata, or an empty map if there is none. Rejects
-	 * values that are {@code null} or not valid Unicode, and the key that is reserved for
-	 * the status.
-	 */
 	private Map<String, String> validatedMetadata() {
 		if (this.metadata == null) {
 			return Map.of();
@@ -177,11 +168,6 @@ record RegistrationBody(
 			return new HealthCheck(ID, ID, HealthCheck.State.CRITICAL, "", 0, 0, removal.toMillis(), probe);
 		}
 
-		/**
-		 * Validates that the text is an absolute path of at most 2,000 characters without
-		 * a host, and returns it encoded as ASCII, with its query but without its
-		 * fragment.
-		 */
 		private static String parsePath(String text) {
 			try {
 				if (text.startsWith("/") && !text.startsWith("//") && text.length() <= MAX_PATH_LENGTH) {
@@ -195,18 +181,10 @@ record RegistrationBody(
 					"check.http is a path such as /health, at the address of the instance, and not '" + text + "'.");
 		}
 
-		/**
-		 * Returns the number after validating that it is from 1 to the maximum, or the
-		 * default if the number is {@code null}.
-		 */
 		private static int validatedNumber(String field, @Nullable Integer number, int defaultValue, int max) {
 			return (number != null) ? InvalidRequestException.checked(field, number, max) : defaultValue;
 		}
 
-		/**
-		 * Parses a duration, or the default if the text is {@code null}, validates its
-		 * range, and returns it in milliseconds.
-		 */
 		private static long parseMillis(String field, @Nullable String text, String defaultValue, String min,
 				String max) {
 			Duration given = DurationText.parse(field, Objects.requireNonNullElse(text, defaultValue));

@@ -125,29 +125,16 @@ class RegistrationController {
 				registered.expiresIn().toMillis());
 	}
 
-	/**
-	 * Returns the encoded API path of the instance, for the {@code Location} header.
-	 */
 	private static URI location(InstanceWithTtl registered) {
 		return UriComponentsBuilder.fromPath("/api/v1/services/{name}/instances/{id}")
 			.encode()
 			.build(registered.instance().name(), registered.instance().id());
 	}
 
-	/**
-	 * Returns whether the id has the form of an instance id of the service: the service
-	 * name, followed by a ten-digit number that may be negative.
-	 */
 	private static boolean isInstanceIdOf(String service, String id) {
 		return id.startsWith(service) && id.substring(service.length()).matches("\\d{10}|-\\d{10}");
 	}
 
-	/**
-	 * Returns the given name if it follows the rules of {@link ServiceName}: it must be a
-	 * readable znode name of at most 200 characters that does not end with a minus sign.
-	 * @throws InvalidRequestException for the field {@code name}, with the violated rule
-	 * as a sentence
-	 */
 	private static String requireValidName(String name) {
 		try {
 			return ServiceName.requireValid(name);

@@ -139,35 +139,21 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.subscriptions.add(this.table.subscribe(this));
 	}
 
-	/**
-	 * Passes the change on to the {@link RegistrationRepair}, on the executor.
-	 */
 	@Override
 	public void changed(RowChange change) {
 		this.thread.execute(() -> this.repair.changed(change, this.ticker.getAsLong()));
 	}
 
-	/**
-	 * Lets the {@link RegistrationRepair} examine all registrations, on the executor. The
-	 * given changes are ignored.
-	 */
 	@Override
 	public void synced(List<RowChange> changes) {
 		this.thread.execute(() -> this.repair.scheduleRepairs(this.ticker.getAsLong()));
 	}
 
-	/**
-	 * Replaces the deadlines of the record, on the executor.
-	 */
 	@Override
 	public void recordWritten(Node node, Supplier<@Nullable RegistrationRecord> record) {
 		this.thread.execute(() -> updateDeadlines(node, record.get()));
 	}
 
-	/**
-	 * Cancels the deadlines of the record and discards the cached time of its last write,
-	 * on the executor.
-	 */
 	@Override
 	public void recordDeleted(String recordPath) {
 		this.thread.execute(() -> {
@@ -193,10 +179,6 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		});
 	}
 
-	/**
-	 * Suspends all expiry until the records are loaded again, by running {@link #pause}
-	 * on the executor.
-	 */
 	@Override
 	public void recordsDisconnected() {
 		this.thread.execute(this::pause);
@@ -218,9 +200,6 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.deadlinesByTime.clear();
 	}
 
-	/**
-	 * Schedules the paused deadlines of a record again, with the time that they had left.
-	 */
 	private void resume(String path) {
 		long now = this.ticker.getAsLong();
 		for (Deadline deadline : this.paused.getOrDefault(path, List.of())) {
@@ -276,9 +255,6 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Schedules a deadline, replacing any previous one for the same record and check.
-	 */
 	private void schedule(Deadline deadline) {
 		Deadline before = this.deadlines.computeIfAbsent(deadline.path(), (path) -> new HashMap<>())
 			.put(deadline.check(), deadline);
@@ -288,9 +264,6 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		this.deadlinesByTime.add(deadline);
 	}
 
-	/**
-	 * Cancels all deadlines of a record, and returns them by check id.
-	 */
 	private Map<String, Deadline> cancelDeadlines(String path) {
 		Map<String, Deadline> before = Objects.requireNonNullElse(this.deadlines.remove(path), Map.of());
 		this.deadlinesByTime.removeAll(before.values());
@@ -327,10 +300,6 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Restarts all TTLs, and postpones the removal timers of failed checks by the
-	 * duration of the stall.
-	 */
 	private void extendDeadlinesAfterStall(long now, long stallNanos) {
 		for (Deadline deadline : List.copyOf(this.deadlinesByTime)) {
 			if (deadline.state() == Deadline.FAILED) {
@@ -374,12 +343,6 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 			.thenAccept((reply) -> this.thread.execute(() -> handleExpiryReply(due, found, reply)));
 	}
 
-	/**
-	 * Handles the reply to an expiry. On success, logs the expiry and cancels the
-	 * record's deadlines. On a version conflict, restarts the TTL of a record without
-	 * checks, unless its deadline has been replaced or cancelled in the meantime. Ignores
-	 * a missing znode and a lost reply, and logs a warning for other failures.
-	 */
 	private void handleExpiryReply(Deadline due, StoredRegistration found, Reply reply) {
 		if (reply.isDone()) {
 			String reason = due.check().isEmpty() ? "no heartbeat" : "its check has failed";

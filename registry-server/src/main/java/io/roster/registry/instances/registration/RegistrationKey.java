@@ -63,10 +63,6 @@ public record RegistrationKey(String client, String scope, String id) {
 		return PREFIX + this.client + "-" + sha256(text).substring(0, HASH_LENGTH);
 	}
 
-	/**
-	 * Returns the SHA-256 hash of the UTF-8 encoded text, in lower-case hexadecimal
-	 * digits.
-	 */
 	private static String sha256(String text) {
 		try {
 			return HexFormat.of()
@@ -125,10 +121,6 @@ public record RegistrationKey(String client, String scope, String id) {
 		return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
 	}
 
-	/**
-	 * Returns whether all characters between {@code from} (inclusive) and {@code to}
-	 * (exclusive) are allowed.
-	 */
 	private static boolean consistsOf(String text, int from, int to, IntPredicate allowed) {
 		for (int i = from; i < to; i++) {
 			if (!allowed.test(text.charAt(i))) {

@@ -105,9 +105,6 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		this.subscription = table.subscribe(this);
 	}
 
-	/**
-	 * Releases all reservations, and then applies the changes.
-	 */
 	@Override
 	public synchronized void synced(List<RowChange> changes) {
 		// The mirrors miss a registration that began and ended during an outage.
@@ -149,10 +146,6 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		return longestListBytes() > this.withdrawalThreshold;
 	}
 
-	/**
-	 * Returns the size in bytes of the names of all instances or of all registrations
-	 * over HTTP, whichever is larger.
-	 */
 	private long longestListBytes() {
 		return Math.max(this.table.instanceListBytes(), this.localUsage.names() + this.copyUsage.names());
 	}
@@ -172,17 +165,10 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		return principal == null || usageOf(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100;
 	}
 
-	/**
-	 * Releases the space that is reserved for a write of the given record, if any.
-	 */
 	private void release(String recordPath) {
 		replaceUsage(this.reservations.remove(recordPath), null);
 	}
 
-	/**
-	 * Subtracts the first share from the usage and adds the second. Either may be
-	 * {@code null}.
-	 */
 	private void replaceUsage(@Nullable RegistrationShare before, @Nullable RegistrationShare after) {
 		if (before != null) {
 			addUsage(before, before.size().times(-1));
@@ -192,10 +178,6 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Adds a size, which may be negative, to the usage that the share counts towards:
-	 * that of the reserve copies, or that of the local registrations and the principal.
-	 */
 	private void addUsage(RegistrationShare share, Size size) {
 		if (share.copy()) {
 			this.copyUsage = this.copyUsage.plus(size);
@@ -250,13 +232,6 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 			});
 	}
 
-	/**
-	 * Reserves space for a write, replacing any earlier reservation for the record. First
-	 * checks the principal's limit, and the total limit of either the reserve copies or
-	 * the local registrations. If the write is for a copy or any copies exist, also
-	 * checks the size of the shared name list.
-	 * @throws ProblemException if a limit would be exceeded
-	 */
 	private synchronized void reserve(String recordPath, RegistrationShare reservation) {
 		String principal = reservation.principal();
 		if (principal != null) {
@@ -278,9 +253,6 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		replaceUsage(previous, reservation);
 	}
 
-	/**
-	 * Releases the record's reservation, provided that it still equals the given one.
-	 */
 	private synchronized void releaseIfCurrent(String recordPath, RegistrationShare reservation) {
 		if (reservation.equals(this.reservations.get(recordPath))) {
 			release(recordPath);
@@ -299,20 +271,11 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		return this.admittedSizes.getOrDefault(recordPath, Size.of(found).data()) + ALLOWED_GROWTH;
 	}
 
-	/**
-	 * Throws a {@link ProblemException} if the additional names or data would exceed the
-	 * given percentage of their configured limit.
-	 */
 	private void requireWithinLimit(String subject, Size used, Size growth, int percent) {
 		requireWithinLimit(subject, "names", used.names(), growth.names(), this.properties.maxNames(), percent);
 		requireWithinLimit(subject, "data", used.data(), growth.data(), this.properties.maxData(), percent);
 	}
 
-	/**
-	 * Throws a {@link ProblemException} with status 429 and a retry delay of 30 seconds
-	 * if bytes are added and the total would exceed the given percentage of the maximum.
-	 * The two strings are used in the error message.
-	 */
 	private static void requireWithinLimit(String subject, String resource, long used, long growth, DataSize max,
 			int percent) {
 		long limit = max.toBytes() * percent / 100;
@@ -324,9 +287,6 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Unsubscribes from the table.
-	 */
 	@Override
 	public void close() {
 		this.subscription.close();

@@ -84,11 +84,6 @@ record RegistrationLookup(RegistrationTable table, String path) {
 		return StoredRegistration.of(this.table.layout(), instance, recordPath, record, List.of());
 	}
 
-	/**
-	 * Reads the record that the data of the instance refers to, and combines both into a
-	 * registration. The result has no record if the instance is {@code null} or was not
-	 * registered over HTTP.
-	 */
 	private CompletableFuture<StoredRegistration> joinWithRecord(Znodes znodes, @Nullable Node instance) {
 		String recordPath = (instance != null) ? RegistrationTable.recordPath(instance) : null;
 		return read(znodes, recordPath).thenApply((record) -> StoredRegistration.of(this.table.layout(), instance,

@@ -77,11 +77,6 @@ public record RegistrationOwner(@Nullable String name, @Nullable String type, bo
 		requirePermission(id, record, allowUnowned);
 	}
 
-	/**
-	 * Throws a {@link ProblemException} if the record exists and this caller is neither
-	 * its owner nor an operator.
-	 * @param allowUnowned whether a record without an owner is open to any caller
-	 */
 	private void requirePermission(String id, @Nullable RegistrationRecord record, boolean allowUnowned) {
 		if (record == null || controls(record) || (allowUnowned && record.principal() == null)) {
 			return;

@@ -42,10 +42,6 @@ record RegistrationPlan(Kind kind, List<Op> ops, List<Op> plainDeletes, StoredRe
 		return withOps(this.ops, others);
 	}
 
-	/**
-	 * Returns a copy whose operations are the concatenation of the two lists. The
-	 * {@link #plainDeletes()} are unchanged.
-	 */
 	private RegistrationPlan withOps(List<Op> first, List<Op> second) {
 		List<Op> all = Stream.concat(first.stream(), second.stream()).toList();
 		return new RegistrationPlan(this.kind, all, this.plainDeletes, this.result);

@@ -123,8 +123,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
-	 * Returns a copy with the given values. All copies are created here, so that none of
-	 * them drops a newly added component.
+	 * All copies are created here, so that none of them drops a newly added component.
 	 */
 	private RegistrationRecord copy(long ttlMs, @Nullable String principal, @Nullable String principalType,
 			@Nullable ClientData client, @Nullable FormerInstance former) {

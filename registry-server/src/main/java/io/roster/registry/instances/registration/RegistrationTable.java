@@ -135,11 +135,6 @@ final class RegistrationTable implements AutoCloseable {
 		return () -> this.listeners.remove(listener);
 	}
 
-	/**
-	 * Applies an event of the instance mirror to the rows, the size of the name list and
-	 * the latest zxid, and notifies the listeners. Writes of unchanged data are skipped.
-	 * After a full load, also reassigns the instances to their records.
-	 */
 	private synchronized void onInstanceEvent(MirrorEvent event) {
 		List<RowChange> changes = new ArrayList<>();
 		for (NodeChange change : event.changes()) {
@@ -183,12 +178,6 @@ final class RegistrationTable implements AutoCloseable {
 		return changes;
 	}
 
-	/**
-	 * Returns the zxid that the instance mirror has reached with the event: the revision
-	 * of the snapshot for a full load, the czxid for a creation, and the zxid of a
-	 * deletion if it is higher than {@link #latestZxid}. In all other cases, returns
-	 * {@link #latestZxid}.
-	 */
 	private long latestZxidAfter(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			return event.snapshot().revision();
@@ -204,10 +193,6 @@ final class RegistrationTable implements AutoCloseable {
 		return this.latestZxid;
 	}
 
-	/**
-	 * Adds the name of a created instance to the size of the name list, or subtracts the
-	 * name of a deleted one. Ignores updates and record znodes.
-	 */
 	private void updateInstanceListBytes(NodeChange change) {
 		String path = change.node().path();
 		if (!(change instanceof NodeChange.Updated) && !path.startsWith(RegistrationRecord.ROOT)) {
@@ -217,11 +202,7 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Applies the change of an instance to the row of its record, if any, and returns the
-	 * row changes. Two rows change if the new data of the instance refers to a different
-	 * record.
-	 */
+	/** Two rows change if the new data of the instance refers to a different record. */
 	private List<RowChange> applyInstance(NodeChange change) {
 		List<RowChange> changes = new ArrayList<>();
 		String recordPath = recordPath(change.node());
@@ -237,10 +218,6 @@ final class RegistrationTable implements AutoCloseable {
 		return changes;
 	}
 
-	/**
-	 * Adds the changed instance to the row of the given record or removes it from that
-	 * row, and returns the row change.
-	 */
 	private RowChange applyInstance(NodeChange change, String recordPath, boolean belongsToRecord) {
 		List<String> paths = new ArrayList<>(instancePaths(recordPath));
 		paths.remove(change.node().path());
@@ -250,12 +227,6 @@ final class RegistrationTable implements AutoCloseable {
 		return updateRow(recordPath, paths, join(recordPath, recordNode(recordPath), paths), change);
 	}
 
-	/**
-	 * Applies an event of the record mirror to the rows, and notifies the listeners of
-	 * row changes, record writes and the connection state. A heartbeat changes no row.
-	 * After a full load, the listeners receive all records instead of individual writes
-	 * and deletions.
-	 */
 	private synchronized void onRecordEvent(MirrorEvent event) {
 		List<RowChange> changes = new ArrayList<>();
 		for (NodeChange change : event.changes()) {
@@ -285,9 +256,7 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * Updates a row and the address index, and returns the change. A row without znodes
-	 * is removed. The row is replaced atomically, so that no query misses an instance
-	 * that still exists.
+	 * The row is replaced atomically, so that no query misses an instance that still exists.
 	 */
 	private RowChange updateRow(String recordPath, List<String> instancePaths, StoredRegistration found,
 			@Nullable NodeChange cause) {
@@ -310,10 +279,6 @@ final class RegistrationTable implements AutoCloseable {
 		return new RowChange(recordPath, before, after, cause);
 	}
 
-	/**
-	 * Reports row changes to the listeners: all at once after a full load, and otherwise
-	 * one by one.
-	 */
 	private void publish(MirrorEvent event, List<RowChange> changes) {
 		if (event instanceof MirrorEvent.Synced) {
 			notifyListeners((listener) -> listener.synced(changes));
@@ -323,10 +288,6 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Notifies the listeners that a record was written or deleted. Reuses the already
-	 * parsed record if it matches the changed znode.
-	 */
 	private void publishRecord(NodeChange change, @Nullable StoredRegistration parsed) {
 		Node node = change.node();
 		if (change instanceof NodeChange.Deleted) {
@@ -341,10 +302,6 @@ final class RegistrationTable implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Invokes the callback for each listener. An exception is logged and does not affect
-	 * the other listeners.
-	 */
 	private void notifyListeners(Consumer<RegistrationListener> call) {
 		for (RegistrationListener listener : this.listeners) {
 			try {

@@ -95,21 +95,12 @@ final class RegistrationWriter {
 		});
 	}
 
-	/**
-	 * Returns whether the plan is a heartbeat that can be skipped, because less than a
-	 * third of the TTL has passed since the last write.
-	 */
 	private static boolean isEarlyHeartbeat(RegistrationPlan plan, long nanosSinceWrite) {
 		RegistrationRecord record = plan.result().record();
 		return plan.kind() == Kind.HEARTBEAT && record != null
 				&& nanosSinceWrite < record.ttl().toNanos() / WRITES_PER_TTL;
 	}
 
-	/**
-	 * Reserves space for the growth of the registration in the
-	 * {@link RegistrationLimits}, and commits the plan. Throws without writing if a limit
-	 * would be exceeded. A request without a charged owner bypasses the limits.
-	 */
 	private CompletableFuture<Reply> commitWithinLimits(WriteRequest write, StoredRegistration found,
 			RegistrationPlan plan) {
 		RegistrationOwner chargedOwner = write.chargedOwner();

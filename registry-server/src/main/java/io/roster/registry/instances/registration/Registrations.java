@@ -230,9 +230,6 @@ public final class Registrations {
 		return this.table.caughtUp().thenApply((done) -> found);
 	}
 
-	/**
-	 * Creates a lookup for the record with the given id, without reading anything.
-	 */
 	private RegistrationLookup lookup(String registrationId) {
 		return new RegistrationLookup(this.table, RegistrationRecord.path(registrationId));
 	}
@@ -252,10 +249,6 @@ public final class Registrations {
 		return this.ownApi.register(requested, caller);
 	}
 
-	/**
-	 * Marks the registration for removal by {@link #withdrawUnconfirmed} if the given
-	 * future fails with a timeout or a lost connection.
-	 */
 	private void withdrawIfUnconfirmed(String recordPath, CompletableFuture<?> response) {
 		CompletableFuture<?> unused = response.whenComplete((done, failure) -> {
 			boolean isReplyLost = failure instanceof KeeperException ex

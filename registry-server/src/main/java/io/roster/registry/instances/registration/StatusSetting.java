@@ -62,9 +62,6 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 		return new StatusSetting(parseTime(instance.metadata().get(AT)), by, instance.metadata().get(REASON));
 	}
 
-	/**
-	 * Parses an ISO-8601 instant. Returns {@code null} if the text is missing or invalid.
-	 */
 	private static @Nullable Instant parseTime(@Nullable String text) {
 		try {
 			return (text != null) ? Instant.parse(text) : null;

@@ -68,10 +68,6 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return of(layout, selected, recordPath, recordNode, orphans);
 	}
 
-	/**
-	 * Returns the instance that was created together with the record, or else the newest
-	 * one. Returns {@code null} if there is no record or no instance.
-	 */
 	private static @Nullable Node selectInstance(List<Node> instances, @Nullable Node recordNode) {
 		if (recordNode == null) {
 			return null;
@@ -269,9 +265,6 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return new RegistrationPlan(Kind.HEARTBEAT, ops, this);
 	}
 
-	/**
-	 * Returns a plan without operations.
-	 */
 	private RegistrationPlan emptyPlan() {
 		return new RegistrationPlan(Kind.CHANGE, List.of(), this);
 	}
@@ -388,18 +381,10 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 				InstanceFormat.write(current.name(), String.valueOf(current.registrationId()), registeredAt, data));
 	}
 
-	/**
-	 * Returns a node that has not been written yet, and therefore has no zxid and no
-	 * stat.
-	 */
 	private static Node plannedNode(String path, byte[] data) {
 		return new Node(path, Node.UNKNOWN, null, data);
 	}
 
-	/**
-	 * Returns the operation that writes the instance of the given result, or that only
-	 * checks the version if the instance is unchanged.
-	 */
 	private Op writeInstanceOp(StoredRegistration result) {
 		Node next = Objects.requireNonNull(result.instanceNode);
 		if (next.equals(this.instanceNode)) {
@@ -408,18 +393,10 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return Op.setData(next.path(), requireData(next), version(this.instanceNode));
 	}
 
-	/**
-	 * Returns the operation that writes the record of the given result, provided that the
-	 * record still has the version that was read.
-	 */
 	private Op writeRecordOp(StoredRegistration result) {
 		return Op.setData(String.valueOf(this.recordPath), requireData(result.recordNode), version(this.recordNode));
 	}
 
-	/**
-	 * Returns the data of a node, or throws a {@link NullPointerException} if the node or
-	 * its data is missing.
-	 */
 	private static byte[] requireData(@Nullable Node node) {
 		return Objects.requireNonNull(Objects.requireNonNull(node).data());
 	}
@@ -455,10 +432,6 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return new RegistrationPlan(Kind.DISCARD, deleteOps(StoredRegistration::version), withoutInstances(null));
 	}
 
-	/**
-	 * Returns the state after the removal of all instances, with only the given record
-	 * left, if any.
-	 */
 	private StoredRegistration withoutInstances(@Nullable RegistrationRecord retained) {
 		return with(null, retained, List.of());
 	}
@@ -577,10 +550,6 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return Stream.concat(Stream.ofNullable(this.instanceNode), this.orphans.stream());
 	}
 
-	/**
-	 * Creates the 409 (Conflict) exception for an instance that was not registered over
-	 * HTTP.
-	 */
 	private static ProblemException foreignInstance(String id) {
 		return Problem.FOREIGN_INSTANCE.exception("Instance '" + id + "' was not registered over REST.");
 	}

@@ -86,10 +86,6 @@ public class ChangeLog {
 		return this.journal.follow(onLoaded, (node) -> parse(node).ifPresent(listener));
 	}
 
-	/**
-	 * Parses the record in the given znode. Returns an empty result if the data is
-	 * missing or invalid.
-	 */
 	private Optional<ChangeView> parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();

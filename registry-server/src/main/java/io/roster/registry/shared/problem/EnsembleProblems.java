@@ -54,11 +54,6 @@ class EnsembleProblems {
 		return onRefusal(new KeeperException.OperationTimeoutException(), method);
 	}
 
-	/**
-	 * Creates the error for an unreachable ensemble, which asks the client to retry after
-	 * one second. The message adds that nothing was read for GET and HEAD, and that the
-	 * result of the change is unknown for all other methods.
-	 */
 	private static ProblemException unreachable(String fact, HttpMethod method) {
 		boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
 		String result = reads ? "; nothing was read." : "; whether the change was made is not known.";

@@ -294,11 +294,6 @@ public enum Problem implements ProblemType {
 	@Component
 	static class Catalog implements ProblemCatalog {
 
-		/**
-		 * Returns the generic type for the status 400, 403, 404, 405, 406, 413 or 503.
-		 * Any other server error maps to {@link Problem#INTERNAL_ERROR}, and any
-		 * remaining status to {@link Problem#REFUSED}.
-		 */
 		@Override
 		public ProblemType kindOf(int status) {
 			return switch (status) {

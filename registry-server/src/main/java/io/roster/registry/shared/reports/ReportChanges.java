@@ -58,9 +58,6 @@ public final class ReportChanges {
 		});
 	}
 
-	/**
-	 * Returns a copy of the buffered changes.
-	 */
 	private synchronized Map<String, NodeChange> pending() {
 		return new LinkedHashMap<>(this.latest);
 	}

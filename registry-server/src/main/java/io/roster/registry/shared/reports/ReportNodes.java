@@ -98,9 +98,7 @@ public class ReportNodes {
 	}
 
 	/**
-	 * Creates an empty persistent znode asynchronously and ignores the result. The
-	 * parents are not created in one transaction, because another replica may already
-	 * have created some of them.
+	 * The parents are not created in one transaction, because another replica may already have created some of them.
 	 */
 	private static void create(Znodes znodes, String path, ZnodeGrant grant) {
 		CompletableFuture<Reply> unused = znodes.create(path, new byte[0], grant, CreateMode.PERSISTENT);
