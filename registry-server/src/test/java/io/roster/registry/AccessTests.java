@@ -108,7 +108,7 @@ class AccessTests {
 	}
 
 	@Test
-	void aRegistrationBelongsToWhoeverMadeIt() throws Exception {
+	void onlyTheOwnerOrAnOperatorMayRenewOrDeleteARegistration() throws Exception {
 		HttpResponse<String> created = send("POST", "/api/v1/services/owned/instances", client,
 				"{\"address\":\"127.0.0.1\",\"port\":9001,\"ttl\":\"10m\"}");
 		assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
@@ -306,7 +306,7 @@ class AccessTests {
 	}
 
 	@Test
-	void aChangeNamesItsPrincipalAndViewersSeeNoneOfZnodes() throws Exception {
+	void aChangeNamesItsPrincipalAndZnodeChangesAreHiddenFromViewers() throws Exception {
 		assertThat(
 				send("PUT", "/api/v1/config/named/x", operator, "{\"value\":\"1\",\"reason\":\"a test\"}").statusCode())
 			.isEqualTo(200);
@@ -354,7 +354,7 @@ class AccessTests {
 	}
 
 	@Test
-	void asManyStreamsAndWaitsOfAPrincipalAreOpenAsMayAndNoMore() throws Exception {
+	void streamsAndLongPollsAreLimitedForEachPrincipal() throws Exception {
 		List<EventReader> readers = new ArrayList<>();
 		ApiClient api = new ApiClient(this.port);
 		String[] greedy = { "Authorization", "Bearer " + stranger.value() };
@@ -379,7 +379,7 @@ class AccessTests {
 	/** A client may give up long before its wait is over, and ask again. */
 	@ParameterizedTest
 	@CsvSource({ "/api/v1/services/left, revision, ETag", "/v1/health/service/left, index, X-Consul-Index" })
-	void aWaitWhoseClientHasClosedItsConnectionIsOpenNoMore(String path, String parameter, String header)
+	void aLongPollStopsCountingWhenItsClientDisconnects(String path, String parameter, String header)
 			throws Exception {
 		ApiClient api = new ApiClient(this.port);
 		String token = issuer.token(parameter, "viewer");
@@ -406,14 +406,14 @@ class AccessTests {
 	}
 
 	@Test
-	void halfRequestsHaveABound() {
+	void theConnectorLimitsConcurrentRequests() {
 		assertThat(((WebServerApplicationContext) this.context).getWebServer()).isInstanceOfSatisfying(
 				TomcatWebServer.class,
 				(server) -> assertThat(server.getTomcat().getConnector().getProperty("maxRequests")).isEqualTo(1_400));
 	}
 
 	@Test
-	void aBodyHasABound() throws Exception {
+	void anOversizedBodyIsRejected() throws Exception {
 		HttpResponse<String> response = send("POST", "/api/v1/services/x/instances", client,
 				"x".repeat(2 * 1024 * 1024 + 1));
 		Problems.assertProblem(response, 413, "body-too-large");

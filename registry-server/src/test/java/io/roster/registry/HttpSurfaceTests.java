@@ -37,26 +37,26 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/api/v1/nothing", "/nothing", "/error" })
-	void aPathThatIsNotThereIsAProblem(String path) throws Exception {
+	void anUnknownPathReturnsProblemDetails(String path) throws Exception {
 		Problems.assertProblem(this.api.get(path), 404, "not-found");
 	}
 
 	@Test
-	void aMethodThatIsNotThereIsAProblemThatNamesTheOthers() throws Exception {
+	void anUnsupportedMethodReturnsProblemDetailsAndTheAllowedMethods() throws Exception {
 		HttpResponse<String> response = this.api.send("PUT", "/api/v1/services");
 		Problems.assertProblem(response, 405, "method-not-allowed");
 		assertThat(response.headers().firstValue("allow")).hasValue("GET");
 	}
 
 	@Test
-	void aFormThatIsNotThereIsAProblem() throws Exception {
+	void anUnacceptableMediaTypeReturnsProblemDetails() throws Exception {
 		Problems.assertProblem(this.api.get("/api/v1/services", "Accept", "image/png"), 406, "not-acceptable");
 		Problems.assertProblem(this.api.get("/api/v1/services/x/stream", "Accept", "application/json"), 406,
 				"not-acceptable");
 	}
 
 	@Test
-	void whatTheWebServerRefusesIsAProblemToo() throws Exception {
+	void aRequestThatTheWebServerRejectsReturnsProblemDetails() throws Exception {
 		Problems.assertProblem(this.api.get("/api/v1/services/a%2Fb"), 400, "invalid-request");
 		try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
 			socket.setSoTimeout(30_000);
@@ -105,12 +105,12 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void clientsOfAllReleasesFindWhatTheyKnow() throws Exception {
+	void theApiStaysCompatibleWithAllReleases() throws Exception {
 		ReleasedLines.verify("registry-server.txt", OpenApiLines.of(this.api.get("/v3/api-docs").body()));
 	}
 
 	@Test
-	void saysHowItDoes(@Autowired HealthEndpointGroups groups) throws Exception {
+	void actuatorExposesHealthInfoAndMetricsButNotTheEnvironment(@Autowired HealthEndpointGroups groups) throws Exception {
 		assertThat(this.api.json("/actuator/health").get("status").asString()).isEqualTo("UP");
 		assertThat(this.api.json("/actuator/health/liveness").get("status").asString()).isEqualTo("UP");
 		assertThat(Objects.requireNonNull(groups.get("liveness")).isMember("eventThread")).isTrue();
@@ -184,7 +184,7 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 					"{\"members\":3,\"candidates\":[{\"id\":1,\"epoch\":1,\"zxid\":\"x\"}]} | candidates[0].zxid",
 					"{\"members\":3,\"candidates\":[{\"id\":1,\"epoch\":1,\"zxid\":8}]} | candidates.[].zxid",
 					"{\"members\":\"three\"} | members" })
-	void anElectionThatCannotBeNamesItsField(String body, String field) throws Exception {
+	void anInvalidElectionSimulationIsRejectedWithItsField(String body, String field) throws Exception {
 		HttpResponse<String> refused = simulate(body);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo(field);

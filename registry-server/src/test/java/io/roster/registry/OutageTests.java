@@ -67,7 +67,7 @@ class OutageTests {
 	}
 
 	@Test
-	void nothingIsSaidOfWhatHasNeverBeenRead() throws Exception {
+	void queriesFailUntilTheDirectoryIsLoaded() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			ensemble.stop(1);
 			try (ConfigurableApplicationContext app = start(ensemble)) {
@@ -95,7 +95,7 @@ class OutageTests {
 	}
 
 	@Test
-	void theConsoleLearnsWhatStandsWhenItHasBeenRead() throws Exception {
+	void anOpenConsoleStreamReceivesTheStoredDataOnceZooKeeperStarts() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			try (Nodes nodes = new Nodes(ensemble.connectString())) {
 				nodes.write("/roster/changes/change-0000000000", CHANGE);
@@ -140,7 +140,7 @@ class OutageTests {
 	}
 
 	@Test
-	void aStopEndsWhatIsOpen() throws Exception {
+	void shutdownEndsOpenStreamsAndLongPolls() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1); ConfigurableApplicationContext app = start(ensemble)) {
 			ApiClient api = client(app);
 			String revision = api.json("/api/v1/services/any").get("revision").asString();

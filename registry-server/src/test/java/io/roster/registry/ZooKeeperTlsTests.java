@@ -22,7 +22,7 @@ class ZooKeeperTlsTests {
 
 	/** Without TLS, because only the libraries are in question. */
 	@Test
-	void theClientThatKnowsTlsConnects() throws Exception {
+	void theNettyClientThatTlsRequiresConnects() throws Exception {
 		ZKClientConfig config = new ZKClientConfig();
 		config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
 		CountDownLatch connected = new CountDownLatch(1);

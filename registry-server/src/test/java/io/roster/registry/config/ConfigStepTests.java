@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConfigStepTests extends AbstractServerTests {
 
 	@Test
-	void aWriteRemovesTheTwinInFolders() throws Exception {
+	void aWriteRemovesTheNestedDuplicateOfAProperty() throws Exception {
 		this.nodes.write("/config/twins/pay/limit", "200");
 		this.nodes.write("/config/twins/pay.limit", "100");
 		assertThat(values("twins")).containsExactly("pay.limit=100");
@@ -35,7 +35,7 @@ class ConfigStepTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aDeletionRemovesAllTwinsAndTheirEmptyFoldersButNotTheApplication() throws Exception {
+	void aDeletionRemovesAllDuplicatesAndTheirEmptyParentsButNotTheApplication() throws Exception {
 		for (String path : List.of("logging/level/probe", "logging.level/probe", "logging.level.probe")) {
 			this.nodes.write("/config/folders/" + path, "DEBUG");
 		}
@@ -112,7 +112,7 @@ class ConfigStepTests extends AbstractServerTests {
 	@ValueSource(strings = { "", "null", "{'key':'a'}", "{'value':'1'}", "{'key':'a','value':'1','delete':true}",
 			"{'key':'a','value':'1'},{'key':'a','value':'2'}", "{'key':'a/b','value':'1'}",
 			"{'key':'a','value':'1','version':'x'}", "{'key':'a','value':'1','profile':'a/b'}" })
-	void aStepThatCannotBeIsRejected(String changes) throws Exception {
+	void anInvalidStepIsRejected(String changes) throws Exception {
 		Problems.assertProblem(step("invalid", changes), 400, "invalid-request");
 	}
 

@@ -125,7 +125,7 @@ class ConfigTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whatOthersHaveWrittenIsShownAndKeptInTheVersions() throws Exception {
+	void aValueWrittenByAnotherProgramIsShownAndKeptInTheVersions() throws Exception {
 		this.nodes.write("/config/foreign/ride/price", "1.00");
 		Stat stat = new Stat();
 		this.nodes.read("/config/foreign/ride/price", stat);
@@ -149,7 +149,7 @@ class ConfigTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whatHasPropertiesBelowItStaysWhenItsValueIsTakenAway() throws Exception {
+	void deletingAPropertyKeepsThePropertiesBelowIt() throws Exception {
 		this.nodes.write("/config/nested/a", "1");
 		this.nodes.write("/config/nested/a/b", "2");
 		assertThat(this.api.json("/api/v1/config/nested").get("properties").propertyNames()).containsExactly("a",
@@ -161,7 +161,7 @@ class ConfigTests extends AbstractServerTests {
 	}
 
 	@Test
-	void ofSeveralWhoDecideOnOneVersionOneWins() throws Exception {
+	void onlyOneOfSeveralConcurrentWritesOnTheSameVersionSucceeds() throws Exception {
 		String version = version(put("race", "x", "0"));
 		int writers = 4;
 		CyclicBarrier start = new CyclicBarrier(writers);
@@ -188,7 +188,7 @@ class ConfigTests extends AbstractServerTests {
 	}
 
 	@Test
-	void changesAreToldInTheProcess() throws Exception {
+	void aChangeNotifiesTheListeners() throws Exception {
 		Queue<String> told = new ConcurrentLinkedQueue<>();
 		try (var subscription = this.tree.onChange(told::add)) {
 			put("told", "x", "1");
@@ -208,7 +208,7 @@ class ConfigTests extends AbstractServerTests {
 	@CsvSource(delimiter = '|',
 			value = { "a%20b | x | application", ".. | x | application", "-a | x | application", "a | x..y | key",
 					"a | .x | key", "a | x%20y | key", "a | %F0%9F%9A%B2 | key", "%F0%9F%9A%B2 | x | application" })
-	void namesThatCannotBeAreRefused(String application, String key, String field) throws Exception {
+	void invalidApplicationAndPropertyNamesAreRefused(String application, String key, String field) throws Exception {
 		HttpResponse<String> refused = put(application, key, "1");
 		// The web server itself refuses to walk up.
 		if (!application.equals("..")) {
@@ -225,14 +225,14 @@ class ConfigTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "{}", "{\"value\":2.75}", "{\"value\":\"1\",\"more\":1}", "{\"value\":null}", "[]" })
-	void aBodyThatIsNoValueIsRefused(String body) throws Exception {
+	void anInvalidBodyIsRefused(String body) throws Exception {
 		HttpResponse<String> refused = this.api.send("PUT", "/api/v1/config/bodies/x", body);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(this.api.json("/api/v1/config/bodies").get("properties")).isEmpty();
 	}
 
 	@Test
-	void aValueThatIsTooLargeAndAConditionThatCannotBeAreRefused() throws Exception {
+	void anOversizedValueAndAnInvalidPreconditionAreRefused() throws Exception {
 		HttpResponse<String> large = put("bodies", "x", "x".repeat(64 * 1024 + 1));
 		Problems.assertProblem(large, 400, "invalid-request");
 		assertThat(ApiClient.json(large).get("field").asString()).isEqualTo("value");

@@ -17,7 +17,7 @@ class ActivityFoldTests {
 	private static final Instant START = Instant.parse("2026-11-23T03:00:00Z");
 
 	@Test
-	void repeatsAreOneLineWithTheirPlaces() {
+	void repeatedEventsAreFoldedIntoOneLineWithTheirAddresses() {
 		List<ActivityEvent> events = new ArrayList<>();
 		for (int minute = 0; minute < 11; minute++) {
 			events.add(left("127.0.0.1:9793", minute));
@@ -60,7 +60,7 @@ class ActivityFoldTests {
 	}
 
 	@Test
-	void theLastHourIsThereWhole() {
+	void allLinesOfTheLastHourAreKept() {
 		assertThat(ActivityFold.fold(thousandServices(Duration.ofSeconds(1)))).hasSize(1_000);
 	}
 
@@ -72,7 +72,7 @@ class ActivityFoldTests {
 	}
 
 	@Test
-	void aReaderIsToldWhatHasChanged() {
+	void aDeltaListsChangedAndRemovedLines() {
 		List<Activity> before = ActivityFold.fold(List.of(left("a:1", 0), written("ann", null, "1", 0)));
 		List<Activity> now = ActivityFold.fold(List.of(left("a:1", 0), left("a:1", 1)));
 		ActivityDelta news = ActivityDelta.between(before, now);

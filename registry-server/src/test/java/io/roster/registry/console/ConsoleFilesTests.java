@@ -67,7 +67,7 @@ class ConsoleFilesTests {
 	}
 
 	@Test
-	void everyMessageThatIsSaidIsThere() {
+	void everyMessageInUseIsDefined() {
 		Set<String> defined = sources().stream().flatMap((source) -> all(DEFINED, source)).collect(Collectors.toSet());
 		assertThat(sources().stream().flatMap((source) -> all(SAID, source))).isNotEmpty().isSubsetOf(defined);
 	}

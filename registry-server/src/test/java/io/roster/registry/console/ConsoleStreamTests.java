@@ -16,7 +16,7 @@ import static org.awaitility.Awaitility.await;
 class ConsoleStreamTests extends AbstractRegistryTests {
 
 	@Test
-	void beginsWithAllThatIsRegisteredAndTellsWhatComesAndGoes() throws Exception {
+	void sendsExistingInstancesAndThenAdditionsAndRemovals() throws Exception {
 		String first = this.nodes.add("console", 9001);
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			// At once, or as an instance that was added where the mirror had not seen it
@@ -35,7 +35,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void tellsOfTheEnsembleItsElectionsAndHowNewAllIs() throws Exception {
+	void sendsTheEnsembleItsElectionsAndTheStaleness() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			awaitTold(reader, "ensemble", (data) -> data.get("members").size() == 1);
 			awaitTold(reader, "elections", (data) -> data.get("elections").isArray());
@@ -44,7 +44,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void tellsWhatHappenedAndFoldsWhatIsAlike() throws Exception {
+	void sendsTheActivityAndFoldsSimilarEvents() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			for (int i = 0; i < 2; i++) {
 				String id = this.nodes.add("comes-and-goes", 9001);
@@ -64,7 +64,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void tellsWhoseConfigurationHasChanged() throws Exception {
+	void aConfigEventNamesTheChangedApplication() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			awaitTold(reader, "services", (data) -> true);
 			this.nodes.write("/config/console/colour", "green");
@@ -87,7 +87,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void isAPageThatTheBrowserKeepsAndAsksForAgain() throws Exception {
+	void theConsoleIsServedWithNoCacheAndAContentSecurityPolicy() throws Exception {
 		HttpResponse<String> page = this.api.get("/");
 		assertThat(page.body()).contains("assets/app.js");
 		assertThat(page.headers().firstValue("cache-control")).hasValue("no-cache");

@@ -35,7 +35,7 @@ class SettingsReviewTests {
 			server.ssl.bundle=a JWT.issuer-uri=https://login.invalid JWT.audiences[0]=roster | ''
 			server.ssl.bundle=a roster.access.session.key=0123456789abcdef0123456789abcdef | ''
 			""")
-	void httpWithCredentials(String properties, String expected) {
+	void httpFindingsWithCredentialsDependOnTheSettings(String properties, String expected) {
 		Binder settings = settings(properties.replace("JWT", "spring.security.oauth2.resourceserver.jwt"));
 		HttpReview review = new HttpReview(false, settings.bindOrCreate("server", ServerProperties.class), settings);
 		assertThat(text(review.findings())).isEqualTo(expected);

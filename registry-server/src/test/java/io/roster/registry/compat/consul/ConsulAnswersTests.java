@@ -29,7 +29,7 @@ class ConsulAnswersTests {
 	private final AtomicInteger made = new AtomicInteger();
 
 	@Test
-	void allWhoAskAfterAChangeShareOneAnswer() {
+	void concurrentQueriesShareOneCachedResult() {
 		ExecutorService clients = Executors.newFixedThreadPool(50);
 		try {
 			List<CompletableFuture<String>> asked = Stream
@@ -45,7 +45,7 @@ class ConsulAnswersTests {
 	}
 
 	@Test
-	void whoWantsOnlySomeEntriesSharesThem() {
+	void filteredQueriesShareTheCachedResult() {
 		assertThat(ask("bikes", 7)).isEqualTo("[1]");
 		assertThat(ask("bikes", 7, (number) -> number > 1)).isEqualTo("[]");
 		assertThat(ask("bikes", 7, (number) -> number == 1)).isEqualTo("[1]");
@@ -63,7 +63,7 @@ class ConsulAnswersTests {
 	}
 
 	@Test
-	void anotherQuestionAndANewerIndexHaveAnotherAnswer() {
+	void anotherServiceOrANewerIndexGetsANewResult() {
 		assertThat(ask("bikes", 7)).isEqualTo("[1]");
 		assertThat(ask("rides", 7)).isEqualTo("[2]");
 		assertThat(ask("bikes", 8)).isEqualTo("[3]");

@@ -164,7 +164,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
-	void whatConsulRejectsIsLeftOut() throws Exception {
+	void exportedMetadataAndWeightsStayWithinConsulsLimits() throws Exception {
 		add("pe-dotted", """
 				"management.port":"9002","consul-x":"1","zone":"a","text":"%s","weight":"0\""""
 			.formatted("x".repeat(513)));
@@ -183,7 +183,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
-	void theAgentHearsOfInstancesWhileZooKeeperIsAway() throws Exception {
+	void heartbeatsToTheAgentContinueDuringAZooKeeperOutage() throws Exception {
 		add("pe-kept", "");
 		assertThat(awaitAccepted("pe-kept")).isNotNull();
 		this.ensemble.stop(1);
@@ -199,7 +199,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
-	void onlyServicesThatCameFromHereLeaveTheAgent() {
+	void onlyServicesThatRosterExportedAreDeregisteredFromTheAgent() {
 		this.accepted.put("roster-planning-8080", ApiClient.parse("{\"Name\":\"pe-planning\",\"Meta\":{}}"));
 		this.accepted.put("roster-left",
 				ApiClient.parse("{\"Name\":\"pe-left\",\"Meta\":{\"registered-by\":\"roster\"}}"));
@@ -208,7 +208,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
-	void anAgentThatHidesItsInstancesIsNotToldMoreOften() {
+	void anAgentThatHidesItsInstancesIsNotResynchronizedInEveryRound() {
 		this.instances = "";
 		try {
 			int before = this.rounds.get();
@@ -243,7 +243,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
-	void aHeartbeatIsForTheServiceOfItsClient() throws Exception {
+	void aHeartbeatForASharedCheckIdAppliesToTheCallersInstance() throws Exception {
 		for (String client : List.of("10.0.1.1", "10.0.1.2")) {
 			assertThat(put(client, "/v1/agent/service/register", """
 					{"ID":"%s","Name":"pe-alive","Address":"%s","Port":9001,"Check":{"CheckID":"alive","TTL":"10m"}}"""

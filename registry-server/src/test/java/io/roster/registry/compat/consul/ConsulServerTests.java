@@ -188,7 +188,7 @@ class ConsulServerTests {
 	}
 
 	@Test
-	void whatLeavesWhileNoReplicaRunsLeavesTheOtherSide() throws Exception {
+	void instancesRemovedWhileNoReplicaRunsAreRemovedFromTheOtherRegistry() throws Exception {
 		String left = this.nodes.add("cs-left-here", 9001);
 		register("{\"Name\":\"cs-left-there\",\"Port\":9001}");
 		awaitInConsul("cs-left-here", 1);

@@ -143,7 +143,7 @@ class ConsulTests extends AbstractServerTests {
 	@ValueSource(
 			strings = { "\"Check\":{}", "\"Check\":{\"TTL\":\"\",\"HTTP\":\"\",\"Header\":{},\"TLSSkipVerify\":false}",
 					"\"Connect\":{\"Native\":false,\"SidecarService\":null}" })
-	void whatIsEmptyIsNotThere(String field) throws Exception {
+	void emptyFieldsOfARegistrationAreIgnored(String field) throws Exception {
 		register("{\"ID\":\"co-empty\",\"Name\":\"co-empty\",\"Port\":9001," + field + "}");
 		await().atMost(BOUND).until(() -> health("co-empty", "?passing=1").size() == 1);
 		assertThat(health("co-empty", "").get(0).get("Checks")).isEmpty();
@@ -151,7 +151,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@Test
-	void instancesThatCameByAnotherWayAreSeen() throws Exception {
+	void instancesRegisteredByOtherProtocolsAreListed() throws Exception {
 		String id = this.nodes.add("co-other", 9001);
 		String body = "{\"address\":\"::1\",\"port\":9002,\"secure\":true,\"metadata\":{\"tags\":\"v2, green\"}}";
 		assertThat(this.api.send("POST", "/api/v1/services/co-other/instances", body).statusCode()).isEqualTo(201);
@@ -220,7 +220,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aQuestionWaitsForTheNextChangeOfItsService() throws Exception {
+	void aBlockingQueryWaitsForTheNextChangeOfItsService() throws Exception {
 		HttpResponse<String> first = this.api.get("/v1/health/service/co-watched");
 		long index = index(first);
 		assertThat(index).isPositive();
@@ -261,7 +261,7 @@ class ConsulTests extends AbstractServerTests {
 			"GET, /v1/health/service/x?wait=soon, 400", "GET, /v1/health/service/x?index=1&wait=60, 400",
 			"GET, /v1/health/state/good, 400", "GET, /v1/agent/service/nobody, 404",
 			"PUT, /v1/agent/check/update/x, 400" })
-	void whatIsNotOfferedHasAClearAnswer(String method, String path, int status) throws Exception {
+	void anUnsupportedRequestGetsAnErrorStatusAndAMessage(String method, String path, int status) throws Exception {
 		HttpResponse<String> answer = this.api.send(method, path);
 		assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
 		assertThat(answer.body()).isNotBlank();
@@ -278,7 +278,7 @@ class ConsulTests extends AbstractServerTests {
 			"{\"Name\":\"x\",\"Check\":{\"HTTP\":\"file:///etc/passwd\",\"Interval\":\"10s\"}}",
 			"{\"Name\":\"x\",\"Check\":{\"HTTP\":\"http://x/\",\"Method\":\"DELETE\",\"Interval\":\"10s\"}}",
 			"{\"Name\":\"x\",\"Check\":{\"HTTP\":\"http://x/\",\"Header\":{\"A\":[\"b\\r\\nC: d\"]},\"Interval\":\"10s\"}}" })
-	void whatIsNoServiceIsRejected(String body) throws Exception {
+	void anInvalidRegistrationIsRejected(String body) throws Exception {
 		HttpResponse<String> answer = this.api.send("PUT", "/v1/agent/service/register", body);
 		assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
 		assertThat(answer.headers().firstValue("Content-Type").orElse("")).startsWith("text/plain");
@@ -360,14 +360,14 @@ class ConsulTests extends AbstractServerTests {
 			"GET, status/peers", "GET, coordinate/nodes", "GET, discovery-chain/x", "GET, exported-services",
 			"GET, imported-services", "GET, internal/ui/services", "GET, operator/raft/configuration",
 			"POST, peering/token", "GET, peerings", "GET, snapshot", "PUT, config", "GET, query", "PUT, txn" })
-	void whatConsulHasAndRosterHasNotIsNotImplemented(String method, String call) throws Exception {
+	void unsupportedConsulEndpointsReturnNotImplemented(String method, String call) throws Exception {
 		HttpResponse<String> answer = this.api.send(method, "/v1/" + call);
 		assertThat(answer.statusCode()).as(answer.body()).isEqualTo(501);
 		assertThat(answer.body()).startsWith("Roster does not offer /v1/" + call.split("\\?", 2)[0]);
 	}
 
 	@Test
-	void anAgentSaysWhereItIs() throws Exception {
+	void theAgentReportsItsDatacenterAndLeader() throws Exception {
 		assertThat(this.api.json("/v1/agent/self").get("Config").get("Datacenter").asString()).isEqualTo("dc1");
 		assertThat(this.api.json("/v1/catalog/datacenters").toString()).isEqualTo("[\"dc1\"]");
 		assertThat(this.api.get("/v1/status/leader").body()).matches("\"127.0.0.1:\\d+\"");

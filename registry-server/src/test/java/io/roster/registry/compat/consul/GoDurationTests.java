@@ -27,7 +27,7 @@ class GoDurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "s", "1 s", "-1s", "PT1S", "1d", "1s1", "1s 1s", "99999999999999999999s" })
-	void othersAreRejected(String text) {
+	void invalidDurationsAreRejected(String text) {
 		assertThatThrownBy(() -> GoDuration.parse("wait", text)).isInstanceOf(InvalidRequestException.class);
 	}
 

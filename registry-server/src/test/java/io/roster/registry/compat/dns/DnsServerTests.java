@@ -99,7 +99,7 @@ class DnsServerTests {
 	}
 
 	@Test
-	void addressesAndPortsOfAServiceAreTold() throws Exception {
+	void aServiceResolvesToTheAddressesAndPortsOfItsRoutableInstances() throws Exception {
 		String first = add("bikes", "10.0.0.7", 9001, InstanceStatus.UP);
 		add("bikes", "10.0.0.8", 9002, InstanceStatus.UP);
 		add("bikes", "fd00::1", 9003, InstanceStatus.UP);
@@ -123,14 +123,14 @@ class DnsServerTests {
 	/** RFC 3225: the bit that asks for signatures is copied. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, ExtendedFlags.DO })
-	void aResolverWithDnssecGetsItsBitBack(int flags) throws Exception {
+	void theDnssecOkBitIsEchoed(int flags) throws Exception {
 		Message query = query("roster.", Type.SOA);
 		query.addRecord(new OPTRecord(1232, 0, 0, flags), Section.ADDITIONAL);
 		assertThat(resolver().send(query).getOPT().getFlags()).isEqualTo(flags);
 	}
 
 	@Test
-	void anAddressThatIsANameIsATarget() throws Exception {
+	void aHostNameIsTheTargetOfSrvAndCnameRecords() throws Exception {
 		add("named", "bike-host.example", 9001, InstanceStatus.UP);
 		awaitInstances("named", 1);
 		assertThat(answers("_named._tcp.roster.", Type.SRV)).containsExactly("0 1 9001 bike-host.example.");
@@ -196,7 +196,7 @@ class DnsServerTests {
 	@ParameterizedTest
 	@CsvSource({ "nobody.roster., 3", "_nobody._tcp.roster., 3", "x.down.roster., 3", "down.roster., 0", "roster., 0",
 			"_tcp.roster., 0", "example.org., 5", "notroster., 5" })
-	void whatIsNotThereIsToldFromWhatIsEmpty(String name, int rcode) throws Exception {
+	void theResponseCodeDistinguishesUnknownNamesFromNamesWithoutRecords(String name, int rcode) throws Exception {
 		if (directory.instances("down").instances().isEmpty()) {
 			add("down", "10.0.0.7", 9001, InstanceStatus.OUT_OF_SERVICE);
 			awaitInstances("down", 1);
@@ -211,7 +211,7 @@ class DnsServerTests {
 	@ParameterizedTest
 	@CsvSource({ "_tcp.orders.eu.shop.roster., 0", "_udp.orders.eu.shop.roster., 0", "eu.shop.roster., 0",
 			"Shop.roster., 0", "_tcp.shop.roster., 3", "hop.roster., 3", "orders.roster., 3", "x.shop.roster., 3" })
-	void aNameWithOthersBelowExists(String name, int rcode) throws Exception {
+	void theParentOfAServiceNameExistsWithoutRecords(String name, int rcode) throws Exception {
 		if (directory.instances("orders.eu.shop").instances().isEmpty()) {
 			add("orders.eu.shop", "10.0.0.7", 9001, InstanceStatus.UP);
 			awaitInstances("orders.eu.shop", 1);
@@ -252,7 +252,7 @@ class DnsServerTests {
 	}
 
 	@Test
-	void ofMoreInstancesThanFitEachOneIsToldAtSomeTime() throws Exception {
+	void repeatedQueriesReturnAllInstancesOfAServiceThatExceedsOneResponse() throws Exception {
 		for (int i = 0; i < 510; i++) {
 			add("crowd", "10.0." + i / 250 + "." + i % 250, 9001, InstanceStatus.UP);
 		}
@@ -319,7 +319,7 @@ class DnsServerTests {
 	}
 
 	@Test
-	void whatDoesNotFitIsCutOffByUdpAndWholeByTcp() throws Exception {
+	void aLargeResponseIsTruncatedOverUdpAndCompleteOverTcp() throws Exception {
 		for (int i = 0; i < 60; i++) {
 			add("many", "10.0.1." + i, 9001, InstanceStatus.UP);
 		}
@@ -337,7 +337,7 @@ class DnsServerTests {
 	}
 
 	@Test
-	void whatIsNoQueryIsRefusedOrIgnored() throws Exception {
+	void updatesAreRefusedAndGarbageClosesTheConnection() throws Exception {
 		Message update = query("bikes.roster.", Type.A);
 		update.getHeader().setOpcode(Opcode.UPDATE);
 		assertThat(resolver().send(update).getRcode()).isEqualTo(Rcode.NOTIMP);
@@ -389,7 +389,7 @@ class DnsServerTests {
 	}
 
 	@Test
-	void connectionsHaveABoundAndTheOneWithTheOldestQueryMakesRoom() throws Exception {
+	void theLeastRecentlyUsedConnectionIsClosedAtTheLimit() throws Exception {
 		try (DnsServer bounded = server(directory, 2)) {
 			bounded.start();
 			try (Socket first = connect(bounded, "127.0.0.1"); Socket second = connect(bounded, "127.0.0.1")) {
@@ -407,7 +407,7 @@ class DnsServerTests {
 
 	@Test
 	@EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere, 127.0.0.2 is no address of this machine")
-	void whoeverHasTheMostConnectionsMakesRoom() throws Exception {
+	void theAddressWithTheMostConnectionsLosesOneAtTheLimit() throws Exception {
 		try (DnsServer bounded = server(directory, 3)) {
 			bounded.start();
 			try (Socket modest = connect(bounded, "127.0.0.2")) {
@@ -427,7 +427,7 @@ class DnsServerTests {
 	}
 
 	@Test
-	void whoAsksAndNeverReadsKeepsNobodyOut() throws Exception {
+	void aClientThatNeverReadsDoesNotBlockNewConnections() throws Exception {
 		try (DnsServer bounded = server(directory, 1)) {
 			bounded.start();
 			try (Socket deaf = connect(bounded, "127.0.0.1")) {

@@ -73,7 +73,7 @@ class EurekaListTests {
 	}
 
 	@Test
-	void whoeverMayHaveMissedAChangeFetchesTheWholeList() {
+	void aClientThatMayHaveMissedAChangeMustFetchTheWholeList() {
 		EurekaList list = list(START);
 		// This replica does not know what was before.
 		assertThat(list.changes(null, START + 2 * MINUTE)).isSameAs(EurekaList.UNKNOWN_CHANGES);
@@ -86,7 +86,7 @@ class EurekaListTests {
 	}
 
 	@Test
-	void allWhoAskForAnApplicationShareOneAnswer() {
+	void requestsForAnApplicationShareOneDocument() {
 		put("one");
 		EurekaList list = list(START);
 		EurekaDocument application = list.application("BIKESVC");
@@ -95,7 +95,7 @@ class EurekaListTests {
 	}
 
 	@Test
-	void ofTwoInstancesWithOneNameTheNewerCountsUntilItLeaves() {
+	void theNewerOfTwoInstancesWithTheSameIdIsListedUntilItLeaves() {
 		this.instances.put("new", instance("bikesvc", "one", 2, InstanceStatus.UP));
 		this.instances.put("old", instance("BikeSvc", "one", 1, InstanceStatus.DRAINING));
 		assertThat(text(list(START).all())).containsOnlyOnce("\"one\"").contains("\"UP_1_\"");

@@ -133,7 +133,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
-	void instancesThatCameByAnotherWayAreSeen() throws Exception {
+	void instancesRegisteredByOtherProtocolsAreListed() throws Exception {
 		String id = this.nodes.add("eu-other", 9001);
 		String body = "{\"address\":\"::1\",\"port\":9002,\"secure\":true}";
 		assertThat(this.api.send("POST", "/api/v1/services/eu-other/instances", body).statusCode()).isEqualTo(201);
@@ -235,7 +235,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aStatusOfTheClientsOwnKeepsItsWord() throws Exception {
+	void aStartingInstanceIsOutOfServiceButKeepsItsEurekaStatus() throws Exception {
 		register("eu-starting", "STARTING", 1);
 		assertThat(listed("eu-starting").get("status").asString()).isEqualTo("OUT_OF_SERVICE");
 		assertStatus("/eureka/apps/EU-STARTING/127.0.0.1:eu-starting:9410", "STARTING");
@@ -330,7 +330,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
-	void theListIsCompressedForWhoeverTakesIt() throws Exception {
+	void theListIsCompressedIfTheClientAcceptsGzip() throws Exception {
 		HttpResponse<byte[]> answer = HttpClient.newHttpClient()
 			.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + "/eureka/apps/"))
 				.headers("Accept", "application/json", "Accept-Encoding", "gzip, x-gzip, deflate")
@@ -370,7 +370,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whoeverHasAnOldListFetchesTheWholeList() throws Exception {
+	void aClientWithAnOldListMustFetchTheWholeList() throws Exception {
 		String[] old = asOf(Instant.now().minus(Duration.ofMinutes(4)));
 		HttpResponse<String> json = this.api.get("/eureka/apps/delta", old);
 		assertThat(json.body()).isEqualTo("{\"applications\":{\"versions__delta\":\"1\",\"application\":[]}}");
@@ -400,7 +400,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whoeverHasANewListGetsOnlyWhatHasChangedSince() throws Exception {
+	void aClientWithARecentListGetsOnlyLaterChanges() throws Exception {
 		this.api.get("/eureka/apps/", JSON);
 		String[] before = since(Instant.now());
 		register("eu-earlier", "UP", 1);
@@ -460,7 +460,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
-	void anEurekaServerTellsItsInstances() throws Exception {
+	void replicationActionsOfAEurekaServerAreApplied() throws Exception {
 		String id = "127.0.0.1:eu-peer:9410";
 		String path = "/eureka/apps/EU-PEER/" + id;
 		String info = SPRING.formatted("eu-peer", "EU-PEER", "UP", 1)
@@ -539,7 +539,7 @@ class EurekaTests extends AbstractServerTests {
 
 	/** As InstanceResource and AbstractInstanceRegistry of Eureka decide. */
 	@Test
-	void aChangeThatWasMissedIsAskedForAndOneThatComesLateChangesNothing() throws Exception {
+	void replicationRequestsAMissedChangeAndIgnoresAnOutdatedOne() throws Exception {
 		String id = "127.0.0.1:eu-late:9410";
 		String path = "/eureka/apps/EU-PEER/" + id;
 		assertThat(replicateInstance(id, "DOWN", 1000)).isEqualTo(200);
@@ -572,7 +572,7 @@ class EurekaTests extends AbstractServerTests {
 	 * operator has set, and later the status without it.
 	 */
 	@Test
-	void anInstanceThatCameOutOfServiceReturns() throws Exception {
+	void anInstanceReplicatedAsOutOfServiceIsUpOnceItsOverrideIsDeleted() throws Exception {
 		String id = "127.0.0.1:eu-returned:9410";
 		String path = "/eureka/apps/EU-PEER/" + id;
 		assertThat(replicateInstance(id, "OUT_OF_SERVICE", 1000)).isEqualTo(200);
@@ -607,7 +607,7 @@ class EurekaTests extends AbstractServerTests {
 					"{\"instance\":{\"hostName\":\"a\",\"instanceId\":\"x/1\",\"port\":{\"$\":1}}} | instanceId",
 					"{\"instance\":{\"hostName\":\"a\",\"asgName\":\"\\ud800\",\"port\":{\"$\":1}}} | instance",
 					"{\"instance\":{\"hostName\":\"a\",\"vipAddress\":\"a/b\",\"port\":{\"$\":1}}} | vipAddress" })
-	void aBodyThatCannotBeNamesItsField(String body, String field) throws Exception {
+	void anInvalidBodyIsRejectedWithItsField(String body, String field) throws Exception {
 		HttpResponse<String> refused = this.api.send("POST", "/eureka/apps/EU-REFUSED", body);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo(field);

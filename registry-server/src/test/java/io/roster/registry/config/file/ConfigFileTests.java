@@ -46,7 +46,7 @@ class ConfigFileTests {
 			spring.config.activate.on-cloud-platform: heroku   ; on-cloud-platform
 			spring.profiles: dev                               ; on-profile
 			""")
-	void whatCannotBeStoredIsRejectedWithItsCause(String text, String cause) {
+	void aFileThatCannotBeStoredIsRejectedWithItsCause(String text, String cause) {
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> ConfigFile.read(text.replace("~", "\n"), null))
 			.withMessageContaining(cause);

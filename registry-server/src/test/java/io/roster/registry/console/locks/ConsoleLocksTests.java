@@ -136,7 +136,7 @@ class ConsoleLocksTests {
 	}
 
 	@Test
-	void allTabsShareOneReadingOfTheLongestWaitsAndTheLastOneEndsIt() {
+	void allTabsShareOneLockStreamThatClosesWithTheLastTab() {
 		int before = this.opened.get();
 		List<EventReader> tabs = new ArrayList<>();
 		for (int i = 0; i < TABS; i++) {
@@ -155,7 +155,7 @@ class ConsoleLocksTests {
 	}
 
 	@Test
-	void aTabIsToldOnlyOfTheLocksThatItShowsHoweverLongTheirOwnersAre() {
+	void aTabReceivesEventsOnlyForListedLocksEvenWithVeryLongOwners() {
 		int before = this.opened.get();
 		try (EventReader tab = this.api.stream("/api/v1/console/stream")) {
 			await().atMost(Duration.ofSeconds(30))

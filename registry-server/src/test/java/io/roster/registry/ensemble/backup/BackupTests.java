@@ -113,7 +113,7 @@ class BackupTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whatRosterMayNotReadIsLeftOutAndSaid() throws Exception {
+	void unreadableZnodesAreReportedAndOmittedFromAPartialBackup() throws Exception {
 		this.nodes.write(this.top + "/hidden/below", "secret");
 		this.nodes.permit(this.top + "/hidden", Perms.ADMIN);
 		HttpResponse<String> refusal = this.api.send("GET", "/api/v1/ensemble/backup");

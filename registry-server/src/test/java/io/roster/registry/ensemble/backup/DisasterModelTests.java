@@ -54,7 +54,7 @@ class DisasterModelTests {
 	@Execution(ExecutionMode.CONCURRENT)
 	@ParameterizedTest
 	@MethodSource("seeds")
-	void nothingFallsAndNothingIsGivenTwice(long seed, @TempDir Path folder) throws Exception {
+	void randomDisastersNeitherLowerFencingTokensNorReuseSequenceNumbers(long seed, @TempDir Path folder) throws Exception {
 		try (Site site = new Site(folder); RunningApplication application = site.startApplication()) {
 			Model model = new Model(site, application, new Random(seed * 7919));
 			try {

@@ -81,7 +81,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void aReportStandsInForAMemberBehindAFirewall() {
+	void aMemberBehindAFirewallGetsItsRoleFromItsReport() {
 		EnsembleView view = view(status("follower silent silent"),
 				Map.of(2, new MemberReport(Role.LEADER, EPOCH, null), 3, new MemberReport(Role.FOLLOWER, EPOCH, null)),
 				CONNECTED);

@@ -49,7 +49,7 @@ public class ElectionsTests {
 	}
 
 	@Test
-	void anElectionIsSeenExplainedAndToldByBothReplicasAlike() throws Exception {
+	void bothReplicasReportAndExplainTheSameElection() throws Exception {
 		Queue<ElectionView> told = new ConcurrentLinkedQueue<>();
 		Queue<EnsembleView> views = new ConcurrentLinkedQueue<>();
 		EnsembleMonitor feed = first.getBean(EnsembleMonitor.class);

@@ -53,7 +53,7 @@ class MemberChangesTests {
 	}
 
 	@Test
-	void anOutageIsKnownToAllWhenTheEnsembleHasElectedAgain() {
+	void anOutageIsStoredForAllReplicasAfterTheNextElection() {
 		this.seen.recordSurvey(status(1, true));
 		this.seen.recordSurvey(status(1, false));
 		assertThat(this.seen.all()).extracting(MemberChange::answers).containsOnly(false).hasSize(4);
@@ -65,7 +65,7 @@ class MemberChangesTests {
 	}
 
 	@Test
-	void whatOnlyThisReplicaCouldNotReachHasNotHappened() {
+	void anOutageThatOnlyThisReplicaObservedIsDiscarded() {
 		this.seen.recordSurvey(status(1, true));
 		this.seen.recordSurvey(status(1, false));
 		this.seen.recordSurvey(status(1, true));

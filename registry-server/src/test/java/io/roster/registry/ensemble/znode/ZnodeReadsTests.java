@@ -14,7 +14,7 @@ class ZnodeReadsTests {
 	private final List<String> begun = new ArrayList<>();
 
 	@Test
-	void moreThanTheMemoryHoldsWaitForTheirTurn() {
+	void readsBeyondTheMemoryLimitAreQueued() {
 		Runnable first = turn("first");
 		Runnable impatient = turn("impatient");
 		this.reads.submit(first);

@@ -73,7 +73,7 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void theModesMakeWhatTheySay() throws Exception {
+	void sequentialAndContainerZnodesAreCreatedAndEphemeralOnesAreRefused() throws Exception {
 		String numbered = created(create(this.top + "/n-", "", "PERSISTENT_SEQUENTIAL"));
 		assertThat(numbered).isEqualTo(this.top + "/n-0000000000");
 		assertThat(created(create(this.top + "/n-", "", "PERSISTENT_SEQUENTIAL"))).endsWith("0000000001");
@@ -129,7 +129,7 @@ class ZnodesTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a", "", "/a/", "//a", "/a/../b", "/a/./b", "/\u0000", "/😀" })
-	void aPathThatCannotBeIsRefused(String path) throws Exception {
+	void anInvalidPathIsRefused(String path) throws Exception {
 		Problems.assertProblem(this.api.get(at(path)), 400, "invalid-request");
 		HttpResponse<String> refused = create(path, "", "PERSISTENT");
 		Problems.assertProblem(refused, 400, "invalid-request");
@@ -142,7 +142,7 @@ class ZnodesTests extends AbstractServerTests {
 					"{\"path\":\"/x\",\"encoding\":\"utf-16\"} | encoding",
 					"{\"path\":\"/x\",\"data\":\"%\",\"encoding\":\"base64\"} | data",
 					"{\"path\":\"/x\",\"mode\":\"odd\"} | mode", "{} | path" })
-	void aBodyThatCannotBeNamesItsField(String body, String field) throws Exception {
+	void anInvalidBodyIsRejectedWithItsField(String body, String field) throws Exception {
 		HttpResponse<String> refused = this.api.send("POST", API, body);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo(field);
@@ -159,7 +159,7 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whatIsThereIsNotMadeAgainAndWhatHasNoParentNeither() throws Exception {
+	void creationFailsIfTheZnodeExistsOrItsParentIsMissingOrEphemeral() throws Exception {
 		Problems.assertProblem(create(this.top, "other", "PERSISTENT"), 409, "znode-exists");
 		Problems.assertProblem(create(this.top + "/none/child", "", "PERSISTENT"), 404, "no-such-znode");
 		String owned = "/servers/" + this.nodes.add("parent", 9001);
@@ -168,7 +168,7 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whatOthersRelyOnIsChangedOnlyOnPurpose() throws Exception {
+	void protectedZnodesAreChangedOnlyWithForce() throws Exception {
 		this.nodes.add("guarded", 9001);
 		for (String path : new String[] { "/servers", "/servers/x", "/locks/a", "/roster", "/config/app",
 				"/services" }) {
@@ -205,7 +205,7 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aStreamTellsWhatHappensBelowAPath() throws Exception {
+	void aStreamReportsChangesBelowAPath() throws Exception {
 		try (EventReader near = this.api.stream(API + "/stream?path=" + encoded(this.top));
 				EventReader all = this.api.stream(API + "/stream?recursive=true&path=" + encoded(this.top))) {
 			near.nextOfAll();
@@ -230,7 +230,7 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whoeverLooksAtAPathSharesOneWatchWhichIsGivenBackWhenNobodyLooks() throws Exception {
+	void streamsOfAPathShareOneWatchThatIsRemovedWithTheLastStream() throws Exception {
 		int before = watches();
 		List<EventReader> readers = new ArrayList<>();
 		for (int i = 0; i < 20; i++) {

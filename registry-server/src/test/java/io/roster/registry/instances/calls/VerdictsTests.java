@@ -30,7 +30,7 @@ class VerdictsTests {
 	private long zxid;
 
 	@Test
-	void halfOfTheCallersAreNotMost() {
+	void anInstanceIsSickOnlyIfMoreThanHalfOfItsCallersEjectIt() {
 		report("a", failing("bikes"));
 		report("b", well("bikes"));
 		assertThat(verdicts()).containsExactly("bikes 1/2");
@@ -89,7 +89,7 @@ class VerdictsTests {
 	}
 
 	@Test
-	void aCallOfLongAgoDoesNotShowThatTheCallerReachesSomebody() {
+	void aCallerCountsAsCutOffDespiteAnIdleCall() {
 		report("a", unreachable("bikes"), unreachable("docks"), idle("stock"));
 		report("b", well("bikes"));
 		assertThat(verdicts()).containsExactly("a cut off");
@@ -164,7 +164,7 @@ class VerdictsTests {
 	}
 
 	@Test
-	void aCutAnswerKeepsTheTrouble() {
+	void aTruncatedViewKeepsTheFailingCalls() {
 		IntStream.range(0, CallsView.MAX_CALLS).forEach((i) -> report("a" + i, well("bikes")));
 		report("z", "{'service':'invoice','instances':0}");
 		CallsView cut = view().truncateLists();

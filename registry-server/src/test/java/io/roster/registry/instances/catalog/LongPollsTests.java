@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LongPollsTests {
 
 	@Test
-	void anyFailureAnswersTheCall() {
+	void aFailureToCreateTheResponseCompletesTheRequest() {
 		DeferredResult<String> result = new DeferredResult<>();
 		LongPolls.complete(result, () -> {
 			throw new IllegalStateException("it cannot be written");

@@ -26,7 +26,7 @@ import static org.awaitility.Awaitility.await;
 class ServiceStreamTests extends AbstractRegistryTests {
 
 	@Test
-	void tellsWhatComesChangesAndGoes() throws Exception {
+	void sendsAddedUpdatedAndRemovedInstances() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/services/lively/stream")) {
 			Event snapshot = reader.next("snapshot");
 			assertThat(snapshot.data().get("instances")).isEmpty();
@@ -47,14 +47,14 @@ class ServiceStreamTests extends AbstractRegistryTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/api/v1/stream", "/api/v1/services/x/stream", "/api/v1/console/stream",
 			"/api/v1/znodes/stream?path=/" })
-	void saysHowLongItMayBeSilentAlsoToWhoeverAsksForThatAlone(String path) throws Exception {
+	void aHeadRequestReturnsTheHeartbeatInterval(String path) throws Exception {
 		HttpResponse<String> head = this.api.send("HEAD", path);
 		assertThat(head.statusCode()).isEqualTo(200);
 		assertThat(head.headers().firstValue("Roster-Heartbeat-Ms")).hasValue("200");
 	}
 
 	@Test
-	void whoHasTheRevisionGoesOnFromIt() throws Exception {
+	void aClientWithTheCurrentRevisionResumesWithoutASnapshot() throws Exception {
 		this.nodes.add("stream-resumed", 9001);
 		String seen = awaitSnapshotOfOne("stream-resumed").id();
 		try (EventReader reader = this.api.stream("/api/v1/services/stream-resumed/stream", "Last-Event-ID", seen)) {
@@ -64,7 +64,7 @@ class ServiceStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void whoHasAnUnknownRevisionGetsASnapshotAtOnce() throws Exception {
+	void aClientWithAnUnknownRevisionGetsASnapshot() throws Exception {
 		this.nodes.add("lost", 9001);
 		awaitSnapshotOfOne("lost");
 		try (EventReader reader = this.api.stream("/api/v1/services/lost/stream", "Last-Event-ID", "123456789")) {
@@ -92,7 +92,7 @@ class ServiceStreamTests extends AbstractRegistryTests {
 	 * An import of 0.1.0-preview.3 takes any current heartbeat for the end of the lists.
 	 */
 	@Test
-	void theFirstCurrentHeartbeatFollowsAllSnapshotsAndSaysSo() throws Exception {
+	void theFirstCurrentHeartbeatFollowsAllSnapshotsAndIsMarkedComplete() throws Exception {
 		this.nodes.add("before-the-end", 9001);
 		awaitSnapshotOfOne("before-the-end");
 		try (EventReader reader = this.api.stream("/api/v1/stream")) {
@@ -125,7 +125,7 @@ class ServiceStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void saysThatItIsAliveWhileNothingHappens() throws Exception {
+	void anIdleStreamSendsHeartbeats() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/services/still/stream")) {
 			assertThat(reader.nextOfAll().name()).isEqualTo("heartbeat");
 			assertThat(reader.nextOfAll().name()).isEqualTo("snapshot");

@@ -33,7 +33,7 @@ import static org.awaitility.Awaitility.await;
 class ServicesTests extends AbstractServerTests {
 
 	@Test
-	void listsInstancesWithAllThatTheirNodesSay() throws Exception {
+	void listsInstancesWithAllTheirFields() throws Exception {
 		String id = this.nodes.add("listed", 9001);
 		awaitInstances("listed", 1);
 		JsonNode list = this.api.json("/api/v1/services/listed");
@@ -81,7 +81,7 @@ class ServicesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void saysHowLongAListIsBeforeItSendsIt() throws Exception {
+	void aListHasAContentLength() throws Exception {
 		this.nodes.add("long", 9001);
 		awaitInstances("long", 1);
 		for (String service : List.of("long", "nobody")) {
@@ -127,7 +127,7 @@ class ServicesTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whoHasTheListAlreadyIsToldSo() throws Exception {
+	void aMatchingEtagReturnsNotModified() throws Exception {
 		this.nodes.add("tagged", 9001);
 		awaitInstances("tagged", 1);
 		HttpResponse<String> first = this.api.get("/api/v1/services/tagged");
@@ -169,7 +169,7 @@ class ServicesTests extends AbstractServerTests {
 	@ParameterizedTest
 	@CsvSource({ "x, wait", "-1s, wait", "6m, wait", "1h, wait", "PT-1S, wait", "30, wait",
 			"99999999999999999999d, wait" })
-	void aWaitThatIsNoneIsRefused(String wait, String field) throws Exception {
+	void anInvalidWaitIsRefused(String wait, String field) throws Exception {
 		HttpResponse<String> response = this.api.get("/api/v1/services/quiet?revision=1&wait=" + wait);
 		Problems.assertProblem(response, 400, "invalid-request");
 		assertThat(ApiClient.json(response).get("field").asString()).isEqualTo(field);
@@ -179,7 +179,7 @@ class ServicesTests extends AbstractServerTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "revision=x&wait=1s", "revision=-1&wait=1s", "revision=&wait=1s", "revision=1.5&wait=1s",
 			"revision=123456789012345678901&wait=1s", "wait=1s" })
-	void aRevisionThatIsNoneIsRefused(String query) throws Exception {
+	void anInvalidRevisionIsRefused(String query) throws Exception {
 		HttpResponse<String> response = this.api.get("/api/v1/services/quiet?" + query);
 		Problems.assertProblem(response, 400, "invalid-request");
 		assertThat(ApiClient.json(response).get("field").asString()).isEqualTo("revision");

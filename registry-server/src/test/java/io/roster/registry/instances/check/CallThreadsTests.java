@@ -25,7 +25,7 @@ class CallThreadsTests {
 	}
 
 	@Test
-	void nobodyTakesTheThreadsOfOthers() throws Exception {
+	void busyPrincipalsLeaveThreadsForOthers() throws Exception {
 		CountDownLatch end = new CountDownLatch(1);
 		AtomicInteger calls = new AtomicInteger();
 		try (CallThreads threads = new CallThreads(Thread::new, timer)) {
@@ -60,7 +60,7 @@ class CallThreadsTests {
 	}
 
 	@Test
-	void aCallThatFailsOrCannotBeginIsNotTheLastOne() throws Exception {
+	void callsContinueAfterACallOrTheCreationOfAThreadFails() throws Exception {
 		AtomicBoolean full = new AtomicBoolean(true);
 		ThreadFactory factory = (task) -> {
 			if (full.getAndSet(false)) {

@@ -16,7 +16,7 @@ class CheckRoundsTests {
 	}
 
 	@Test
-	void whoWasAwayForAMomentIsSoonCalledAgain() {
+	void theBackoffIsShortAfterAShortFailure() {
 		assertThat(CheckRounds.computeBackoff(Duration.ofMinutes(1))).isLessThanOrEqualTo(Duration.ofSeconds(15));
 	}
 

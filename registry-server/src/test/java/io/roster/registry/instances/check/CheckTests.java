@@ -100,7 +100,7 @@ class CheckTests {
 	}
 
 	@Test
-	void anOperatorsStatusStandsAboveTheCheckUntilItIsTakenBack() throws Exception {
+	void anOperatorsStatusOverridesTheCheckUntilItIsReset() throws Exception {
 		AtomicInteger status = new AtomicInteger(503);
 		HttpServer server = server("/health", status);
 		try {
@@ -152,7 +152,7 @@ class CheckTests {
 	}
 
 	@Test
-	void whoFailsForLongIsRemoved() throws Exception {
+	void anInstanceWhoseCheckKeepsFailingIsRemoved() throws Exception {
 		try (ServerSocket socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			assertThat(register("ch-tcp", socket.getLocalPort(),
 					"\"ttl\":\"10s\",\"check\":{\"tcp\":true,\"interval\":\"1s\"}")
@@ -196,7 +196,7 @@ class CheckTests {
 	}
 
 	@Test
-	void whatFailsAllAtOnceIsDoubtedForAWhile() throws Exception {
+	void aMassFailureInitiallyTakesOnlyTwoInstancesOutOfService() throws Exception {
 		AtomicInteger status = new AtomicInteger(200);
 		AtomicInteger calls = new AtomicInteger();
 		HttpServer server = server("/", status);
@@ -257,7 +257,7 @@ class CheckTests {
 			"{\"http\":\"//10.0.0.1/\"}", "{\"http\":\"/ HTTP/1.1\\r\\nHost: x\"}",
 			"{\"http\":\"/\",\"interval\":\"1ms\"}", "{\"tcp\":true,\"port\":0}", "{\"tcp\":true,\"timeout\":\"2h\"}",
 			"{\"tcp\":true,\"interval\":\"PT9999999999999999S\"}", "{\"tcp\":true,\"failures\":0}" })
-	void whatIsNoCheckIsRejected(String check) throws Exception {
+	void anInvalidCheckIsRejected(String check) throws Exception {
 		Problems.assertProblem(register("ch-wrong", 9001, "\"check\":" + check), 400, "invalid-request");
 		assertThat(status("ch-wrong")).isEmpty();
 	}

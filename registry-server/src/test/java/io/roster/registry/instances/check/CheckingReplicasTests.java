@@ -21,7 +21,7 @@ class CheckingReplicasTests {
 	private static final List<String> IDS = IntStream.range(0, 1_000).mapToObj((number) -> "rest-" + number).toList();
 
 	@Test
-	void eachCheckHasOneReplicaAndWhoStopsLeavesItsPartToTheOther() {
+	void replicasDivideTheChecksAndTakeOverFromAStoppedReplica() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Coordination one = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
 				Coordination other = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {

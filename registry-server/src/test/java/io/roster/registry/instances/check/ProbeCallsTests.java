@@ -109,7 +109,7 @@ class ProbeCallsTests {
 	}
 
 	@Test
-	void whereAllAreLocalInstancesAreLocalToo() throws Exception {
+	void allowingLocalInstancesPermitsLoopbackButNotLinkLocalAddresses() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			Probe probe = probe("localhost", server.getLocalPort(), false, null);
 			assertThat(this.local.call(probe, LIMIT).state()).isEqualTo(State.PASSING);
@@ -161,7 +161,7 @@ class ProbeCallsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "nonsense\r\n", "HTTP/1.1 20\r\n", "SSH-2.0-OpenSSH\r\n" })
-	void whatIsNoAnswerIsNone(String answer) throws Exception {
+	void aResponseThatIsNotHttpIsCritical(String answer) throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			CompletableFuture<ProbeResult> result = call(probe("127.0.0.1", server.getLocalPort(), false, "/"), LIMIT);
 			try (Socket socket = server.accept()) {

@@ -55,7 +55,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
-	void replicasAnswerAlikeAndFindWhatHappenedWithoutThem() throws Exception {
+	void replicasHaveTheSameHistoryAndDetectChangesMadeWhileNoneRan() throws Exception {
 		String stays;
 		String goes;
 		List<HistoryEvent> before;
@@ -89,7 +89,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
-	void whatJoinedBeforeTheOldestEventIsMissedWhenItLeaves() throws Exception {
+	void aDepartureIsDetectedAfterTheJoinEventWasDeleted() throws Exception {
 		String old = add("old");
 		try (Replica replica = new Replica(2)) {
 			await().atMost(BOUND).untilAsserted(() -> assertThat(replica.written()).containsExactly("JOINED old"));
@@ -111,7 +111,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
-	void whoFollowsLearnsAfterARestartThatEventsAreMissing() throws Exception {
+	void aGapInTheHistoryIsStillReportedAfterARestart() throws Exception {
 		List<String> services = List.of("one", "two", "three", "four");
 		List<Long> revisions = new ArrayList<>();
 		try (Replica replica = new Replica(2)) {
@@ -141,7 +141,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
-	void whyTheHistoryCannotBeWrittenStandsInTheLog() throws Exception {
+	void aFailureToStoreTheHistoryIsLogged() throws Exception {
 		this.program.client().create().withACL(ZooDefs.Ids.READ_ACL_UNSAFE).forPath("/roster");
 		add("unwritten");
 		Logger logger = (Logger) LoggerFactory.getLogger(EventStore.class);

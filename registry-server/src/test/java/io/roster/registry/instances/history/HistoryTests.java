@@ -25,7 +25,7 @@ class HistoryTests extends AbstractRegistryTests {
 	private InstanceHistory instanceHistory;
 
 	@Test
-	void tellsWhatJoinedChangedAndLeft() throws Exception {
+	void recordsJoinsUpdatesAndDepartures() throws Exception {
 		String id = this.nodes.add("told", 9001);
 		// What changes before anybody read it joined like that.
 		awaitEvents("told", "JOINED REGISTERED UP");
@@ -64,7 +64,7 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void theEndOfASessionLooksTheSameHoweverItCame() throws Exception {
+	void theInstancesOfAClosedSessionAreRecordedAsExpired() throws Exception {
 		this.nodes.add("ended", 9001);
 		this.nodes.add("ended", 9002);
 		awaitEvents("ended", "JOINED REGISTERED UP", "JOINED REGISTERED UP");
@@ -73,7 +73,7 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void whoGoesOnFromARevisionMissesNothing() throws Exception {
+	void aQueryAfterARevisionReturnsTheLaterEvents() throws Exception {
 		this.nodes.add("resumed", 9001);
 		this.nodes.add("resumed", 9002);
 		awaitEvents("resumed", "JOINED REGISTERED UP", "JOINED REGISTERED UP");
@@ -87,7 +87,7 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void tellsThoseWhoFollowIt() throws Exception {
+	void subscribersReceiveNewEvents() throws Exception {
 		List<HistoryEvent> told = new java.util.concurrent.CopyOnWriteArrayList<>();
 		try (var subscription = this.instanceHistory.subscribe(told::add)) {
 			String id = this.nodes.add("followed", 9001);
@@ -101,7 +101,7 @@ class HistoryTests extends AbstractRegistryTests {
 	@ParameterizedTest
 	@CsvSource({ "after=x, after", "after=-1, after", "after=99999999999999999999, after", "limit=0, limit",
 			"limit=-1, limit", "limit=1001, limit", "limit=many, limit" })
-	void whatCannotBeAskedNamesItsField(String query, String field) throws Exception {
+	void anInvalidQueryIsRejectedWithItsField(String query, String field) throws Exception {
 		HttpResponse<String> refused = this.api.get("/api/v1/events?" + query);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo(field);

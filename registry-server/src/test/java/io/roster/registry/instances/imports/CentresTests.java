@@ -73,7 +73,7 @@ class CentresTests {
 	}
 
 	@Test
-	void otherClientsGetTheReserveOnlyWhileNothingIsAtHomeAndNoLoopKeepsIt() throws Exception {
+	void theReserveIsListedOnlyWithoutUsableLocalInstancesAndIsNotImportedBack() throws Exception {
 		String home = this.east.nodes.add("bikes", 1);
 		String abroad = this.west.nodes.add("bikes", 2);
 		this.west.nodes.add("bikes@anna", 3);

@@ -75,7 +75,7 @@ class RemoteRegistryTests {
 	}
 
 	@Test
-	void aHeartbeatThatIsCutOffSaysNothing() throws IOException {
+	void aTruncatedHeartbeatDoesNotCompleteTheSnapshots() throws IOException {
 		heartbeat("{'stale':false}");
 		heartbeat("");
 		assertThat(this.streamed.instances("billing")).isNull();

@@ -84,7 +84,7 @@ class LanesTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void operatorsAtOnceGiveAwayNoMoreThanAll() throws Exception {
+	void concurrentlySetSharesDoNotExceedOneHundredPercent() throws Exception {
 		ExecutorService operators = Executors.newFixedThreadPool(8);
 		try {
 			List<Future<Integer>> answers = operators.invokeAll(IntStream.range(0, 8)

@@ -30,7 +30,7 @@ class InstancePatchTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void whoSetAStatusAndWhyIsKnownForAsLongAsItStands() throws Exception {
+	void theAuthorAndReasonOfAStatusAreKeptUntilTheInstanceIsUp() throws Exception {
 		String id = add("explained");
 		assertThat(instance("explained").get("statusSetting").isNull()).isTrue();
 		JsonNode drained = ApiClient.json(patch("explained", id, "{\"status\":\"DRAINING\",\"reason\":\"new disk\"}"));
@@ -62,7 +62,7 @@ class InstancePatchTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void whatIsNotThereOrNotOursIsSaid() throws Exception {
+	void patchingAnUnknownOrForeignInstanceIsRejected() throws Exception {
 		Problems.assertProblem(patch("nowhere", "nowhere0000000001", "{\"status\":\"UP\"}"), 404, "no-such-instance");
 		String foreign = this.nodes.add("foreign", "127.0.0.1:9001");
 		awaitListed("foreign");
@@ -75,7 +75,7 @@ class InstancePatchTests extends AbstractRegistryTests {
 					"{\"metadata\":{\"instance_status\":\"UP\"}} | metadata",
 					"{\"metadata\":{\"instance_status_by\":\"ann\"}} | metadata", "{\"metadata\":[]} | metadata",
 					"{\"state\":\"UP\"} | state" })
-	void aBodyThatCannotBeNamesItsField(String body, String field) throws Exception {
+	void anInvalidBodyIsRejectedWithItsField(String body, String field) throws Exception {
 		HttpResponse<String> refused = patch("any", "any0000000001", body);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo(field);

@@ -52,7 +52,7 @@ class LaggingMirrorsTests {
 	}
 
 	@Test
-	void aHeartbeatFindsARegistrationOfWhichOneZnodeShows() {
+	void aHeartbeatSucceedsWhileOnlyOneZnodeIsMirrored() {
 		completeElsewhere(register(this.other));
 		assertThat(this.replica.table.findInMirrors(RECORD).isComplete()).isFalse();
 		completeWhileCatchingUp(this.replica.registrations.heartbeat(KEY, (fields) -> true, Replica.ANYBODY));
@@ -67,7 +67,7 @@ class LaggingMirrorsTests {
 	}
 
 	@Test
-	void aRepeatedRegistrationKeepsAStatusThatOneZnodeShows() {
+	void aRepeatedRegistrationKeepsAStatusThatHasReachedOnlyOneMirror() {
 		completeElsewhere(register(this.other));
 		this.lagging.passAll();
 		drainElsewhere();

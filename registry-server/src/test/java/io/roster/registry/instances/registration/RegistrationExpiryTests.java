@@ -96,7 +96,7 @@ class RegistrationExpiryTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "{'ttlMs':315360000000,'client':{'status':'RESTING'}}",
 			"{'ttlMs':1000,'client':{'status':'RESTING','checks':[{'state':'SLEEPY'}]}}" })
-	void whatALaterVersionHasWrittenStays(String record) {
+	void aRecordWrittenByALaterVersionIsKept(String record) {
 		byte[] later = record.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
 		answer(this.replica.connection.znodes().commit(List.of(Op.setData(RECORD, later, -1))));
 		pass(Duration.ofDays(3));

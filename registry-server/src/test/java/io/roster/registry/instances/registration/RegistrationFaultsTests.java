@@ -60,7 +60,7 @@ class RegistrationFaultsTests {
 	}
 
 	@Test
-	void aReplicaThatLagsEndsWhatAnotherHasRegisteredAnew() {
+	void aLaggingReplicaDeregistersAnInstanceThatAnotherReplicaRegisteredAgain() {
 		RegistrationKey key = new RegistrationKey("eureka", "", "moved");
 		SimulatedReplica other = replica();
 		CompletableFuture<Void> first = this.one.registrations.register(key, said("bikes"), Replica.ANYBODY);
@@ -94,7 +94,7 @@ class RegistrationFaultsTests {
 	}
 
 	@Test
-	void aCheckedInstanceIsMendedAfterAnOutage() {
+	void aDeletedInstanceWithACheckIsRepairedAfterAnOutage() {
 		CompletableFuture<InstanceWithTtl> registered = this.one.registrations.register(said("bikes", check()),
 				Replica.ANYBODY);
 		this.one.connection.passAll();
@@ -109,7 +109,7 @@ class RegistrationFaultsTests {
 	}
 
 	@Test
-	void whatNobodyHasRegisteredOverHttpIsLeftAlone() {
+	void anInstanceNotRegisteredOverHttpIsNotRemoved() {
 		this.one.registrations.register(said("bikes"), Replica.ANYBODY);
 		this.one.connection.passAll();
 		Znodes znodes = new MemoryConnection(this.ensemble, false).znodes();

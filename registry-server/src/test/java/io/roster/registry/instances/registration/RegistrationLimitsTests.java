@@ -73,7 +73,7 @@ class RegistrationLimitsTests {
 	}
 
 	@Test
-	void whatIsWrittenAtOnceCountsToo() throws Exception {
+	void concurrentRegistrationsDoNotExceedTheLimit() throws Exception {
 		try (Replica replica = replica("/at-once", Replica.limits(DataSize.ofKilobytes(10), MUCH))) {
 			List<CompletableFuture<InstanceWithTtl>> calls = new ArrayList<>();
 			for (int i = 0; i < 100; i++) {
@@ -135,7 +135,7 @@ class RegistrationLimitsTests {
 	}
 
 	@Test
-	void aDeadInstanceCanAlwaysSaySo() throws Exception {
+	void anInstanceCanReportOutOfServiceEvenAtTheLimit() throws Exception {
 		try (Replica replica = replica("/full", Replica.limits(MUCH, DataSize.ofKilobytes(5)))) {
 			List<RegistrationKey> keys = new ArrayList<>();
 			while (replica.registrations.register(key("i" + keys.size()), said("", 10), BILLING)
@@ -188,7 +188,7 @@ class RegistrationLimitsTests {
 
 	/** As if another replica had removed it at once. */
 	@Test
-	void whatIsWrittenAndNeverShowsCountsForAWhileOnly() throws Exception {
+	void aReservationExpiresIfItsWriteNeverReachesTheMirror() throws Exception {
 		try (Replica replica = replica("/unseen", Replica.limits(MUCH, DataSize.ofKilobytes(10)))) {
 			String record = RegistrationRecord.path("unseen");
 			StoredRegistration result = replica.table.withRecord(record,

@@ -84,7 +84,7 @@ class RegistrationReplicasTests {
 	}
 
 	@Test
-	void aReplicaThatStoodStillGrantsAWholeTtlAnew() throws Exception {
+	void aStalledReplicaRestartsTheTtl() throws Exception {
 		AtomicLong now = new AtomicLong();
 		AtomicInteger looks = new AtomicInteger();
 		try (Replica replica = new Replica(ensemble.connectString(), () -> {
@@ -106,7 +106,7 @@ class RegistrationReplicasTests {
 	}
 
 	@Test
-	void noInterruptionStartsTheTimeOfAFailedCheckAgain() throws Exception {
+	void outagesAndStallsPauseTheRemovalTimerOfAFailedCheck() throws Exception {
 		AtomicLong now = new AtomicLong();
 		AtomicInteger looks = new AtomicInteger();
 		try (LocalEnsemble own = LocalEnsemble.start(1); Replica replica = new Replica(own.connectString(), () -> {
@@ -176,7 +176,7 @@ class RegistrationReplicasTests {
 
 	/** Of a service with one instance, a lost session would leave it as a suspect. */
 	@Test
-	void whatHasExpiredIsNotListedAnyMore() throws Exception {
+	void anExpiredInstanceIsNoLongerListed() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
 			InstanceWithTtl registered = replica.register("expired", Duration.ofSeconds(5));
 			await().atMost(BOUND).until(() -> !replica.directory.instances("expired").instances().isEmpty());
@@ -187,7 +187,7 @@ class RegistrationReplicasTests {
 	}
 
 	@Test
-	void whatBelongsToAnotherIsLeftAlone() throws Exception {
+	void aHeartbeatFromAnotherPrincipalIsRejected() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
 			InstanceWithTtl registered = replica.register("owned", Duration.ofMinutes(1), List.of(), "billing")
 				.get(30, TimeUnit.SECONDS);

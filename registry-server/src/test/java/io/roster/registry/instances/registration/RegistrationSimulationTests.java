@@ -21,7 +21,7 @@ class RegistrationSimulationTests {
 	private static final long SEED = Long.getLong("simulation.seed", 1);
 
 	@Test
-	void everyHistoryKeepsWhatWasPromised() {
+	void randomHistoriesKeepAllInvariants() {
 		for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
 			play(seed);
 		}

@@ -120,7 +120,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void anOperatorsStatusAndMetadataOutliveWhatTheClientSays() throws Exception {
+	void anOperatorsStatusAndMetadataSurviveRepeatedRegistrations() throws Exception {
 		RegistrationKey key = key("drained");
 		register(one, key, said("drained", InstanceStatus.UP, Map.of("zone", "a", "weight", "1")));
 		edit("drained", new InstanceEdit(InstanceStatus.OUT_OF_SERVICE, Map.of("weight", "5")));
@@ -163,7 +163,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void aStatusAboveTheClientsOwnStaysUntilItIsTakenBack() throws Exception {
+	void aStatusOverrideStaysUntilItIsRemoved() throws Exception {
 		RegistrationKey key = key("overridden");
 		ClientRegistration up = said("overridden", InstanceStatus.UP, Map.of());
 		ClientRegistration out = said("overridden", InstanceStatus.OUT_OF_SERVICE, Map.of());
@@ -184,7 +184,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void whatAnOperatorHasSaidOutlivesTheInstance() throws Exception {
+	void anOperatorsEditsOutliveTheInstanceUntilItsClientDeregisters() throws Exception {
 		RegistrationKey key = new RegistrationKey("eureka", "", "paused");
 		ClientRegistration paused = new ClientRegistration("paused", InstanceData.at("127.0.0.1", 9001),
 				Duration.ofSeconds(5), fields());
@@ -211,7 +211,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void aHeartbeatOfWhatIsNotThereIsRefusedAndARegistrationRepairsIt() throws Exception {
+	void aHeartbeatForAMissingInstanceIsRefusedUntilItRegistersAgain() throws Exception {
 		RegistrationKey key = key("repaired");
 		assertGone(one, key);
 		assertThatThrownBy(() -> override(one, key, InstanceStatus.UP)).hasCauseInstanceOf(ProblemException.class);
@@ -231,7 +231,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void whatWasCopiedFromAnotherEnsembleIsRegisteredAnewAndNotTwice() throws Exception {
+	void aRegistrationCopiedFromAnotherEnsembleIsReplacedWithoutADuplicate() throws Exception {
 		RegistrationKey key = key("copied");
 		ClientRegistration said = said("copied", InstanceStatus.UP, Map.of());
 		register(one, key, said);
@@ -260,7 +260,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void whoStaysSilentExpiresAndNobodyElseMayChangeIt() throws Exception {
+	void aRegistrationRejectsOtherPrincipalsAndExpiresWithoutHeartbeats() throws Exception {
 		RegistrationKey key = key("silent");
 		ClientRegistration said = new ClientRegistration("silent", InstanceData.at("127.0.0.1", 9001),
 				Duration.ofSeconds(5), fields());
@@ -294,7 +294,7 @@ class RegistrationsTests {
 
 	/** So do operators with ZooKeeper's command line, and replicas of Roster 0.1.0. */
 	@Test
-	void whatAnOperatorHasWrittenIntoTheZnodeAloneOutlivesTheInstance() throws Exception {
+	void directEditsOfTheZnodeOutliveTheInstance() throws Exception {
 		RegistrationKey key = key("by-hand");
 		ClientRegistration said = new ClientRegistration("by-hand", InstanceData.at("127.0.0.1", 9001),
 				Duration.ofSeconds(5), fields());
@@ -307,7 +307,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void aStatusOfTheClientsOwnNamesNoOperatorWhoSetAnotherBefore() throws Exception {
+	void aStatusSetByTheClientDoesNotNameAnEarlierOperator() throws Exception {
 		RegistrationKey key = key("named");
 		register(one, key, said("named", InstanceStatus.UP, Map.of()));
 		Map<String, @Nullable String> entries = StatusSetting.entries(InstanceStatus.DRAINING,
@@ -321,7 +321,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void whatBelongsToNobodyIsChangedByOperatorsUntilItsClientRegistersIt() throws Exception {
+	void aClientMayChangeAnUnownedRegistrationOnlyAfterRegisteringIt() throws Exception {
 		RegistrationKey key = key("replicated");
 		ClientRegistration said = said("replicated", InstanceStatus.UP, Map.of());
 		RegistrationOwner billing = new RegistrationOwner("billing", "key", false);
@@ -337,7 +337,7 @@ class RegistrationsTests {
 	}
 
 	@Test
-	void whatOnlyItsOwnClientsSeeIsInNoConsumersMemory() throws Exception {
+	void protocolFieldsAreStoredOutsideTheMetadataOfTheInstance() throws Exception {
 		RegistrationKey key = key("detailed");
 		register(one, key, said("detailed", InstanceStatus.UP, Map.of()));
 		Instance instance = only("detailed");

@@ -31,14 +31,14 @@ class RestRegistrationTests extends AbstractServerTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/api/v1/services/pay;eu/instances", "/api/v1/services/pay;/instances",
 			"/api/v1/services;x/pay/instances" })
-	void aSemicolonCutsNoName(String path) throws Exception {
+	void aSemicolonInThePathIsRejected(String path) throws Exception {
 		HttpResponse<String> refused = this.api.send("POST", path, "{\"address\":\"127.0.0.1\",\"port\":9001}");
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(this.api.json("/api/v1/services/pay").get("instances")).isEmpty();
 	}
 
 	@Test
-	void aRegisteredInstanceStandsAmongTheOthers() throws Exception {
+	void aRegisteredInstanceIsListedWithTheFieldsOfTheResponse() throws Exception {
 		this.nodes.add("mixed", 9001);
 		HttpResponse<String> created = register("mixed",
 				"{\"address\":\"10.0.0.7\",\"port\":9002,\"secure\":true,\"metadata\":{\"zone\":\"b\"},\"ttl\":\"20s\"}");
@@ -60,7 +60,7 @@ class RestRegistrationTests extends AbstractServerTests {
 	}
 
 	@Test
-	void heartbeatsAreNoNewsToConsumers() throws Exception {
+	void heartbeatsCauseNoStreamEvents() throws Exception {
 		String id = registered("kept", "20s");
 		try (EventReader reader = this.api.stream("/api/v1/services/kept/stream")) {
 			await().atMost(Duration.ofSeconds(30))
@@ -79,7 +79,7 @@ class RestRegistrationTests extends AbstractServerTests {
 	}
 
 	@Test
-	void whoStaysSilentExpires() throws Exception {
+	void anInstanceWithoutHeartbeatsExpires() throws Exception {
 		String id = registered("silent", "1s");
 		await().atMost(Duration.ofSeconds(30))
 			.until(() -> this.api.get("/api/v1/znodes?path=/servers/" + id).statusCode() == 404);
@@ -90,7 +90,7 @@ class RestRegistrationTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aGoodByeLeavesNoSuspectAndNoRecord() throws Exception {
+	void aDeregistrationLeavesNoSuspectAndNoRecord() throws Exception {
 		String id = registered("polite", "30s");
 		await().atMost(Duration.ofSeconds(30))
 			.until(() -> this.api.json("/api/v1/services/polite").get("instances").size() == 1);
@@ -159,7 +159,7 @@ class RestRegistrationTests extends AbstractServerTests {
 			"{\"address\":\"a\",\"port\":1,\"ttl\":\"999ms\"} | ttl",
 			"{\"address\":\"a\",\"port\":1,\"ttl\":\"25h\"} | ttl",
 			"{\"address\":\"a\",\"port\":1,\"host\":\"b\"} | host", "[] | body", "no | body" })
-	void aBodyThatCannotBeNamesItsField(String body, String field) throws Exception {
+	void anInvalidBodyIsRejectedWithItsField(String body, String field) throws Exception {
 		HttpResponse<String> refused = register("refused", body);
 		Problems.assertProblem(refused, 400, "invalid-request");
 		assertThat(ApiClient.json(refused).get("field").asString()).isEqualTo(field);
@@ -176,7 +176,7 @@ class RestRegistrationTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "x-", "%20", "a%00b", "emoji-%F0%9F%9A%B2x" })
-	void aNameThatCannotBeOneIsRefused(String name) throws Exception {
+	void anInvalidServiceNameIsRefused(String name) throws Exception {
 		HttpResponse<String> refused = register(name, "{\"address\":\"127.0.0.1\",\"port\":9001}");
 		Problems.assertProblem(refused, 400, "invalid-request");
 	}
@@ -192,7 +192,7 @@ class RestRegistrationTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "..", ".", "a/b", "../x", "/" })
-	void aPathIsNoName(String name) throws Exception {
+	void aPathIsRefusedAsAServiceName(String name) throws Exception {
 		HttpResponse<String> refused = register(URLEncoder.encode(name, StandardCharsets.UTF_8),
 				"{\"address\":\"127.0.0.1\",\"port\":9001}");
 		assertThat(refused.statusCode()).isBetween(400, 405);
@@ -213,13 +213,13 @@ class RestRegistrationTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "other0000000001", "gone", "gone0000009999", "gone00000000010", "x" })
-	void whatWasNeverRegisteredIsGone(String id) throws Exception {
+	void anUnknownInstanceIsReportedAsGone(String id) throws Exception {
 		Problems.assertProblem(beat("gone", id), 410, "instance-gone");
 		assertThat(unregister("gone", id).statusCode()).isEqualTo(204);
 	}
 
 	@Test
-	void withoutRoomEachKindOfClientLearnsIt() throws Exception {
+	void allProtocolsRejectNewRegistrationsAtTheLimit() throws Exception {
 		try (ConfigurableApplicationContext full = new SpringApplicationBuilder(RegistryServerApplication.class).run(
 				"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString(),
 				"--roster.registrations.max-names=1B")) {

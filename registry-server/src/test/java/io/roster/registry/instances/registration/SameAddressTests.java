@@ -159,7 +159,7 @@ class SameAddressTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aLostAnswerLosesNeitherTheStatusNorAnInstanceThatStood(boolean expired) {
+	void aLostReplyKeepsTheStatusAndAnExistingInstance(boolean expired) {
 		drain(register("checked"));
 		if (expired) {
 			expire();
