@@ -189,12 +189,6 @@ final class ChangeQueue {
 		});
 	}
 
-	/**
-	 * Requests the node's data, then resolves the change and publishes the changes that
-	 * are ready. Data above the mirror's size limit is dropped. The change resolves to a
-	 * node without stat and data if access is denied, and to {@code null} if the node is
-	 * missing. Any other error ends the watch.
-	 */
 	private void readData(PendingChange change) {
 		change.reading = true;
 		this.watch.handle()
@@ -215,9 +209,8 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * Requests the stat of a node, passes it to the callback, and then publishes the
-	 * changes that are ready. The stat is {@code null} if the node is missing or access
-	 * is denied. Any other error ends the watch without calling the callback.
+	 * The stat is {@code null} if the node is missing or access is denied.
+	 * Any other error ends the watch without calling the callback.
 	 */
 	private void readStat(String path, Consumer<@Nullable Stat> callback) {
 		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {
@@ -259,9 +252,6 @@ final class ChangeQueue {
 		followUpSteps.forEach(Runnable::run);
 	}
 
-	/**
-	 * Removes the given change from {@link #reads}.
-	 */
 	private void forgetRead(PendingChange change) {
 		this.reads.computeIfPresent(change.path, (path, changes) -> {
 			changes.remove(change);
@@ -401,9 +391,6 @@ final class ChangeQueue {
 
 		private final long receivedAt;
 
-		/**
-		 * The steps to run once this change has been published.
-		 */
 		private final List<Runnable> followUpSteps = new ArrayList<>(0);
 
 		private long zxid;

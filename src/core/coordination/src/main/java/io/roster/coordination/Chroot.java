@@ -67,11 +67,6 @@ final class Chroot {
 		}
 	}
 
-	/**
-	 * Creates the chroot and its parents with a {@link ZnodeGrant#SHARED} ACL through a
-	 * temporary client, blocking until done. An existing chroot is not an error. Logs a
-	 * failure instead of throwing it.
-	 */
 	private void create() {
 		String connectString = connectString();
 		int chrootStart = connectString.indexOf('/');

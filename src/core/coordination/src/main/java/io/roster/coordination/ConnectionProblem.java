@@ -84,10 +84,7 @@ public final class ConnectionProblem {
 				&& config.getProperty(PROVIDER, "JDK").startsWith("OPENSSL");
 	}
 
-	/**
-	 * Probes this server and describes its TLS problem, or returns {@code null} if there
-	 * is none. For a client without TLS, only checks whether the server requires TLS.
-	 */
+	/** For a client without TLS, only checks whether the server requires TLS. */
 	private @Nullable String find() {
 		if (this.tls != null) {
 			return findWithTls(this.tls);
@@ -99,11 +96,6 @@ public final class ConnectionProblem {
 		return null;
 	}
 
-	/**
-	 * Attempts a TLS handshake with the given settings and describes the problem, or
-	 * returns {@code null} if there is no TLS problem. If the SSL context cannot be
-	 * obtained, reports that without connecting.
-	 */
 	private @Nullable String findWithTls(ClientTls settings) {
 		SSLContext context;
 		try {
@@ -123,10 +115,8 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Translates a failed handshake into advice for the operator, or returns {@code null}
-	 * if TLS is not the cause. Distinguishes an expired, mismatched or untrusted server
-	 * certificate, a rejected client certificate, a server without TLS, and other TLS
-	 * errors. May probe the server again in plain text.
+	 * Translates a failed handshake into advice for the operator, or returns {@code null} if TLS is not the cause.
+	 * May probe the server again in plain text.
 	 */
 	private @Nullable String explain(IOException failure, ClientTls settings) {
 		String message = String.valueOf(failure.getMessage());
@@ -161,16 +151,10 @@ public final class ConnectionProblem {
 		return null;
 	}
 
-	/**
-	 * Prefixes the given text with "ZooKeeper at host:port".
-	 */
 	private String withServerAddress(String problem) {
 		return "ZooKeeper at " + this.server.getHostString() + ":" + this.server.getPort() + " " + problem;
 	}
 
-	/**
-	 * Returns whether the failure or any of its causes has the given type.
-	 */
 	private static boolean hasCause(@Nullable Throwable failure, Class<? extends Throwable> type) {
 		return failure != null && (type.isInstance(failure) || hasCause(failure.getCause(), type));
 	}
@@ -206,9 +190,7 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Reads from the socket so that a late rejection by the server is thrown as an
-	 * exception. Returns normally if the read times out, receives a byte or reaches the
-	 * end of the stream.
+	 * Reads from the socket so that a late rejection by the server is thrown as an exception.
 	 */
 	private static void awaitRefusal(Socket socket) throws IOException {
 		try {
@@ -222,9 +204,7 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Returns whether the server uses TLS, regardless of whether its certificate is
-	 * trusted. A handshake must succeed, or fail with a certificate error or any fatal
-	 * TLS alert.
+	 * Returns whether the server uses TLS, regardless of whether its certificate is trusted.
 	 */
 	private boolean speaksTls() {
 		try {
@@ -248,17 +228,12 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Returns whether the server serves requests without TLS. A server without a quorum
-	 * does not count, because it closes connections regardless of TLS.
+	 * A server without a quorum does not count, because it closes connections regardless of TLS.
 	 */
 	private boolean servesPlainText() {
 		return answersWith((first) -> first >= ' ' && first != NOT_SERVING);
 	}
 
-	/**
-	 * Sends a plain-text command and tests the first byte of the response. Returns
-	 * {@code false} if the server is not listening.
-	 */
 	private boolean answersWith(IntPredicate first) {
 		try (Socket socket = open()) {
 			return first.test(requestFirstByte(socket));
@@ -283,10 +258,6 @@ public final class ConnectionProblem {
 		}
 	}
 
-	/**
-	 * Opens a plain TCP connection to the server, with connect and read timeouts of two
-	 * seconds.
-	 */
 	private Socket open() throws IOException {
 		Socket socket = new Socket();
 		try {

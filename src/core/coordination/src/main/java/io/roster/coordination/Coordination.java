@@ -87,9 +87,6 @@ public final class Coordination implements AutoCloseable {
 
 	private volatile boolean closed;
 
-	/**
-	 * Creates an instance that is inactive until {@link #start} is called.
-	 */
 	private Coordination(CuratorFramework client, boolean ownsClient, CoordinationOptions options) {
 		this.client = client;
 		this.ownsClient = ownsClient;
@@ -177,10 +174,6 @@ public final class Coordination implements AutoCloseable {
 		return builder.build();
 	}
 
-	/**
-	 * Starts observing the connection state, ensures that the chroot exists if already
-	 * connected, and schedules the periodic {@link #tick}.
-	 */
 	private void start() {
 		this.client.getConnectionStateListenable().addListener(this.connectionListener);
 		boolean connected = this.client.getZookeeperClient().isConnected();
@@ -310,11 +303,6 @@ public final class Coordination implements AutoCloseable {
 		return !isBlocked;
 	}
 
-	/**
-	 * Returns the stack frames of all threads that are inside a method named
-	 * {@code processEvent}, as a busy event thread is, or an empty string if there are
-	 * none.
-	 */
 	private static String stackOfEventThread() {
 		return Thread.getAllStackTraces()
 			.values()
@@ -388,10 +376,6 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Records a new connection state. Once connected, ensures that the chroot exists and
-	 * schedules all mirrors to be attached.
-	 */
 	private void connectionChanged(CuratorFramework source, ConnectionState state) {
 		this.log.onStateChanged(state);
 		this.connectionCheck.onConnectionChanged(state.isConnected());
@@ -429,10 +413,6 @@ public final class Coordination implements AutoCloseable {
 		return this.ownsClient && this.mirrors.stream().noneMatch((mirror) -> mirror.root().equals(root));
 	}
 
-	/**
-	 * Attaches the mirror to the client's current handle, if there is one, so that the
-	 * mirror starts or continues watching.
-	 */
 	private void attach(SubtreeMirror mirror) {
 		ZooKeeper handle = currentHandle();
 		if (handle != null) {
@@ -440,11 +420,6 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Runs the periodic work: checks for connection and login problems, attaches all
-	 * mirrors, and sends a heartbeat if one is due. A failure to attach a mirror or to
-	 * send the heartbeat is logged and does not stop the remaining work.
-	 */
 	private void tick() {
 		this.connectionCheck.tick();
 		ZooKeeper handle = currentHandle();

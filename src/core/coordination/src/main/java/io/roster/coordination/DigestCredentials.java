@@ -42,10 +42,7 @@ public record DigestCredentials(String username, String password) {
 		}
 	}
 
-	/**
-	 * Normalizes a certificate subject to the form that ZooKeeper uses.
-	 * @throws IllegalArgumentException if the name is not a valid subject
-	 */
+	/** Normalizes a certificate subject to the form that ZooKeeper uses. */
 	private static String normalizeSubject(String username) {
 		try {
 			return new X500Principal(username).getName();
@@ -90,9 +87,6 @@ public record DigestCredentials(String username, String password) {
 		return new AuthInfo(SCHEME, (this.username + ":" + this.password).getBytes(StandardCharsets.UTF_8));
 	}
 
-	/**
-	 * Returns a description that omits the password.
-	 */
 	@Override
 	public String toString() {
 		return "DigestCredentials[username=" + this.username + "]";

@@ -62,11 +62,6 @@ final class OwnNodesWatch extends SubtreeWatch {
 		super(mirror, handle);
 	}
 
-	/**
-	 * Checks access to the root asynchronously, then continues with
-	 * {@link #watchConnection}. A missing root is accepted. Denied access or any other
-	 * error ends this watch.
-	 */
 	@Override
 	void start() {
 		handle().exists(root(), false,
@@ -129,10 +124,6 @@ final class OwnNodesWatch extends SubtreeWatch {
 		return path;
 	}
 
-	/**
-	 * Returns whether the snapshot's nodes, excluding the root, have exactly the given
-	 * paths.
-	 */
 	private static boolean containsExactly(TreeSnapshot snapshot, List<String> paths) {
 		return paths.size() == snapshot.size() && paths.stream().allMatch((path) -> snapshot.find(path) != null);
 	}
@@ -161,10 +152,6 @@ final class OwnNodesWatch extends SubtreeWatch {
 		startReading(Scope.NODES, outdated);
 	}
 
-	/**
-	 * Sets a persistent, non-recursive watch on the node asynchronously, and ignores the
-	 * result.
-	 */
 	private void watchNode(String path) {
 		handle().addWatch(path, watcher(), AddWatchMode.PERSISTENT, (rc, at, context) -> {
 		}, null);
@@ -196,20 +183,12 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}
 	}
 
-	/**
-	 * Marks the event's node as changed, and starts a new listing unless a listing or
-	 * read is in progress.
-	 */
 	@Override
 	void onNodeEvent(WatchedEvent event) {
 		this.changed.add(event.getPath());
 		checkServer();
 	}
 
-	/**
-	 * Lists the session's nodes and reads the changed ones, unless this is already in
-	 * progress.
-	 */
 	@Override
 	void checkServer() {
 		if (!this.checking) {
@@ -258,9 +237,6 @@ final class OwnNodesWatch extends SubtreeWatch {
 		}, Code.NONODE, Code.NOAUTH);
 	}
 
-	/**
-	 * Removes the watch on {@link #connectionPath} if the client is connected.
-	 */
 	@Override
 	void remove() {
 		if (handle().getState().isConnected()) {

@@ -140,9 +140,6 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 			this.bytes += bytes;
 		}
 
-		/**
-		 * Returns the mean response size per path, or 0 if nothing has been read yet.
-		 */
 		private long meanBytesPerPath() {
 			return (this.pathsRead > 0) ? this.bytes / this.pathsRead : 0;
 		}

@@ -116,10 +116,6 @@ final class ReadRetry {
 		}
 	}
 
-	/**
-	 * Delays the next attempt after access to the root was denied. Stores and logs the
-	 * reason if this is the first refusal since the last success.
-	 */
 	private void recordRefusal() {
 		backOff(MAX_DOUBLINGS_AFTER_REFUSAL);
 		if (this.refusal == null) {

@@ -82,17 +82,10 @@ public final class ReadableNames {
 		};
 	}
 
-	/**
-	 * Returns the code and Unicode name of the character at the given index, or "nothing"
-	 * if the index is past the end.
-	 */
 	private static String describe(String name, int index) {
 		return (index < name.length()) ? describe(name.codePointAt(index)) : "nothing";
 	}
 
-	/**
-	 * Returns the code and Unicode name of a character, such as {@code U+0020 (SPACE)}.
-	 */
 	private static String describe(int character) {
 		return "U+%04X (%s)".formatted(character, Character.getName(character));
 	}

@@ -118,11 +118,6 @@ final class SubtreeMirror implements Mirror {
 		return this.options;
 	}
 
-	/**
-	 * Records the part as requested and schedules its read. Does nothing if the part has
-	 * already been requested, if this is not an on-demand mirror, or if each part is a
-	 * child of the root with its own watch and the name is not a valid znode name.
-	 */
 	@Override
 	public void read(String part) {
 		if (this.options.partOf() == null) {
@@ -186,39 +181,23 @@ final class SubtreeMirror implements Mirror {
 		return Duration.ofNanos(Math.max(0, this.ticker.getAsLong() - this.lastContactNanos));
 	}
 
-	/**
-	 * Returns whether the mirror is not in sync, or has received no response or event for
-	 * more than three heartbeats.
-	 */
 	@Override
 	public boolean stale() {
 		return handle() == null
 				|| this.ticker.getAsLong() - this.lastContactNanos > SILENT_HEARTBEATS * this.heartbeatNanos;
 	}
 
-	/**
-	 * Returns whether the underlying client is connected, even if this mirror is not in
-	 * sync.
-	 */
 	@Override
 	public boolean connected() {
 		return this.coordination.client().getZookeeperClient().isConnected();
 	}
 
-	/**
-	 * Returns why access to the root is denied, or else the connection's TLS or login
-	 * problem, or {@code null} if there is neither.
-	 */
 	@Override
 	public @Nullable String refusal() {
 		String refusal = this.retry.refusal();
 		return (refusal != null) ? refusal : this.coordination.connectionProblem();
 	}
 
-	/**
-	 * Returns the handle of the current watch, or {@code null} unless the mirror is in
-	 * sync.
-	 */
 	@Override
 	public @Nullable ZooKeeper handle() {
 		SubtreeWatch current = this.watch;
@@ -259,20 +238,11 @@ final class SubtreeMirror implements Mirror {
 		return subscription;
 	}
 
-	/**
-	 * Registers an observer that receives the nanoseconds from the arrival of an event
-	 * until all listeners have been notified.
-	 */
 	@Override
 	public Subscription observePublications(LongConsumer observer) {
 		return this.publicationDelays.add(observer);
 	}
 
-	/**
-	 * Removes the listeners and the watch, unregisters this mirror from the connection,
-	 * and fails {@link #firstSnapshot()} if it is still pending. Further calls have no
-	 * effect.
-	 */
 	@Override
 	public void close() {
 		if (this.closed) {
@@ -328,10 +298,6 @@ final class SubtreeMirror implements Mirror {
 		notifyNewSubscribers();
 	}
 
-	/**
-	 * Creates an {@link OwnNodesWatch} for a mirror of the session's own nodes, and
-	 * otherwise a plain {@link SubtreeWatch}. The watch is not started.
-	 */
 	private SubtreeWatch createWatch(ZooKeeper handle) {
 		if (this.options.ownSessionOnly()) {
 			return new OwnNodesWatch(this, handle);
@@ -495,10 +461,6 @@ final class SubtreeMirror implements Mirror {
 				&& partNames.contains(partOf.apply(Paths.firstSegmentBelow(this.root, path)));
 	}
 
-	/**
-	 * Sends a {@link MirrorEvent.PartsRead} for those of the given parts that have not
-	 * been reported before, if any.
-	 */
 	private void notifyPartsRead(Set<String> loadedParts) {
 		Set<String> newParts = new HashSet<>(loadedParts);
 		newParts.removeAll(this.partsRead);
@@ -575,19 +537,12 @@ final class SubtreeMirror implements Mirror {
 		return wasInSync;
 	}
 
-	/**
-	 * Sends a {@link MirrorEvent.Disconnected} if the mirror was in sync.
-	 */
 	private void notifyDisconnected(boolean wasInSync) {
 		if (wasInSync) {
 			this.mirrorListeners.notifyListeners(new MirrorEvent.Disconnected(this.snapshot));
 		}
 	}
 
-	/**
-	 * Delivers the initial events to new subscribers, unless another thread holds the
-	 * lock.
-	 */
 	private void notifyNewSubscribers() {
 		// If another thread holds the lock, it notifies new subscribers after unlocking.
 		// This way, subscribe() never waits for a listener.
@@ -601,11 +556,6 @@ final class SubtreeMirror implements Mirror {
 		}
 	}
 
-	/**
-	 * Returns the events that bring a new subscriber up to date: a sync that reports all
-	 * nodes as created, the parts read so far, if any, and a disconnection if the mirror
-	 * is not in sync. The list is empty before the first read.
-	 */
 	private List<MirrorEvent> initialEvents() {
 		TreeSnapshot current = this.snapshot;
 		List<MirrorEvent> events = new ArrayList<>();

@@ -155,18 +155,11 @@ final class SubtreeReader {
 		this.batches.lists().markSuspects(this.inFlight);
 	}
 
-	/**
-	 * Returns the number of children according to the node's stat, or 0 if it is unknown.
-	 */
 	private int childCount(String path) {
 		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? stat.getNumChildren() : 0;
 	}
 
-	/**
-	 * Queues the node for reading, or adds it directly to the result if only its name is
-	 * kept.
-	 */
 	private void includeNode(String path) {
 		if (this.watch.keepsOnlyName(path)) {
 			Node known = this.previousSnapshot.find(path);
@@ -177,9 +170,6 @@ final class SubtreeReader {
 		}
 	}
 
-	/**
-	 * Returns the known node if there is one, and otherwise a node that has only a path.
-	 */
 	private static Node knownOrPlaceholder(String path, @Nullable Node known) {
 		if (known != null) {
 			return known;
@@ -219,11 +209,6 @@ final class SubtreeReader {
 		}
 	}
 
-	/**
-	 * Records the result of a size check, after which the path is no longer a suspect.
-	 * Keeps an oversized node without its data, skips a missing node, and queues any
-	 * other node for reading.
-	 */
 	private void onSizeChecked(String path, Code code, @Nullable Stat stat) {
 		this.batches.nodes().clearSuspect(path);
 		if (stat != null) {
@@ -238,9 +223,7 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Reads a single node, records its size, adds it to the result, and then proceeds,
-	 * unless an error aborts the attempt (see {@link #handleReadError}). Uses a plain
-	 * request to avoid the few bytes that a {@code multi} adds to the response.
+	 * Uses a plain request to avoid the few bytes that a {@code multi} adds to the response.
 	 */
 	private void readAlone(String path) {
 		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.handleResponse(rc, () -> {
@@ -255,11 +238,6 @@ final class SubtreeReader {
 		}, Code.NONODE, Code.NOAUTH), null);
 	}
 
-	/**
-	 * Reads the given nodes in one request, adds them to the result, and then proceeds,
-	 * unless an error aborts the attempt (see {@link #handleReadError}). Records the
-	 * response size for later batches. A single node is read with {@link #readAlone}.
-	 */
 	private void read(List<String> batch) {
 		this.inFlight = batch;
 		this.listing = false;
@@ -319,9 +297,6 @@ final class SubtreeReader {
 		});
 	}
 
-	/**
-	 * Passes each child that is not yet in the result to {@link #includeNode(String)}.
-	 */
 	private void includeChildren(String parent, Collection<String> names) {
 		for (String name : names) {
 			String path = Paths.child(parent, name);
@@ -382,9 +357,6 @@ final class SubtreeReader {
 		}
 	}
 
-	/**
-	 * Advances the newest zxid of this read if the given one is higher.
-	 */
 	private void recordZxid(long zxid) {
 		this.newestZxid = Math.max(this.newestZxid, zxid);
 	}
@@ -399,10 +371,6 @@ final class SubtreeReader {
 		return this.measured.getOrDefault(path, previousSize);
 	}
 
-	/**
-	 * Returns the estimated total size in bytes of the names of the node's children,
-	 * based on the stat from this read, or -1 if there is no such stat.
-	 */
 	private int listSize(String path) {
 		Stat stat = Node.statOf(this.nodes.get(path));
 		return (stat != null) ? ReadBatches.sizeOfList(stat) : -1;
@@ -462,10 +430,6 @@ final class SubtreeReader {
 		this.previousSnapshot.children(path).forEach((child) -> keepPreviousState(child.path()));
 	}
 
-	/**
-	 * Returns the error code of a result, or {@code MARSHALLINGERROR} if the result is
-	 * unexpectedly not an error.
-	 */
 	private static Code codeOf(OpResult result) {
 		if (result instanceof OpResult.ErrorResult error) {
 			return Code.get(error.getErr());

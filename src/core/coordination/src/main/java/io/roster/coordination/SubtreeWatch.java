@@ -156,9 +156,8 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Sets a recursive watch on each given part, if parts are watched separately. The
-	 * server sets these watches before it responds to any later read. Denied access to
-	 * one part does not affect the others.
+	 * Sets a recursive watch on each given part, if parts are watched separately.
+	 * The server sets these watches before it responds to any later read.
 	 */
 	private void watchParts(Set<String> newParts) {
 		if (!this.mirror.options().watchesParts()) {
@@ -219,11 +218,6 @@ class SubtreeWatch {
 		runAfterEvents(partsReader::proceed);
 	}
 
-	/**
-	 * Returns the paths at which reading the given parts starts. A separately watched
-	 * part has one path. Otherwise, the paths are selected from the root's known children
-	 * and the queued changes.
-	 */
 	private List<String> pathsOfParts(Set<String> newParts, ChangeQueue changeQueue) {
 		if (this.mirror.options().watchesParts()) {
 			return newParts.stream().map((part) -> Paths.child(root(), part)).toList();
@@ -272,12 +266,6 @@ class SubtreeWatch {
 		this.inSync = true;
 	}
 
-	/**
-	 * Resets the mirror's age (the time since it last heard from the server) for a node
-	 * event and passes the event to {@link #onNodeEvent}. Ends this watch if the event
-	 * reports a lost connection or failed authentication, and ignores other connection
-	 * events.
-	 */
 	private void onEvent(WatchedEvent event) {
 		if (event.getType() != EventType.None) {
 			this.mirror.recordContact();
@@ -332,11 +320,6 @@ class SubtreeWatch {
 		}
 	}
 
-	/**
-	 * Lists the root's children and publishes the differences, if the children have
-	 * changed. Does nothing before the first read has finished or while a listing is in
-	 * flight.
-	 */
 	private void listNames() {
 		if (this.queue == null || this.listing || !this.namesChanged) {
 			return;
@@ -557,10 +540,6 @@ class SubtreeWatch {
 	 */
 	private record HandleWatcher(SubtreeMirror mirror, ZooKeeper handle) implements Watcher {
 
-		/**
-		 * Schedules the mirror to be attached when the handle connects. Passes any other
-		 * event to the current watch if that watch uses this handle.
-		 */
 		@Override
 		public void process(WatchedEvent event) {
 			SubtreeWatch current = this.mirror.watch();

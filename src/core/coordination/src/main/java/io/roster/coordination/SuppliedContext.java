@@ -30,11 +30,6 @@ public final class SuppliedContext implements Supplier<SSLContext> {
 		expected.set(contexts);
 	}
 
-	/**
-	 * Returns a context from the supplier that was set for the current thread, and clears
-	 * that supplier.
-	 * @throws NullPointerException if no supplier was set
-	 */
 	@Override
 	public SSLContext get() {
 		Supplier<SSLContext> contexts = Objects.requireNonNull(expected.get(), "Use ClientTls for a client with TLS");

@@ -67,10 +67,6 @@ final class TlsClientConfig extends ZKClientConfig {
 		return super.isSaslClientEnabled() && hasLogin() && !JaasLogin.isUnusable(this);
 	}
 
-	/**
-	 * Returns whether the JAAS configuration has a section for this client, or cannot be
-	 * read.
-	 */
 	private boolean hasLogin() {
 		try {
 			Configuration jaas = Configuration.getConfiguration();
@@ -107,10 +103,6 @@ final class TlsClientConfig extends ZKClientConfig {
 		return super.getProperty(key);
 	}
 
-	/**
-	 * Looks up the property through {@link #getProperty(String)}, and returns the default
-	 * value if it is not set.
-	 */
 	@Override
 	public String getProperty(String key, String defaultValue) {
 		String value = getProperty(key);

@@ -84,9 +84,6 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return this.byParent.getOrDefault(parent, TreePMap.empty());
 	}
 
-	/**
-	 * Returns all nodes, including the root, in no particular order.
-	 */
 	private Stream<Node> allNodes() {
 		return Stream.concat(Stream.ofNullable(this.rootNode),
 				this.byParent.values().stream().flatMap((siblings) -> siblings.values().stream()));
@@ -115,10 +112,6 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return withChildren(parent, childrenByName(parent).minus(Paths.name(path)));
 	}
 
-	/**
-	 * Returns a copy in which the parent has exactly the given children, with the size
-	 * adjusted. An empty map removes the parent's entry from the index.
-	 */
 	private TreeSnapshot withChildren(String parent, TreePMap<String, Node> children) {
 		int newSize = this.size + children.size() - childrenByName(parent).size();
 		HashPMap<String, TreePMap<String, Node>> newByParent;
@@ -158,10 +151,7 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return changes;
 	}
 
-	/**
-	 * Returns whether this snapshot has a node with the same path and a matching czxid.
-	 * An unknown czxid matches any czxid.
-	 */
+	/** An unknown czxid matches any czxid. */
 	private boolean containsSameNode(Node node) {
 		Node current = find(node.path());
 		return current != null && node.isSameAs(current);
@@ -171,10 +161,6 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return new TreeSnapshot(this.root, this.loaded, revision, this.rootNode, this.byParent, this.size);
 	}
 
-	/**
-	 * Returns a summary with the root, the revision, and either the number of nodes or
-	 * "unread".
-	 */
 	@Override
 	public String toString() {
 		String content = this.loaded ? this.size + " nodes" : "unread";

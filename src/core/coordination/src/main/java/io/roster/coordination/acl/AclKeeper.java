@@ -88,11 +88,8 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Checks and corrects the ACLs of the given paths, and creates any missing roots
-	 * among them. The future fails immediately if the client has no handle. If the scan
-	 * fails after starting, marks a full scan as needed.
-	 * @param recursive whether to include the descendants, watch for a missing chroot,
-	 * and log how many znodes were changed
+	 * Checks and corrects the ACLs of the given paths, and creates any missing roots among them.
+	 * @param recursive whether to include the descendants, watch for a missing chroot, and log how many znodes were changed
 	 */
 	private CompletableFuture<Summary> scan(List<String> paths, boolean recursive) {
 		ZooKeeper handle = this.coordination.currentHandle();
@@ -128,9 +125,6 @@ public final class AclKeeper {
 		}, null);
 	}
 
-	/**
-	 * Starts a full scan if the condition is true, without waiting for its result.
-	 */
 	private void convergeIf(boolean isDue) {
 		if (isDue) {
 			CompletableFuture<Summary> unused = converge();
@@ -159,10 +153,6 @@ public final class AclKeeper {
 		return (event) -> onEvent(event, pathFilter);
 	}
 
-	/**
-	 * Starts a full scan after a sync if one is needed or the ensemble was rebuilt.
-	 * Otherwise, checks the newly created znodes that match the filter.
-	 */
 	private void onEvent(MirrorEvent event, Predicate<String> pathFilter) {
 		if (event instanceof MirrorEvent.Synced synced && (this.fullScanNeeded || synced.rebuilt())) {
 			CompletableFuture<Summary> unused = converge();

@@ -59,9 +59,6 @@ final class AclLog {
 		}
 	}
 
-	/**
-	 * Formats an ACL for the log, omitting password hashes.
-	 */
 	private static String format(List<ACL> acl) {
 		return acl.stream().map(AclLog::formatEntry).collect(Collectors.joining(", "));
 	}

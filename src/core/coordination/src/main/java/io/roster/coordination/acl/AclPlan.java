@@ -170,10 +170,6 @@ public final class AclPlan {
 		return hasConfiguredUser ? kept : planned;
 	}
 
-	/**
-	 * Returns whether the entry names an identity that has no password, is not
-	 * {@code world:anyone}, and is not configured.
-	 */
 	private boolean isForeign(ACL entry) {
 		Id id = entry.getId();
 		if (id.getScheme().equals("digest") || id.equals(Ids.ANYONE_ID_UNSAFE)) {
@@ -182,14 +178,10 @@ public final class AclPlan {
 		return !belongsToConfiguredUser(entry) && !isAdditionalIdentity(id);
 	}
 
-	/** Returns whether the identity occurs in {@link ZnodeAccess#others()}. */
 	private boolean isAdditionalIdentity(Id id) {
 		return this.access.others().stream().anyMatch((entry) -> entry.getId().equals(id));
 	}
 
-	/**
-	 * Returns whether the entry names a user of this process or an application user.
-	 */
 	private boolean belongsToConfiguredUser(ACL entry) {
 		return belongsToAny(this.access.own(), entry) || belongsToAny(this.access.clients(), entry);
 	}
@@ -276,10 +268,6 @@ public final class AclPlan {
 		return findRule(root).map(this::acl).orElseGet(() -> this.access.acl(ZnodeGrant.READABLE));
 	}
 
-	/**
-	 * Returns the ACL for the rule's grant. If the rule has an owner, instead grants all
-	 * permissions to that owner and to the users of this process.
-	 */
 	private List<ACL> acl(Rule rule) {
 		Id owner = rule.owner();
 		if (owner == null) {
@@ -300,19 +288,12 @@ public final class AclPlan {
 			.max(Comparator.comparingInt((Rule rule) -> rule.root().length()).thenComparingInt(Rule::exactDepth));
 	}
 
-	/**
-	 * Returns whether the current ACL grants {@code world:anyone} a permission that the
-	 * wanted ACL does not.
-	 */
 	private static boolean isMoreOpenThan(List<ACL> current, List<ACL> wanted) {
 		int open = permissionsById(current).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
 		int mayBeOpen = permissionsById(wanted).getOrDefault(Ids.ANYONE_ID_UNSAFE, 0);
 		return (open & ~mayBeOpen) != 0;
 	}
 
-	/**
-	 * Returns the combined permission bits of each identity in the ACL.
-	 */
 	private static Map<Id, Integer> permissionsById(List<ACL> acl) {
 		Map<Id, Integer> perms = new HashMap<>();
 		for (ACL entry : acl) {

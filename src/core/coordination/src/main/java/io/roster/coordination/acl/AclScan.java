@@ -76,10 +76,6 @@ final class AclScan {
 		return this.done;
 	}
 
-	/**
-	 * Starts checking waiting znodes up to the concurrency limit, unless the scan has
-	 * failed. Completes the scan when no work remains.
-	 */
 	private void proceed() {
 		boolean finished;
 		synchronized (this) {
@@ -95,9 +91,6 @@ final class AclScan {
 		}
 	}
 
-	/**
-	 * Releases the in-flight slot of a finished znode and continues the scan.
-	 */
 	private void releaseSlot() {
 		synchronized (this) {
 			this.inFlight--;
@@ -105,10 +98,6 @@ final class AclScan {
 		proceed();
 	}
 
-	/**
-	 * Reads a znode's ACL asynchronously and corrects it if necessary. Creates a missing
-	 * znode if the plan requires it. Passes any other result to {@link #finish}.
-	 */
 	private void check(String path) {
 		this.handle.getACL(path, new Stat(), (rc, at, context, acl, stat) -> {
 			Code code = Code.get(rc);
@@ -125,11 +114,6 @@ final class AclScan {
 		}, null);
 	}
 
-	/**
-	 * Writes the corrected ACL, logs and counts a successful change, and passes the
-	 * result to {@link #finish}. Checks the znode again instead if its ACL has changed
-	 * since it was read.
-	 */
 	private void correct(String path, List<ACL> before, List<ACL> after, Stat stat) {
 		this.handle.setACL(path, after, stat.getAversion(), (rc, at, context, newStat) -> {
 			Code code = Code.get(rc);
@@ -147,11 +131,8 @@ final class AclScan {
 	}
 
 	/**
-	 * Creates the given path, which is a planned root or one of its ancestors, logs and
-	 * counts the creation, and then checks the root again. An existing znode is not an
-	 * error. If the path's parent is missing and is not {@code /}, creates the parent
-	 * instead, and the next check of the root continues from there. Passes any other
-	 * error to {@link #finish}.
+	 * Creates the given path, which is a planned root or one of its ancestors, logs and counts the creation, and then checks the root again.
+	 * If the path's parent is missing and is not {@code /}, creates the parent instead, and the next check of the root continues from there.
 	 */
 	private void create(String root, String path) {
 		List<ACL> acl = this.plan.aclOf(path);
@@ -174,12 +155,7 @@ final class AclScan {
 		}, null);
 	}
 
-	/**
-	 * Handles the final result for a znode. On success, lists its children if the stat
-	 * shows any and the scan covers them. Ignores a missing znode, logs and counts denied
-	 * access, and fails the scan on any other error. Releases the znode's slot unless its
-	 * children are being listed.
-	 */
+	/** Releases the znode's slot unless its children are being listed. */
 	private void finish(String path, Code code, @Nullable Stat stat) {
 		switch (code) {
 			case OK -> {

@@ -55,10 +55,6 @@ public final class SubtreeRemoval implements AutoCloseable {
 	 */
 	private final List<ACL> lockOutAcl;
 
-	/**
-	 * Creates an instance on the given session, with a lock-out ACL that grants all
-	 * permissions to this process's own users only.
-	 */
 	private SubtreeRemoval(SeparateSession session, ZnodeAccess access) {
 		this.session = session;
 		this.handle = session.handle();
@@ -177,10 +173,6 @@ public final class SubtreeRemoval implements AutoCloseable {
 		return found;
 	}
 
-	/**
-	 * Lists a znode's children asynchronously, optionally after replacing its ACL to lock
-	 * out the owners. A missing znode is reported as having no children.
-	 */
 	private CompletableFuture<ListedZnode> list(String path, boolean lockOutOwners) {
 		if (lockOutOwners) {
 			// Ignore the result. If a failure matters, the listing or a delete fails too.
@@ -200,11 +192,6 @@ public final class SubtreeRemoval implements AutoCloseable {
 		return listed;
 	}
 
-	/**
-	 * Deletes a znode of any version asynchronously, in one transaction with the
-	 * condition. The future yields the path, even if the znode was missing, and fails on
-	 * any other error.
-	 */
 	private CompletableFuture<String> deleteOne(String path, Op condition) {
 		CompletableFuture<String> deleted = new CompletableFuture<>();
 		this.handle.multi(List.of(condition, Op.delete(path, -1)), (rc, at, context, results) -> {
@@ -225,9 +212,7 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * Completes the future with the result, or fails it if the result code is an error.
-	 * {@code NoNode} counts as success, because a znode can disappear with its session at
-	 * any time.
+	 * {@code NoNode} counts as success, because a znode can disappear with its session at any time.
 	 */
 	private static <T> void complete(CompletableFuture<T> future, int rc, String path, T result) {
 		Code code = Code.get(rc);
@@ -239,10 +224,6 @@ public final class SubtreeRemoval implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Waits up to 30 seconds for the result, rethrowing a {@link KeeperException}
-	 * unwrapped.
-	 */
 	private static <T> T await(CompletableFuture<T> answer)
 			throws KeeperException, TimeoutException, InterruptedException {
 		try {

@@ -88,10 +88,6 @@ public final class ConnectionCheck {
 		}
 	}
 
-	/**
-	 * Runs the diagnosis and passes its result to {@link #finishDiagnosis}. An exception
-	 * is logged at debug level and treated as if no cause had been found.
-	 */
 	private void diagnose() {
 		String problem = null;
 		try {
@@ -105,11 +101,6 @@ public final class ConnectionCheck {
 		}
 	}
 
-	/**
-	 * Ends a diagnosis and sets the time of the next one. If the client is still
-	 * disconnected, stores the problem and logs it if it differs from the previous one. A
-	 * {@code null} problem clears the previous one.
-	 */
 	private synchronized void finishDiagnosis(@Nullable String problem) {
 		this.running = false;
 		this.nextCheckAt = this.ticker.getAsLong() + INTERVAL_NANOS;

@@ -78,10 +78,6 @@ public final class Elections {
 		recordZxid(lastZxid(handle));
 	}
 
-	/**
-	 * Advances to the given epoch if it is higher. Counts and logs an election unless
-	 * this is the first epoch seen.
-	 */
 	private synchronized void advanceEpoch(long seen) {
 		long before = this.epoch;
 		this.epoch = Math.max(before, seen);

@@ -25,10 +25,6 @@ public record HandleFactory(BiFunction<String, ZKClientConfig, HostProvider> hos
 		return newZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, null);
 	}
 
-	/**
-	 * Creates a handle with the custom host provider. Uses the given configuration, or a
-	 * default one for {@code null}, after disabling SASL in it if the login cannot work.
-	 */
 	@Override
 	public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly,
 			@Nullable ZKClientConfig given) throws IOException {

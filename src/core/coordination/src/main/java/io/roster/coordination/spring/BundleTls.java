@@ -38,10 +38,6 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 	 */
 	static final String PROPERTY = "roster.zookeeper.ssl.bundle";
 
-	/**
-	 * Creates an instance that supplies the SSL context of the given bundle, and does not
-	 * follow updates yet.
-	 */
 	private BundleTls(String name, SslBundle bundle) {
 		this(name, new FollowedBundle<>(name, bundle, SslBundle::createSslContext));
 	}
@@ -95,9 +91,6 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 		}
 	}
 
-	/**
-	 * Returns the certificate subjects of all key entries in the store.
-	 */
 	private static List<String> subjects(KeyStore keys) {
 		List<String> subjects = new ArrayList<>();
 		try {
@@ -122,9 +115,6 @@ record BundleTls(String name, FollowedBundle<SSLContext> contexts) {
 				toList(this.contexts.options().getCiphers()), "the SSL bundle '" + this.name + "' (" + PROPERTY + ")");
 	}
 
-	/**
-	 * Returns the values as a list, or an empty list for {@code null}.
-	 */
 	private static List<String> toList(String @Nullable [] values) {
 		return (values != null) ? Arrays.asList(values) : List.of();
 	}

@@ -26,12 +26,6 @@ final class CoordinationRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final String CUSTOMIZER = "org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer";
 
-	/**
-	 * Registers the constructors that ZooKeeper's client calls reflectively, and the
-	 * field {@code ZooKeeper.cnxn}. If Spring Cloud ZooKeeper is present, also registers
-	 * its customizer type and the access and SSL properties that are bound during
-	 * bootstrap.
-	 */
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		ReflectionHints reflection = hints.reflection();

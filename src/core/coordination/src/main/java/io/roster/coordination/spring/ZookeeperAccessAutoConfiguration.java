@@ -75,10 +75,6 @@ public final class ZookeeperAccessAutoConfiguration {
 			return (data) -> isPassword(data) ? data.withSanitizedValue() : data;
 		}
 
-		/**
-		 * Returns whether the key starts with {@code roster.zookeeper.} and ends with
-		 * {@code password}, ignoring case and treating underscores as dots.
-		 */
 		private static boolean isPassword(SanitizableData data) {
 			String key = data.getKey().toLowerCase(Locale.ROOT).replace('_', '.');
 			return key.startsWith("roster.zookeeper.") && key.endsWith("password");

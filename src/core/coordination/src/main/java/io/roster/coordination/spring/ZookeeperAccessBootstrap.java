@@ -26,10 +26,6 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 
 	private static final String CUSTOMIZER = "org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer";
 
-	/**
-	 * Registers the Curator customizer if Spring Cloud ZooKeeper is on the classpath and
-	 * the registry has no customizer yet.
-	 */
 	@Override
 	public void initialize(BootstrapRegistry registry) {
 		if (ClassUtils.isPresent(CUSTOMIZER, getClass().getClassLoader())) {
@@ -50,11 +46,6 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 			registry.registerIfAbsent(CuratorFrameworkCustomizer.class, (context) -> create(context, registry));
 		}
 
-		/**
-		 * Binds the credentials and adds them to the registry unless it already has some.
-		 * If an SSL bundle is named, also creates and registers the TLS settings. Returns
-		 * a customizer that applies the bound settings.
-		 */
 		private static CuratorFrameworkCustomizer create(BootstrapContext context, BootstrapRegistry registry) {
 			Binder binder = Objects.requireNonNull(context.get(Binder.class));
 			ZnodeAccess access = binder.bindOrCreate("roster.zookeeper", ZookeeperAccessProperties.class).toAccess();

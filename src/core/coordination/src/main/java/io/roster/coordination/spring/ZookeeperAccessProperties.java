@@ -56,10 +56,7 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 				this.acl.stream().map(this::parseAclEntry).toList());
 	}
 
-	/**
-	 * Throws an exception if any other property is set although the user name is missing.
-	 * A forgotten user name must not silently leave all znodes open.
-	 */
+	/** A forgotten user name must not silently leave all znodes open. */
 	private void requireNothingElse() {
 		boolean hasOtherProperties = StringUtils.hasText(this.password) || !this.additional.isEmpty()
 				|| !this.clients.isEmpty() || !this.acl.isEmpty();
@@ -69,9 +66,6 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
-	/**
-	 * Converts the users of the named list property to credentials.
-	 */
 	private static List<DigestCredentials> users(String name, List<User> users) {
 		List<DigestCredentials> credentials = new ArrayList<>();
 		for (int i = 0; i < users.size(); i++) {
@@ -81,10 +75,6 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		return credentials;
 	}
 
-	/**
-	 * Creates credentials, treating {@code null} as empty. Reports invalid credentials as
-	 * an error in the given property, with the value masked.
-	 */
 	private static DigestCredentials credentials(String property, @Nullable String username,
 			@Nullable String password) {
 		try {
@@ -96,10 +86,6 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
-	/**
-	 * Parses an ACL entry in the format of zkCli. Reports an invalid entry as an error in
-	 * the property {@code roster.zookeeper.acl}.
-	 */
 	private ACL parseAclEntry(String text) {
 		try {
 			return ZnodeAccess.parse(text);
@@ -109,9 +95,6 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 		}
 	}
 
-	/**
-	 * Returns a description with only the user names, without passwords or ACL entries.
-	 */
 	@Override
 	public String toString() {
 		return "ZookeeperAccessProperties[username=" + this.username + ", additional=" + this.additional + ", clients="
@@ -126,9 +109,6 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	 */
 	public record User(@Nullable String username, @Nullable String password) {
 
-		/**
-		 * Returns a description that omits the password.
-		 */
 		@Override
 		public String toString() {
 			return "User[username=" + this.username + "]";

@@ -65,9 +65,6 @@ public final class TaskThread implements Executor, AutoCloseable {
 		ScheduledFuture<?> unused = this.thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
-	/**
-	 * Runs a task and catches any failure. Logs only the first of consecutive failures.
-	 */
 	private void run(Runnable task) {
 		try {
 			task.run();

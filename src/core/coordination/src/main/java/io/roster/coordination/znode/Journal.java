@@ -42,10 +42,7 @@ public final class Journal implements AutoCloseable {
 		this(coordination.mirror(root, MirrorOptions.withData()));
 	}
 
-	/**
-	 * Creates a journal that writes through the mirror's current handle. Requests fail
-	 * while the mirror is not in sync.
-	 */
+	/** Requests fail while the mirror is not in sync. */
 	private Journal(Mirror mirror) {
 		this(mirror, () -> Znodes.inStepWith(mirror));
 	}
@@ -76,9 +73,6 @@ public final class Journal implements AutoCloseable {
 		return records().stream().sorted(LATEST_FIRST).toList();
 	}
 
-	/**
-	 * Returns the mirrored children of the journal's root, without sorting them.
-	 */
 	private Collection<Node> records() {
 		return this.mirror.snapshot().children(this.mirror.root());
 	}

@@ -77,12 +77,8 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the client and waits up to 30 seconds for it to connect. Closes the client
-	 * on any failure, including an interrupt.
-	 * @param access the source of the ACLs of new znodes, which is not used for
-	 * authentication
-	 * @throws KeeperException with {@code ConnectionLoss} if the wait times out
-	 * @throws IllegalStateException if the client fails for another reason
+	 * Starts the client and waits up to 30 seconds for it to connect.
+	 * @param access the source of the ACLs of new znodes, which is not used for authentication
 	 */
 	private static SeparateSession start(CuratorFramework client, ZnodeAccess access)
 			throws KeeperException, InterruptedException {
@@ -104,12 +100,6 @@ public final class SeparateSession implements AutoCloseable {
 		throw new KeeperException.ConnectionLossException();
 	}
 
-	/**
-	 * Builds an unstarted client for the coordination's ensemble below the given chroot,
-	 * with the given users and response limit and the coordination's TLS settings, if
-	 * any. The client has a session timeout of 30 seconds, and neither retries requests
-	 * nor tracks ensemble changes.
-	 */
 	private static CuratorFramework buildClient(Coordination coordination, String chroot, ZnodeAccess users,
 			int maxResponseBytes) {
 		String address = coordination.client().getZookeeperClient().getCurrentConnectionString();

@@ -49,9 +49,6 @@ final class SessionZnodes implements Znodes {
 		return this.access;
 	}
 
-	/**
-	 * Returns the session id, or 0 if there is no handle.
-	 */
 	@Override
 	public long session() {
 		return (this.handle != null) ? this.handle.getSessionId() : 0;
@@ -68,10 +65,6 @@ final class SessionZnodes implements Znodes {
 		});
 	}
 
-	/**
-	 * Reads a znode's ACL and, if it could be read, passes it to the callback before the
-	 * reply completes. The reply contains no znodes.
-	 */
 	@Override
 	public CompletableFuture<Reply> readAcl(String path, Consumer<List<ACL>> acl) {
 		return execute((zk, reply) -> zk.getACL(path, new Stat(),
@@ -83,9 +76,6 @@ final class SessionZnodes implements Znodes {
 				}, null));
 	}
 
-	/**
-	 * Lists a znode's direct children as nodes that have only their full paths.
-	 */
 	@Override
 	public CompletableFuture<Reply> list(String path) {
 		String parent = path.equals("/") ? path : path + "/";
@@ -100,10 +90,6 @@ final class SessionZnodes implements Znodes {
 		});
 	}
 
-	/**
-	 * Asks the connected server to catch up with the leader, by syncing the root. The
-	 * reply contains no znodes.
-	 */
 	@Override
 	public CompletableFuture<Reply> sync() {
 		return execute(
@@ -128,10 +114,6 @@ final class SessionZnodes implements Znodes {
 		return change;
 	}
 
-	/**
-	 * Reads the znodes in one request and returns one reply per path, in the same order.
-	 * If the request fails as a whole, all replies contain the failure.
-	 */
 	@Override
 	public CompletableFuture<List<Reply>> readAll(List<String> paths) {
 		Request<List<Reply>> request = (zk, replies) -> {
@@ -159,9 +141,6 @@ final class SessionZnodes implements Znodes {
 		return IntStream.range(0, paths.size()).mapToObj((i) -> toReadReply(paths.get(i), results.get(i))).toList();
 	}
 
-	/**
-	 * Converts one result of a batch read into a reply.
-	 */
 	private static Reply toReadReply(String path, OpResult result) {
 		if (result instanceof OpResult.GetDataResult read) {
 			return Reply.done(List.of(node(path, read.getStat(), read.getData())));
@@ -170,10 +149,6 @@ final class SessionZnodes implements Znodes {
 		return Reply.failed(KeeperException.create(Code.get(error.getErr()), path));
 	}
 
-	/**
-	 * Applies the operations atomically, using {@link #sendSingle} for exactly one
-	 * operation and a transaction otherwise.
-	 */
 	@Override
 	public CompletableFuture<Reply> commit(List<Op> changes) {
 		if (changes.size() == 1) {
@@ -183,9 +158,7 @@ final class SessionZnodes implements Znodes {
 	}
 
 	/**
-	 * Sends a single create, write or delete as a plain request, and any other operation
-	 * as a transaction. A plain request is cheaper for the ensemble, and its response
-	 * includes the stat of a created znode.
+	 * A plain request is cheaper for the ensemble, and its response includes the stat of a created znode.
 	 */
 	private CompletableFuture<Reply> sendSingle(Op change) {
 		String path = change.getPath();
@@ -212,10 +185,6 @@ final class SessionZnodes implements Znodes {
 		return transact(List.of(change));
 	}
 
-	/**
-	 * Sends the operations as one transaction. The reply contains one node per operation,
-	 * or the failure that aborted the transaction.
-	 */
 	private CompletableFuture<Reply> transact(List<Op> changes) {
 		return execute((zk, reply) -> zk.multi(changes, (rc, at, context, results) -> {
 			if (rc == Code.OK.intValue()) {
@@ -249,18 +218,11 @@ final class SessionZnodes implements Znodes {
 		return nodes;
 	}
 
-	/**
-	 * Creates a node with the czxid from the stat, or with an unknown czxid if there is
-	 * no stat.
-	 */
 	private static Node node(String path, @Nullable Stat stat, byte @Nullable [] data) {
 		long czxid = (stat != null) ? stat.getCzxid() : Node.UNKNOWN;
 		return new Node(path, czxid, stat, data);
 	}
 
-	/**
-	 * Creates the reply for a result code. Calls the supplier of nodes only on success.
-	 */
 	private static Reply toReply(int rc, String path, Supplier<List<Node>> nodes) {
 		if (rc == Code.OK.intValue()) {
 			return Reply.done(nodes.get());
@@ -268,20 +230,10 @@ final class SessionZnodes implements Znodes {
 		return Reply.failed(KeeperException.create(Code.get(rc), path));
 	}
 
-	/**
-	 * Sends a request. Returns a failed reply if there is no handle or sending throws an
-	 * exception.
-	 */
 	private CompletableFuture<Reply> execute(Request<Reply> request) {
 		return execute(request, Reply::failed);
 	}
 
-	/**
-	 * Sends a request and returns a future for its result. If there is no handle or
-	 * sending throws an exception, the future completes normally with the value that the
-	 * given function creates for the failure, which is {@code ConnectionLoss} or
-	 * {@code BadArguments} respectively.
-	 */
 	private <T> CompletableFuture<T> execute(Request<T> request, Function<KeeperException, T> failed) {
 		CompletableFuture<T> reply = new CompletableFuture<>();
 		if (this.handle == null) {

@@ -61,9 +61,8 @@ public final class SubtreeWalk {
 	}
 
 	/**
-	 * Lists the queued paths batch by batch and visits their children. Completes with
-	 * {@code true} when the queue is empty, or with {@code false} if stopped early. Fails
-	 * if the connection is lost, whereas other errors only skip a znode's children.
+	 * Lists the queued paths batch by batch and visits their children.
+	 * Completes with {@code true} when the queue is empty, or with {@code false} if stopped early.
 	 */
 	private CompletableFuture<Boolean> walkRemaining() {
 		if (this.pathsToList.isEmpty() || this.shouldStop.getAsBoolean()) {
@@ -87,10 +86,6 @@ public final class SubtreeWalk {
 		}, this.executor);
 	}
 
-	/**
-	 * Passes the nodes' paths to the visitor in sorted order, and queues the accepted
-	 * paths for listing.
-	 */
 	private void visit(List<Node> nodes) {
 		List<String> paths = nodes.stream().map(Node::path).sorted().toList();
 		for (String path : paths) {
