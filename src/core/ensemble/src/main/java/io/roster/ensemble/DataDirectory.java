@@ -110,9 +110,6 @@ final class DataDirectory implements AutoCloseable {
 				cause);
 	}
 
-	/**
-	 * Throws a {@link MemberStartException} unless the directory exists and is writable.
-	 */
 	private static void requireWritable(Path directory) {
 		if (!Files.isWritable(directory)) {
 			throw new MemberStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE, "The directory " + directory
@@ -121,11 +118,6 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Acquires the directory's file lock without waiting, and writes the current process
-	 * id to the lock file.
-	 * @throws MemberStartException if this or another process already holds the lock
-	 */
 	private static DataDirectory lock(Path directory) throws IOException {
 		synchronized (lockedDirectories) {
 			if (lockedDirectories.contains(directory)) {
@@ -149,29 +141,17 @@ final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Creates the exception for a directory that is already locked.
-	 * @param holder a phrase that names the holder of the lock, starting with "by"
-	 */
 	private static MemberStartException inUseException(Path directory, String holder) {
 		return new MemberStartException(Reason.DATA_DIRECTORY_IN_USE, "The data directory " + directory + " is in use "
 				+ holder + ": stop that member, or give this one a dataDir of its own", null);
 	}
 
-	/**
-	 * Returns the trimmed start of the lock file, where the holder stores its process id.
-	 * The result is empty if nothing has been written.
-	 */
 	private static String readHolderPid(FileChannel channel) throws IOException {
 		ByteBuffer bytes = ByteBuffer.allocate(32);
 		channel.read(bytes, 0);
 		return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).strip();
 	}
 
-	/**
-	 * Writes the id to the file if the file is missing or empty.
-	 * @throws MemberStartException if the file contains a different id
-	 */
 	private static void verifyOrWriteId(Path file, int id) throws IOException {
 		// A power cut or a full disk may have left an empty file.
 		String found = "";

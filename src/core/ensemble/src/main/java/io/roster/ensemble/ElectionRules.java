@@ -46,10 +46,6 @@ public final class ElectionRules {
 			.formatted(winner.id(), explainWin(winner, candidates), candidates.size(), members));
 	}
 
-	/**
-	 * Checks that the ids are unique, that there is at least one member, and that the
-	 * candidates do not outnumber the members.
-	 */
 	private static void validateCandidates(int members, List<Candidate> candidates) {
 		Set<Integer> ids = new HashSet<>();
 		for (Candidate candidate : candidates) {
@@ -63,10 +59,6 @@ public final class ElectionRules {
 		}
 	}
 
-	/**
-	 * Returns a phrase that names the deciding criterion: the epoch, the zxid, the id, or
-	 * the lack of other candidates.
-	 */
 	private static String explainWin(Candidate winner, List<Candidate> candidates) {
 		if (candidates.size() == 1) {
 			return "nobody else takes part";
@@ -82,9 +74,6 @@ public final class ElectionRules {
 			.formatted(winner.epoch(), Long.toUnsignedString(winner.zxid()));
 	}
 
-	/**
-	 * Counts the candidates that rank equal to the winner, including the winner itself.
-	 */
 	private static long countTiedWith(Candidate winner, List<Candidate> candidates, Comparator<Candidate> order) {
 		return candidates.stream().filter((candidate) -> order.compare(candidate, winner) == 0).count();
 	}

@@ -69,10 +69,6 @@ public final class ElectionWatch {
 		return election;
 	}
 
-	/**
-	 * Returns the leader with the highest epoch, or {@code null} if there is no quorum or
-	 * no leader with a known id and epoch.
-	 */
 	private static @Nullable LeaderTerm findLeader(EnsembleStatus status) {
 		LeaderTerm leading = null;
 		for (MemberStatus member : status.members()) {
@@ -89,9 +85,6 @@ public final class ElectionWatch {
 		return leading;
 	}
 
-	/**
-	 * Stores the member's state if its id, epoch and zxid are all known.
-	 */
 	private void recordState(MemberStatus member, Instant at) {
 		if (member.id() != null && member.epoch() != null && member.zxid() != null) {
 			this.lastStates.put(member.id(), new CandidateState(member.id(), member.epoch(), member.zxid(), at));
@@ -125,11 +118,6 @@ public final class ElectionWatch {
 				explanation);
 	}
 
-	/**
-	 * Returns the explanation for a leader that the rules would not have elected. It
-	 * names the member that was ahead, or says that there was no majority, and suggests
-	 * later writes or absent members as the cause.
-	 */
 	private static String describeUnexpectedWinner(LeaderTerm current, Result result) {
 		String expected = "there was no majority";
 		if (result.winner() != null) {

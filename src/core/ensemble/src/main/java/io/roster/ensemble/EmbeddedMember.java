@@ -88,10 +88,8 @@ public final class EmbeddedMember implements AutoCloseable {
 	}
 
 	/**
-	 * Cleans up after a failed run and launches the member. Does nothing if the member is
-	 * already running.
+	 * Cleans up after a failed run and launches the member.
 	 * @param hasLostData whether the member must copy a leader's data before it may vote
-	 * @throws IllegalStateException if the member has been closed
 	 */
 	private synchronized void start(boolean hasLostData) {
 		if (this.closed) {
@@ -105,13 +103,6 @@ public final class EmbeddedMember implements AutoCloseable {
 		log.info("Member {} runs at {} on {}", this.config.id(), this.config.client(), this.config.storage().dataDir());
 	}
 
-	/**
-	 * Locks the data directory, verifies or writes {@code myid} for a member of an
-	 * ensemble, checks the ports, migrates old epoch files, and starts ZooKeeper and
-	 * waits for that start. Unlocks the directory if any step fails.
-	 * @param hasLostData whether the member must copy a leader's data before it may vote
-	 * @throws MemberStartException if the member cannot start
-	 */
 	private RunningMember launch(boolean hasLostData) {
 		DataDirectory directory = DataDirectory.open(this.config);
 		RunningMember launched;
@@ -150,10 +141,6 @@ public final class EmbeddedMember implements AutoCloseable {
 		return this.tls.applyTo(this.config);
 	}
 
-	/**
-	 * Translates a bind failure into an error about the client port. Reports any other
-	 * failure as {@link Reason#REFUSED}, naming its root cause and the remedy.
-	 */
 	private MemberStartException toStartException(Throwable cause) {
 		if (cause instanceof BindException bind) {
 			return MemberPorts.translateBindFailure("client port (clientPort)", this.config.client(), bind);

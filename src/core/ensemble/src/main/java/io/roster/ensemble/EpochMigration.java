@@ -102,9 +102,6 @@ final class EpochMigration {
 		return readEpoch(this.currentEpoch) <= recordedEpoch && recordedEpoch < readEpoch(this.acceptedEpoch);
 	}
 
-	/**
-	 * Returns the {@code epoch-N} files in the data directory, keyed by epoch.
-	 */
 	private NavigableMap<Long, Path> epochFiles() throws IOException {
 		NavigableMap<Long, Path> epochs = new TreeMap<>();
 		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.config.storage().dataDir())) {
@@ -118,10 +115,6 @@ final class EpochMigration {
 		return epochs;
 	}
 
-	/**
-	 * Reads the number in an epoch file.
-	 * @throws IOException if the file cannot be read or does not contain a number
-	 */
 	private static long readEpoch(Path file) throws IOException {
 		String text = Files.readString(file).strip();
 		try {
@@ -132,9 +125,6 @@ final class EpochMigration {
 		}
 	}
 
-	/**
-	 * Logs the change, and atomically replaces the file's content with the epoch.
-	 */
 	private static void writeEpoch(Path file, long epoch) throws IOException {
 		log.info("Setting {} to {}, because an earlier release of Roster has changed the epochs", file, epoch);
 		new AtomicFileWritingIdiom(file.toFile(), (WriterStatement) (writer) -> writer.write(Long.toString(epoch)));

@@ -38,10 +38,6 @@ final class FreePorts implements AutoCloseable {
 
 	private final List<FileLock> locks = new ArrayList<>();
 
-	/**
-	 * Opens or creates the current user's reservation file in the temporary directory.
-	 * @throws UncheckedIOException if the file cannot be opened
-	 */
 	private static FileChannel openReservationFile() {
 		Path file = Path.of(System.getProperty("java.io.tmpdir"),
 				"roster-ports-" + System.getProperty("user.name") + ".lock");
@@ -70,10 +66,6 @@ final class FreePorts implements AutoCloseable {
 				+ " found in " + TRIES + " tries");
 	}
 
-	/**
-	 * Tries to reserve the port. Returns {@code false} if it is already reserved or in
-	 * use.
-	 */
 	private boolean tryReserve(int port) {
 		try {
 			FileLock lock = reservations.tryLock(port, 1, false);

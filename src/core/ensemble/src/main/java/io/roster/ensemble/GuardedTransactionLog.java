@@ -38,10 +38,6 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		this.onWriteError = onWriteError;
 	}
 
-	/**
-	 * Appends the request, or throws an exception if an earlier write has failed. Records
-	 * and rethrows a new write error.
-	 */
 	@Override
 	public boolean append(Request request) throws IOException {
 		requireIntact();
@@ -53,10 +49,6 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
-	/**
-	 * Commits the log, or throws an exception if an earlier write has failed. Records and
-	 * rethrows a new write error.
-	 */
 	@Override
 	public void commit() throws IOException {
 		requireIntact();
@@ -68,10 +60,6 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
-	/**
-	 * Rolls the log over, or throws an exception if an earlier write has failed. Records
-	 * and rethrows a new write error.
-	 */
 	@Override
 	public void rollLog() throws IOException {
 		requireIntact();
@@ -115,9 +103,6 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
-	/**
-	 * Throws an exception if an earlier write has failed.
-	 */
 	private void requireIntact() throws IOException {
 		IOException earlier = this.failure.get();
 		if (earlier != null) {
@@ -125,10 +110,6 @@ final class GuardedTransactionLog extends FileTxnSnapLog {
 		}
 	}
 
-	/**
-	 * Records the error and invokes the callback if this is the first write error.
-	 * @return the given error, for the caller to throw
-	 */
 	private IOException recordFailure(IOException error) {
 		if (this.failure.compareAndSet(null, error)) {
 			this.onWriteError.accept(error);

@@ -115,12 +115,6 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Starts an ensemble and waits until all members serve clients, closing it again if
-	 * that fails. Retries a few times with new ports if a port turns out to be in use. A
-	 * temporary directory is deleted on close.
-	 * @throws IllegalArgumentException if fewer than one member is requested
-	 */
 	private static LocalEnsemble start(int members, Path directory, boolean temporary, MemberTiming timing,
 			@Nullable MemberTls tls) {
 		if (members < 1) {
@@ -145,10 +139,6 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Creates and starts the members, and waits until all of them serve clients. A single
-	 * member runs standalone.
-	 */
 	private synchronized void startAll(int count, MemberTiming timing, @Nullable MemberTls tls) {
 		List<ServerEntry> servers = List.of();
 		if (count != 1) {
@@ -177,16 +167,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		return config.withTiming(timing).with("maxClientCnxns", "0");
 	}
 
-	/**
-	 * Creates the server entries of the voting members, on newly reserved ports.
-	 */
 	private List<ServerEntry> createServerEntries(int count) {
 		return IntStream.rangeClosed(1, count).mapToObj((id) -> createServerEntry(id, false)).toList();
 	}
 
-	/**
-	 * Creates a server entry on three newly reserved loopback ports.
-	 */
 	private ServerEntry createServerEntry(int id, boolean observer) {
 		return new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.next(), this.ports.next(), observer,
 				new MemberAddress(MemberAddress.LOOPBACK, this.ports.next()));
@@ -205,11 +189,6 @@ public final class LocalEnsemble implements AutoCloseable {
 		return observer.config().id();
 	}
 
-	/**
-	 * Creates an observer without TLS, with the next free id and newly reserved ports,
-	 * and adds it to the members without starting it.
-	 * @throws IllegalStateException if the ensemble consists of a standalone member
-	 */
 	private synchronized EmbeddedMember newObserver() {
 		MemberConfig voter = member(1).config();
 		if (!voter.isDistributed()) {
@@ -296,10 +275,6 @@ public final class LocalEnsemble implements AutoCloseable {
 		await(new QuorumWait(voterAddresses(), null, statusTls()), timeout);
 	}
 
-	/**
-	 * Waits for the quorum. If interrupted, restores the interrupt flag and throws an
-	 * {@link IllegalStateException}.
-	 */
 	private static void await(QuorumWait wait, Duration timeout) {
 		try {
 			wait.await(timeout);
@@ -372,10 +347,6 @@ public final class LocalEnsemble implements AutoCloseable {
 			.orElse(null);
 	}
 
-	/**
-	 * Returns whether more than half of the voting members are running. Observers are not
-	 * counted.
-	 */
 	private synchronized boolean isMajorityRunning() {
 		long running = this.members.headMap(FIRST_OBSERVER).values().stream().filter(EmbeddedMember::isRunning).count();
 		return running * 2 > voterAddresses().size();
@@ -398,10 +369,6 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns the member with the given id.
-	 * @throws IllegalArgumentException if there is no such member
-	 */
 	private synchronized EmbeddedMember member(int id) {
 		EmbeddedMember member = this.members.get(id);
 		if (member == null) {
@@ -411,16 +378,10 @@ public final class LocalEnsemble implements AutoCloseable {
 		return member;
 	}
 
-	/**
-	 * Returns the client addresses of the voting members, including stopped ones.
-	 */
 	private synchronized List<MemberAddress> voterAddresses() {
 		return clientAddresses(this.members.headMap(FIRST_OBSERVER));
 	}
 
-	/**
-	 * Returns the client addresses of the observers, including stopped ones.
-	 */
 	private synchronized List<MemberAddress> observerAddresses() {
 		return clientAddresses(this.members.tailMap(FIRST_OBSERVER));
 	}
@@ -442,10 +403,6 @@ public final class LocalEnsemble implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Deletes the directory and its contents, if it exists.
-	 * @throws UncheckedIOException if a file cannot be deleted
-	 */
 	private static void deleteRecursively(Path directory) {
 		if (!Files.exists(directory)) {
 			return;

@@ -36,18 +36,11 @@ public final class MemberCertificates extends X509AuthenticationProvider {
 			// The handshake has already verified the certificate.
 		}
 
-		/**
-		 * Always throws an {@link UnsupportedOperationException}, because this trust
-		 * manager is only meant for client certificates.
-		 */
 		@Override
 		public void checkServerTrusted(X509Certificate[] chain, String authType) {
 			throw new UnsupportedOperationException("This does not check the certificates of servers");
 		}
 
-		/**
-		 * Returns an empty array.
-		 */
 		@Override
 		public X509Certificate[] getAcceptedIssuers() {
 			return new X509Certificate[0];

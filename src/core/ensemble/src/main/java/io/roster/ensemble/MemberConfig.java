@@ -202,9 +202,6 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 		return this.client;
 	}
 
-	/**
-	 * Returns the ids of the servers, separated by commas.
-	 */
 	private static String formatIds(List<ServerEntry> servers) {
 		return servers.stream().map((server) -> String.valueOf(server.id())).collect(Collectors.joining(", "));
 	}

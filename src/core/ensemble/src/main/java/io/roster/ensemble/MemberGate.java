@@ -88,16 +88,10 @@ final class MemberGate implements AutoCloseable {
 		this.greeter.listen(quorumAddress());
 	}
 
-	/**
-	 * Returns whether the member is standalone or the only entry in the server list.
-	 */
 	private boolean isOnlyConfiguredMember() {
 		return this.config.servers().size() <= 1;
 	}
 
-	/**
-	 * Rejects data that last ran in an ensemble of several members.
-	 */
 	private void requireNoDataOfEnsemble() throws IOException {
 		if (this.folder.hasRunWithOthers()) {
 			throw new MemberStartException(Reason.OTHER_ENSEMBLE,
@@ -146,10 +140,6 @@ final class MemberGate implements AutoCloseable {
 		return this.config.storage().dataDir().resolve(DataDirectory.ID_FILE);
 	}
 
-	/**
-	 * Returns the address on which to listen for greetings: this member's quorum address,
-	 * or that port on all interfaces if {@code quorumListenOnAllIPs} is true.
-	 */
 	private InetSocketAddress quorumAddress() {
 		MemberAddress address = Objects.requireNonNull(this.config.self()).quorum();
 		if (this.config.listensOnAllAddresses()) {
@@ -258,9 +248,6 @@ final class MemberGate implements AutoCloseable {
 		unlock();
 	}
 
-	/**
-	 * Releases the lock on the data directory, if this gate holds it.
-	 */
 	private void unlock() {
 		if (this.directory != null) {
 			this.directory.close();
@@ -268,9 +255,6 @@ final class MemberGate implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Closes the greeter permanently and unlocks the data directory.
-	 */
 	@Override
 	public void close() {
 		this.greeter.close();

@@ -62,11 +62,6 @@ final class MemberPorts {
 		}
 	}
 
-	/**
-	 * Checks an address by briefly binding it.
-	 * @throws MemberStartException if the host name is unknown or the address cannot be
-	 * bound
-	 */
 	private static void requireFree(String portDescription, MemberAddress address, boolean onAllAddresses) {
 		InetSocketAddress socketAddress = address.resolve();
 		if (socketAddress.isUnresolved()) {

@@ -44,12 +44,6 @@ public final class MemberProcess {
 		System.exit(run(args));
 	}
 
-	/**
-	 * Reads the configuration from the given file and optional member id, runs the
-	 * member, and returns the exit code. Logs an error and returns
-	 * {@link #BAD_CONFIGURATION} for invalid arguments, and for an unreadable or invalid
-	 * file.
-	 */
 	private static int run(String[] args) throws InterruptedException {
 		if (args.length < 1 || args.length > 2) {
 			log.error("Expected the path of a zoo.cfg and, optionally, the member's id, but got {} arguments",

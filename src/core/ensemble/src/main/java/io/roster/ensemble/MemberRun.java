@@ -99,10 +99,6 @@ interface MemberRun extends AutoCloseable {
 			runFromConfig(this.config);
 		}
 
-		/**
-		 * Creates a peer that uses a {@link GuardedTransactionLog} and signals when it
-		 * has started.
-		 */
 		@Override
 		protected QuorumPeer getQuorumPeer() throws SaslException {
 			return new QuorumPeer() {
@@ -121,9 +117,7 @@ interface MemberRun extends AutoCloseable {
 		}
 
 		/**
-		 * Opens a {@link GuardedTransactionLog} through {@link SharedJvm#openLog}, so
-		 * that a member that has lost its data starts without a vote.
-		 * @throws UncheckedIOException if the log cannot be opened
+		 * Opens a {@link GuardedTransactionLog} through {@link SharedJvm#openLog}, so that a member that has lost its data starts without a vote.
 		 */
 		private FileTxnSnapLog openGuardedLog() {
 			try {
@@ -134,10 +128,6 @@ interface MemberRun extends AutoCloseable {
 			}
 		}
 
-		/**
-		 * Returns the leader's id and the live data tree, or empty unless the peer has
-		 * started and has a running server.
-		 */
 		@Override
 		public Optional<InQuorum> inQuorum() {
 			QuorumPeer peer = this.startedPeer;
@@ -159,8 +149,7 @@ interface MemberRun extends AutoCloseable {
 		}
 
 		/**
-		 * Shuts down the peer. Synchronized because a write error and a regular stop may
-		 * close the run concurrently.
+		 * Synchronized because a write error and a regular stop may close the run concurrently.
 		 */
 		@Override
 		public synchronized void close() {
@@ -184,10 +173,6 @@ interface MemberRun extends AutoCloseable {
 			this.started = started;
 		}
 
-		/**
-		 * Runs a standalone server until it ends. After a failure, shuts the server down
-		 * and rethrows the exception.
-		 */
 		@Override
 		public void run() throws Exception {
 			ServerConfig server = new ServerConfig();
@@ -202,9 +187,6 @@ interface MemberRun extends AutoCloseable {
 			}
 		}
 
-		/**
-		 * Completes {@link #started}.
-		 */
 		@Override
 		protected void serverStarted() {
 			this.started.complete(null);

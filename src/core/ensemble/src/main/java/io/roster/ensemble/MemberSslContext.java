@@ -28,10 +28,6 @@ public final class MemberSslContext implements Supplier<SSLContext> {
 		return currentContext();
 	}
 
-	/**
-	 * Returns the latest context from the JVM-wide supplier.
-	 * @throws NullPointerException if no supplier has been set
-	 */
 	private static SSLContext currentContext() {
 		return Objects.requireNonNull(contexts, "Use MemberTls for a member with TLS").get();
 	}
@@ -42,10 +38,6 @@ public final class MemberSslContext implements Supplier<SSLContext> {
 	 */
 	public static final class OfPeers implements Supplier<SSLContext> {
 
-		/**
-		 * Returns a new {@link PeerSslContext} that looks up the current context for each
-		 * connection.
-		 */
 		@Override
 		public SSLContext get() {
 			return new PeerSslContext(MemberSslContext::currentContext);

@@ -136,10 +136,7 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Performs one periodic check: monitors a running member, starts a waiting member
-	 * that has been admitted, or retries a stopped member after its restart delay. An
-	 * exception stops the member until the next retry. It is logged once and only
-	 * published as a generic problem, because its message may contain secrets.
+	 * Performs one periodic check: monitors a running member, starts a waiting member that has been admitted, or retries a stopped member after its restart delay.
 	 */
 	private synchronized void check() {
 		try {
@@ -184,12 +181,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		startIfAdmitted();
 	}
 
-	/**
-	 * Starts the member, with or without a vote, if it is admitted, and withdraws the
-	 * published problem. Otherwise publishes the reason for the wait. If the wait is
-	 * unusually long, also logs the reason once: as an error if an operator must act, and
-	 * as a warning if not.
-	 */
 	private void startIfAdmitted() throws IOException {
 		Admission admission = this.gate.decide();
 		if (admission instanceof Admission.Wait wait) {
@@ -255,11 +246,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Stops the member and its greetings, sets the delay before the next start, and logs
-	 * and publishes the problem. The delay is one second while the disk is full, and
-	 * otherwise grows exponentially. A failure to open the client port is only logged.
-	 */
 	private void stopAndRetryLater(String problem) {
 		this.gate.withdraw();
 		this.member.stop();
@@ -280,10 +266,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns twice the given delay, up to the maximum, or the initial delay if the given
-	 * delay is zero.
-	 */
 	private static Duration nextRestartDelay(Duration pause) {
 		if (pause.isZero()) {
 			return INITIAL_RESTART_DELAY;
@@ -292,10 +274,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		return (doubled.compareTo(MAX_RESTART_DELAY) < 0) ? doubled : MAX_RESTART_DELAY;
 	}
 
-	/**
-	 * Returns whether the data directory has less than 1 MiB of usable space. Returns
-	 * {@code false} if the directory does not exist or the size of its disk is unknown.
-	 */
 	private boolean isDiskFull() {
 		File directory = this.config.storage().dataDir().toFile();
 		// The size is 0 if the directory does not exist yet, or its size is unknown.
@@ -307,10 +285,6 @@ public final class MemberSupervisor implements AutoCloseable {
 				+ "Free some space, but delete none of ZooKeeper's files. The member then starts by itself.";
 	}
 
-	/**
-	 * Returns the message for a member that has stopped and will be restarted. Names the
-	 * write error if there was one, and otherwise refers to the log.
-	 */
 	private String failureMessage() {
 		String cause = "ZooKeeper has failed. Read the log of its machine";
 		Optional<IOException> writeError = this.member.writeError();
@@ -321,10 +295,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		return "This member has stopped, because " + cause + ". Roster tries again.";
 	}
 
-	/**
-	 * Returns a {@link MemberStartException} unchanged, and wraps any other failure in
-	 * one with {@link Reason#REFUSED} and advice on damaged data.
-	 */
 	private MemberStartException toStartException(Exception failure) {
 		if (failure instanceof MemberStartException explained) {
 			return explained;
@@ -335,10 +305,6 @@ public final class MemberSupervisor implements AutoCloseable {
 				failure);
 	}
 
-	/**
-	 * Stores the problem and reports it on the client port, opening a
-	 * {@link WaitingNotice} if necessary.
-	 */
 	private void publishProblem(String problem) throws IOException {
 		this.problem = problem;
 		if (this.notice == null) {
@@ -346,10 +312,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns the member's TLS settings in the form that the notice needs, or
-	 * {@code null} if the member does not use TLS.
-	 */
 	private WaitingNotice.@Nullable Tls noticeTls() {
 		MemberTls tls = this.member.tls();
 		if (tls == null) {
@@ -358,9 +320,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		return new WaitingNotice.Tls(tls.contexts(), tls.mode() == MemberTls.Mode.REQUIRED, tls.clientCertificates());
 	}
 
-	/**
-	 * Logs the problem unless it is the most recently logged one.
-	 */
 	private void logOnce(Level level, String problem) {
 		if (!problem.equals(this.loggedProblem)) {
 			this.loggedProblem = problem;
@@ -368,9 +327,6 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Closes the notice, if any, to free the client port. Keeps the stored problem.
-	 */
 	private void closeNotice() {
 		if (this.notice != null) {
 			this.notice.close();
@@ -378,17 +334,11 @@ public final class MemberSupervisor implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Sets the state and records the time of the change.
-	 */
 	private void changeTo(State state) {
 		this.state = state;
 		this.stateChangedAt = this.ticker.getAsLong();
 	}
 
-	/**
-	 * Returns whether the current state has lasted for at least the given time.
-	 */
 	private boolean hasLasted(Duration time) {
 		return this.ticker.getAsLong() - this.stateChangedAt >= time.toNanos();
 	}

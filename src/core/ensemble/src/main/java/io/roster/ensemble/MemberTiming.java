@@ -56,10 +56,6 @@ public record MemberTiming(Duration tickTime, int initLimit, int syncLimit, Dura
 		return new MemberTiming(tickTime, initLimit, syncLimit, tickTime.multipliedBy(2), tickTime.multipliedBy(20));
 	}
 
-	/**
-	 * Throws an {@link IllegalArgumentException} unless the duration is from 1 to
-	 * {@link Integer#MAX_VALUE} milliseconds.
-	 */
 	private static void requirePositive(String name, Duration time) {
 		if (time.toMillis() < 1 || time.toMillis() > Integer.MAX_VALUE) {
 			throw new IllegalArgumentException(

@@ -44,18 +44,11 @@ final class PeerSslContext extends SSLContext {
 			this.newest = newest;
 		}
 
-		/**
-		 * Always throws an {@link UnsupportedOperationException}, because the
-		 * certificates come from {@link MemberTls}.
-		 */
 		@Override
 		protected void engineInit(KeyManager @Nullable [] km, TrustManager @Nullable [] tm, @Nullable SecureRandom sr) {
 			throw new UnsupportedOperationException("The certificates come from MemberTls");
 		}
 
-		/**
-		 * Returns a factory that looks up the latest context for each socket.
-		 */
 		@Override
 		protected SSLSocketFactory engineGetSocketFactory() {
 			return new DelegatingSocketFactory();

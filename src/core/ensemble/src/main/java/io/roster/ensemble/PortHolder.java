@@ -76,11 +76,6 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	/**
-	 * Returns the first process that has any of the sockets open, or empty if none is
-	 * found.
-	 * @param sockets the sockets, each in the form {@code socket:[inode]}
-	 */
 	private static Optional<PortHolder> findSocketOwner(Set<String> sockets) {
 		return ProcessHandle.allProcesses()
 			.filter((process) -> ownsAnySocket(process, sockets))
@@ -88,10 +83,6 @@ public record PortHolder(long pid, String command) {
 			.map((process) -> new PortHolder(process.pid(), abbreviateCommandLine(process)));
 	}
 
-	/**
-	 * Returns whether the process has a file descriptor for any of the sockets, or
-	 * {@code false} if the process cannot be inspected.
-	 */
 	private static boolean ownsAnySocket(ProcessHandle process, Set<String> sockets) {
 		try (Stream<Path> files = Files.list(PROC.resolve(process.pid() + "/fd"))) {
 			return files.map(PortHolder::readLinkTarget).anyMatch(sockets::contains);
@@ -102,9 +93,6 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	/**
-	 * Returns the target of a symbolic link, or an empty string if it cannot be read.
-	 */
 	private static String readLinkTarget(Path file) {
 		try {
 			return Files.readSymbolicLink(file).toString();
@@ -115,9 +103,6 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	/**
-	 * Returns the lines of a file, or no lines if it cannot be read.
-	 */
 	private static Iterable<String> readLines(Path file) {
 		try {
 			return Files.readAllLines(file, StandardCharsets.US_ASCII);
@@ -128,10 +113,6 @@ public record PortHolder(long pid, String command) {
 		}
 	}
 
-	/**
-	 * Returns the command line, cut off with an ellipsis after {@link #MAX_COMMAND}
-	 * characters, or an empty string if it is unavailable.
-	 */
 	private static String abbreviateCommandLine(ProcessHandle process) {
 		String command = process.info().commandLine().orElse("");
 		if (command.length() <= MAX_COMMAND) {
@@ -140,12 +121,6 @@ public record PortHolder(long pid, String command) {
 		return command.substring(0, MAX_COMMAND) + "...";
 	}
 
-	/**
-	 * Describes the process for use in messages. The current process is shown as
-	 * {@code (this process)} instead of by its command, and an unknown command is
-	 * omitted.
-	 * @return a description such as {@code pid 4711 (java -jar x.jar)}
-	 */
 	@Override
 	public String toString() {
 		if (this.pid == ProcessHandle.current().pid()) {

@@ -75,18 +75,11 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress requiredM
 		}
 	}
 
-	/**
-	 * Queries the members once, blocking for up to {@link #POLL_TIMEOUT}, or
-	 * {@link #TLS_POLL_TIMEOUT} with TLS.
-	 */
 	private EnsembleStatus pollStatus() {
 		Duration pollTimeout = (this.tls != null) ? TLS_POLL_TIMEOUT : POLL_TIMEOUT;
 		return EnsembleStatus.of(this.members, List.of(), pollTimeout, this.tls);
 	}
 
-	/**
-	 * Returns whether there is a quorum and the required member, if any, serves clients.
-	 */
 	private boolean isReached(EnsembleStatus status) {
 		if (!status.quorum()) {
 			return false;
@@ -99,10 +92,6 @@ record QuorumWait(List<MemberAddress> members, @Nullable MemberAddress requiredM
 			.anyMatch((member) -> member.isServing() && member.address().equals(this.requiredMember));
 	}
 
-	/**
-	 * Formats the duration in seconds if it is a whole number of them, and otherwise in
-	 * milliseconds.
-	 */
 	private static String formatDuration(Duration timeout) {
 		if (timeout.toMillis() % 1000 == 0) {
 			return timeout.toSeconds() + " s";

@@ -94,12 +94,6 @@ final class RunningMember {
 		this.started.join();
 	}
 
-	/**
-	 * Runs ZooKeeper on the member's thread until it terminates, and then unregisters the
-	 * member and signals the end. A failure or exit during startup is passed to the
-	 * caller of {@link #start}. A later failure is logged, as is an exit that follows
-	 * neither a stop nor a write error.
-	 */
 	private void runZooKeeper() {
 		try {
 			this.run.run();
@@ -122,9 +116,6 @@ final class RunningMember {
 		}
 	}
 
-	/**
-	 * Records and logs a write error, and shuts down ZooKeeper asynchronously.
-	 */
 	private void handleWriteError(IOException writeError) {
 		this.writeError = writeError;
 		log.error("Member {} ends, because it could not write to {}: {}", this.id, this.storage.dataLogDir(),

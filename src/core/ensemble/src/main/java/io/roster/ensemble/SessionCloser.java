@@ -60,9 +60,6 @@ final class SessionCloser {
 		}
 	}
 
-	/**
-	 * Completes the future if the event reports a connected or an expired session.
-	 */
 	private static void onEvent(WatchedEvent event, CompletableFuture<KeeperState> connected) {
 		if (event.getState() == KeeperState.SyncConnected || event.getState() == KeeperState.Expired) {
 			connected.complete(event.getState());

@@ -78,12 +78,6 @@ final class ZooCfg {
 		return new MemberConfig(memberId, client, storage, timing, servers, this.remaining);
 	}
 
-	/**
-	 * Consumes the directory and purge parameters. {@code dataLogDir} defaults to
-	 * {@code dataDir}, and the purge parameters have Roster's defaults.
-	 * @throws IllegalArgumentException if {@code dataDir} is missing or a value is
-	 * invalid
-	 */
 	private MemberStorage consumeStorage() {
 		String dataDir = this.remaining.remove("dataDir");
 		if (dataDir == null || dataDir.isBlank()) {
@@ -98,10 +92,6 @@ final class ZooCfg {
 				consumeInt("autopurge.purgeInterval", MemberStorage.DEFAULT_PURGE_INTERVAL_HOURS));
 	}
 
-	/**
-	 * Consumes the timing parameters, using defaults for missing ones. The session
-	 * timeouts default to 2 and 20 times the configured tick.
-	 */
 	private MemberTiming consumeTiming() {
 		MemberTiming defaults = MemberTiming.DEFAULTS;
 		Duration tickTime = consumeMillis("tickTime", defaults.tickTime());
@@ -112,11 +102,6 @@ final class ZooCfg {
 				consumeMillis("maxSessionTimeout", ticks.maxSessionTimeout()));
 	}
 
-	/**
-	 * Consumes the {@code server.N} parameters and returns their entries, sorted by id.
-	 * @throws IllegalArgumentException if an id is not from 1 to 255, or an entry is
-	 * malformed
-	 */
 	private List<ServerEntry> consumeServers() {
 		List<ServerEntry> servers = new ArrayList<>();
 		this.remaining.forEach((name, value) -> {
@@ -133,10 +118,6 @@ final class ZooCfg {
 		return servers;
 	}
 
-	/**
-	 * Consumes {@code clientPortAddress} and {@code clientPort}. A missing value is taken
-	 * from the member's server entry, or else defaults to {@code 127.0.0.1:2181}.
-	 */
 	private MemberAddress consumeClientAddress(int id, List<ServerEntry> servers) {
 		String host = this.remaining.remove("clientPortAddress");
 		String port = this.remaining.remove("clientPort");
@@ -156,10 +137,6 @@ final class ZooCfg {
 		return new MemberAddress(clientHost, clientPort);
 	}
 
-	/**
-	 * Removes a parameter and parses it with {@link #parseInt}, or returns the default if
-	 * it is missing.
-	 */
 	private int consumeInt(String name, int defaultValue) {
 		String value = this.remaining.remove(name);
 		if (value == null) {
@@ -168,10 +145,6 @@ final class ZooCfg {
 		return parseInt(name, value);
 	}
 
-	/**
-	 * Removes a parameter and parses it as whole milliseconds, or returns the default if
-	 * it is missing.
-	 */
 	private Duration consumeMillis(String name, Duration defaultValue) {
 		String value = this.remaining.remove(name);
 		if (value == null) {
@@ -193,10 +166,6 @@ final class ZooCfg {
 		}
 	}
 
-	/**
-	 * Reads the id from the directory's {@code myid} file.
-	 * @throws IllegalArgumentException if the file cannot be read or contains no number
-	 */
 	private static int readId(Path dataDir) {
 		Path file = dataDir.resolve(DataDirectory.ID_FILE);
 		try {

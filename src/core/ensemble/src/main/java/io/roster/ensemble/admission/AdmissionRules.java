@@ -119,11 +119,6 @@ public final class AdmissionRules {
 				+ "have answered. " + adviseToStart(silent));
 	}
 
-	/**
-	 * Decides for an empty member while a single machine is expanded to an ensemble. The
-	 * member may vote if it belongs to the {@linkplain #firstMajority first majority},
-	 * and waits otherwise.
-	 */
 	private Admission decideDuringExpansion() {
 		if (position() < this.majority) {
 			return new Admission.WithVote();
@@ -204,11 +199,6 @@ public final class AdmissionRules {
 		return new Admission.WithVote();
 	}
 
-	/**
-	 * Returns the reason for waiting for a majority. Names the members with foreign or
-	 * single-machine data, and those without data. Advises starting the silent members
-	 * or, if there are none, following the manual for a lost majority.
-	 */
 	private String explainMissingMajority(List<Integer> foreign, Peers peers) {
 		StringBuilder reason = new StringBuilder("This member waits for a majority with the data of its installation.");
 		List<Integer> withOtherData = new ArrayList<>(foreign);
@@ -232,9 +222,6 @@ public final class AdmissionRules {
 		return reason.toString();
 	}
 
-	/**
-	 * Creates a decision to wait that needs no operator intervention.
-	 */
 	private static Admission waitFor(String reason) {
 		return new Admission.Wait(reason, false);
 	}
@@ -251,17 +238,10 @@ public final class AdmissionRules {
 				true);
 	}
 
-	/**
-	 * Returns a sentence that asks the operator to start the given members or to check
-	 * the network settings.
-	 */
 	private String adviseToStart(List<Integer> missing) {
 		return "Start " + formatMembers(missing) + ", or check the names, the list of members and the firewall.";
 	}
 
-	/**
-	 * Returns the ids of the other voters from which there is no current greeting.
-	 */
 	private List<Integer> silentMembers(Peers peers) {
 		List<Integer> silent = new ArrayList<>(voterIds());
 		silent.remove(Integer.valueOf(this.memberId));
@@ -269,9 +249,6 @@ public final class AdmissionRules {
 		return silent;
 	}
 
-	/**
-	 * Returns the lowest voter ids, just enough of them to form a majority.
-	 */
 	private List<Integer> firstMajority() {
 		return voterIds().subList(0, this.majority);
 	}
@@ -280,17 +257,10 @@ public final class AdmissionRules {
 		return this.voters.stream().map(ServerEntry::id).toList();
 	}
 
-	/**
-	 * Returns whether this member is configured as a voter rather than an observer.
-	 */
 	private boolean hasVote() {
 		return voterIds().contains(this.memberId);
 	}
 
-	/**
-	 * Returns this member's zero-based index among the voters, or the number of voters if
-	 * it is an observer.
-	 */
 	private int position() {
 		if (!hasVote()) {
 			return this.voters.size();
@@ -298,9 +268,6 @@ public final class AdmissionRules {
 		return voterIds().indexOf(this.memberId);
 	}
 
-	/**
-	 * Formats the given voters for a message, each with its id and quorum address.
-	 */
 	private String formatMembers(Collection<Integer> ids) {
 		return this.voters.stream()
 			.filter((server) -> ids.contains(server.id()))

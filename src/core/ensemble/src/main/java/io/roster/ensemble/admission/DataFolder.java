@@ -138,11 +138,6 @@ public final class DataFolder {
 		}
 	}
 
-	/**
-	 * Classifies the loaded data. It is {@link Content#SINGLE} unless it has run with
-	 * other members. If it has, it is {@link Content#NEW} when it is unused and has no
-	 * installation, and {@link Content#ENSEMBLE} otherwise.
-	 */
 	private MemberData describe(DataTree znodes) throws IOException {
 		long installation = this.marks.installationOf(znodes);
 		boolean isUsed = this.marks.isUsed(znodes);

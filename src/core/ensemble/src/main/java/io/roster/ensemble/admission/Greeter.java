@@ -148,11 +148,6 @@ public final class Greeter implements AutoCloseable {
 		return new Peers(greetings, earlierReleases, earlierReleaseLeads, undetermined);
 	}
 
-	/**
-	 * Reads an incoming greeting, replies with this member's greeting, and records the
-	 * sender's state if it is a known member. Does neither if the greeting is invalid or
-	 * nothing is currently announced.
-	 */
 	private void handleIncomingGreeting(Socket socket) throws IOException {
 		Optional<Greeting> greeting = PeerContact.read(socket);
 		Announcement current = this.announcement;
@@ -196,9 +191,6 @@ public final class Greeter implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Stops listening and sending, and shuts down the sender threads.
-	 */
 	@Override
 	public void close() {
 		suspend();

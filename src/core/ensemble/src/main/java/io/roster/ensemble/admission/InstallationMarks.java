@@ -65,9 +65,6 @@ public record InstallationMarks(String root, BiPredicate<String, Boolean> isCrea
 		return false;
 	}
 
-	/**
-	 * Returns whether a session owns the znode.
-	 */
 	private static boolean isEphemeral(DataNode node) {
 		return statOf(node).getEphemeralOwner() != 0;
 	}

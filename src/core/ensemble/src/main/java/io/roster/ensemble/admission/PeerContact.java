@@ -211,11 +211,6 @@ final class PeerContact {
 		}
 	}
 
-	/**
-	 * Shuts down the socket's output and discards the input. Returns {@code false} only
-	 * if the read times out, and {@code true} if the peer closes the connection or sends
-	 * {@link #MAX_LINE_LENGTH} bytes, or after any other I/O error.
-	 */
 	private static boolean isClosedByPeer(Socket socket) {
 		try {
 			socket.shutdownOutput();
@@ -227,10 +222,6 @@ final class PeerContact {
 		}
 	}
 
-	/**
-	 * Connects the socket, with {@link PortListener#TIMEOUT_MILLIS} as the timeout for
-	 * both connecting and later reads.
-	 */
 	private static void connect(Socket socket, MemberAddress address) throws IOException {
 		socket.connect(address.resolve(), PortListener.TIMEOUT_MILLIS);
 		socket.setSoTimeout(PortListener.TIMEOUT_MILLIS);

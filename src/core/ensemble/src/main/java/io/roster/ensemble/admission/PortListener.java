@@ -52,10 +52,6 @@ final class PortListener implements AutoCloseable {
 		return this.port.getLocalPort();
 	}
 
-	/**
-	 * Accepts connections until the port is closed, and handles each on a new thread.
-	 * Connections beyond the limit are closed immediately.
-	 */
 	private void acceptUntilClosed() {
 		while (!this.port.isClosed()) {
 			try {
@@ -74,10 +70,6 @@ final class PortListener implements AutoCloseable {
 		this.ended.complete(null);
 	}
 
-	/**
-	 * Sets the read timeout and passes the connection to the handler, and then closes it
-	 * and releases its permit. I/O errors are only logged.
-	 */
 	private void answer(Socket socket) {
 		try (socket) {
 			socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -91,9 +83,6 @@ final class PortListener implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Runs the work on a new daemon thread that is named after the port.
-	 */
 	private void startThread(Runnable work) {
 		Thread thread = new Thread(work, "zookeeper-waiting-" + this.port.getLocalPort());
 		thread.setDaemon(true);

@@ -78,10 +78,6 @@ public final class WaitingNotice implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * If the request is {@code srvr}, writes the "not currently serving" message and the
-	 * reason, and discards any unread input. Ignores other requests.
-	 */
 	private void answer(byte[] request, Socket socket) throws IOException {
 		if (Arrays.equals(request, REQUEST)) {
 			String text = NOT_SERVING + "\nReason: " + this.reason.get().replace('\n', ' ') + "\n";

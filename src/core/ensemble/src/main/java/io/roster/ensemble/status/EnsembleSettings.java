@@ -47,17 +47,10 @@ public record EnsembleSettings(List<MemberSettings> members) {
 				(member) -> querySettings(member, deadline, tls), (member, problem) -> emptySettings(member)));
 	}
 
-	/**
-	 * Returns empty settings for a member that has not reported any.
-	 */
 	private static MemberSettings emptySettings(MemberStatus member) {
 		return new MemberSettings(member.id(), member.address(), false, Map.of(), Map.of());
 	}
 
-	/**
-	 * Queries a member with {@code conf}, unless its status shows that it does not
-	 * respond. Returns empty settings in that case, and if there is no usable response.
-	 */
 	private static MemberSettings querySettings(MemberStatus member, long deadline,
 			@Nullable Supplier<SSLContext> tls) {
 		if (!member.answers()) {

@@ -117,10 +117,6 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 		return new EnsembleStatus(hasQuorum, voters, members);
 	}
 
-	/**
-	 * Returns whether the member leads the given epoch, or is a follower that is not in a
-	 * later epoch.
-	 */
 	private static boolean countsTowardQuorum(MemberStatus member, long currentEpoch) {
 		if (member.role() == Role.LEADER) {
 			return epochOrZero(member) == currentEpoch;

@@ -69,10 +69,6 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 		return EnsembleStatus.evaluate(members, countVoters(members, servers));
 	}
 
-	/**
-	 * Probes each distinct address concurrently. Members that do not respond in time are
-	 * reported as unreachable.
-	 */
 	private List<Reply> probeAll(List<MemberAddress> addresses) {
 		long deadline = System.nanoTime() + this.timeout.toNanos();
 		return queryAll(addresses.stream().distinct().toList(), deadline,
@@ -105,10 +101,8 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 	}
 
 	/**
-	 * Waits for a reply until just after the deadline, and returns the fallback result
-	 * after a timeout or an interrupt. The deadline is also enforced here because a host
-	 * name lookup cannot be given a timeout.
-	 * @throws IllegalStateException if the query has thrown an exception
+	 * Waits for a reply until just after the deadline, and returns the fallback result after a timeout or an interrupt.
+	 * The deadline is also enforced here because a host name lookup cannot be given a timeout.
 	 */
 	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> fallback) {
 		try {
@@ -127,10 +121,6 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 		}
 	}
 
-	/**
-	 * Merges the server lists of the replies by id, preferring entries that have a client
-	 * address.
-	 */
 	private static Map<Integer, ServerEntry> mergeServerLists(Collection<Reply> replies) {
 		Map<Integer, ServerEntry> servers = new TreeMap<>();
 		for (Reply reply : replies) {
@@ -168,17 +158,10 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 			.toList();
 	}
 
-	/**
-	 * Returns the ids of the members, omitting those that are unknown.
-	 */
 	private static List<Integer> ids(List<MemberStatus> members) {
 		return members.stream().map(MemberStatus::id).filter(Objects::nonNull).toList();
 	}
 
-	/**
-	 * Returns the status with a missing id filled in from the server entry that has the
-	 * same client address, if any.
-	 */
 	private static MemberStatus identifyByAddress(MemberStatus member, Map<Integer, ServerEntry> servers) {
 		if (member.id() != null) {
 			return member;
@@ -225,16 +208,10 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 		}
 	}
 
-	/**
-	 * Returns whether the caller listed the member as an observer.
-	 */
 	private boolean isNamedObserver(MemberStatus member) {
 		return this.observers.contains(member.address());
 	}
 
-	/**
-	 * Returns whether the caller or the server list declares the member an observer.
-	 */
 	private boolean isObserver(MemberStatus member, Map<Integer, ServerEntry> servers) {
 		if (isNamedObserver(member)) {
 			return true;
@@ -246,10 +223,6 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 		return server != null && server.observer();
 	}
 
-	/**
-	 * Counts the voters in the server list, or among the queried members if there is no
-	 * server list.
-	 */
 	private static int countVoters(List<MemberStatus> members, Map<Integer, ServerEntry> servers) {
 		if (!servers.isEmpty()) {
 			return (int) servers.values().stream().filter((server) -> !server.observer()).count();

@@ -83,10 +83,6 @@ final class FourLetterWord {
 		throw tlsFailure;
 	}
 
-	/**
-	 * Sends the command on a new connection, which uses TLS unless {@code tls} is
-	 * {@code null}, and closes it after the response. Does not retry.
-	 */
 	private static CommandResponse sendOnce(MemberAddress address, String word, long deadline,
 			@Nullable Supplier<SSLContext> tls) throws IOException {
 		try (Socket socket = new Socket()) {
@@ -101,10 +97,6 @@ final class FourLetterWord {
 		}
 	}
 
-	/**
-	 * Writes the command and reads the response until the server closes the connection or
-	 * the size limit is reached.
-	 */
 	private static CommandResponse send(Socket socket, String word, long deadline) throws IOException {
 		socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
 		socket.getOutputStream().flush();
@@ -121,9 +113,6 @@ final class FourLetterWord {
 		return new CommandResponse(answer.toString(StandardCharsets.UTF_8));
 	}
 
-	/**
-	 * Layers TLS with host name verification over a connected socket.
-	 */
 	private static SSLSocket encrypt(Socket socket, MemberAddress address, SSLContext context) throws IOException {
 		SSLSocket encrypted = (SSLSocket) context.getSocketFactory()
 			.createSocket(socket, address.host(), address.port(), true);
@@ -133,11 +122,6 @@ final class FourLetterWord {
 		return encrypted;
 	}
 
-	/**
-	 * Returns the milliseconds until the deadline, limited to the range of an
-	 * {@code int}.
-	 * @throws SocketTimeoutException if less than one millisecond remains
-	 */
 	private static int remainingMillis(long deadline) throws SocketTimeoutException {
 		long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
 		if (millis < 1) {

@@ -129,10 +129,6 @@ public record MemberAddress(String host, int port) {
 		return host;
 	}
 
-	/**
-	 * Formats the address for use in a connect string.
-	 * @return {@code host:port}, or {@code [ipv6]:port}
-	 */
 	@Override
 	public String toString() {
 		return bracketed(this.host) + ":" + this.port;

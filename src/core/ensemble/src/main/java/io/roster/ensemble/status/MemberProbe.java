@@ -81,36 +81,19 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		}
 	}
 
-	/**
-	 * Sends a four-letter command and waits for the response until the deadline. Retries
-	 * without TLS if the member appears not to support it.
-	 */
 	private CommandResponse sendCommand(String word) throws IOException {
 		return FourLetterWord.send(this.address, word, this.deadline, this.tls);
 	}
 
-	/**
-	 * Creates a reply for an unreachable member, with the sanitized problem and no server
-	 * list.
-	 */
 	private Reply unreachable(String problem) {
 		return new Reply(MemberStatus.unreachable(this.address, sanitize(problem)), List.of());
 	}
 
-	/**
-	 * Returns the sanitized text of the {@code Reason:} line that a Roster member adds to
-	 * ZooKeeper's usual response, or {@code null} if it is missing or blank.
-	 */
 	private static @Nullable String extractReason(CommandResponse srvr) {
 		String reason = sanitize(parseFields(srvr.text(), ':').getOrDefault("Reason", ""));
 		return reason.isEmpty() ? null : reason;
 	}
 
-	/**
-	 * Replaces each run of non-printable characters in text from the network with a
-	 * space, strips the result, and cuts it off with an ellipsis after {@link #MAX_TEXT}
-	 * code points.
-	 */
 	private static String sanitize(String text) {
 		String line = NOT_PRINTABLE.matcher(text).replaceAll(" ").strip();
 		if (line.codePointCount(0, line.length()) <= MAX_TEXT) {
@@ -144,11 +127,6 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return "cannot be reached (" + message + ")";
 	}
 
-	/**
-	 * Creates a status from the fields of a {@code srvr} response, using the average
-	 * latency. Missing numbers default to zero.
-	 * @throws IllegalArgumentException if a number or the latency is malformed
-	 */
 	private MemberStatus fromSrvr(Map<String, String> fields) {
 		String latency = fields.getOrDefault("Latency min/avg/max", "0/0/0");
 		String[] latencies = latency.split("/", -1);
@@ -159,19 +137,14 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 				fields.get("Zookeeper version"), fields.getOrDefault("Connections", "0"), latencies[1]);
 	}
 
-	/**
-	 * Creates a status from the fields of an {@code mntr} response. The zxid is omitted,
-	 * because only a leader reports it there.
-	 */
+	/** The zxid is omitted, because only a leader reports it there. */
 	private MemberStatus fromMntr(Map<String, String> fields) {
 		return createStatus(fields.get("zk_server_state"), null, fields.get("zk_version"),
 				fields.getOrDefault("zk_num_alive_connections", "0"), fields.getOrDefault("zk_avg_latency", "0"));
 	}
 
 	/**
-	 * Creates a status from the reported values. The epoch is derived from the zxid, and
-	 * the probe's own connection is not counted. An unknown mode results in an
-	 * unreachable status.
+	 * The epoch is derived from the zxid, and the probe's own connection is not counted.
 	 */
 	private MemberStatus createStatus(@Nullable String mode, @Nullable Long zxid, @Nullable String version,
 			String connections, String latency) {
@@ -201,10 +174,6 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		return version.split("-", 2)[0].strip();
 	}
 
-	/**
-	 * Sends {@code conf} to add the member's id and the server list to the reply. If that
-	 * fails, the reply contains only the given status.
-	 */
 	private Reply completeFromConf(MemberStatus status) {
 		try {
 			CommandResponse conf = sendCommand("conf");
@@ -228,11 +197,6 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 		}
 	}
 
-	/**
-	 * Parses the {@code server.N} fields, keeping only the first address of a server that
-	 * has several.
-	 * @throws IllegalArgumentException if an id or an entry is malformed
-	 */
 	private static List<ServerEntry> parseServers(Map<String, String> fields) {
 		List<ServerEntry> servers = new ArrayList<>();
 		fields.forEach((name, value) -> {

@@ -65,10 +65,6 @@ public record ServerEntry(int id, String host, int quorumPort, int electionPort,
 				parseClientAddress(source, line));
 	}
 
-	/**
-	 * Returns the client address of a matched line, or {@code null} if there is no client
-	 * port. The host defaults to the wildcard address.
-	 */
 	private static @Nullable MemberAddress parseClientAddress(String source, Matcher line) {
 		if (line.group(6) == null) {
 			return null;

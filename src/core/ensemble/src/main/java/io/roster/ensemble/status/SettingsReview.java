@@ -70,9 +70,6 @@ public final class SettingsReview {
 		return review.warnings.stream().sorted(Comparator.comparing(SettingsWarning::severity)).toList();
 	}
 
-	/**
-	 * Adds a notice for a single voter, or a warning for an even number of voters.
-	 */
 	private void checkVoterCount() {
 		int voters = this.status.voters();
 		if (voters == 1) {
@@ -88,10 +85,6 @@ public final class SettingsReview {
 		}
 	}
 
-	/**
-	 * Adds a notice if the purge interval is unknown, or a warning if purging is
-	 * disabled.
-	 */
 	private void checkPurgeInterval(@Nullable Integer hours) {
 		if (hours == null) {
 			addFinding("autopurge-not-told", Severity.NOTICE, List.of(),
@@ -105,10 +98,6 @@ public final class SettingsReview {
 		}
 	}
 
-	/**
-	 * Adds a warning for each member that stores its snapshots or transaction logs in a
-	 * temporary folder.
-	 */
 	private void checkDataFolders() {
 		for (MemberSettings member : reportingMembers()) {
 			Optional<String> temporary = Stream.of(DATA_DIR, DATA_LOG_DIR)
@@ -132,10 +121,6 @@ public final class SettingsReview {
 		return folder != null && TEMPORARY.matcher(folder).matches();
 	}
 
-	/**
-	 * Adds a warning for each member whose allowed range excludes the requested session
-	 * timeout. Skips members that do not report both bounds.
-	 */
 	private void checkSessionTimeout(Duration requested) {
 		for (MemberSettings member : reportingMembers()) {
 			Long min = parseLongOrNull(member.value("minSessionTimeout"));
@@ -152,10 +137,6 @@ public final class SettingsReview {
 		}
 	}
 
-	/**
-	 * Adds a warning for each timing setting that differs between members, and for
-	 * differing server lists.
-	 */
 	private void checkConsistency() {
 		for (String name : UNIFORM_SETTINGS) {
 			checkConsistency(name, (member) -> member.value(name));
@@ -183,10 +164,6 @@ public final class SettingsReview {
 			.collect(Collectors.joining(" "));
 	}
 
-	/**
-	 * Adds a warning if the members report different values for a setting. Members
-	 * without a value are ignored.
-	 */
 	private void checkConsistency(String name, Function<MemberSettings, @Nullable String> value) {
 		Map<String, List<MemberSettings>> byValue = reportingMembers().stream()
 			.filter((member) -> value.apply(member) != null)
@@ -203,10 +180,6 @@ public final class SettingsReview {
 		}
 	}
 
-	/**
-	 * Adds a notice that lists the serving members that did not report their settings, if
-	 * there are any.
-	 */
 	private void checkUnreportedSettings() {
 		List<MemberSettings> unreported = this.settings.members()
 			.stream()
@@ -220,40 +193,24 @@ public final class SettingsReview {
 		}
 	}
 
-	/**
-	 * Returns whether the status under review lists a serving member at the address.
-	 */
 	private boolean isServing(MemberAddress address) {
 		return this.status.members()
 			.stream()
 			.anyMatch((member) -> member.address().equals(address) && member.isServing());
 	}
 
-	/**
-	 * Returns the members that have reported their settings.
-	 */
 	private List<MemberSettings> reportingMembers() {
 		return this.settings.members().stream().filter(MemberSettings::reported).toList();
 	}
 
-	/**
-	 * Returns the addresses of the members, sorted and separated by commas.
-	 */
 	private static String formatAddresses(List<MemberSettings> members) {
 		return members.stream().map((member) -> member.address().toString()).sorted().collect(Collectors.joining(", "));
 	}
 
-	/**
-	 * Returns the ids of the members, omitting those that are unknown.
-	 */
 	private static List<Integer> ids(List<MemberSettings> members) {
 		return members.stream().map(MemberSettings::id).filter(Objects::nonNull).toList();
 	}
 
-	/**
-	 * Parses an unsigned number of up to 18 digits, and returns {@code null} for anything
-	 * else.
-	 */
 	private static @Nullable Long parseLongOrNull(@Nullable String text) {
 		if (text == null || !text.matches("\\d{1,18}")) {
 			return null;
