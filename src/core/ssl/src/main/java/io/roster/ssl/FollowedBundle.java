@@ -95,9 +95,6 @@ public final class FollowedBundle<T> implements Supplier<T> {
 		return this.options;
 	}
 
-	/**
-	 * Returns the most recently created object.
-	 */
 	@Override
 	public T get() {
 		return this.newest;

@@ -55,30 +55,17 @@ public final class KeyVerificationAutoConfiguration {
 		});
 	}
 
-	/**
-	 * Returns whether one of Roster's clients uses the bundle, or all bundles are to be
-	 * verified.
-	 */
 	private static boolean isSelected(String bundle, Environment environment) {
 		return environment.getProperty("roster.ssl.verify-all-bundles", Boolean.class, false)
 				|| BUNDLE_PROPERTIES.stream().map(environment::getProperty).anyMatch(bundle::equals);
 	}
 
-	/**
-	 * Returns whether a boolean property is set explicitly, to either value and in any
-	 * relaxed spelling.
-	 */
 	private static boolean isSet(String property, Environment environment) {
 		return Binder.get(environment)
 			.bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(Boolean.class))
 			.isBound();
 	}
 
-	/**
-	 * Enables key verification and loads the bundle as a test. If that fails, disables
-	 * verification again and logs a warning that suggests setting the given property to
-	 * {@code false}.
-	 */
 	private static void enableVerification(String name, PemSslBundleProperties bundle, String property) {
 		bundle.getKeystore().setVerifyKeys(true);
 		try {
