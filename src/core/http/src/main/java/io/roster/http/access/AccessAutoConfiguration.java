@@ -230,11 +230,6 @@ public final class AccessAutoConfiguration {
 		return http.build();
 	}
 
-	/**
-	 * Creates the filter that extracts and verifies credentials according to the access
-	 * mode, stores the caller in the repository, and reports failures through the problem
-	 * handler.
-	 */
 	private static Filter createAuthenticationFilter(AccessMode mode, AccessProblemHandler problems,
 			SecurityContextRepository callers) {
 		BearerTokenAuthenticationFilter filter = new BearerTokenAuthenticationFilter(mode.authenticationManager(),
@@ -285,10 +280,6 @@ public final class AccessAutoConfiguration {
 		return createRegistration(filter, SecurityFilterProperties.DEFAULT_FILTER_ORDER + 1);
 	}
 
-	/**
-	 * Creates a registration with the given order that applies only to the initial
-	 * dispatch of a request.
-	 */
 	private static <T extends Filter> FilterRegistrationBean<T> createRegistration(T filter, int order) {
 		FilterRegistrationBean<T> registration = new FilterRegistrationBean<>(filter);
 		registration.setDispatcherTypes(DispatcherType.REQUEST);

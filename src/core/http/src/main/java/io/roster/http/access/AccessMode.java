@@ -95,10 +95,6 @@ public final class AccessMode {
 		}
 	}
 
-	/**
-	 * Fails the startup, naming the property, if the address is not set or is not a
-	 * loopback address.
-	 */
 	private static void requireLoopback(String property, @Nullable InetAddress address) {
 		if (address == null || !address.isLoopbackAddress()) {
 			String value = (address != null) ? address.getHostAddress() : "";

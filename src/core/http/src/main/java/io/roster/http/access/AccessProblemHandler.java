@@ -37,10 +37,6 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		this.json = json;
 	}
 
-	/**
-	 * Responds with 401 and a bearer challenge, or with 503 if the token issuer is
-	 * unreachable.
-	 */
 	@Override
 	public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException cause)
 			throws IOException {
@@ -54,11 +50,6 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		write(response, AccessProblem.UNAUTHENTICATED.because(describeFailure(cause, invalidCredentials)));
 	}
 
-	/**
-	 * Returns a sentence that explains why authentication failed: the message of an
-	 * invalid token, or else that the {@code Authorization} header is unreadable (if
-	 * {@code invalidCredentials} is set) or that credentials are missing.
-	 */
 	private static String describeFailure(AuthenticationException cause, boolean invalidCredentials) {
 		if (cause instanceof InvalidBearerTokenException) {
 			return cause.getMessage() + ".";
@@ -67,10 +58,6 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 				: "The request came without credentials.";
 	}
 
-	/**
-	 * Responds with 403 and an {@code insufficient_scope} challenge to a caller that
-	 * lacks the required role.
-	 */
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, AccessDeniedException cause)
 			throws IOException {
@@ -78,10 +65,6 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		write(response, AccessProblem.FORBIDDEN.because(describeFailure(request, cause)));
 	}
 
-	/**
-	 * Returns a sentence that names the required role and the caller's actual role, as
-	 * far as they are known.
-	 */
 	private static String describeFailure(HttpServletRequest request, AccessDeniedException cause) {
 		String needed = "is not allowed";
 		if (cause instanceof AuthorizationDeniedException denied
@@ -92,10 +75,6 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		return "This call %s; %s.".formatted(needed, actual);
 	}
 
-	/**
-	 * Returns a clause that names the caller and its role, or states that its token has
-	 * no role.
-	 */
 	private static String describeRole(Caller caller) {
 		if (caller.role() == null) {
 			return "the token of '%s' names no role".formatted(caller.name());
@@ -103,10 +82,6 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		return "'%s' has the role %s".formatted(caller.name(), caller.role().text());
 	}
 
-	/**
-	 * Responds with 400 to a request that the {@link PathFirewall} has rejected. If the
-	 * path contains a semicolon, the response explains that it must be percent-encoded.
-	 */
 	@Override
 	public void handle(HttpServletRequest request, HttpServletResponse response, RequestRejectedException cause)
 			throws IOException {

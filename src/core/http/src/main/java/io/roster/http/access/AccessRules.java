@@ -113,8 +113,7 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Creates a matcher for the method and path. A matcher for GET also matches HEAD,
-	 * which has the same handler and so requires the same role.
+	 * A matcher for GET also matches HEAD, which has the same handler and so requires the same role.
 	 */
 	private static RequestMatcher createMatcher(HttpMethod method, String path) {
 		RequestMatcher exact = PathPatternRequestMatcher.withDefaults().matcher(method, path);
@@ -147,9 +146,6 @@ public final class AccessRules {
 		return and(new AccessRules(List.of(), List.of(), List.of(createMatcher(method, path))));
 	}
 
-	/**
-	 * Returns a copy with the rule appended.
-	 */
 	private AccessRules with(Rule rule) {
 		return and(new AccessRules(List.of(rule), List.of(), List.of()));
 	}
@@ -179,9 +175,6 @@ public final class AccessRules {
 		return defaultRole(request.getMethod());
 	}
 
-	/**
-	 * Returns whether there is a caller and it has the required role or a higher one.
-	 */
 	private static boolean hasRole(@Nullable Caller caller, Role required) {
 		return caller != null && caller.role() != null && caller.role().includes(required);
 	}
@@ -202,10 +195,6 @@ public final class AccessRules {
 			.orElseGet(() -> defaultRole(method.name()));
 	}
 
-	/**
-	 * Returns the viewer role for a safe HTTP method (GET, HEAD, OPTIONS or TRACE), and
-	 * the operator role for any other.
-	 */
 	private static Role defaultRole(String method) {
 		return ForeignSiteFilter.isSafeMethod(method) ? Role.VIEWER : Role.OPERATOR;
 	}

@@ -67,10 +67,6 @@ final class ApiKeys {
 		}
 	}
 
-	/**
-	 * Returns the principal name. Fails the startup if the name is missing, blank, longer
-	 * than 256 characters or {@code anonymous}, or contains control characters.
-	 */
 	private static String requireValidName(String property, @Nullable String name) {
 		if (name == null || !Caller.isValidName(name)) {
 			String value = (name != null) ? name : "";
@@ -80,10 +76,6 @@ final class ApiKeys {
 		return name;
 	}
 
-	/**
-	 * Parses a role. Fails the startup unless the text is {@code viewer}, {@code client}
-	 * or {@code operator}.
-	 */
 	private static Role requireValidRole(String property, @Nullable String role) {
 		String value = (role != null) ? role : "";
 		return Role.find(value)
@@ -93,9 +85,7 @@ final class ApiKeys {
 	}
 
 	/**
-	 * Returns the hash, or fails the startup unless it consists of 64 lower-case
-	 * hexadecimal digits. The error message omits the value, because the key itself may
-	 * have been configured by mistake.
+	 * The error message omits the value, because the key itself may have been configured by mistake.
 	 */
 	private static String requireValidHash(String property, @Nullable String hash) {
 		if (hash == null || !HASH.matcher(hash).matches()) {

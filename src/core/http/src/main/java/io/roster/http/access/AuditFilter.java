@@ -32,20 +32,11 @@ final class AuditFilter extends OncePerRequestFilter {
 		this.rules = rules;
 	}
 
-	/**
-	 * Skips requests with a safe HTTP method: GET, HEAD, OPTIONS or TRACE.
-	 */
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
 		return ForeignSiteFilter.isSafeMethod(request.getMethod());
 	}
 
-	/**
-	 * Runs the chain and then writes the audit entry, or defers it until an asynchronous
-	 * request completes. If the chain throws an exception, logs status 500 and rethrows
-	 * the exception. A successful request that the {@link AccessRules} classify as a
-	 * renewal goes to the separate logger for renewals.
-	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -68,10 +59,6 @@ final class AuditFilter extends OncePerRequestFilter {
 		}
 	}
 
-	/**
-	 * Returns the user who signed in or out with this request, otherwise the
-	 * authenticated caller, or {@code null} if there is neither.
-	 */
 	private @Nullable Caller findCaller(HttpServletRequest request) {
 		if (request.getAttribute(AuditLog.SIGNED_IN) instanceof Caller signedIn) {
 			return signedIn;
@@ -113,16 +100,14 @@ final class AuditFilter extends OncePerRequestFilter {
 		}
 
 		/**
-		 * Does nothing. Spring MVC responds to the timeout, and {@link #onComplete} is
-		 * called afterwards.
+		 * Spring MVC responds to the timeout, and {@link #onComplete} is called afterwards.
 		 */
 		@Override
 		public void onTimeout(AsyncEvent event) {
 		}
 
 		/**
-		 * Does nothing. Spring MVC responds to the error, and {@link #onComplete} is
-		 * called afterwards.
+		 * Spring MVC responds to the error, and {@link #onComplete} is called afterwards.
 		 */
 		@Override
 		public void onError(AsyncEvent event) {

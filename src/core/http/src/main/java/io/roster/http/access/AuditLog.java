@@ -70,10 +70,6 @@ public final class AuditLog {
 					outcome);
 	}
 
-	/**
-	 * Returns {@code failed} for a server error, {@code refused} for a client error, and
-	 * {@code done} otherwise.
-	 */
 	private static String outcome(int status) {
 		if (status >= HttpStatus.INTERNAL_SERVER_ERROR.value()) {
 			return "failed";

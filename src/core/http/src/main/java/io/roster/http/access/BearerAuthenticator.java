@@ -42,12 +42,6 @@ final class BearerAuthenticator implements AuthenticationManager {
 		this.sessions = sessions;
 	}
 
-	/**
-	 * Authenticates the token as a session token (if sign-in is configured) or an API
-	 * key, according to its prefix, and otherwise as a JSON Web Token.
-	 * @throws InvalidBearerTokenException if the token is not accepted
-	 * @throws IssuerUnreachableException if the issuer's keys cannot be fetched
-	 */
 	@Override
 	public Authentication authenticate(Authentication authentication) {
 		String token = ((BearerTokenAuthenticationToken) authentication).getToken();
@@ -60,21 +54,10 @@ final class BearerAuthenticator implements AuthenticationManager {
 		return authenticateJwt(token).toAuthentication();
 	}
 
-	/**
-	 * Returns the caller that owns the key.
-	 * @throws InvalidBearerTokenException if the key is unknown
-	 */
 	private Caller authenticateApiKey(String key) {
 		return this.keys.find(key).orElseThrow(() -> new InvalidBearerTokenException("The API key is not known here"));
 	}
 
-	/**
-	 * Returns the caller of a JSON Web Token. Logs once when the issuer becomes
-	 * unreachable, and once when a token is accepted again.
-	 * @throws InvalidBearerTokenException if the token is invalid or no issuer is
-	 * configured
-	 * @throws IssuerUnreachableException if the issuer's keys cannot be fetched
-	 */
 	private Caller authenticateJwt(String token) {
 		if (this.tokens == null) {
 			throw new InvalidBearerTokenException("Only API keys are known here, which begin with " + ApiKeys.PREFIX);

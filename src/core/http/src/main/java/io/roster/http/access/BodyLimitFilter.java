@@ -71,19 +71,11 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		return request.getContentLengthLong() <= Math.min(this.limit, LimitedBody.UNCOUNTED);
 	}
 
-	/**
-	 * Skips the endpoints that the access rules exempt from the size limit.
-	 */
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
 		return this.rules.takesLargeBody(request);
 	}
 
-	/**
-	 * Responds with 413 if the declared length exceeds the limit. Otherwise continues the
-	 * chain, wrapping the request in a {@link LimitedBody} unless its declared length is
-	 * 0. The memory is returned to the budget when the chain returns.
-	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -102,10 +94,6 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		}
 	}
 
-	/**
-	 * Responds with the problem that {@link LimitedBody} has stored in the request.
-	 * Returns {@code null} if there is none, leaving the exception to other resolvers.
-	 */
 	@Override
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception cause) {
@@ -121,9 +109,6 @@ final class BodyLimitFilter extends OncePerRequestFilter implements HandlerExcep
 		return new ModelAndView();
 	}
 
-	/**
-	 * Returns the highest precedence, so that this exception resolver is tried first.
-	 */
 	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE;

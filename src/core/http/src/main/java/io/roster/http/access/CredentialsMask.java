@@ -76,17 +76,12 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the logger is an audit logger. Audit lines are not masked, because
-	 * they contain no credentials and a lock name may look like a key.
+	 * Audit lines are not masked, because they contain no credentials and a lock name may look like a key.
 	 */
 	private static boolean isAudit(Logger logger) {
 		return logger.getName().startsWith("io.roster.audit") || logger.getName().startsWith("io.roster.locks.audit");
 	}
 
-	/**
-	 * Returns a line break followed by the stack trace, or an empty string for
-	 * {@code null}.
-	 */
 	private static String stackTrace(@Nullable Throwable thrown) {
 		if (thrown == null) {
 			return "";
@@ -96,9 +91,6 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 		return text.toString();
 	}
 
-	/**
-	 * Removes this filter from Logback.
-	 */
 	@Override
 	public void close() {
 		this.logback.getTurboFilterList().remove(this);

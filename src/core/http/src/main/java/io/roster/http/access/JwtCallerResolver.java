@@ -73,11 +73,6 @@ final class JwtCallerResolver {
 		return kind.equalsIgnoreCase("ID") || (jwt.hasClaim("nonce") && !isAccessToken);
 	}
 
-	/**
-	 * Decodes and validates a token. Failures are translated into an
-	 * {@link InvalidBearerTokenException} if the token is at fault, and otherwise into an
-	 * {@link IssuerUnreachableException}.
-	 */
 	private Jwt decode(String token) {
 		try {
 			return this.decoder.decode(token);

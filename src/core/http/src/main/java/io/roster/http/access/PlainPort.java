@@ -23,11 +23,6 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 		this.port = port;
 	}
 
-	/**
-	 * Arranges for the plain port, if one is configured, to be added when the factory
-	 * creates the TLS connector. Fails if the port number is invalid or equals the main
-	 * port, or if the main port does not use TLS.
-	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		Integer plainPort = this.port;
@@ -66,10 +61,7 @@ public final class PlainPort implements WebServerFactoryCustomizer<TomcatServlet
 		factory.addAdditionalConnectors(connector);
 	}
 
-	/**
-	 * Applies a customizer to the handler. The cast is safe because both ports use the
-	 * same type of handler.
-	 */
+	/** The cast is safe because both ports use the same type of handler. */
 	@SuppressWarnings("unchecked")
 	private static <T extends ProtocolHandler> void apply(TomcatProtocolHandlerCustomizer<T> customizer,
 			ProtocolHandler handler) {

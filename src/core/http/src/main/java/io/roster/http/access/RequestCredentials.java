@@ -69,11 +69,6 @@ final class RequestCredentials implements AuthenticationConverter {
 		return new BearerTokenAuthenticationToken(password);
 	}
 
-	/**
-	 * Returns the decoded credentials after the first colon, or all of them if there is
-	 * no colon.
-	 * @throws InvalidBearerTokenException if the credentials are not valid Base64
-	 */
 	private static String decodeBasicPassword(String header) {
 		try {
 			String credentials = new String(Base64.getDecoder().decode(header.substring(BASIC.length()).strip()),

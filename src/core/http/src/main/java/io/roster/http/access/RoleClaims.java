@@ -124,11 +124,6 @@ final class RoleClaims {
 				+ formatNames(claims.keySet().stream().sorted().toList());
 	}
 
-	/**
-	 * Formats names for an error message as a quoted, comma-separated list, which is
-	 * shortened if it is long. Control characters become spaces, and an empty list
-	 * becomes the word "nothing".
-	 */
 	private static String formatNames(List<String> names) {
 		if (names.isEmpty()) {
 			return "nothing";
@@ -150,9 +145,6 @@ final class RoleClaims {
 		return findRolesClaim(claims) != null;
 	}
 
-	/**
-	 * Returns the role that one value of the roles claim grants, or an empty stream.
-	 */
 	private Stream<Role> toRole(String name) {
 		if (this.groups.isEmpty()) {
 			return Role.find(name).stream();
@@ -160,11 +152,6 @@ final class RoleClaims {
 		return Stream.ofNullable(this.groups.get(normalize(name)));
 	}
 
-	/**
-	 * Returns the value of the roles claim, or {@code null} if it is absent. The
-	 * configured name is tried literally first, and then as a dotted path to a nested
-	 * claim.
-	 */
 	private @Nullable Object findRolesClaim(Map<String, Object> claims) {
 		// A claim name may itself contain dots, as in https://example.org/roles.
 		Object claim = claims.get(this.properties.rolesClaim());

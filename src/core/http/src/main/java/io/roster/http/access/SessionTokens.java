@@ -76,10 +76,6 @@ final class SessionTokens {
 		this.renewalKey = deriveRenewalKey(key);
 	}
 
-	/**
-	 * Creates the signing key from the configured secret. Fails if the secret is missing
-	 * or too short, and logs a warning if it is easy to guess.
-	 */
 	private static SecretKey createSigningKey(@Nullable String text) {
 		if (text == null || text.length() < MIN_KEY_LENGTH) {
 			throw new FailureAnalyzedException(
@@ -94,9 +90,6 @@ final class SessionTokens {
 		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
 	}
 
-	/**
-	 * Derives the AES key for renewal tokens from the signing key with an HMAC.
-	 */
 	private static SecretKey deriveRenewalKey(SecretKey key) {
 		try {
 			Mac mac = Mac.getInstance(key.getAlgorithm());

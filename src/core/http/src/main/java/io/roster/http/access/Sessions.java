@@ -116,10 +116,6 @@ public final class Sessions {
 		return new Session(session.id(), session.name(), requireRole(session.name(), claims));
 	}
 
-	/**
-	 * Returns the highest role that the claims grant.
-	 * @throws IllegalArgumentException with an explanation if the claims grant no role
-	 */
 	private Role requireRole(String name, Map<String, Object> claims) {
 		Role role = this.roles.find(claims);
 		if (role == null) {
@@ -162,7 +158,6 @@ public final class Sessions {
 		return opened;
 	}
 
-	/** Returns whether the session has expired or been signed out. */
 	private boolean hasEnded(Session session) {
 		return !this.clock.instant().isBefore(session.end()) || this.signedOut.test(session.id());
 	}

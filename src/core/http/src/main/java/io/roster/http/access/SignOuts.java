@@ -79,10 +79,6 @@ public final class SignOuts implements AutoCloseable {
 		return Tasks.withTimeout(write(session.id()).thenApply(Reply::requireSuccess));
 	}
 
-	/**
-	 * Creates the znode of a sign-out, and removes the id from the pending ids if the
-	 * mirror then contains the znode.
-	 */
 	private CompletableFuture<Reply> write(String id) {
 		return Znodes.inStepWith(this.mirror).ensure(this.mirror.child(id), ZnodeGrant.PRIVATE).thenApply((reply) -> {
 			if (this.mirror.snapshot().node(this.mirror.child(id)).isPresent()) {
@@ -92,10 +88,6 @@ public final class SignOuts implements AutoCloseable {
 		});
 	}
 
-	/**
-	 * Deletes the sign-outs whose retention time has passed, both pending and stored
-	 * ones, without waiting for ZooKeeper.
-	 */
 	private void deleteOld() {
 		Instant cutoff = this.clock.instant().minus(RETENTION);
 		this.pendingIds.removeIf((id) -> Session.endOf(id).isBefore(cutoff));

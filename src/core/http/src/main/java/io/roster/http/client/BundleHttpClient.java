@@ -48,10 +48,6 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 		this.http = FollowedBundle.of(setting, name, bundles, this::createClient);
 	}
 
-	/**
-	 * Creates a client with the bundle's SSL context, and with its ciphers and protocols
-	 * if it specifies any.
-	 */
 	private HttpClient createClient(SslBundle bundle) {
 		SslOptions options = bundle.getOptions();
 		HttpClient.Builder client = newBuilder().sslContext(bundle.createSslContext());
@@ -61,10 +57,7 @@ public final class BundleHttpClient implements Supplier<HttpClient> {
 		return client.build();
 	}
 
-	/**
-	 * Returns a builder for an HTTP/1.1 client with the connect timeout. Redirects are
-	 * disabled by default.
-	 */
+	/** Redirects are disabled by default. */
 	private HttpClient.Builder newBuilder() {
 		return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(this.connectTimeout);
 	}

@@ -6,9 +6,6 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 /** Explains how to correct a configuration file that cannot be decoded. */
 final class FileEncodingFailureAnalyzer extends AbstractFailureAnalyzer<FileEncodingException> {
 
-	/**
-	 * Reports the exception's message, with the advice to save the file as UTF-8.
-	 */
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, FileEncodingException cause) {
 		return new FailureAnalysis(cause.getMessage(),

@@ -18,11 +18,6 @@ import org.springframework.core.io.Resource;
 @Order(PropertiesFileLoader.ORDER + 1)
 final class YamlFileLoader extends YamlPropertySourceLoader {
 
-	/**
-	 * Loads the file, translating a character decoding failure into a
-	 * {@link FileEncodingException} that names the file. Other failures are rethrown
-	 * unchanged.
-	 */
 	@Override
 	public List<PropertySource<?>> load(String name, Resource resource) throws IOException {
 		try {

@@ -46,10 +46,6 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 		this.json = json;
 	}
 
-	/**
-	 * Responds with 403 if {@link #findProblem} reports a problem, and otherwise
-	 * continues the chain.
-	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -111,10 +107,7 @@ public final class ForeignSiteFilter extends OncePerRequestFilter {
 		return true;
 	}
 
-	/**
-	 * Returns whether the origin, with or without its port, refers to the given host. A
-	 * proxy may omit the port, as nginx does in its {@code $host} variable.
-	 */
+	/** A proxy may omit the port, as nginx does in its {@code $host} variable. */
 	private static boolean matchesHost(String origin, String host) {
 		return Stream.of(origin, origin.replaceFirst(":\\d+$", ""))
 			.anyMatch((page) -> page.equalsIgnoreCase("http://" + host) || page.equalsIgnoreCase("https://" + host));

@@ -55,18 +55,11 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		this.memory = memory;
 	}
 
-	/**
-	 * Returns a stream that counts the bytes read, and fails once the size limit or the
-	 * memory budget is exceeded.
-	 */
 	@Override
 	public ServletInputStream getInputStream() throws IOException {
 		return new CountingBodyStream(super.getInputStream());
 	}
 
-	/**
-	 * Returns a reader for the limited stream, in the request's encoding or else UTF-8.
-	 */
 	@Override
 	public BufferedReader getReader() throws IOException {
 		String encoding = getCharacterEncoding();
@@ -74,13 +67,6 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 				(encoding != null) ? Charset.forName(encoding) : StandardCharsets.UTF_8));
 	}
 
-	/**
-	 * Counts bytes that have just been read. If the total then exceeds
-	 * {@link #UNCOUNTED}, charges all bytes of this read against the memory budget,
-	 * without waiting. Ignores a count of zero or less.
-	 * @throws IOException if the body exceeds the limit or the memory budget is
-	 * exhausted. The problem is then stored in the request
-	 */
 	private void recordBytesRead(int bytes) throws IOException {
 		if (bytes <= 0) {
 			return;
@@ -98,9 +84,6 @@ public final class LimitedBody extends HttpServletRequestWrapper implements Auto
 		}
 	}
 
-	/**
-	 * Stores the problem in the request and returns the exception to throw.
-	 */
 	private IOException refuse(ProblemDetail problem) {
 		setAttribute(REFUSED, problem);
 		return new IOException(problem.getTitle());

@@ -31,9 +31,6 @@ public final class PathFirewall extends StrictHttpFirewall {
 		getDecodedUrlBlocklist().removeIf((part) -> part.startsWith("%"));
 	}
 
-	/**
-	 * Rejects a path with an unencoded semicolon, and then applies the standard checks.
-	 */
 	@Override
 	public FirewalledRequest getFirewalledRequest(HttpServletRequest request) {
 		if (hasSemicolon(request)) {

@@ -77,10 +77,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		this.responseExamples = Map.copyOf(responseExamples);
 	}
 
-	/**
-	 * Returns the problem's type, title, status, detail and instance, followed by its
-	 * extension members.
-	 */
 	private static Map<String, Object> members(ProblemDetail problem) {
 		Map<String, Object> members = new LinkedHashMap<>();
 		members.put("type", String.valueOf(problem.getType()));
@@ -95,12 +91,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		return members;
 	}
 
-	/**
-	 * Sets the operation's id and response example, moves its path parameters to the
-	 * front, and completes all parameters. Adds a success response and a default error
-	 * response if they are missing, and describes every response other than 2xx as a
-	 * problem.
-	 */
 	@Override
 	public Operation customize(Operation operation, HandlerMethod method) {
 		operation.setOperationId(operationId(method));
@@ -124,10 +114,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		return operation;
 	}
 
-	/**
-	 * Sets the example that is registered for the operation, if any, on all of its
-	 * response bodies.
-	 */
 	private void addResponseExample(Operation operation) {
 		Object example = this.responseExamples.get(operation.getOperationId());
 		if (example == null) {
@@ -143,9 +129,7 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 	}
 
 	/**
-	 * Returns the operation id from the annotation, or else builds one from the
-	 * controller and method names. Method names alone are not unique, and springdoc would
-	 * number them in an unstable order.
+	 * Method names alone are not unique, and springdoc would number them in an unstable order.
 	 */
 	private static String operationId(HandlerMethod method) {
 		io.swagger.v3.oas.annotations.Operation annotation = method
@@ -157,11 +141,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		return StringUtils.uncapitalize(controller) + StringUtils.capitalize(method.getMethod().getName());
 	}
 
-	/**
-	 * Fills in a missing description and example from the shared parameter of the same
-	 * name, and removes {@code null} from the parameter's types. If a string parameter
-	 * has an example of its own that consists of digits, converts it to a string.
-	 */
 	private void completeParameter(Parameter parameter) {
 		Schema<?> schema = parameter.getSchema();
 		if (schema != null && schema.getTypes() != null) {
@@ -191,10 +170,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		}
 	}
 
-	/**
-	 * Returns whether there is a schema and {@code string} is its type or one of its
-	 * types.
-	 */
 	private static boolean isStringSchema(@Nullable Schema<?> schema) {
 		if (schema == null) {
 			return false;
@@ -203,10 +178,7 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 	}
 
 	/**
-	 * Adds a success response if the operation has none, with the status of
-	 * {@link ResponseStatus} or else 200. When the annotations list only errors,
-	 * springdoc attaches the success content to each error response, so the content is
-	 * taken from there.
+	 * When the annotations list only errors, springdoc attaches the success content to each error response, so the content is taken from there.
 	 */
 	private static void addSuccessResponse(ApiResponses responses, HandlerMethod method) {
 		if (responses.keySet().stream().anyMatch((status) -> status.startsWith("2"))) {
@@ -225,11 +197,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		responses.put(Integer.toString(status.value()), success);
 	}
 
-	/**
-	 * Describes an error response with the problem schema. Existing examples are kept if
-	 * {@code application/problem+json} is the only media type. Otherwise the content is
-	 * replaced with that media type and the default example.
-	 */
 	private void describeAsProblem(ApiResponse response) {
 		Content described = response.getContent();
 		if (described == null || !described.keySet().equals(Set.of(PROBLEM_JSON))) {
@@ -239,9 +206,6 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 		described.values().forEach((type) -> type.setSchema(new Schema<>().$ref("#/components/schemas/" + PROBLEM)));
 	}
 
-	/**
-	 * Adds the shared problem schema to the components of the document.
-	 */
 	@Override
 	public void customise(OpenAPI document) {
 		Schema<?> schema = problemSchema(document).description(

@@ -39,10 +39,6 @@ public final class RequiredRoles implements GlobalOpenApiCustomizer {
 		document.getPaths().forEach(this::addRequiredRoles);
 	}
 
-	/**
-	 * Replaces the security requirement of each operation of the path with the bearer
-	 * scheme and the operation's minimum role.
-	 */
 	private void addRequiredRoles(String path, PathItem item) {
 		item.readOperationsMap().forEach((method, operation) -> {
 			String role = this.rules.minimumRole(HttpMethod.valueOf(method.name()), path).text();

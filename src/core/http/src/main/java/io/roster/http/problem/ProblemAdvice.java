@@ -73,18 +73,12 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		return toResponse(this.catalog.ofStatus(HttpStatus.INTERNAL_SERVER_ERROR.value()), HttpHeaders.EMPTY);
 	}
 
-	/**
-	 * Responds with the catalog's explanation of why the body cannot be read.
-	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleHttpMessageNotReadable(HttpMessageNotReadableException ex,
 			HttpHeaders headers, HttpStatusCode status, WebRequest request) {
 		return toResponse(this.catalog.unreadableBody(ex.getCause()), headers);
 	}
 
-	/**
-	 * Responds with 415, and names the {@code Content-Type} header that the route needs.
-	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleHttpMediaTypeNotSupported(HttpMediaTypeNotSupportedException ex,
 			HttpHeaders headers, HttpStatusCode status, WebRequest request) {
@@ -96,9 +90,6 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		return toResponse(problem, headers);
 	}
 
-	/**
-	 * Responds with an invalid-request problem that names the missing parameter.
-	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleMissingServletRequestParameter(
 			MissingServletRequestParameterException ex, HttpHeaders headers, HttpStatusCode status,
@@ -106,11 +97,6 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 		return invalidRequestResponse(ex.getParameterName(), ex.getParameterName() + " is missing.");
 	}
 
-	/**
-	 * Responds with an invalid-request problem that names the parameter, its value and
-	 * the expected type: true or false for a primitive {@code boolean}, and otherwise a
-	 * number.
-	 */
 	@Override
 	protected @Nullable ResponseEntity<Object> handleTypeMismatch(TypeMismatchException ex, HttpHeaders headers,
 			HttpStatusCode status, WebRequest request) {
@@ -121,7 +107,6 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 	}
 
 	/**
-	 * Responds to all other Spring MVC errors with the catalog's problem for the status.
 	 * The original body is discarded, because its title and detail refer to Spring MVC.
 	 */
 	@Override

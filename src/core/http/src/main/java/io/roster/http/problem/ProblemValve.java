@@ -31,11 +31,6 @@ final class ProblemValve extends ErrorReportValve {
 		this.json = json;
 	}
 
-	/**
-	 * Writes the catalog's problem for the response status. Does nothing if the status is
-	 * below 400, content has already been written, or there is no unreported error. A
-	 * failure to write is only logged.
-	 */
 	@Override
 	protected void report(Request request, Response response, @Nullable Throwable throwable) {
 		int status = response.getStatus();

@@ -52,10 +52,6 @@ final class UnreadableBody {
 				"The body could not be read as one JSON object%s.".formatted(describePosition(cause)));
 	}
 
-	/**
-	 * Returns the dotted path of the invalid field, with {@code []} for an array element,
-	 * or {@code body} for an error at the top level.
-	 */
 	private static String fieldPath(JacksonException cause) {
 		String path = cause.getPath()
 			.stream()
@@ -65,10 +61,6 @@ final class UnreadableBody {
 		return path.isEmpty() ? "body" : path;
 	}
 
-	/**
-	 * Returns the line and column of the error as a message suffix, or an empty string if
-	 * they are unknown.
-	 */
 	private static String describePosition(@Nullable Throwable cause) {
 		if (cause instanceof JacksonException jackson) {
 			TokenStreamLocation location = jackson.getLocation();

@@ -29,10 +29,6 @@ final class AfterFilters extends OncePerRequestFilter {
 		request.setAttribute(ACTION, action);
 	}
 
-	/**
-	 * Runs the chain and then the registered action, if any, even if the chain throws an
-	 * exception.
-	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {

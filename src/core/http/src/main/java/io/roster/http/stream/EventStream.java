@@ -149,10 +149,6 @@ final class EventStream {
 		this.queue.clear();
 	}
 
-	/**
-	 * Creates the data of the {@code overflow} event: a problem with status 503, which
-	 * states that the client reads too slowly.
-	 */
 	private ProblemDetail createOverflowProblem() {
 		return StreamProblem.READER_TOO_SLOW.because("More than " + this.capacity + " events waited for it.");
 	}
@@ -165,9 +161,6 @@ final class EventStream {
 		return this.ended;
 	}
 
-	/**
-	 * Submits a write task, unless one is already active or the stream has not begun.
-	 */
 	private void scheduleWrite() {
 		synchronized (this) {
 			if (this.writing) {
@@ -211,9 +204,8 @@ final class EventStream {
 	}
 
 	/**
-	 * Removes and returns the next queued event. If the queue is empty, marks the write
-	 * task as finished, ends the output if the stream is ending, and returns
-	 * {@code null}.
+	 * Removes and returns the next queued event.
+	 * If the queue is empty, marks the write task as finished, ends the output if the stream is ending, and returns {@code null}.
 	 */
 	private @Nullable StreamEvent pollEvent(EmitterOutput destination) {
 		synchronized (this) {

@@ -151,12 +151,6 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		return emitter;
 	}
 
-	/**
-	 * Creates and tracks a stream, queues an initial heartbeat if the source asks for
-	 * one, and subscribes the stream to the source. When the given future completes, the
-	 * stream is unsubscribed and discarded. If the application is stopping, the stream
-	 * ends after the events that are already queued.
-	 */
 	private EventStream subscribe(StreamSubscriber subscriber, CompletableFuture<Void> ended) {
 		StreamSource source = subscriber.source();
 		EventStream stream = new EventStream(this.threads::execute, this.properties.buffer(), ended);
@@ -178,11 +172,6 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		return stream;
 	}
 
-	/**
-	 * Ends the streams whose user has signed out or whose credentials will be rejected as
-	 * expired within {@link #EXPIRY_MARGIN}, and sends a heartbeat on all other idle
-	 * streams. A failure on one stream is logged and does not affect the others.
-	 */
 	private void sendHeartbeats() {
 		Instant expiryThreshold = Instant.now().plus(EXPIRY_MARGIN);
 		this.streams.forEach((stream, subscriber) -> {
@@ -201,18 +190,11 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		});
 	}
 
-	/**
-	 * Stops the heartbeat thread.
-	 */
 	@Override
 	public void close() {
 		this.heartbeats.close();
 	}
 
-	/**
-	 * Ends each open stream after its queued events, and returns the futures that signal
-	 * their ends.
-	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<EventStream> open = List.copyOf(this.streams.keySet());

@@ -35,19 +35,12 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 		return this.stopping;
 	}
 
-	/**
-	 * Marks the bean as running and no longer stopping.
-	 */
 	@Override
 	public void start() {
 		this.stopping = false;
 		this.running = true;
 	}
 
-	/**
-	 * Marks the bean as stopping and begins to end all open requests, without waiting for
-	 * them.
-	 */
 	@Override
 	public void stop() {
 		stop(() -> {
@@ -67,10 +60,6 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 			.whenComplete((done, failure) -> callback.run());
 	}
 
-	/**
-	 * Returns whether the bean has been started and not yet asked to stop, regardless of
-	 * any open requests.
-	 */
 	@Override
 	public boolean isRunning() {
 		return this.running;

@@ -130,13 +130,6 @@ public final class OpenRequestLimit {
 		}
 	}
 
-	/**
-	 * Counts a request as open, in total and for its principal if there is one. A
-	 * rejected request is not counted. Reaching the total limit logs one warning until
-	 * usage has dropped again.
-	 * @throws ProblemException if the total limit or the principal's limit has been
-	 * reached
-	 */
 	private void acquire(@Nullable String principal) {
 		if (this.openCount.incrementAndGet() > this.max) {
 			this.openCount.decrementAndGet();
@@ -159,18 +152,10 @@ public final class OpenRequestLimit {
 		}
 	}
 
-	/**
-	 * Creates the exception for a rejected request, with the limit in the body and a
-	 * {@code Retry-After} header.
-	 */
 	private static ProblemException limitExceeded(ProblemType kind, String reason, int limit) {
 		return new ProblemException(kind.because(reason, "limit", limit), RETRY_AFTER_SECONDS);
 	}
 
-	/**
-	 * Stops counting a request as open, in total and for its principal. After the total
-	 * limit has been hit, logs the recovery once usage drops below three quarters of it.
-	 */
 	private void release(@Nullable String principal) {
 		int remaining = this.openCount.decrementAndGet();
 		if (remaining < this.max * 3L / 4 && this.full.compareAndSet(true, false)) {

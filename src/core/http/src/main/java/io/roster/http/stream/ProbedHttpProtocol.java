@@ -51,9 +51,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	 */
 	private static final int WEB_SOCKET_BUFFER = 8 * 1024;
 
-	/**
-	 * The interval at which {@link #makeRoom()} runs.
-	 */
 	private static final Duration EVICTION_INTERVAL = Duration.ofMillis(100);
 
 	private static final Executor AFTER_HTTP2_DISPATCH = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS,
@@ -112,9 +109,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		this.maxIdle = maxIdle;
 	}
 
-	/**
-	 * Starts the protocol, and schedules {@link #makeRoom()} to run periodically.
-	 */
 	@Override
 	public void start() throws Exception {
 		super.start();
@@ -122,9 +116,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 				TimeUnit.MILLISECONDS);
 	}
 
-	/**
-	 * Cancels the periodic eviction, and stops the protocol.
-	 */
 	@Override
 	public void stop() throws Exception {
 		if (this.evictionTask != null) {
@@ -133,11 +124,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		super.stop();
 	}
 
-	/**
-	 * Resumes as many deferred requests as the request limit allows. Then closes the
-	 * least recently active connections if too many have an incomplete request or are
-	 * idle. Failures are only logged.
-	 */
 	private void makeRoom() {
 		try {
 			int maxConnections = (getMaxConnections() > 0) ? getMaxConnections() : Integer.MAX_VALUE;
@@ -150,10 +136,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 	}
 
-	/**
-	 * Dispatches deferred connections for reading, oldest first, as far as the request
-	 * limit has room.
-	 */
 	private void resumeDeferredRequests() {
 		int free = this.maxRequests - this.busy.size();
 		for (int i = 0; i < free; i++) {
@@ -231,9 +213,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had
-	 * disconnected. A request that has just been read still gets its response. An I/O
-	 * failure is only logged.
+	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had disconnected.
+	 * A request that has just been read still gets its response.
 	 */
 	private static void shutdownInput(NioSocketWrapper connection) {
 		SocketChannel channel = connection.getSocket().getIOChannel();
@@ -323,10 +304,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 		}
 	}
 
-	/**
-	 * Probes the connection with a non-blocking read. Returns {@code true} if it is
-	 * closed or the read fails.
-	 */
 	private static boolean isClosed(SocketWrapperBase<?> connection) {
 		try {
 			byte[] next = new byte[1];
@@ -380,9 +357,6 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 			}
 		}
 
-		/**
-		 * Stops counting the connection as busy, and releases its processor.
-		 */
 		@Override
 		public void release(SocketWrapperBase<NioChannel> connection) {
 			ProbedHttpProtocol.this.busy.remove(connection);

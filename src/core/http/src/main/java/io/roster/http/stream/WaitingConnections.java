@@ -52,19 +52,11 @@ public final class WaitingConnections
 		this.timer.repeat(this::probeConnections, INTERVAL);
 	}
 
-	/**
-	 * Registers the factory's connectors for probing as they are created. Does not change
-	 * their protocol.
-	 */
 	@Override
 	public void customize(TomcatServletWebServerFactory factory) {
 		factory.addConnectorCustomizers(this::registerConnector);
 	}
 
-	/**
-	 * Includes the connector's connections in the probes if it uses
-	 * {@link ProbedHttpProtocol}.
-	 */
 	private void registerConnector(Connector connector) {
 		if (connector.getProtocolHandler() instanceof ProbedHttpProtocol probed) {
 			this.protocols.add(probed);
@@ -95,10 +87,6 @@ public final class WaitingConnections
 		return this.rounds.get();
 	}
 
-	/**
-	 * Runs and counts one round of probes, notifying the calls whose clients have
-	 * disconnected. A round that fails is logged and not counted.
-	 */
 	private void probeConnections() {
 		try {
 			if (!this.disconnectCallbacks.isEmpty()) {
@@ -113,10 +101,6 @@ public final class WaitingConnections
 		}
 	}
 
-	/**
-	 * Probes the protocol's connections that have a waiting call, and runs the callback
-	 * of each that the client has closed. The callbacks stay registered.
-	 */
 	private void notifyDisconnectedCalls(ProbedHttpProtocol protocol) {
 		for (SocketWrapperBase<?> connection : protocol.connections()) {
 			String closedId = ProbedHttpProtocol.findClosed(connection, this.disconnectCallbacks::containsKey);
@@ -127,9 +111,6 @@ public final class WaitingConnections
 		}
 	}
 
-	/**
-	 * Stops the periodic probes, without closing any connection.
-	 */
 	@Override
 	public void close() {
 		this.timer.close();

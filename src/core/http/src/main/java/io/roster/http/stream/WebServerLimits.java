@@ -93,11 +93,6 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		}
 	}
 
-	/**
-	 * Sets the thread idle timeout and buffer sizes of a connector. If it uses
-	 * {@link ProbedHttpProtocol}, also sets the request limit and, unless a connection
-	 * limit is configured, limits idle connections just before the connector starts.
-	 */
 	private void applyLimits(Connector connector) {
 		connector.setProperty("threadsMaxIdleTime", Long.toString(THREAD_IDLE_TIMEOUT.toMillis()));
 		// Keep the buffers small, because an idle connection retains both. A response
@@ -132,18 +127,11 @@ final class WebServerLimits implements WebServerFactoryCustomizer<TomcatServletW
 		}
 	}
 
-	/**
-	 * Returns the maximum number of concurrent requests: the limit of open requests, plus
-	 * half as many (at least {@link #MIN_ORDINARY_REQUESTS}) for ordinary requests.
-	 */
 	private int maxRequests() {
 		long others = Math.max(this.openRequestLimit.max() / 2, MIN_ORDINARY_REQUESTS);
 		return (int) Math.min(this.openRequestLimit.max() + others, Integer.MAX_VALUE);
 	}
 
-	/**
-	 * Returns how many items of the given size fit into the maximum heap.
-	 */
 	private static int countFittingInHeap(int bytes) {
 		return (int) Math.min(Runtime.getRuntime().maxMemory() / bytes, Integer.MAX_VALUE);
 	}

@@ -26,9 +26,7 @@ public final class WriterThreads {
 	}
 
 	/**
-	 * Creates an executor with one thread for each running task, using virtual threads if
-	 * they are enabled. The number of threads is unbounded, because a write to a stalled
-	 * client blocks until the web server's timeout and must not delay other writes.
+	 * The number of threads is unbounded, because a write to a stalled client blocks until the web server's timeout and must not delay other writes.
 	 */
 	private static Executor createExecutor(Environment environment) {
 		if (Threading.VIRTUAL.isActive(environment)) {
