@@ -42,10 +42,6 @@ final class ClassArchive implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Makes the temporary file writable and moves it to its final location, if the
-	 * writing process succeeded. Failures are ignored.
-	 */
 	private static void finish(DemoProcess writer, Path unfinished, Path archive) {
 		// The JVM makes the file read-only, and Windows deletes no such file.
 		if (writer.succeeded() && unfinished.toFile().setWritable(true)) {
@@ -58,9 +54,6 @@ final class ClassArchive implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Kills the writing process if it is still running, and prevents further writes.
-	 */
 	@Override
 	public synchronized void close() throws InterruptedException {
 		this.closed = true;

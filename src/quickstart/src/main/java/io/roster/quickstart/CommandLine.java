@@ -65,12 +65,6 @@ final class CommandLine {
 		return new CommandLine(args).parseCommand();
 	}
 
-	/**
-	 * Consumes the arguments and returns their command: {@link Help} if help is requested
-	 * anywhere, {@link RunDemo} if there are only options, or {@link Member} for
-	 * {@code member ACTION N}.
-	 * @throws UsageException for any other words, or for an invalid value
-	 */
 	private Command parseCommand() {
 		List<String> words = consumeOptions();
 		if (words.contains("help")) {
@@ -88,12 +82,6 @@ final class CommandLine {
 		throw new UsageException("'" + String.join(" ", words) + "' is not a command");
 	}
 
-	/**
-	 * Consumes all arguments, stores the options in this parser's fields, and returns the
-	 * other words, including unknown options. Help options are returned as the word
-	 * {@code help}.
-	 * @throws UsageException if an option lacks its value or has an invalid number
-	 */
 	private List<String> consumeOptions() {
 		List<String> words = new ArrayList<>();
 		while (!this.remainingArgs.isEmpty()) {
@@ -113,10 +101,6 @@ final class CommandLine {
 		return words;
 	}
 
-	/**
-	 * Consumes the next argument as the value of the given option.
-	 * @throws UsageException if there is no further argument
-	 */
 	private String consumeValue(String option) {
 		String value = this.remainingArgs.poll();
 		if (value == null) {
@@ -126,9 +110,8 @@ final class CommandLine {
 	}
 
 	/**
-	 * Returns the action with the given name, ignoring case. Also accepts {@code run},
-	 * which the usage does not list.
-	 * @throws UsageException if there is no such action
+	 * Returns the action with the given name, ignoring case.
+	 * Also accepts {@code run}, which the usage does not list.
 	 */
 	private static MemberAction parseAction(String word) {
 		try {
@@ -139,10 +122,6 @@ final class CommandLine {
 		}
 	}
 
-	/**
-	 * Parses an integer within the given inclusive bounds, or throws a
-	 * {@link UsageException}.
-	 */
 	private static int parseNumberInRange(String name, String value, int lowest, int highest) {
 		try {
 			int number = Integer.parseInt(value);

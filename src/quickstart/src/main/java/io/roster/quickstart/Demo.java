@@ -113,10 +113,6 @@ final class Demo {
 		}
 	}
 
-	/**
-	 * Writes the ports file, rotates the logs, deletes the bike database, and prints the
-	 * location of the data and logs.
-	 */
 	private void prepareFolder() throws IOException {
 		this.ports.write(this.folder.portsFile());
 		this.folder.rotateLogs();
@@ -125,19 +121,11 @@ final class Demo {
 			.print("Roster demo: data in " + this.folder.root() + ", a log of each process in " + this.folder.logs());
 	}
 
-	/**
-	 * Starts a process, tracks it so that it is stopped in the given stage, and prints
-	 * its name, process id and address.
-	 */
 	private void launch(ShutdownStage shutdownStage, String name, List<String> command, String address) {
 		DemoProcess process = this.demoProcesses.start(shutdownStage, name, command);
 		this.console.print(String.format(Locale.ROOT, "  %-18s pid %-8d %s", name, process.pid(), address));
 	}
 
-	/**
-	 * Creates the readiness checks: each application is healthy, and the consumer has
-	 * discovered all bikesvc instances.
-	 */
 	private List<Check> createReadinessChecks(List<LaunchedApplication> applications) {
 		HttpProbe probe = new HttpProbe();
 		List<Check> checks = new ArrayList<>();
@@ -150,10 +138,6 @@ final class Demo {
 		return checks;
 	}
 
-	/**
-	 * Formats the "Roster is ready" banner, with the startup time, the URLs of the demo's
-	 * pages and APIs, and the members' connect string.
-	 */
 	private String readyText(Duration elapsed) {
 		return String.format(Locale.ROOT, """
 
@@ -171,9 +155,6 @@ final class Demo {
 				url(this.ports.lock()), this.ports.connectString());
 	}
 
-	/**
-	 * Returns the HTTP URL of the given port at 127.0.0.1, without a trailing slash.
-	 */
 	private static String url(int port) {
 		return "http://127.0.0.1:" + port;
 	}

@@ -77,10 +77,6 @@ final class DemoProcesses {
 		stopMembersStartedByHand();
 	}
 
-	/**
-	 * Asks the running processes of a stage to terminate. Then waits for each in turn for
-	 * up to the grace period, kills it if it has not exited, and prints the outcome.
-	 */
 	private void stop(List<DemoProcess> stage) throws InterruptedException {
 		List<DemoProcess> alive = stage.stream().filter(DemoProcess::isAlive).toList();
 		alive.forEach((each) -> each.process().destroy());
@@ -91,11 +87,6 @@ final class DemoProcesses {
 		}
 	}
 
-	/**
-	 * Stops the members that were started with {@code member start}, using their pid
-	 * files. Prints a line for each stopped member, and for each I/O error, which is not
-	 * propagated.
-	 */
 	private void stopMembersStartedByHand() {
 		for (int id : Members.ids().toArray()) {
 			try {
@@ -109,9 +100,6 @@ final class DemoProcesses {
 		}
 	}
 
-	/**
-	 * Prints how a process exited, unless the demo is being stopped.
-	 */
 	private synchronized void reportExit(DemoProcess process) {
 		if (!this.stopping) {
 			this.console.printEvent(process.name() + " (pid " + process.pid() + ") " + process.describeExit());

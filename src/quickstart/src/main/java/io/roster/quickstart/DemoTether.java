@@ -58,10 +58,7 @@ public final class DemoTether {
 		ignoreSignal("HUP");
 	}
 
-	/**
-	 * Blocks until the demo releases its lock, and then exits the JVM. Also exits if the
-	 * lock cannot be checked. Halts the JVM if the shutdown exceeds the grace period.
-	 */
+	/** Blocks until the demo releases its lock, and then exits the JVM. */
 	private static void exitWhenDemoEnds(Path lockFile) {
 		try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.READ);
 				FileLock demoHasEnded = channel.lock(0, Long.MAX_VALUE, true)) {
@@ -76,9 +73,7 @@ public final class DemoTether {
 	}
 
 	/**
-	 * Makes this process ignore the given signal, or prints a warning if that is not
-	 * possible. Uses reflection, because javac warns about every direct use of
-	 * {@code sun.misc}.
+	 * Uses reflection, because javac warns about every direct use of {@code sun.misc}.
 	 */
 	private static void ignoreSignal(String signal) {
 		try {

@@ -49,10 +49,6 @@ final class EnsembleWatch implements AutoCloseable {
 		return this.quorum;
 	}
 
-	/**
-	 * Queries the members, records whether there is a quorum, and prints any role changes
-	 * or loss of the quorum. A failure is printed and not propagated.
-	 */
 	private void poll() {
 		try {
 			EnsembleStatus status = EnsembleStatus.of(this.members, PERIOD);
@@ -69,11 +65,6 @@ final class EnsembleWatch implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Records the member's role, and prints it if it has changed: with the epoch for a
-	 * leader, and as the problem for an unreachable member. A member initially counts as
-	 * unreachable, so nothing is printed until it has another role.
-	 */
 	private void reportRoleChange(int id, MemberStatus member) {
 		Role role = member.role();
 		Role before = Objects.requireNonNullElse(this.roles.put(id, role), Role.UNREACHABLE);

@@ -45,10 +45,6 @@ final class HttpProbe {
 			.count();
 	}
 
-	/**
-	 * Sends a GET request to a loopback port and returns the JSON body. Returns a missing
-	 * node if the request fails, the status is not 200, or the body is not JSON.
-	 */
 	private JsonNode get(int port, String path) throws InterruptedException {
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
 			.timeout(TIMEOUT)

@@ -77,11 +77,6 @@ final class JavaCommand {
 		return command;
 	}
 
-	/**
-	 * Returns the option that uses the class archive if it exists. Otherwise returns the
-	 * option that records the loaded classes for the registry server, and no options for
-	 * other applications.
-	 */
 	private static List<String> archiveOptions(DemoFolder folder, LaunchedApplication application) {
 		Path archive = folder.program(UnpackedJar.CLASS_ARCHIVE);
 		if (Files.exists(archive)) {
@@ -105,10 +100,6 @@ final class JavaCommand {
 		return command;
 	}
 
-	/**
-	 * Returns a mutable command with the current JVM's {@code java} executable and the
-	 * common options.
-	 */
 	private static List<String> java() {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

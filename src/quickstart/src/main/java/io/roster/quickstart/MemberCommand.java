@@ -70,12 +70,6 @@ final class MemberCommand {
 		return awaitRole(started);
 	}
 
-	/**
-	 * Polls the member until it serves clients or the wait times out, and prints the
-	 * outcome.
-	 * @return the exit code, which is 0 in both cases
-	 * @throws DemoException if the process exits in the meantime
-	 */
 	private int awaitRole(DemoProcess started) throws InterruptedException {
 		long startedAt = this.ticker.getAsLong();
 		while (this.ticker.getAsLong() - startedAt < JOIN_TIMEOUT.toNanos()) {
@@ -136,10 +130,6 @@ final class MemberCommand {
 		return MemberProcess.run(this.members.readConfiguration(this.id));
 	}
 
-	/**
-	 * Queries the member's status on its client port. A failure to reach the member is
-	 * reported in the result.
-	 */
 	private MemberStatus queryStatus() {
 		return EnsembleStatus.of(List.of(this.members.clientAddress(this.id)), STATUS_TIMEOUT).members().get(0);
 	}

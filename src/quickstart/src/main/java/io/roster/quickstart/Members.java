@@ -71,18 +71,10 @@ record Members(DemoFolder folder, Ports ports) {
 		return MemberConfig.read(configFile(id), id);
 	}
 
-	/**
-	 * Returns the path of {@code member-<id>.cfg}, which lies directly in the demo's
-	 * folder.
-	 */
 	private Path configFile(int id) {
 		return this.folder.root().resolve(name(id) + ".cfg");
 	}
 
-	/**
-	 * Returns the server entries of all members, each with its quorum, election and
-	 * client ports on loopback.
-	 */
 	private List<ServerEntry> servers() {
 		return ids()
 			.mapToObj((id) -> new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.quorum().get(id - 1),

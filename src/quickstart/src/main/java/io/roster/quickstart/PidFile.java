@@ -55,9 +55,6 @@ record PidFile(Path file) {
 		return true;
 	}
 
-	/**
-	 * Waits for the process to exit, and returns whether it did so within the timeout.
-	 */
 	private static boolean awaitExit(ProcessHandle process, Duration timeout) {
 		ProcessHandle awaited = process.onExit()
 			.completeOnTimeout(process, timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -72,10 +69,6 @@ record PidFile(Path file) {
 		Files.deleteIfExists(this.file);
 	}
 
-	/**
-	 * Returns the start time of the process in ISO-8601 format, or {@code -} if it is
-	 * unknown.
-	 */
 	private static String formatStartTime(ProcessHandle process) {
 		return process.info().startInstant().map(Instant::toString).orElse("-");
 	}

@@ -92,10 +92,6 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		}
 	}
 
-	/**
-	 * Describes the process that holds the port, or returns a placeholder if it cannot be
-	 * identified.
-	 */
 	private static String describeHolder(int port) {
 		return PortHolder.of(port).map(PortHolder::toString).orElse("a process that this user cannot look at");
 	}
@@ -153,10 +149,6 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 		return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
 	}
 
-	/**
-	 * Parses the given property as a comma-separated list of ports.
-	 * @throws IOException if the property is missing or malformed
-	 */
 	private static List<Integer> parsePorts(Properties properties, String key) throws IOException {
 		try {
 			return Arrays.stream(properties.getProperty(key, "").split(",", -1)).map(Integer::valueOf).toList();

@@ -29,11 +29,6 @@ public final class Quickstart {
 		System.exit(new Quickstart().run(args));
 	}
 
-	/**
-	 * Parses and runs the command, and returns its exit code. An invalid command line
-	 * prints the mistake and the usage to standard error, and yields 2. A failure of the
-	 * demo, of a member's start or of I/O is printed there too, and yields 1.
-	 */
 	private int run(String... args) throws InterruptedException {
 		try {
 			return run(CommandLine.parse(args));
@@ -49,10 +44,6 @@ public final class Quickstart {
 		}
 	}
 
-	/**
-	 * Runs the demo or a member action and returns its exit code. For the help command,
-	 * prints the usage and returns 0.
-	 */
 	private int run(Command command) throws IOException, InterruptedException {
 		if (command instanceof Command.RunDemo demo) {
 			return runDemo(demo.options());
@@ -64,12 +55,6 @@ public final class Quickstart {
 		return 0;
 	}
 
-	/**
-	 * Locks the demo's folder, starts the demo, and blocks until the process is
-	 * terminated. A shutdown hook stops the demo.
-	 * @throws DemoException if a demo is already running in the folder, or the start
-	 * fails
-	 */
 	private int runDemo(Options options) throws IOException, InterruptedException {
 		DemoFolder folder = DemoFolder.open(options.folder());
 		DemoLock lock = DemoLock.tryAcquire(folder)
@@ -84,10 +69,6 @@ public final class Quickstart {
 		return 0;
 	}
 
-	/**
-	 * Stops the demo. An I/O error or an interrupt is printed and not propagated, and the
-	 * interrupt flag is restored.
-	 */
 	private void stop(Demo demo) {
 		try {
 			demo.stop();
@@ -102,9 +83,7 @@ public final class Quickstart {
 	}
 
 	/**
-	 * Performs the requested action on a member and returns the exit code. Creates the
-	 * demo's folder if necessary. Ignores the port options, and uses the ports of the
-	 * last demo in that folder, or else the standard ports.
+	 * Ignores the port options, and uses the ports of the last demo in that folder, or else the standard ports.
 	 */
 	private int runMember(Command.Member command) throws IOException, InterruptedException {
 		Options options = command.options();

@@ -48,9 +48,6 @@ final class Readiness {
 		}
 	}
 
-	/**
-	 * Evaluates all checks again and joins the descriptions of those that fail.
-	 */
 	private static String describeFailingChecks(List<Check> checks) throws InterruptedException {
 		List<String> missing = new ArrayList<>();
 		for (Check check : checks) {
@@ -68,10 +65,6 @@ final class Readiness {
 		return Duration.ofNanos(this.ticker.getAsLong() - this.startedAt);
 	}
 
-	/**
-	 * Throws a {@link DemoException} with the exit status and the end of the log if the
-	 * process has exited.
-	 */
 	private static void requireAlive(DemoProcess process) {
 		if (!process.isAlive()) {
 			throw new DemoException(

@@ -36,10 +36,6 @@ final class RosterWatch implements AutoCloseable {
 		servers.subscribe((event) -> event.changes().forEach(this::printChange));
 	}
 
-	/**
-	 * Prints a created znode as "joined" and a deleted znode as "left". Other changes are
-	 * ignored.
-	 */
 	private void printChange(NodeChange change) {
 		if (change instanceof NodeChange.Created created) {
 			printChange(created.node(), "joined");
@@ -49,9 +45,6 @@ final class RosterWatch implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Prints the znode's name and the given verb, unless the znode is the root.
-	 */
 	private void printChange(Node node, String verb) {
 		// The mirror also reports the creation and deletion of the root itself.
 		if (!node.path().equals(ROOT)) {

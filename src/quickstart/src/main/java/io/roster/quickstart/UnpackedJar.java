@@ -87,11 +87,6 @@ final class UnpackedJar {
 		return sum;
 	}
 
-	/**
-	 * Extracts the libraries, copies the programs' own jars, and writes the tether jar,
-	 * the argument file of the shared class path, and the argument files that start each
-	 * program through {@link DemoTether}.
-	 */
 	private void unpack(Map<String, Path> jars) throws IOException {
 		Map<String, Set<String>> libraries = new LinkedHashMap<>();
 		for (Map.Entry<String, Path> jar : jars.entrySet()) {
@@ -132,9 +127,6 @@ final class UnpackedJar {
 		return shared;
 	}
 
-	/**
-	 * Returns the path of the tether jar, relative to the demo's folder.
-	 */
 	private String tetherJarPath() {
 		return relativize(this.folder.program(TETHER));
 	}
@@ -147,19 +139,12 @@ final class UnpackedJar {
 		return Files.copy(Path.of(jar + ".original"), this.folder.program(module + ".jar"));
 	}
 
-	/**
-	 * Returns the {@code Start-Class} attribute of the jar's manifest.
-	 */
 	private static String readStartClass(Path jar) throws IOException {
 		try (JarFile content = new JarFile(jar.toFile())) {
 			return content.getManifest().getMainAttributes().getValue("Start-Class");
 		}
 	}
 
-	/**
-	 * Extracts the nested jars, except Bouncy Castle, and returns their paths relative to
-	 * the demo's folder.
-	 */
 	private Set<String> extractLibraries(Path jar) throws IOException {
 		Set<String> libraries = new LinkedHashSet<>();
 		try (JarFile content = new JarFile(jar.toFile())) {
@@ -185,10 +170,6 @@ final class UnpackedJar {
 		}
 	}
 
-	/**
-	 * Extracts a nested jar unless a file of that name already exists, and returns its
-	 * path.
-	 */
 	private Path extractLibrary(JarFile content, JarEntry entry) throws IOException {
 		Path library = this.folder.program(entry.getName().substring(entry.getName().lastIndexOf('/') + 1));
 		if (!Files.exists(library)) {
