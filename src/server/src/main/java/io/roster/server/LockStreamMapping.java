@@ -20,10 +20,6 @@ final class LockStreamMapping extends RequestMappingHandlerMapping {
 
 	private static final String LOCK_SERVICE = LockServiceApplication.class.getPackageName();
 
-	/**
-	 * Returns the method's mapping, adding {@code locks} as a required parameter for the
-	 * lock service's stream endpoint.
-	 */
 	@Override
 	protected @Nullable RequestMappingInfo getMappingForMethod(Method method, Class<?> handlerType) {
 		RequestMappingInfo mapping = super.getMappingForMethod(method, handlerType);

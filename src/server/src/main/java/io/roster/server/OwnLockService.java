@@ -28,10 +28,6 @@ class OwnLockService implements EnvironmentPostProcessor {
 
 	private static final Set<String> WILDCARDS = Set.of("", "0.0.0.0", "::", "[::]");
 
-	/**
-	 * Adds the {@linkplain #defaults default properties} with the lowest precedence,
-	 * unless the URL is already set.
-	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if (!environment.containsProperty(URL)) {
@@ -39,12 +35,6 @@ class OwnLockService implements EnvironmentPostProcessor {
 		}
 	}
 
-	/**
-	 * Returns the properties for reaching this server. If SSL is enabled with Roster's
-	 * own bundle, these are the bundle name and an HTTPS URL, in which 127.0.0.1 replaces
-	 * a missing or wildcard address. Otherwise the only property is {@link #HTTP_URL},
-	 * with its placeholders unresolved.
-	 */
 	private static Map<String, Object> defaults(Environment environment) {
 		boolean usesRosterBundle = BUNDLE.equals(environment.getProperty("server.ssl.bundle"))
 				&& environment.getProperty("server.ssl.enabled", Boolean.class, true);
@@ -61,10 +51,6 @@ class OwnLockService implements EnvironmentPostProcessor {
 		return Map.of(URL, "https://" + host + ":${server.port}", URL + "-ssl-bundle", BUNDLE);
 	}
 
-	/**
-	 * Returns whether the host contains a colon with no opening bracket before it. Does
-	 * not validate the address.
-	 */
 	private static boolean isIpv6WithoutBrackets(String host) {
 		return host.matches("[^\\[]*:.*");
 	}
