@@ -109,17 +109,11 @@ class BikesController {
 		}
 	}
 
-	/**
-	 * Returns the id under which this instance is registered, or {@code "unregistered"}.
-	 * The id is not cached, because it changes with the ZooKeeper session.
-	 */
+	/** The id is not cached, because it changes with the ZooKeeper session. */
 	private String servedBy() {
 		return this.self.id().orElse("unregistered");
 	}
 
-	/**
-	 * Creates an exception with status 404 for a missing bike or rental.
-	 */
 	private static ProblemException unknownBike(String detail) {
 		return new ProblemException(HttpStatus.NOT_FOUND, "unknown-bike", "There is no such bike", detail);
 	}

@@ -78,9 +78,6 @@ class ProblemAdvice extends PlainProblemAdvice {
 				ex.getMessage() + ". Nothing was rented; try again.");
 	}
 
-	/**
-	 * Creates a response with status 503 that asks the client to retry after one second.
-	 */
 	private static ResponseEntity<Object> retryLater(String name, String title, @Nullable String detail) {
 		ProblemDetail problem = ProblemType.describe(HttpStatus.SERVICE_UNAVAILABLE, name, title, detail);
 		return new ProblemException(problem, 1).toResponse();

@@ -89,10 +89,6 @@ class RentalDesk {
 		}
 	}
 
-	/**
-	 * Creates a rental with a random id, the current price and the token of the lock.
-	 * Does not store it.
-	 */
 	private Rental createRental(String bike, String rider, HeldLock lock) {
 		return new Rental(UUID.randomUUID(), bike, rider, price(), Long.toString(lock.fencingToken()),
 				this.clock.instant());

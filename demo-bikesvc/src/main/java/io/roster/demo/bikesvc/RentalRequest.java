@@ -56,11 +56,6 @@ record RentalRequest(@Nullable String rider, @JsonProperty("wait") @Nullable Str
 				parseDuration("pause", this.pause, Duration.ZERO, limits.maxHold()));
 	}
 
-	/**
-	 * Parses a duration between zero and the given maximum, or returns the default if the
-	 * text is {@code null}.
-	 * @throws InvalidRequestException if the duration is malformed or out of range
-	 */
 	private static Duration parseDuration(String field, @Nullable String text, Duration defaultValue, Duration max) {
 		if (text == null) {
 			return defaultValue;
