@@ -53,9 +53,6 @@ class BikesvcClient {
 		}
 	}
 
-	/**
-	 * Counts a failed call for the given instance and returns the exception to throw.
-	 */
 	private ProblemException recordFailure(String instance, RuntimeException cause) {
 		this.tally.recordFailure(instance);
 		return new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, "no-ride", "Nobody has a bike for you",
@@ -63,17 +60,10 @@ class BikesvcClient {
 						+ ". GET /servers shows the instances that are known; try again.");
 	}
 
-	/**
-	 * Returns the instance id in a response body, or {@code "unknown"} if there is none.
-	 */
 	private static String servedBy(JsonNode answer) {
 		return answer.path("servedBy").asString(UNKNOWN);
 	}
 
-	/**
-	 * Parses the body of an error response. Returns a {@link MissingNode} if it is not
-	 * JSON.
-	 */
 	private static JsonNode parseProblem(RestClientResponseException failure) {
 		try {
 			return JsonMapper.shared().readTree(failure.getResponseBodyAsByteArray());

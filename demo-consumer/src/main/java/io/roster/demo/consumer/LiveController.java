@@ -67,10 +67,6 @@ class LiveController {
 		return page;
 	}
 
-	/**
-	 * Sends the state periodically until the page is closed or the application stops, and
-	 * then releases the page's permit.
-	 */
 	private void streamState(SseEmitter page) {
 		try {
 			do {
@@ -92,10 +88,6 @@ class LiveController {
 		}
 	}
 
-	/**
-	 * Returns a snapshot of the bikesvc instances, the request counts, the generated
-	 * load, and the ensemble's elections and epoch.
-	 */
 	private LiveState currentState() {
 		Coordination.Status connection = this.coordination.status();
 		Map<String, Long> failed = this.tally.failed();

@@ -67,10 +67,6 @@ class LoadGenerator {
 		this.perSecond = rate;
 	}
 
-	/**
-	 * Submits one request to the executor. Skips the request if too many are in flight,
-	 * or if the executor rejects it.
-	 */
 	private void submitRequest() {
 		if (this.inFlight.tryAcquire()) {
 			try {
@@ -83,9 +79,6 @@ class LoadGenerator {
 		}
 	}
 
-	/**
-	 * Calls bikesvc, ignoring a failed call, and releases the in-flight permit.
-	 */
 	private void sendRequest() {
 		try {
 			this.bikesvc.bikes();

@@ -63,11 +63,6 @@ class SicknessController {
 		return call(id, (uri) -> this.client.put().uri(uri).contentType(MediaType.APPLICATION_JSON).body(checked));
 	}
 
-	/**
-	 * Sends a request to the given instance and returns the response body.
-	 * @throws ProblemException with status 404 if the instance is unknown or has no
-	 * address, or 502 if the call fails
-	 */
 	private SicknessView call(String id, Function<URI, RestClient.RequestHeadersSpec<?>> request) {
 		try {
 			return request.apply(uriOf(id)).retrieve().requiredBody(SicknessView.class);
@@ -80,10 +75,6 @@ class SicknessController {
 		}
 	}
 
-	/**
-	 * Returns the URI of the {@code /sickness} endpoint of the given instance.
-	 * @throws ProblemException if the instance is unknown or has no address
-	 */
 	private URI uriOf(String id) throws URISyntaxException {
 		for (Instance instance : this.directory.instances(BikesvcClient.SERVICE).instances()) {
 			if (instance.id().equals(id) && instance.port() != null) {
