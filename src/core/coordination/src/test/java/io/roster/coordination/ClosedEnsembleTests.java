@@ -65,7 +65,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void aStrangerIsToldOnceThatHeIsRefusedAndIsLetInWhenTheAclIsCorrected() throws Exception {
+	void aMirrorWithoutAccessWarnsOnceAndLoadsWhenTheAclIsCorrected() throws Exception {
 		ensure(roster, "/told");
 		DigestCredentials wrong = new DigestCredentials("apps", "wrong-" + UUID.randomUUID());
 		try (LogLines log = LogLines.of(SubtreeMirror.class);
@@ -100,7 +100,7 @@ class ClosedEnsembleTests {
 
 	/** The ACL is changed between a write and the read that follows it. */
 	@Test
-	void aNodeThatIsRefusedAfterAWriteStaysAsItWasKnown() throws Exception {
+	void aNodeThatIsUnreadableAfterAWriteKeepsItsLastKnownState() throws Exception {
 		ensure(roster, "/written/kept");
 		try (LogLines log = LogLines.of(SubtreeMirror.class);
 				Mirror mirror = Expect.loaded(application.mirror("/written", MirrorOptions.withData()))) {
@@ -135,7 +135,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void aNodeThatIsRefusedAfterAReconnectStaysAsItWasKnown() throws Exception {
+	void aNodeThatIsUnreadableAfterAReconnectKeepsItsLastKnownState() throws Exception {
 		ensure(roster, "/part/kept/child");
 		ensure(roster, "/part/other");
 		try (LogLines log = LogLines.of(SubtreeMirror.class);
@@ -180,7 +180,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void whatIsOpenIsClosedOnceAndWhatIsMissingIsMade() throws Exception {
+	void aScanRestrictsOpenAclsOnceAndCreatesMissingRoots() throws Exception {
 		String root = "/tree" + UUID.randomUUID();
 		create(root, Ids.OPEN_ACL_UNSAFE);
 		create(root + "/folder", Ids.OPEN_ACL_UNSAFE);
@@ -248,7 +248,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void whatIsCreatedOpenIsClosedAsItAppears() throws Exception {
+	void theOpenAclOfANewZnodeIsRestricted() throws Exception {
 		String root = "/live" + UUID.randomUUID();
 		AclKeeper keeper = new AclKeeper(roster, AclPlan.of(SERVICE).withTree(root, ZnodeGrant.SHARED, 0));
 		keeper.converge().get(30, TimeUnit.SECONDS);

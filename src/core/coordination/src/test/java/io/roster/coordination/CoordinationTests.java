@@ -35,7 +35,7 @@ class CoordinationTests {
 	}
 
 	@Test
-	void aClientOfSomebodyElseIsLeftAlone() throws Exception {
+	void closingLeavesASuppliedClientOpen() throws Exception {
 		try (CuratorFramework client = new ObservedHandles(false).client(ensemble.connectString(),
 				Duration.ofSeconds(10))) {
 			Coordination coordination = Coordination.over(client);
@@ -98,7 +98,7 @@ class CoordinationTests {
 	}
 
 	@Test
-	void nobodyThereIsSaid() throws Exception {
+	void awaitConnectedReturnsFalseWithoutAServer() throws Exception {
 		try (Coordination coordination = connect("127.0.0.1:1")) {
 			assertThat(coordination.awaitConnected(Duration.ofMillis(200))).isFalse();
 			assertThat(coordination.sessionId()).isEmpty();

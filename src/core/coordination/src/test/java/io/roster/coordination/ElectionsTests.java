@@ -68,7 +68,7 @@ class ElectionsTests {
 
 	/** Nothing is written below the mirror; a session of somebody else is enough. */
 	@Test
-	void anElectionShowsWithAnyTransactionOfItsEpoch() throws Exception {
+	void anElectionIsDetectedFromAnyTransactionOfItsEpoch() throws Exception {
 		try (Coordination coordination = connect()) {
 			Expect.loaded(coordination.mirror("/nothing", MirrorOptions.namesOnly()));
 			long before = coordination.status().epoch();

@@ -74,7 +74,7 @@ class JaasLoginTests {
 	}
 
 	@Test
-	void aClientThatChoosesItsServersLeavesItOutToo() throws Exception {
+	void aClientWithACustomHostProviderSkipsAnUnusableLogin() throws Exception {
 		HandleFactory handles = new HandleFactory(
 				(servers, config) -> new StaticHostProvider(new ConnectStringParser(servers).getServerAddresses()));
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);

@@ -30,7 +30,7 @@ class MirrorAgeTests {
 	}
 
 	@Test
-	void aSilentMirrorAsksAndTheAnswerEndsItsAge() throws Exception {
+	void anIdleMirrorSendsAHeartbeatThatResetsItsAge() throws Exception {
 		ObservedHandles handles = new ObservedHandles(false);
 		CoordinationOptions time = new CoordinationOptions(this.nanos::get, Duration.ofMillis(200));
 		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
@@ -78,7 +78,7 @@ class MirrorAgeTests {
 	}
 
 	@Test
-	void aMirrorThatNeverHeardAnythingAgesFromItsOpening() {
+	void aMirrorThatNeverConnectedAgesFromItsCreation() {
 		CoordinationOptions time = new CoordinationOptions(this.nanos::get, Duration.ofMillis(100));
 		try (Coordination coordination = Coordination.connect("127.0.0.1:1", Duration.ofSeconds(10), time)) {
 			Mirror mirror = coordination.mirror("/age", MirrorOptions.withData());

@@ -44,7 +44,7 @@ class MirrorCaughtUpTests {
 	}
 
 	@Test
-	void theSnapshotAndTheListenersHaveAWriteThen() throws Exception {
+	void caughtUpCompletesAfterAWriteReachesTheSnapshotAndTheListeners() throws Exception {
 		Queue<String> failures = new ConcurrentLinkedQueue<>();
 		Map<String, byte[]> told = new ConcurrentHashMap<>();
 		CountDownLatch writes = new CountDownLatch(WRITES);
@@ -83,7 +83,7 @@ class MirrorCaughtUpTests {
 	}
 
 	@Test
-	void nobodyWaitsForAConnectionThatIsLost() throws Exception {
+	void caughtUpCompletesWhileTheConnectionIsLost() throws Exception {
 		try (LocalEnsemble lost = LocalEnsemble.start(1);
 				Coordination coordination = Coordination.connect(lost.connectString(), Duration.ofSeconds(10))) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/", MirrorOptions.withData()));

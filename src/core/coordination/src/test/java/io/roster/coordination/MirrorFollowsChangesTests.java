@@ -94,7 +94,7 @@ class MirrorFollowsChangesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void createdChangedAndDeletedNodesAreToldInOrder(boolean data) throws Exception {
+	void createdChangedAndDeletedNodesAreReportedInOrder(boolean data) throws Exception {
 		Mirror mirror = loaded(new MirrorOptions(data, false));
 		follow(mirror);
 		create("/a", "1");
@@ -150,7 +150,7 @@ class MirrorFollowsChangesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aNodeMadeAgainIsAnotherNode(boolean data) throws Exception {
+	void aRecreatedNodeIsReportedAsDeletedAndCreated(boolean data) throws Exception {
 		create("/a", "1");
 		long first = stat("/a").getCzxid();
 		Mirror mirror = loaded(new MirrorOptions(data, false));
@@ -166,7 +166,7 @@ class MirrorFollowsChangesTests {
 	}
 
 	@Test
-	void aRootThatDoesNotExistIsAnEmptyLoadedSnapshotAndIsFollowedWhenItComes() throws Exception {
+	void aMissingRootLoadsAsAnEmptySnapshotAndIsFollowedOnceCreated() throws Exception {
 		String later = this.root + "later";
 		Mirror mirror = coordination.mirror(later, MirrorOptions.withData());
 		Snapshot first = mirror.firstSnapshot().get(30, TimeUnit.SECONDS);
@@ -193,7 +193,7 @@ class MirrorFollowsChangesTests {
 	}
 
 	@Test
-	void aMirrorThatIsClosedKeepsItsSnapshotAndHearsNothing() throws Exception {
+	void aClosedMirrorKeepsItsSnapshotAndReceivesNoChanges() throws Exception {
 		create("/a", "");
 		Mirror mirror = loaded(MirrorOptions.namesOnly());
 		Mirror other = loaded(MirrorOptions.namesOnly());
@@ -211,7 +211,7 @@ class MirrorFollowsChangesTests {
 	}
 
 	@Test
-	void aMirrorThatIsClosedBeforeItsFirstSnapshotSaysSo() {
+	void closingAMirrorFailsItsPendingFirstSnapshot() {
 		try (Coordination nowhere = Coordination.connect("127.0.0.1:1", Duration.ofSeconds(10))) {
 			Mirror mirror = nowhere.mirror("/a", MirrorOptions.withData());
 			CompletableFuture<Snapshot> first = mirror.firstSnapshot();

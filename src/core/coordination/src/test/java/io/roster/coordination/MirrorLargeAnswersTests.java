@@ -57,7 +57,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
-	void whatIsKnownToBeLargeIsNotReadTogetherAgain() throws Exception {
+	void knownLargeNodesAreReadAgainWithoutLosingTheConnection() throws Exception {
 		createWithData("/known", 12, 100_000);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
 				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(10))) {
@@ -89,7 +89,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
-	void aNodeTooLargeToBeReadMayComeAndShrinkWhileItIsFollowed() throws Exception {
+	void aNewOversizedNodeIsListedWithoutDataUntilItShrinks() throws Exception {
 		createWithData("/comes", 3, 100);
 		try (Coordination coordination = connect()) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/comes", MirrorOptions.withData()));
@@ -119,7 +119,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
-	void aListOfChildrenThatIsTooLongCostsOthersNothingAndIsReadWhenItFits() throws Exception {
+	void anOversizedChildListDoesNotBlockOtherMirrorsAndIsReadWhenItFits() throws Exception {
 		writer.create().forPath("/long");
 		Expect.createMany(writer, "/long", 0, 500);
 		writer.create().forPath("/short");

@@ -52,7 +52,7 @@ class MirrorListenersTests {
 	}
 
 	@Test
-	void aLateListenerIsToldTheSnapshotFirst() throws Exception {
+	void aLateListenerReceivesTheSnapshotFirst() throws Exception {
 		Mirror mirror = loaded();
 		writer.create().forPath(this.root + "/a");
 		Expect.names(mirror, "a");
@@ -63,7 +63,7 @@ class MirrorListenersTests {
 	}
 
 	@Test
-	void aListenerOfAMirrorThatHasNotBeenReadIsToldItsFirstSnapshotOnce() throws Exception {
+	void anEarlyListenerReceivesTheFirstSnapshotOnce() throws Exception {
 		try (Coordination late = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {
 			Recorder recorder = new Recorder();
 			Mirror mirror = late.mirror(this.root, MirrorOptions.withData());
@@ -76,7 +76,7 @@ class MirrorListenersTests {
 	}
 
 	@Test
-	void aListenerThatThrowsIsLoggedAndDisturbsNobody() throws Exception {
+	void aListenerThatThrowsIsLoggedAndDoesNotAffectOtherListeners() throws Exception {
 		Mirror mirror = loaded();
 		try (LogLines log = LogLines.of(MirrorListeners.class)) {
 			mirror.subscribe((event) -> {
@@ -93,7 +93,7 @@ class MirrorListenersTests {
 	}
 
 	@Test
-	void aSubscriptionThatIsClosedHearsNothing() throws Exception {
+	void aClosedSubscriptionReceivesNoEvents() throws Exception {
 		Mirror mirror = loaded();
 		Recorder recorder = new Recorder();
 		Recorder other = new Recorder();
@@ -123,7 +123,7 @@ class MirrorListenersTests {
 	}
 
 	@Test
-	void whoeverSubscribesWhileNodesComeHearsEachOnce() throws Exception {
+	void aListenerAddedDuringCreatesReceivesEachNodeOnce() throws Exception {
 		Mirror mirror = loaded();
 		List<Heard> all = new ArrayList<>();
 		for (int i = 0; i < 300; i++) {

@@ -93,7 +93,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
-	void tellsWhatOthersDoToTheOwnNodes() throws Exception {
+	void reportsChangesToOwnNodesByOtherSessions() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		String path = createOwn("n");
 		Mirror mirror = own();
@@ -160,7 +160,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
-	void hearsNothingOfOthers() throws Exception {
+	void receivesNoEventsForNodesOfOtherSessions() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		Mirror mirror = own();
 		long before = Expect.received(mirror);
@@ -172,7 +172,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
-	void aDeletedRootIsToldAtOnce() throws Exception {
+	void deletingTheRootEmptiesTheMirror() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		createOwn("n");
 		Mirror mirror = own();
@@ -182,7 +182,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
-	void aRootThatIsNotThereIsNoFailure() throws Exception {
+	void aMissingRootDoesNotMakeTheMirrorStale() throws Exception {
 		Mirror mirror = own();
 		Expect.soon(() -> assertThat(mirror.stale()).isFalse());
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
@@ -201,7 +201,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
-	void closingItLeavesAMirrorOfTheSameRootAlone() throws Exception {
+	void closingDoesNotAffectAnotherMirrorOfTheSameRoot() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		Mirror follower = Expect.loaded(this.coordination.mirror(this.root, MirrorOptions.withData()));
 		own().close();

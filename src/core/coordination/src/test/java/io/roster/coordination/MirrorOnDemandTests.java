@@ -62,7 +62,7 @@ class MirrorOnDemandTests {
 	}
 
 	@Test
-	void whatNobodyAskedForIsKnownByNameAndNeverRead() throws Exception {
+	void unrequestedNodesAreListedByNameAndNeverRead() throws Exception {
 		writer.create().forPath(this.root);
 		Expect.createMany(writer, this.root, 0, 3_000);
 		try (CuratorFramework client = client(); Coordination coordination = Coordination.over(client, SILENT)) {
@@ -116,7 +116,7 @@ class MirrorOnDemandTests {
 	}
 
 	@Test
-	void ofPartsThatAreWatchedApartTheOthersAreNotHeardOf() throws Exception {
+	void withSeparateWatchesChangesInsideUnrequestedPartsSendNoEvents() throws Exception {
 		for (String service : List.of("a", "b")) {
 			writer.create().creatingParentsIfNeeded().forPath(this.root + "/" + service + "/1", Expect.bytes("1"));
 		}
@@ -154,7 +154,7 @@ class MirrorOnDemandTests {
 	/** Also with the events of servers older than 3.9, which have no zxid. */
 	@ParameterizedTest
 	@CsvSource({ "false, false", "true, false", "false, true", "true, true" })
-	void partsThatAreAskedForWhileEverythingChangesMissNothing(boolean undated, boolean apart) throws Exception {
+	void partsRequestedDuringConcurrentWritesMissNoChange(boolean undated, boolean apart) throws Exception {
 		this.handles = new ObservedHandles(undated);
 		writer.create().forPath(this.root);
 		Random random = new Random(23);
@@ -193,7 +193,7 @@ class MirrorOnDemandTests {
 	}
 
 	@Test
-	void theSamePartsAreReadAfterAReconnectAndThoseThatWereAskedForMeanwhile() throws Exception {
+	void aReconnectReadsThePartsRequestedBeforeAndDuringTheOutage() throws Exception {
 		for (String child : List.of("/a1", "/b1", "/c1")) {
 			writer.create().creatingParentsIfNeeded().forPath(this.root + child, Expect.bytes("1"));
 		}
@@ -224,7 +224,7 @@ class MirrorOnDemandTests {
 	}
 
 	@Test
-	void aPartThatComesWhileEverythingIsReadIsNoSignOfLostData() throws Exception {
+	void aPartCreatedDuringAFullReadIsNotMistakenForDataLoss() throws Exception {
 		writer.create().creatingParentsIfNeeded().forPath(this.root + "/a/1", Expect.bytes("1"));
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
 				CuratorFramework client = this.handles.client(proxy.connectString(), Duration.ofSeconds(10));
@@ -248,7 +248,7 @@ class MirrorOnDemandTests {
 
 	/** Events of servers older than 3.9 have no zxid, and so the mirror asks for it. */
 	@Test
-	void aWriteOfANodeThatNobodyAskedForIsNoSignOfLostData() throws Exception {
+	void aWriteToAnUnrequestedNodeIsNotMistakenForDataLoss() throws Exception {
 		this.handles = new ObservedHandles(true);
 		writer.create().forPath(this.root);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());

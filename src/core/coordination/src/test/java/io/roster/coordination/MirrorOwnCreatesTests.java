@@ -51,7 +51,7 @@ class MirrorOwnCreatesTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3 })
-	void theMirrorStandsAtTheOwnCreateWhenItsAnswerComes(int members) throws Exception {
+	void theMirrorHasReachedAnOwnCreateWhenItsResponseArrives(int members) throws Exception {
 		race(members, "/creates", 2_000, this::create);
 	}
 

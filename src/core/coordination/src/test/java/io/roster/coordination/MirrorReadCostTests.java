@@ -86,7 +86,7 @@ class MirrorReadCostTests {
 	}
 
 	@Test
-	void aWriteWhoseDeletionHasComeTooIsNotRead() throws Exception {
+	void aWrittenNodeIsNotReadIfItsDeletionHasAlreadyArrived() throws Exception {
 		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));

@@ -61,7 +61,7 @@ class MirrorReconnectTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whatHappenedMeanwhileIsToldAsTheDifference(boolean data) throws Exception {
+	void changesDuringAnOutageAreReportedAfterTheReconnect(boolean data) throws Exception {
 		Mirror mirror = follow(new MirrorOptions(data, false));
 		Snapshot before = mirror.snapshot();
 		this.proxy.cut();
@@ -103,7 +103,7 @@ class MirrorReconnectTests {
 	}
 
 	@Test
-	void aReconnectWithoutAChangeTellsNone() throws Exception {
+	void aReconnectToAnUnchangedTreeReportsNoChanges() throws Exception {
 		Mirror mirror = follow(MirrorOptions.withData());
 		long revision = mirror.snapshot().revision();
 		this.proxy.breakConnections();
@@ -156,7 +156,7 @@ class MirrorReconnectTests {
 	}
 
 	@Test
-	void anEnsembleThatLostItsDataIsFollowedAndSaidToBeRebuilt() throws Exception {
+	void anEnsembleThatLostItsDataIsFollowedAndReportedAsRebuilt() throws Exception {
 		Mirror mirror = follow(MirrorOptions.withData());
 		Mirror absent = Expect.loaded(this.coordination.mirror("/nothing/here", MirrorOptions.withData()));
 		ZooKeeper handle = mirror.handle();
@@ -175,7 +175,7 @@ class MirrorReconnectTests {
 	}
 
 	@Test
-	void aRootDeletedMeanwhileIsNoRebuiltEnsemble() throws Exception {
+	void aRootDeletedDuringAnOutageIsNotReportedAsARebuiltEnsemble() throws Exception {
 		Mirror mirror = follow(MirrorOptions.namesOnly());
 		this.proxy.cut();
 		Expect.soon(() -> assertThat(mirror.stale()).isTrue());
@@ -189,7 +189,7 @@ class MirrorReconnectTests {
 	}
 
 	@Test
-	void manyBreaksWhileNodesChangeEndInTheTruth() throws Exception {
+	void theMirrorMatchesTheEnsembleAfterManyDisconnectsDuringWrites() throws Exception {
 		Mirror mirror = follow(MirrorOptions.withData());
 		Mirror names = Expect.loaded(this.coordination.mirror("/r", MirrorOptions.namesOnly()));
 		for (int i = 0; i < 400; i++) {

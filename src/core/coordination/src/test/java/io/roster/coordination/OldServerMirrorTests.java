@@ -85,7 +85,7 @@ class OldServerMirrorTests {
 	}
 
 	@Test
-	void aMirrorOfNamesHoldsTheOwnNodeAtItsAnswerAndLearnsItsCzxidThen() throws Exception {
+	void aMirrorOfNamesHasAnOwnNodeAtTheCreateResponseAndReadsItsCzxidLater() throws Exception {
 		Mirror mirror = follow(MirrorOptions.namesOnly());
 		CompletableFuture<Node> atAnswer = new CompletableFuture<>();
 		AsyncCallback.Create2Callback callback = (rc, path, context, name, stat) -> atAnswer

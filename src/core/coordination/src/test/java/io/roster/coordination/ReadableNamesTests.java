@@ -22,7 +22,7 @@ class ReadableNamesTests {
 					"a\u00a0b,NO-BREAK SPACE", "a\ufeff,ZERO WIDTH NO-BREAK SPACE", "a\u3164,HANGUL FILLER",
 					"a\ufe0f,VARIATION SELECTOR-16", " a,SPACE", "a ,SPACE", "a\u0007,BEL",
 					"cafe\u0301,LATIN SMALL LETTER E WITH ACUTE", "\u212b,ANGSTROM SIGN" })
-	void whatCannotBeToldFromAnotherIsRefusedWithItsCharacter(String name, String character) {
+	void aConfusableNameIsRejectedWithTheOffendingCharacter(String name, String character) {
 		assertThatIllegalArgumentException().isThrownBy(() -> ReadableNames.check("the name", name))
 			.withMessageStartingWith("the name must ")
 			.withMessageContaining(character);

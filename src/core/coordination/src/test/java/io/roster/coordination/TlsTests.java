@@ -152,7 +152,7 @@ class TlsTests {
 	}
 
 	@Test
-	void whatAnApplicationCreatesByItsCertificateStaysItsOwn() throws Exception {
+	void anApplicationWithACertificateKeepsAccessToItsZnodeAfterAnAclScan() throws Exception {
 		DigestCredentials roster = new DigestCredentials("CN=server", "");
 		DigestCredentials applications = new DigestCredentials("CN=client", "");
 		ZnodeAccess ofApplication = new ZnodeAccess(List.of(applications), List.of(),
@@ -182,7 +182,7 @@ class TlsTests {
 	}
 
 	@Test
-	void aCauseIsFoundAndLoggedOnce() {
+	void theCauseOfATlsFailureIsDiagnosedAndLoggedOnce() {
 		TestCertificates elsewhere = TestCertificates.create(folder, "elsewhere", "-ext", "san=dns:elsewhere.example");
 		try (LogLines log = LogLines.of(Coordination.class);
 				LocalEnsemble plain = LocalEnsemble.start(1);

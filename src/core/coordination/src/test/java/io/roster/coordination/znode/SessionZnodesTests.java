@@ -61,7 +61,7 @@ class SessionZnodesTests extends ZnodesContract {
 	}
 
 	@Test
-	void theMirrorHasWhatAReplyTellsOf() throws Exception {
+	void theMirrorContainsACreatedZnodeWhenTheReplyCompletes() throws Exception {
 		try (Mirror mirror = coordination.mirror(this.root, MirrorOptions.namesOnly())) {
 			mirror.firstSnapshot().get(30, TimeUnit.SECONDS);
 			Znodes znodes = Znodes.inStepWith(mirror, mirror);
@@ -85,7 +85,7 @@ class SessionZnodesTests extends ZnodesContract {
 	}
 
 	@Test
-	void aRefusalAboveIsTheReasonForWhatIsMissing() throws Exception {
+	void aCommitFailsWithNoAuthIfAMissingParentMayNotBeCreated() throws Exception {
 		DigestCredentials roster = new DigestCredentials("roster", UUID.randomUUID().toString());
 		try (Coordination closed = connect(ZnodeAccess.as(roster))) {
 			Znodes own = Znodes.of(closed);

@@ -56,7 +56,7 @@ abstract class ZnodesContract {
 	}
 
 	@Test
-	void ofZnodesThatAreReadTogetherOneMayBeMissing() throws Exception {
+	void aMissingZnodeDoesNotFailTheRestOfABatchRead() throws Exception {
 		String path = root() + "/together";
 		get(znodes().ensure(path, bytes("data"), ZnodeGrant.SHARED));
 		List<Reply> replies = znodes().readAll(List.of(path + "/missing", path)).get(30, TimeUnit.SECONDS);
@@ -65,7 +65,7 @@ abstract class ZnodesContract {
 	}
 
 	@Test
-	void nothingIsDoneIfOneChangeCannotBe() throws Exception {
+	void aCommitChangesNothingIfOneOperationFails() throws Exception {
 		String path = root() + "/whole";
 		get(znodes().ensure(path, ZnodeGrant.SHARED));
 		Reply reply = get(znodes().commit(List.of(
@@ -83,7 +83,7 @@ abstract class ZnodesContract {
 	}
 
 	@Test
-	void whatIsMissingAboveIsMadeOnceItIsNeeded() throws Exception {
+	void aCommitCreatesMissingParents() throws Exception {
 		String path = root() + "/deep/deeper";
 		Map<String, ZnodeGrant> above = Map.of(path, ZnodeGrant.PRIVATE);
 		Reply made = get(znodes().commit(List
