@@ -52,7 +52,7 @@ class ElectionRulesTests {
 	}
 
 	@Test
-	void whatCannotBeIsRefused() {
+	void invalidMemberCountsAndDuplicateCandidatesAreRejected() {
 		Candidate candidate = new Candidate(1, 1, 1);
 		assertThatIllegalArgumentException().isThrownBy(() -> ElectionRules.decide(0, List.of()));
 		assertThatIllegalArgumentException().isThrownBy(() -> ElectionRules.decide(3, List.of(candidate, candidate)));

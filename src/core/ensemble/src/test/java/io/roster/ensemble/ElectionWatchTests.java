@@ -21,13 +21,13 @@ class ElectionWatchTests {
 	private final ElectionWatch watch = new ElectionWatch();
 
 	@Test
-	void whatIsThereAtTheFirstLookIsNoElectionThatWasSeen() {
+	void theFirstObservedLeaderIsNotReportedAsAnElection() {
 		assertThat(this.watch.observe(status(leader(3, 1, 8), follower(1, 1, 8), follower(2, 1, 8)), THEN)).isEmpty();
 		assertThat(this.watch.observe(status(leader(3, 1, 9), follower(1, 1, 9), follower(2, 1, 9)), NOW)).isEmpty();
 	}
 
 	@Test
-	void whoLeadsAfterTheLeaderWentIsExplainedByWhatTheOthersHadSaidBefore() {
+	void aNewLeaderIsExplainedByTheLastReportedStatesOfTheCandidates() {
 		this.watch.observe(status(leader(3, 1, 8), follower(1, 1, 9), follower(2, 1, 8)), THEN);
 		this.watch.observe(status(gone(3), looking(1), looking(2)), NOW);
 		SeenElection election = this.watch.observe(status(gone(3), leader(1, 2, 0), follower(2, 2, 0)), NOW)
@@ -42,7 +42,7 @@ class ElectionWatchTests {
 	}
 
 	@Test
-	void whoWasAwayWhileNobodyLedDidNotStand() {
+	void aMemberUnreachableDuringTheElectionIsNotACandidate() {
 		this.watch.observe(status(leader(3, 1, 8), follower(1, 1, 8), follower(2, 1, 8)), THEN);
 		this.watch.observe(status(gone(3), looking(1), looking(2)), NOW);
 		SeenElection election = this.watch.observe(status(follower(3, 2, 0), follower(1, 2, 0), leader(2, 2, 0)), NOW)
@@ -52,7 +52,7 @@ class ElectionWatchTests {
 	}
 
 	@Test
-	void whatTheRuleDoesNotExplainIsSaidToBeUnexplained() {
+	void anUnexpectedWinnerIsReportedAsUnexplained() {
 		this.watch.observe(status(leader(3, 1, 8), follower(1, 1, 8), follower(2, 1, 8)), THEN);
 		SeenElection election = this.watch.observe(status(follower(3, 2, 0), leader(1, 2, 0), follower(2, 2, 0)), NOW)
 			.orElseThrow();
@@ -61,7 +61,7 @@ class ElectionWatchTests {
 	}
 
 	@Test
-	void whoHadNotBeenHeardStoodWithWhatNobodyKnows() {
+	void aCandidateWithoutAnEarlierReportLeavesTheElectionUnexplained() {
 		this.watch.observe(status(leader(3, 1, 8), gone(1), follower(2, 1, 8)), THEN);
 		SeenElection election = this.watch.observe(status(gone(3), follower(1, 2, 0), leader(2, 2, 0)), NOW)
 			.orElseThrow();

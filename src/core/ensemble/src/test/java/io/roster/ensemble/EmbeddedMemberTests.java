@@ -50,7 +50,7 @@ class EmbeddedMemberTests {
 
 	/** The metrics of ZooKeeper have the names of all top znodes, such as teams. */
 	@Test
-	void noFourLetterWordTellsTheNameOfAZnode() throws Exception {
+	void noFourLetterWordRevealsTheNameOfAZnode() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
 		try (EmbeddedMember member = new EmbeddedMember(config)) {
 			member.start();
@@ -68,7 +68,7 @@ class EmbeddedMemberTests {
 	}
 
 	@Test
-	void aMemberWhoseSnapshotsAreGoneSaysSo() throws Exception {
+	void missingSnapshotsFailTheStartWithTheCause() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
 		try (EmbeddedMember member = new EmbeddedMember(config)) {
 			member.start();
@@ -193,7 +193,7 @@ class EmbeddedMemberTests {
 	}
 
 	@Test
-	void whatZooKeeperRefusesIsPassedOn() {
+	void anInvalidSettingFailsTheStartWithZooKeepersMessage() {
 		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next()).with("electionAlg", "1");
 		assertFails(config, Reason.REFUSED).withMessageContaining("Invalid electionAlg value");
 	}
@@ -223,7 +223,7 @@ class EmbeddedMemberTests {
 	}
 
 	@Test
-	void aMissingQuorumSaysWhoIsMissing() {
+	void aQuorumTimeoutNamesTheMissingMembers() {
 		List<ServerEntry> servers = IntStream.rangeClosed(1, 3).mapToObj(this::server).toList();
 		MemberConfig config = MemberConfig.member(1, this.data, servers).withTiming(LocalEnsemble.FAST);
 		try (EmbeddedMember member = started(config)) {

@@ -83,7 +83,7 @@ class LocalEnsembleTests {
 	}
 
 	@Test
-	void nobodyObservesASingleMember() {
+	void anObserverCannotBeAddedToASingleMember() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			assertThatIllegalStateException().isThrownBy(ensemble::addObserver).withMessageContaining("there is 1");
 		}
@@ -171,7 +171,7 @@ class LocalEnsembleTests {
 	}
 
 	@Test
-	void itNamesTheMembersWhenAskedForAnother() {
+	void anUnknownMemberIdAndAnEmptyEnsembleAreRejected() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			assertThatIllegalArgumentException().isThrownBy(() -> ensemble.stop(7))
 				.withMessage("There is no member 7, the members are [1]");

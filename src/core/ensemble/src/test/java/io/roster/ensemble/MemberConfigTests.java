@@ -53,7 +53,7 @@ class MemberConfigTests {
 	}
 
 	@Test
-	void whatIsWrittenIsReadAgain() {
+	void aConfigurationSurvivesARoundTripThroughProperties() {
 		MemberConfig config = read(TUTORIAL + """
 				dataLogDir=/var/log/zookeeper
 				clientPort=2199
@@ -126,7 +126,7 @@ class MemberConfigTests {
 	}
 
 	@Test
-	void addressesAreReadAsConnectStringsHaveThem() {
+	void addressesAreParsedFromConnectStrings() {
 		assertThat(MemberAddress.parseAll("a:1, b,[::1]:3/app"))
 			.isEqualTo(List.of(new MemberAddress("a", 1), new MemberAddress("b", 2181), new MemberAddress("::1", 3)));
 		assertThat(MemberAddress.parse("[::1]")).isEqualTo(new MemberAddress("::1", 2181));

@@ -59,7 +59,7 @@ class MemberProcessTests {
 	}
 
 	@Test
-	void whatAnotherProcessHoldsIsNamedAndFreeAfterItsKill() throws Exception {
+	void aProcessThatHoldsTheDirectoryAndPortIsNamedAndFreesBothWhenKilled() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
 		Process process = launch(config);
 		Clients.write(config.client().toString(), "/kept", new byte[0]);
@@ -99,7 +99,7 @@ class MemberProcessTests {
 	}
 
 	@Test
-	void aMemberAcceptsMoreThanAClientDoesUnlessTheClientIsToldTo() throws Exception {
+	void aMemberAcceptsLargerMessagesThanAClientWithTheDefaultBuffer() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
 		launch(config);
 		ZKClientConfig large = new ZKClientConfig();

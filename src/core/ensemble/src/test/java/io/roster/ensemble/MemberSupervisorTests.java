@@ -130,7 +130,7 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
-	void aMemberThatHasLostItsDataDoesNotElectOneThatWasAway() throws Exception {
+	void aMemberThatHasLostItsDataDoesNotElectAnOutdatedMember() throws Exception {
 		this.machines.install("/old").stop(2);
 		this.machines.awaitServing(1, 3);
 		this.machines.write(1, "/new");
@@ -226,7 +226,7 @@ class MemberSupervisorTests {
 	}
 
 	@Test
-	void aMemberStartsAlthoughItsNameStandsForAnOutsideAddress() {
+	void aMemberStartsAlthoughItsNameResolvesToAnExternalAddress() {
 		// Reserved for documentation (RFC 5737). A single member never connects to it.
 		this.machines.startAloneAs(1, "192.0.2.1");
 		this.machines.awaitServing(1);

@@ -61,7 +61,7 @@ class AdmissionRulesTests {
 			[A] A A (B) (B)                 | vote
 			[A] A A (B) B                   | refuse: Stop Roster on member 5
 			""")
-	void decides(String members, String expected) {
+	void admissionDependsOnTheDataAndActivityOfAllMembers(String members, String expected) {
 		String[] words = members.split(" ");
 		List<Greeting> greetings = new ArrayList<>();
 		List<Integer> earlierReleases = new ArrayList<>();

@@ -38,7 +38,7 @@ class EnsembleStatusTests {
 	}
 
 	@Test
-	void everyMemberTellsItsState() throws Exception {
+	void everyMemberReportsItsState() throws Exception {
 		Clients.write(ensemble.connectString(), "/a", new byte[0]);
 		// The write comes to one of the members later than to the others.
 		await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
@@ -56,7 +56,7 @@ class EnsembleStatusTests {
 	}
 
 	@Test
-	void connectionsAreThoseOfClients() throws Exception {
+	void onlyClientConnectionsAreCounted() throws Exception {
 		String first = ensemble.connectString(1);
 		try (var client = Clients.connect(first)) {
 			assertThat(client.getState().isConnected()).isTrue();
@@ -69,7 +69,7 @@ class EnsembleStatusTests {
 	}
 
 	@Test
-	void oneAddressFindsTheOthers() {
+	void allMembersAreDiscoveredFromOneAddress() {
 		EnsembleStatus status = EnsembleStatus.of(ensemble.connectString(2), BOUND);
 		assertThat(status.quorum()).isTrue();
 		assertThat(status.members()).extracting(MemberStatus::id).containsExactly(2, 1, 3);
@@ -122,7 +122,7 @@ class EnsembleStatusTests {
 	}
 
 	@Test
-	void aConnectionThatIsClosedIsNoAnswer() throws Exception {
+	void anEmptyResponseIsReportedAsAClosedConnection() throws Exception {
 		assertThat(statusOf("").problem()).isEqualTo(MemberStatus.CLOSING);
 	}
 
@@ -159,7 +159,7 @@ class EnsembleStatusTests {
 	}
 
 	@Test
-	void whatIsMissingIsCountedWithoutObservers() {
+	void theDescriptionOfAMissingQuorumDoesNotCountObservers() {
 		EnsembleStatus status = EnsembleStatus.evaluate(List.of(member(1, Role.FOLLOWER, 1),
 				member(2, Role.UNREACHABLE, 0), member(3, Role.UNREACHABLE, 0), member(101, Role.OBSERVER, 1)), 3);
 		assertThat(status.describe()).startsWith("1 of 3 members answers").endsWith("2 are needed");

@@ -21,7 +21,7 @@ class SettingsReviewTests {
 	private static final Duration TEN = Duration.ofSeconds(10);
 
 	@Test
-	void realMembersTellTheirSettings() {
+	void realMembersReportTheirSettings() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(2)) {
 			EnsembleStatus status = PatientSurvey.status(ensemble);
 			EnsembleSettings settings = EnsembleSettings.of(status, Duration.ofSeconds(30), null);
@@ -46,7 +46,7 @@ class SettingsReviewTests {
 	}
 
 	@Test
-	void whatIsNotToldIsNotGuessed() {
+	void unreportedSettingsAreListedAsFindings() {
 		EnsembleSettings silent = new EnsembleSettings(
 				List.of(new MemberSettings(1, address(1), false, Map.of(), Map.of())));
 		assertThat(codes(status(1), silent, TEN, null)).containsExactlyInAnyOrder("single-member", "autopurge-not-told",
@@ -54,12 +54,12 @@ class SettingsReviewTests {
 	}
 
 	@Test
-	void whatFillsTheDiskIsWarnedOf() {
+	void disabledAutopurgeCausesAWarning() {
 		assertThat(codes(status(3), settings(3), TEN, 0)).containsExactly("no-autopurge");
 	}
 
 	@Test
-	void anObserverMayBeListedByItselfAlone() {
+	void anObserverMayBeMissingFromTheServerListsOfOtherMembers() {
 		MemberSettings first = settings(3).members().get(0);
 		Map<Integer, String> servers = new TreeMap<>(first.servers());
 		servers.put(101, "b:2888:3888:observer;0.0.0.0:2181");
@@ -84,7 +84,7 @@ class SettingsReviewTests {
 	@ParameterizedTest
 	@CsvSource({ "/tmp/ZK, true", "/tmp, true", "/var/tmp/1, true", "/private/tmp/1, true", "/dev/shm/z, true",
 			"C:\\Windows\\Temp\\zk, true", "/data, false", "/tmpfiles, false", "/home/zk/tmp, false" })
-	void foldersThatSystemsEmptyAreKnown(String folder, boolean temporary) {
+	void temporaryFoldersAreRecognized(String folder, boolean temporary) {
 		assertThat(SettingsReview.isTemporary(folder)).isEqualTo(temporary);
 	}
 
