@@ -54,7 +54,7 @@ class RenewalTests {
 	}
 
 	@Test
-	void theOldPairStaysUntilTheKeyFits(CapturedOutput output) throws IOException {
+	void theOldCertificateIsUsedUntilTheNewCertificateHasAMatchingKey(CapturedOutput output) throws IOException {
 		application(old, old).run((context) -> {
 			FollowedBundle<String> subject = follow(context, "own");
 			writeCertificate(renewed);
