@@ -43,7 +43,7 @@ class ApiKeysTests {
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = { "admin", "OPERATOR", "" })
-	void aRoleIsOneThatThereIs(@Nullable String role) {
+	void aMissingOrUnknownRoleIsRejected(@Nullable String role) {
 		FailureAnalysis analysis = refused(new AccessProperties.ApiKey("ann", role, ann.hash()));
 		assertThat(analysis.getDescription()).contains("roster.access.api-keys[0].role").contains("'" + orEmpty(role));
 		assertThat(analysis.getAction()).contains("viewer", "client", "operator");

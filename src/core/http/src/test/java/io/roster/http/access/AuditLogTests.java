@@ -57,7 +57,7 @@ class AuditLogTests {
 	}
 
 	@Test
-	void aChangeIsOneLineWithWhoDidWhatAndHowItEnded() throws Exception {
+	void aChangeIsLoggedInOneLineWithPrincipalRequestAndOutcome() throws Exception {
 		service.send("POST", "/body?secret=s3cr3t", client.value(), BodyPublishers.ofString("a body"));
 		ILoggingEvent line = this.lines.awaitOne();
 		assertThat(pairs(line)).isEqualTo(Map.of("principal", "billing", "principalType", "key", "role", "client",
@@ -66,7 +66,7 @@ class AuditLogTests {
 	}
 
 	@Test
-	void anAnswerThatComesLaterIsLoggedWithItsOwnStatus() throws Exception {
+	void anAsynchronousResponseIsLoggedWithItsFinalStatus() throws Exception {
 		service.post("/later/202", client.value());
 		assertThat(pairs(this.lines.awaitOne())).containsEntry("status", 202).containsEntry("outcome", "done");
 		service.post("/later/503", client.value());
@@ -74,7 +74,7 @@ class AuditLogTests {
 	}
 
 	@Test
-	void whatIsRefusedIsLoggedToo() throws Exception {
+	void rejectedRequestsAreLogged() throws Exception {
 		service.post("/body", null);
 		assertThat(pairs(this.lines.awaitOne())).containsEntry("status", 401)
 			.containsEntry("outcome", "refused")
@@ -86,7 +86,7 @@ class AuditLogTests {
 	}
 
 	@Test
-	void whatBreaksIsLoggedAsFailed() throws Exception {
+	void aServerErrorIsLoggedAsFailed() throws Exception {
 		service.post("/fails", client.value());
 		assertThat(pairs(this.lines.awaitOne())).containsEntry("status", 500)
 			.containsEntry("outcome", "failed")
@@ -102,7 +102,7 @@ class AuditLogTests {
 	}
 
 	@Test
-	void whoOnlyLooksIsNotLogged() throws Exception {
+	void getRequestsAreNotLogged() throws Exception {
 		service.get("/who", viewer.value());
 		service.get("/who", null);
 		service.post("/body", null);

@@ -37,7 +37,7 @@ class AuthorizationServerTests {
 	/** The second is the type of RFC 9068. */
 	@ParameterizedTest
 	@ValueSource(strings = { "JWT", "at+jwt" })
-	void itsAccessTokensAreAccepted(String type) throws Exception {
+	void accessTokensOfARealAuthorizationServerAreAccepted(String type) throws Exception {
 		try (ConfigurableApplicationContext issuer = issuer(type)) {
 			String address = "http://127.0.0.1:" + issuer.getEnvironment().getProperty("local.server.port");
 			try (TestService service = TestService.start(

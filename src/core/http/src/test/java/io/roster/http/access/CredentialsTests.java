@@ -78,7 +78,7 @@ class CredentialsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "cross-site", "same-site" })
-	void basicCredentialsThatABrowserSendsForAnotherSiteAreNone(String site) throws Exception {
+	void basicCredentialsOfACrossSiteRequestAreIgnored(String site) throws Exception {
 		assertThat(service.basic("any:" + operator.value(), site).statusCode()).isEqualTo(401);
 	}
 
@@ -144,7 +144,7 @@ class CredentialsTests {
 	}
 
 	@Test
-	void aTokenWithoutARoleIsGoodForNothing() throws Exception {
+	void aTokenWithoutARoleIsRejectedWith403() throws Exception {
 		HttpResponse<String> response = service.get("/who", issuer.token("tom", "admin"));
 		assertThat(response.statusCode()).isEqualTo(403);
 		assertThat(response.body()).contains("the token of 'tom' names no role", "needs the role viewer");
@@ -161,7 +161,7 @@ class CredentialsTests {
 	}
 
 	@Test
-	void whatHasNoRuleIsTheOperatorsAndWhatIsNotThereIsNotTold() throws Exception {
+	void aWriteWithoutARuleNeedsAnOperatorAndUnknownPathsNeedCredentials() throws Exception {
 		assertThat(service.post("/closed", client.value()).statusCode()).isEqualTo(403);
 		assertThat(service.post("/closed", operator.value()).statusCode()).isEqualTo(200);
 		assertThat(service.get("/nothing", null).statusCode()).isEqualTo(401);
@@ -172,12 +172,12 @@ class CredentialsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/page", "/actuator/health", "/actuator/info" })
-	void someThingsAreOpen(String path) throws Exception {
+	void publicPathsNeedNoCredentials(String path) throws Exception {
 		assertThat(service.get(path, null).statusCode()).isEqualTo(200);
 	}
 
 	@Test
-	void anAnswerThatComesLaterIsTheSameCallers() throws Exception {
+	void anAsynchronousRequestKeepsItsCaller() throws Exception {
 		HttpResponse<String> response = service.post("/later/200", client.value());
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(response.body()).isEqualTo("billing");
@@ -197,14 +197,14 @@ class CredentialsTests {
 	}
 
 	@Test
-	void whatIsNoPathOfAnApiIsAProblem() throws Exception {
+	void aPathWithALineBreakIsRejectedWith400() throws Exception {
 		HttpResponse<String> response = service.get("/who/%0A", viewer.value());
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(response.body()).contains("urn:roster:problem:invalid-request");
 	}
 
 	@Test
-	void aBrowserIsToldWhatItMayDo() throws Exception {
+	void aPageHasSecurityHeadersAndSetsNoCookie() throws Exception {
 		HttpResponse<String> response = service.get("/page", null);
 		assertThat(response.headers().firstValue("Content-Security-Policy").orElse("")).contains("default-src 'self'",
 				"frame-ancestors 'none'");

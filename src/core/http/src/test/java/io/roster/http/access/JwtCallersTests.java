@@ -29,7 +29,7 @@ class JwtCallersTests {
 	}
 
 	@Test
-	void anythingElseInTheClaimIsNoRole() {
+	void aMissingOrMalformedClaimGrantsNoRole() {
 		assertThat(role("roles", Map.of())).isNull();
 		assertThat(role("roles", Map.of("roles", 7))).isNull();
 		assertThat(role("roles", Map.of("roles", Map.of("operator", true)))).isNull();
@@ -76,7 +76,7 @@ class JwtCallersTests {
 	}
 
 	@Test
-	void anIdTokenOpensNoApi() {
+	void anIdTokenIsRejected() {
 		for (Map<String, Object> id : List.<Map<String, Object>>of(Map.of("nonce", "n"), Map.of("typ", "ID"),
 				Map.of("token_use", "id"))) {
 			assertThatExceptionOfType(InvalidBearerTokenException.class).isThrownBy(() -> role("roles", id))

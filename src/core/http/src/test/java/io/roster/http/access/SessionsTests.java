@@ -94,7 +94,7 @@ class SessionsTests {
 	}
 
 	@Test
-	void whatHasAnotherKeyOrAnotherPurposeIsRefused() {
+	void aTokenWithAnotherKeyOrPurposeIsRejected() {
 		Sessions.Tokens own = this.sessions.issueTokens(this.ada, ISSUER_DATA);
 		Sessions.Tokens foreign = sessions(TestKey.make("other", "none"), Clock.systemUTC()).issueTokens(this.ada,
 				ISSUER_DATA);
@@ -107,7 +107,7 @@ class SessionsTests {
 	}
 
 	@Test
-	void whoHasNoNameOrNoRoleIsRefused() {
+	void aUserWithoutAValidNameOrARoleIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.sessions.begin(Map.of("sub", "a\nb")))
 			.withMessageContaining("preferred_username");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.sessions.begin(Map.of("sub", "bob")))
@@ -124,7 +124,7 @@ class SessionsTests {
 					Google, no groups | preferred_username | email | ann@example.com | ann@example.com | {"sub":"1076","email":"ann@example.com","email_verified":true,"hd":"example.com"}
 					AD FS, one group | upn | group | Platform Team | ann@example.com | {"sub":"x8Zq=","upn":"ann@example.com","unique_name":"EXAMPLE\\\\ann","group":"Platform Team"}
 					""")
-	void commonIssuersNameAnOperator(String issuer, String nameClaim, String rolesClaim, String group, String name,
+	void claimsOfCommonIssuersYieldTheNameAndTheOperatorRole(String issuer, String nameClaim, String rolesClaim, String group, String name,
 			String claims) {
 		Sessions company = new Sessions(properties(this.key, nameClaim, rolesClaim, List.of(group)), (id) -> false,
 				Clock.systemUTC());

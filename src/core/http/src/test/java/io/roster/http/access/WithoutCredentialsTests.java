@@ -101,7 +101,7 @@ class WithoutCredentialsTests {
 	}
 
 	@Test
-	void elsewhereTheStartIsRefused(CapturedOutput output) {
+	void theStartFailsOnANonLoopbackAddress(CapturedOutput output) {
 		assertThatThrownBy(() -> TestService.listeningOn("0.0.0.0"))
 			.hasRootCauseInstanceOf(FailureAnalyzedException.class);
 		assertThat(output.getOut() + output.getErr()).contains("APPLICATION FAILED TO START")
@@ -110,12 +110,12 @@ class WithoutCredentialsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "127.0.0.1", "127.5.5.5", "::1" })
-	void loopbackAddressesAreThisMachine(String address) {
+	void loopbackAddressesAreAccepted(String address) {
 		assertThatCode(() -> AccessMode.requireLoopback(server(address), null)).doesNotThrowAnyException();
 	}
 
 	@Test
-	void noAddressIsEveryAddress() {
+	void anUnsetServerAddressIsRejected() {
 		FailureAnalyzedException refusal = catchThrowableOfType(FailureAnalyzedException.class,
 				() -> AccessMode.requireLoopback(new ServerProperties(), null));
 		assertThat(refusal).hasMessageContaining("server.address=");

@@ -26,7 +26,7 @@ class ConfigurationFileTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "application.yml", "application-default.yaml", "imported.yml" })
-	void namesTheFileAndTheEncoding(String name, @TempDir Path folder, CapturedOutput output) throws IOException {
+	void invalidUtf8FailsTheStartAndNamesTheFile(String name, @TempDir Path folder, CapturedOutput output) throws IOException {
 		Files.writeString(folder.resolve("application.properties"), "spring.config.import=optional:imported.yml");
 		Path file = Files.writeString(folder.resolve(name), "# Büro\ncity: Bonn", Charset.forName("windows-1252"));
 		assertThatRuntimeException().isThrownBy(() -> readCity(folder));
@@ -35,7 +35,7 @@ class ConfigurationFileTests {
 
 	@ParameterizedTest
 	@CsvSource({ "application.yml,UTF-8", "application.yml,UTF-16", "application.properties,windows-1252" })
-	void readsWhatSpringBootReads(String name, Charset charset, @TempDir Path folder) throws IOException {
+	void encodingsThatSpringBootSupportsAreRead(String name, Charset charset, @TempDir Path folder) throws IOException {
 		Files.writeString(folder.resolve(name), "# Büro\ncity: Köln", charset);
 		assertThat(readCity(folder)).isEqualTo("Köln");
 	}

@@ -18,7 +18,7 @@ class LimitedBodyTests {
 	private final Semaphore memory = new Semaphore(100_000);
 
 	@Test
-	void largeBodiesWaitUntilThereIsMemoryAndSmallOnesDoNot() throws IOException {
+	void onlyLargeBodiesAreRejectedWhileTheMemoryBudgetIsExhausted() throws IOException {
 		try (LimitedBody first = body(LARGE); LimitedBody second = body(LARGE)) {
 			first.getInputStream().readAllBytes();
 			assertThatExceptionOfType(IOException.class).isThrownBy(() -> second.getInputStream().readAllBytes());

@@ -15,7 +15,7 @@ class OpenApiLintTests {
 	private static final String REFERENCE = "{'$ref':'#/components/schemas/Thing'}";
 
 	@Test
-	void whatIsWellDescribedPasses() {
+	void aWellDescribedSchemaHasNoFindings() {
 		assertThat(findings("application/json", REFERENCE, "Thing",
 				"{'type':'object','properties':{'name':" + NAME + "}}"))
 			.isEmpty();
@@ -53,7 +53,7 @@ class OpenApiLintTests {
 	}
 
 	@Test
-	void aStreamThatIsNoTextIsFound() {
+	void anEventStreamWithoutAStringSchemaIsFound() {
 		assertThat(findings("text/event-stream", REFERENCE, "Thing", "{'type':'object'}")).singleElement()
 			.asString()
 			.endsWith(": is a stream of events, whose schema is a string");

@@ -12,19 +12,19 @@ class ReleasedLinesTests {
 			"GET /a: needs query path");
 
 	@Test
-	void whatIsAddedBreaksNobody() {
+	void newRoutesAndOptionalParametersAreCompatible() {
 		assertThat(ReleasedLines.broken(RELEASED, List.of("GET /a", "GET /a: query limit is integer",
 				"GET /a: needs query path", "GET /a: query more is string", "GET /b", "GET /b: needs query new")))
 			.isEmpty();
 	}
 
 	@Test
-	void whatIsNoLongerNeededBreaksNobody() {
+	void aParameterThatIsNoLongerRequiredIsCompatible() {
 		assertThat(ReleasedLines.broken(RELEASED, RELEASED.subList(0, 2))).isEmpty();
 	}
 
 	@Test
-	void whatIsRemovedChangedOrNewlyNeededBreaksPrograms() {
+	void changedTypesAndNewlyRequiredParametersAreBreaking() {
 		assertThat(ReleasedLines.broken(RELEASED,
 				List.of("GET /a", "GET /a: query limit is string", "GET /a: needs query path",
 						"GET /a: needs query more")))
@@ -32,7 +32,7 @@ class ReleasedLinesTests {
 	}
 
 	@Test
-	void aDocumentBecomesLines() {
+	void anOpenApiDocumentIsConvertedToOneLinePerFact() {
 		assertThat(OpenApiLines.of("""
 				{"paths":{"/a":{"put":{"security":[{"bearer":["client"]}],
 				"parameters":[{"name":"id","in":"query","required":true,"schema":{"type":"string","default":"x"}}],

@@ -102,7 +102,7 @@ class ConnectionLimitsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "GET /actuator/health HTTP/1.1\r\nHo",
 			"GET /actuator/health HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf" })
-	void halfRequestsMakeRoom(String half) throws IOException {
+	void incompleteRequestsDoNotBlockNewRequests(String half) throws IOException {
 		start("server.tomcat.max-connections=20", "server.tomcat.threads.max=10");
 		for (int i = 0; i < 40; i++) {
 			send(half);
