@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class CommandLineTests {
 
 	@Test
-	void withoutArgumentsTheDemoOfTheContractIsMeant() {
+	void withoutArgumentsTheDemoUsesTheDefaultFolderAndPorts() {
 		Options options = demo();
 		assertThat(options.folder()).isEqualTo(Path.of(System.getProperty("user.home"), ".roster", "demo"));
 		assertThat(options.ports().members()).containsExactly(2181, 2182, 2183);
@@ -61,7 +61,7 @@ class CommandLineTests {
 	@ValueSource(strings = { "start", "member", "member start", "member start 4", "member start 0", "member start x",
 			"member restart 1", "--dir", "--bikesvc 0", "--bikesvc 10", "--bikesvc two", "--port-offset -1",
 			"--unknown" })
-	void whatCannotBeUnderstoodIsTold(String line) {
+	void invalidArgumentsCauseAUsageError(String line) {
 		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> CommandLine.parse(line.split(" ", -1)))
 			.withMessageMatching("(?s).*('|needs a value).*");
 	}

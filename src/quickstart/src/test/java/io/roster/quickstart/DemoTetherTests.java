@@ -52,7 +52,7 @@ class DemoTetherTests {
 	}
 
 	@Test
-	void processesIgnoreWhatATerminalSendsToAllOfThem() throws IOException, InterruptedException {
+	void processesIgnoreSigintAndSighup() throws IOException, InterruptedException {
 		startDemo();
 		ProcessHandle child = child("child");
 		for (String signal : List.of("INT", "HUP")) {

@@ -60,7 +60,7 @@ class MemberCommandTests {
 
 	@Test
 	@Timeout(120)
-	void membersAreStartedAskedAndStoppedOneByOne() throws IOException, InterruptedException {
+	void membersAreStartedQueriedAndStoppedIndividually() throws IOException, InterruptedException {
 		assertThat(member(1).status()).isEqualTo(1);
 		assertThat(member(2).start(this.installation)).isZero();
 		assertThat(patient(3).start(this.installation)).isZero();
@@ -77,7 +77,7 @@ class MemberCommandTests {
 	}
 
 	@Test
-	void aMemberThatCannotStartTellsWhy() throws IOException {
+	void aMemberThatCannotStartReportsTheCause() throws IOException {
 		Files.createDirectories(this.members.folder().memberData(1));
 		Files.writeString(this.members.folder().memberData(1).resolve("myid"), "2");
 		assertThatExceptionOfType(DemoException.class).isThrownBy(() -> member(1).start(this.installation))

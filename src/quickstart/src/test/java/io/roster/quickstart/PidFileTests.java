@@ -32,20 +32,20 @@ class PidFileTests {
 	}
 
 	@Test
-	void aPidThatWasGivenToAnotherProcessIsNotTakenForIt() throws IOException {
+	void aPidReusedByAnotherProcessIsIgnored() throws IOException {
 		Files.writeString(this.path, ProcessHandle.current().pid() + " 2001-01-01T00:00:00Z\n");
 		assertThat(this.file.findRunningProcess()).isEmpty();
 	}
 
 	@Test
-	void noFileAndGarbageNameNobody() throws IOException {
+	void aMissingOrMalformedFileYieldsNoProcess() throws IOException {
 		assertThat(this.file.findRunningProcess()).isEmpty();
 		Files.writeString(this.path, "garbage");
 		assertThat(this.file.findRunningProcess()).isEmpty();
 	}
 
 	@Test
-	void aDeletedFileNamesNobody() throws IOException {
+	void aDeletedFileYieldsNoProcess() throws IOException {
 		this.file.write(ProcessHandle.current());
 		this.file.delete();
 		this.file.delete();

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class PortsTests {
 
 	@Test
-	void everyPortInUseIsNamedWithWhatHoldsIt() throws IOException {
+	void everyPortInUseIsReportedWithItsProcess() throws IOException {
 		try (ServerSocket first = listen(); ServerSocket second = listen()) {
 			assertThatExceptionOfType(DemoException.class)
 				.isThrownBy(() -> Ports.requireFree(List.of(first.getLocalPort(), second.getLocalPort())))
@@ -41,20 +41,20 @@ class PortsTests {
 	}
 
 	@Test
-	void whatIsWrittenIsRead(@TempDir Path folder) throws IOException {
+	void portsSurviveARoundTripThroughTheirFile(@TempDir Path folder) throws IOException {
 		Ports ports = Ports.standard(3, 7);
 		ports.write(folder.resolve("ports.properties"));
 		assertThat(Ports.read(folder.resolve("ports.properties"))).isEqualTo(ports);
 	}
 
 	@Test
-	void aFileThatIsCutShortIsTold(@TempDir Path folder) throws IOException {
+	void aTruncatedFileIsRejectedWithTheMissingKey(@TempDir Path folder) throws IOException {
 		Path file = Files.writeString(folder.resolve("ports.properties"), "members=1,2,3");
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> Ports.read(file)).withMessageContaining("quorum");
 	}
 
 	@Test
-	void anOffsetBeyondThePortsIsTold() {
+	void anOffsetBeyondThePortRangeIsRejected() {
 		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> Ports.standard(1, 60_000))
 			.withMessageContaining("60000");
 	}
