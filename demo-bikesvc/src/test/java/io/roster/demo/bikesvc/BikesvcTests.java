@@ -115,14 +115,14 @@ class BikesvcTests {
 	}
 
 	@Test
-	void theLockIsHeldForAsLongAsIsAskedFor() {
+	void theLockIsHeldForTheRequestedTime() {
 		long before = System.nanoTime();
 		assertThat(rent("2", "{\"rider\":\"ann\",\"hold\":\"400ms\"}").statusCode()).isEqualTo(201);
 		assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(Duration.ofMillis(400));
 	}
 
 	@Test
-	void whoHeldTheLockBeforeAndWritesAfterwardsIsRefused() {
+	void aWriteWithAStaleFencingTokenIsRejected() {
 		lock.token(100);
 		HttpResponse<String> rented = rent("5", "{\"rider\":\"ben\"}");
 		assertThat(rented.statusCode()).isEqualTo(201);
@@ -144,7 +144,7 @@ class BikesvcTests {
 	}
 
 	@Test
-	void aLockThatSomebodyElseHoldsIsNotHad() {
+	void aRentalFailsWith503WhileTheLockIsBusy() {
 		lock.held(true);
 		HttpResponse<String> refused = rent("3", "{\"rider\":\"ann\",\"wait\":\"0s\"}");
 		assertProblem(refused, 503, "lock-busy");
@@ -153,7 +153,7 @@ class BikesvcTests {
 	}
 
 	@Test
-	void aBikeThatIsNotThereIsNotLocked() {
+	void anUnknownBikeIsRejectedWithoutTakingALock() {
 		assertProblem(rent("99", "{\"rider\":\"ann\"}"), 404, "unknown-bike");
 		assertThat(lock.calls()).isEmpty();
 	}
@@ -177,12 +177,12 @@ class BikesvcTests {
 	}
 
 	@Test
-	void whatIsNoJsonIsRefusedAsAProblem() {
+	void malformedJsonIsRejectedWith400() {
 		assertProblem(rent("4", "{"), 400, "bad-request");
 	}
 
 	@Test
-	void itDescribesItselfAndItsHealth() {
+	void apiDocsHealthAndMetricsAreServed() {
 		assertThat(send("GET", "/v3/api-docs", "").body()).contains("/bikes/{id}/rentals");
 		assertThat(json("/actuator/health/readiness").path("status").asString()).isEqualTo("UP");
 		assertThat(json("/actuator/health/liveness").path("status").asString()).isEqualTo("UP");

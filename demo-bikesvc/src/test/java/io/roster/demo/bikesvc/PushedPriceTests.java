@@ -24,7 +24,7 @@ class PushedPriceTests {
 	private static final String PRICE = "/config/bikesvc/ride.price";
 
 	@Test
-	void thePriceFollowsWhatStandsInTheEnsembleWithoutARestart() throws Exception {
+	void thePriceFollowsTheStoredValueWithoutARestart() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			ensemble.stop(1);
 			// It starts although there is no ensemble, with its own price.
