@@ -124,7 +124,7 @@ class ConsumerTests {
 	}
 
 	@Test
-	void theInstancesAreReadBeforeAnybodyAsks() throws Exception {
+	void theInstancesAreLoadedBeforeTheFirstRequest() throws Exception {
 		try (TestBikesvc only = new TestBikesvc(registrar);
 				ConfigurableApplicationContext other = SpringApplication.run(ConsumerApplication.class,
 						"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + ensemble.connectString())) {
@@ -145,7 +145,7 @@ class ConsumerTests {
 	}
 
 	@Test
-	void theLoadIsSwitchedOnAndOffAndThePageIsTold() throws Exception {
+	void theLoadIsSwitchedOnAndOffAndShownInTheLiveState() throws Exception {
 		try (TestBikesvc only = new TestBikesvc(registrar)) {
 			awaitInstances(1);
 			assertThat(JSON.readTree(send("PUT", "/load", "{\"perSecond\":50}").body()).path("perSecond").asInt())
@@ -187,7 +187,7 @@ class ConsumerTests {
 	}
 
 	@Test
-	void onlyTheSicknessIsPassedOnAndOnlyToTheNamedInstance() throws IOException {
+	void onlyTheSickFieldIsForwardedAndOnlyToTheNamedInstance() throws IOException {
 		try (TestBikesvc first = new TestBikesvc(registrar); TestBikesvc second = new TestBikesvc(registrar)) {
 			List<String> calls = new CopyOnWriteArrayList<>();
 			second.on("/sickness", (exchange) -> {
@@ -222,7 +222,7 @@ class ConsumerTests {
 	}
 
 	@Test
-	void thePageNeedsNothingFromElsewhere() {
+	void thePageLoadsNoExternalResources() {
 		String page = send("GET", "/", "").body();
 		assertThat(page).contains("Who serves?").doesNotContain("http://", "https://", "//cdn");
 		assertThat(send("GET", "/page.js", "").body()).contains("EventSource(\"live\")").doesNotContain("https://");
@@ -230,7 +230,7 @@ class ConsumerTests {
 	}
 
 	@Test
-	void itDescribesItselfAndItsHealth() {
+	void apiDocsHealthAndMetricsAreServed() {
 		assertThat(send("GET", "/v3/api-docs", "").body()).contains("/rides", "/servers");
 		assertThat(json("/actuator/health/readiness").path("status").asString()).isEqualTo("UP");
 		assertThat(json("/actuator/info").path("process").path("pid").asLong())
