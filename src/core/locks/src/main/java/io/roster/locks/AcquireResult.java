@@ -47,9 +47,6 @@ public sealed interface AcquireResult {
 	 */
 	record Held(Lease lease) implements AcquireResult {
 
-		/**
-		 * Returns {@code HELD}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.HELD;
@@ -64,9 +61,6 @@ public sealed interface AcquireResult {
 	 */
 	record Waiting(Lease lease) implements AcquireResult {
 
-		/**
-		 * Returns {@code WAITING}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.WAITING;
@@ -89,9 +83,6 @@ public sealed interface AcquireResult {
 		 */
 		public static final int MOST_HOLDERS = 100;
 
-		/**
-		 * Returns {@code REFUSED}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.REFUSED;
@@ -116,9 +107,6 @@ public sealed interface AcquireResult {
 	 */
 	record Deadlocked(Deadlock cycle) implements AcquireResult {
 
-		/**
-		 * Returns {@code DEADLOCK}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.DEADLOCK;
@@ -133,9 +121,6 @@ public sealed interface AcquireResult {
 	 */
 	record WrongKind(LockKind kind) implements AcquireResult {
 
-		/**
-		 * Returns {@code WRONG_MODE}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.WRONG_MODE;
@@ -150,9 +135,6 @@ public sealed interface AcquireResult {
 	 */
 	record OtherMode(Mode mode) implements AcquireResult {
 
-		/**
-		 * Returns {@code WRONG_MODE}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.WRONG_MODE;
@@ -195,9 +177,6 @@ public sealed interface AcquireResult {
 	 */
 	record QueueFull(int limit) implements AcquireResult {
 
-		/**
-		 * Returns {@code LIMITED}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.LIMITED;
@@ -212,9 +191,6 @@ public sealed interface AcquireResult {
 	 */
 	record TooManyLocks(int limit) implements AcquireResult {
 
-		/**
-		 * Returns {@code LIMITED}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.LIMITED;
@@ -230,9 +206,6 @@ public sealed interface AcquireResult {
 	 */
 	record TooManyOwnLocks(int limit) implements AcquireResult {
 
-		/**
-		 * Returns {@code LIMITED}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.LIMITED;
@@ -261,9 +234,6 @@ public sealed interface AcquireResult {
 	 */
 	record NotYours() implements AcquireResult {
 
-		/**
-		 * Returns {@code NOT_YOURS}.
-		 */
 		@Override
 		public LockEvent.Outcome outcome() {
 			return LockEvent.Outcome.NOT_YOURS;

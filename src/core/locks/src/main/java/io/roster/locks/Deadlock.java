@@ -39,18 +39,11 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 		return joinAbridged(this.waits, Deadlock::describeWait, ", ", ", and ");
 	}
 
-	/**
-	 * Formats a wait in the form "a waits for lock x behind b and c".
-	 */
 	private static String describeWait(Wait wait) {
 		return sanitizeName(wait.owner()) + " waits for lock " + sanitizeName(wait.lock()) + " behind "
 				+ joinAbridged(wait.waitsFor(), Deadlock::sanitizeName, " and ", " and ");
 	}
 
-	/**
-	 * Formats and joins the first ten items. If there are further items, appends
-	 * {@code beforeRest} and their number, as in "3 more".
-	 */
 	private static <T> String joinAbridged(List<T> items, Function<T, String> formatter, String separator,
 			String beforeRest) {
 		String text = items.stream().limit(MAX_DESCRIBED_ITEMS).map(formatter).collect(Collectors.joining(separator));
@@ -61,10 +54,6 @@ public record Deadlock(List<String> owners, List<String> locks, List<Wait> waits
 		return text;
 	}
 
-	/**
-	 * Replaces the control characters in a name with question marks, and truncates a long
-	 * name with an ellipsis.
-	 */
 	private static String sanitizeName(String text) {
 		String line = text.replaceAll("\\p{Cntrl}", "?");
 		if (line.length() > MAX_NAME_LENGTH) {

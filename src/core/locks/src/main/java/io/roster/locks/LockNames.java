@@ -82,10 +82,6 @@ public final class LockNames {
 		}
 	}
 
-	/**
-	 * Returns {@code false} for control characters, surrogates, private-use characters,
-	 * and characters from {@link #FIRST_SPECIAL} upwards.
-	 */
 	private static boolean isAllowedInZnodeName(char character) {
 		return switch (Character.getType(character)) {
 			case Character.CONTROL, Character.SURROGATE, Character.PRIVATE_USE -> false;
