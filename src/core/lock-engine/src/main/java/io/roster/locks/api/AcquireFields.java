@@ -41,10 +41,6 @@ public record AcquireFields(@Nullable String owner, @Nullable String mode, @Null
 				this.fencingToken, principalType);
 	}
 
-	/**
-	 * Returns the metadata, or an empty map if it is absent.
-	 * @throws InvalidLockRequestException if a value is {@code null}
-	 */
 	private Map<String, String> checkedMetadata() {
 		if (this.metadata == null) {
 			return Map.of();

@@ -97,11 +97,6 @@ public final class LeaseResultMapper {
 		return gone();
 	}
 
-	/**
-	 * Returns the first holders, up to and including the holder at which the total length
-	 * of the owners, principals and revocation reasons exceeds
-	 * {@link #MAX_TOTAL_NAME_LENGTH}.
-	 */
 	private static List<Place> truncateHolders(List<Place> holders) {
 		int count = 0;
 		int totalLength = 0;
@@ -113,24 +108,14 @@ public final class LeaseResultMapper {
 		return holders.subList(0, count);
 	}
 
-	/**
-	 * Returns the number of characters, or 0 for {@code null}.
-	 */
 	private static int length(@Nullable String name) {
 		return (name != null) ? name.length() : 0;
 	}
 
-	/**
-	 * Creates the error response for an exceeded limit, with the limit in the message and
-	 * as a member of the body.
-	 */
 	private static LockApiResponse limitExceeded(LockProblem kind, String description, int limit) {
 		return kind.because(description.formatted(limit)).with("limit", limit);
 	}
 
-	/**
-	 * Creates the error response for a lease that an operator has revoked.
-	 */
 	private static LockApiResponse revoked(String reason) {
 		String description = "An operator has revoked the lease: %s.".formatted(reason);
 		return LockProblem.LEASE_REVOKED.because(description).with("reason", reason);
@@ -217,16 +202,10 @@ public final class LeaseResultMapper {
 		return null;
 	}
 
-	/**
-	 * Creates the 403 response for a lease that belongs to another principal.
-	 */
 	private static LockApiResponse notYours() {
 		return LockProblem.NOT_YOUR_LEASE.because("The lease was created by another principal.");
 	}
 
-	/**
-	 * Creates the 410 response for a lease that no longer exists.
-	 */
 	private static LockApiResponse gone() {
 		return LockProblem.LEASE_GONE.because("The lease has expired, or was released or removed.");
 	}

@@ -49,10 +49,6 @@ public record MultiAcquireFields(@Nullable String lease, @Nullable String owner,
 		return invalid;
 	}
 
-	/**
-	 * Returns the names of the locks.
-	 * @throws InvalidLockRequestException if the list is missing or contains {@code null}
-	 */
 	private List<String> checkedLocks() {
 		if (this.locks == null || this.locks.stream().anyMatch(Objects::isNull)) {
 			throw new InvalidLockRequestException("locks", "locks is a list of the names of locks, without null.");

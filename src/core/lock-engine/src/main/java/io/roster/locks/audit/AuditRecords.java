@@ -115,10 +115,6 @@ public final class AuditRecords implements AutoCloseable {
 		return delay.thenCompose((ignored) -> whenCaughtUp(mirror));
 	}
 
-	/**
-	 * Parses the record in a znode. Returns {@code null} if the data is missing or
-	 * invalid.
-	 */
 	private static @Nullable AuditRecord parse(Node node) {
 		if (node.data() == null) {
 			return null;

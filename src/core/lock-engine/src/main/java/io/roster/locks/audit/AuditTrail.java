@@ -40,9 +40,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 
-	/**
-	 * The audit logger. Setting its level above INFO disables all audit lines.
-	 */
+	/** Setting its level above INFO disables all audit lines. */
 	private static final Logger audit = LoggerFactory.getLogger("io.roster.locks.audit");
 
 	private static final int MAX_QUEUED_LINES = 10_000;
@@ -107,9 +105,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Logs all queued records. Runs on the writer thread.
-	 */
+	/** Runs on the writer thread. */
 	private void flush() {
 		this.isFlushScheduled.set(false);
 		for (AuditRecord record = this.logQueue.poll(); record != null; record = this.logQueue.poll()) {
@@ -145,10 +141,6 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		return null;
 	}
 
-	/**
-	 * Logs a record as key-value pairs, at INFO for a grant and at WARN otherwise. First
-	 * logs and resets the number of dropped lines, if there are any.
-	 */
 	private void write(AuditRecord record) {
 		long missing = this.droppedLines.getAndSet(0);
 		if (missing > 0) {
@@ -177,11 +169,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		line.log(message.toString());
 	}
 
-	/**
-	 * Quotes and escapes a value if it contains a space, an equals sign, a double quote,
-	 * a backslash or an invisible character. The values come from clients, which must not
-	 * be able to forge a log line.
-	 */
+	/** The values come from clients, which must not be able to forge a log line. */
 	private static String quoteIfNecessary(String value) {
 		StringBuilder quoted = new StringBuilder();
 		for (int codePoint : value.codePoints().toArray()) {
@@ -207,9 +195,6 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		return copyRecentRecords().stream().mapToLong(AuditTrail::revision).max().orElse(-1);
 	}
 
-	/**
-	 * Returns a copy of the grants and expiries that are kept in memory.
-	 */
 	private List<AuditRecord> copyRecentRecords() {
 		synchronized (this.recentRecords) {
 			return this.recentRecords.values().stream().flatMap(Deque::stream).toList();

@@ -132,10 +132,6 @@ public final class DeadlockSearch {
 		}
 	}
 
-	/**
-	 * Returns the deadlocks of the first list that do not occur in the second list,
-	 * comparing only their owners and locks.
-	 */
 	private static List<Deadlock> without(List<Deadlock> deadlocks, List<Deadlock> others) {
 		Set<Key> keys = others.stream().map(Key::of).collect(Collectors.toSet());
 		return deadlocks.stream().filter((deadlock) -> !keys.contains(Key.of(deadlock))).toList();
@@ -170,7 +166,6 @@ public final class DeadlockSearch {
 		});
 	}
 
-	/** Returns the first cycle that one of the nodes closes, or {@code null}. */
 	private static @Nullable Deadlock findFirstCycle(List<QueueNode> nodes, Queues queues,
 			List<List<QueueNode>> lines) {
 		for (QueueNode node : nodes) {
@@ -201,18 +196,10 @@ public final class DeadlockSearch {
 		return new WaitGraph(toWaitLines(queues, lines)).findCycle(owner, node.lock());
 	}
 
-	/**
-	 * Returns the current state of the given nodes, omitting those that have left their
-	 * queue.
-	 */
 	private static List<QueueNode> refreshNodes(Queues queues, List<QueueNode> line) {
 		return line.stream().map((node) -> queues.findInLine(node.key())).filter(Objects::nonNull).toList();
 	}
 
-	/**
-	 * Selects nodes from each queue with the given function, and returns the selections
-	 * that contain at least two nodes.
-	 */
 	private static List<List<QueueNode>> selectLines(Queues queues, Function<LockQueue, List<QueueNode>> selector) {
 		return queues.locks()
 			.values()
@@ -238,8 +225,7 @@ public final class DeadlockSearch {
 	}
 
 	/**
-	 * Converts lists of nodes into the input of a {@link WaitGraph}. Skips locks whose
-	 * configuration is not current, because they could produce a wrong report.
+	 * Skips locks whose configuration is not current, because they could produce a wrong report.
 	 */
 	private static List<WaitLine> toWaitLines(Queues queues, List<List<QueueNode>> lines) {
 		List<WaitLine> waits = new ArrayList<>();
@@ -255,9 +241,6 @@ public final class DeadlockSearch {
 		return waits;
 	}
 
-	/**
-	 * Returns the owner and principal of a node, or {@code null} if no owner is known.
-	 */
 	private static @Nullable Owner owner(QueueNode node) {
 		String name = node.owner();
 		return (name != null) ? new Owner(name, node.principal()) : null;

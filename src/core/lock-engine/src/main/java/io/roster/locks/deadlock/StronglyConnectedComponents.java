@@ -65,10 +65,6 @@ final class StronglyConnectedComponents {
 		return components.found;
 	}
 
-	/**
-	 * Runs a depth-first search from the given node, collecting the components that it
-	 * reaches.
-	 */
 	private void search(int root) {
 		enter(root);
 		while (this.depth > 0) {
@@ -88,10 +84,6 @@ final class StronglyConnectedComponents {
 		}
 	}
 
-	/**
-	 * Assigns the next index to a node, and pushes the node onto the search path and the
-	 * component stack.
-	 */
 	private void enter(int node) {
 		this.index[node] = this.nextIndex;
 		this.lowLink[node] = this.nextIndex;

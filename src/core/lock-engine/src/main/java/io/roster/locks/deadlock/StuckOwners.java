@@ -77,7 +77,6 @@ final class StuckOwners {
 		return deadlocks;
 	}
 
-	/** Builds the adjacency lists from waiters to holders among the given actors. */
 	private int[][] edgesToHolders(Set<Integer> members) {
 		return buildEdges((wait) -> {
 			if (!members.contains(wait.actor)) {
@@ -87,9 +86,6 @@ final class StuckOwners {
 		});
 	}
 
-	/**
-	 * Builds the adjacency list of each actor from the distinct targets of its waits.
-	 */
 	private int[][] buildEdges(Function<Wait, int[]> targets) {
 		return this.waits.stream()
 			.map((actorWaits) -> actorWaits.stream()
@@ -131,16 +127,10 @@ final class StuckOwners {
 		return new Deadlock(names, locks(sorted), sorted);
 	}
 
-	/**
-	 * Returns the distinct lock names of the given waits, sorted.
-	 */
 	private static List<String> locks(Collection<Deadlock.Wait> waits) {
 		return waits.stream().map(Deadlock.Wait::lock).distinct().sorted().toList();
 	}
 
-	/**
-	 * Returns the owner name of an actor, or an empty stream if the actor is anonymous.
-	 */
 	private Stream<String> ownerName(int actor) {
 		Owner owner = this.owners.get(actor);
 		return (owner != null) ? Stream.of(owner.name()) : Stream.empty();
@@ -166,10 +156,6 @@ final class StuckOwners {
 		return reached.containsKey(actor) ? reconstructCycle(actor, reached) : null;
 	}
 
-	/**
-	 * Enqueues the targets of a wait that have not been visited yet, and records how they
-	 * were reached.
-	 */
 	private static void enqueueTargets(int from, Wait wait, Map<Integer, Step> reached, Deque<Integer> frontier) {
 		for (int target : wait.targets().toArray()) {
 			if (reached.putIfAbsent(target, new Step(from, wait.lock)) == null) {
@@ -221,9 +207,6 @@ final class StuckOwners {
 
 		private static final int[] NO_TARGETS = {};
 
-		/**
-		 * Returns the holders that are ahead of the waiting actor.
-		 */
 		private Stream<Integer> holders() {
 			return this.allHolders.subList(0, this.holdersBefore).stream();
 		}

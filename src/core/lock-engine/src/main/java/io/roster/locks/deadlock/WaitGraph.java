@@ -76,18 +76,12 @@ final class WaitGraph {
 		return line;
 	}
 
-	/**
-	 * Registers an actor for the given owner and returns its index.
-	 */
 	private int newActor(@Nullable Owner owner) {
 		this.owners.add(owner);
 		this.linesByActor.add(new ArrayList<>(1));
 		return this.owners.size() - 1;
 	}
 
-	/**
-	 * Reduces the queues repeatedly until no further wait can be resolved.
-	 */
 	private void reduce() {
 		Deque<Line> worklist = new ArrayDeque<>(this.lines);
 		for (Line line = worklist.poll(); line != null; line = worklist.poll()) {
@@ -167,10 +161,6 @@ final class WaitGraph {
 		return collectStuckOwners().findCycle(actor, lock);
 	}
 
-	/**
-	 * Builds the graph of the actors that still have unresolved waits after the
-	 * reduction.
-	 */
 	private StuckOwners collectStuckOwners() {
 		StuckOwners stuck = new StuckOwners(this.owners);
 		for (Line line : this.lines) {

@@ -222,10 +222,6 @@ final class AcquireRules {
 		return new Step.Create(equivalent, data, prefixes);
 	}
 
-	/**
-	 * Returns whether two requests have the same principal, principal type, locks and
-	 * mode, so that they can share nodes.
-	 */
 	private static boolean canShareNodes(PendingRequest.Acquire request, PendingRequest.Acquire other) {
 		return Objects.equals(request.principal, other.principal)
 				&& Objects.equals(request.principalType, other.principalType) && request.locks().equals(other.locks())

@@ -24,9 +24,6 @@ final class EndingNodes {
 
 	private final ReplicaState state;
 
-	/**
-	 * The nodes for which a reply is outstanding.
-	 */
 	private final Set<NodeKey> awaitingReply = new HashSet<>();
 
 	/**
@@ -89,10 +86,6 @@ final class EndingNodes {
 		}
 	}
 
-	/**
-	 * Returns the nodes that the step expires or ends for an operator, or an empty list
-	 * for any other step.
-	 */
 	private static List<QueueNode> nodesEndedBy(Step.StoreStep step) {
 		if (step instanceof Step.EndByOperator end) {
 			return end.nodes();

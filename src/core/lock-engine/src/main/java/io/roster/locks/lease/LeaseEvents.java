@@ -123,10 +123,6 @@ public final class LeaseEvents {
 		return ClaimedTask.of(node.lock(), node.mode(), node.owner()).isEmpty();
 	}
 
-	/**
-	 * Creates a grant event for each lock of the lease, and marks the grant as reported.
-	 * Returns an empty list if the grant has been reported before.
-	 */
 	private static List<LockEvent> recordGrant(TrackedLease lease, PendingRequest.Acquire request, Lease held,
 			Queues queues, long now) {
 		List<QueueNode> existing = lease.nodes.stream()

@@ -92,9 +92,6 @@ public final class LeaseProtocol {
 	private LeaseProtocol() {
 	}
 
-	/**
-	 * Wraps a rule so that it only applies to a lease that has nodes.
-	 */
 	private static Function<RuleInput, @Nullable Step> withNodes(
 			BiFunction<RuleInput, LeaseNodes, @Nullable Step> rule) {
 		return (input) -> {
@@ -373,10 +370,6 @@ public final class LeaseProtocol {
 		 */
 		record Renew(QueueNode node, LeaseData data, List<PendingRequest<?>> requests) implements StoreStep {
 
-			/**
-			 * Returns a write of the data that succeeds only if the node still has its
-			 * known version.
-			 */
 			@Override
 			public StoreRequest toStoreRequest(Queues queues) {
 				return new StoreRequest.Commit(
@@ -435,11 +428,6 @@ public final class LeaseProtocol {
 						false);
 			}
 
-			/**
-			 * Returns the change that ends a node: a delete if the request is forced or
-			 * the node has no lease data, and otherwise a write that marks the node as
-			 * revoked. A node that is already revoked only has its version checked.
-			 */
 			private Change createChange(Queues queues, QueueNode node) {
 				String path = queues.path(node);
 				LeaseData data = node.data();

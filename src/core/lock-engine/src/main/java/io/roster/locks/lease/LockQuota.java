@@ -163,7 +163,6 @@ public final class LockQuota {
 		}
 	}
 
-	/** Subtracts a new lock from the pending total and from its principal's share. */
 	private void subtractPendingLock(String lock, @Nullable String principal) {
 		this.pendingLocks = this.pendingLocks.minus(lock);
 		if (principal == null) {

@@ -79,10 +79,6 @@ final class OwnershipRules {
 		return null;
 	}
 
-	/**
-	 * Creates the exception for a lease id that is already in use, naming the locks of
-	 * the existing lease. The id is used only in the message.
-	 */
 	private static InvalidLockRequestException createIdInUseException(@Nullable UUID id, LeaseNodes nodes) {
 		return new InvalidLockRequestException("lease",
 				"a lease is for one acquisition, and its id is in use: lease %s is one of %s. ".formatted(id,

@@ -87,16 +87,10 @@ public abstract sealed class PendingRequest<R> {
 		this.notYoursResult = notYoursResult;
 	}
 
-	/**
-	 * Creates a request that does not wait, with the lock and the principal of the claim.
-	 */
 	private PendingRequest(Claim claim, R goneResult, R notYoursResult) {
 		this(locksOf(claim), claim.principal(), claim.principalType(), Duration.ZERO, goneResult, notYoursResult);
 	}
 
-	/**
-	 * Returns a list with the claim's lock, or an empty list if it names none.
-	 */
 	private static List<String> locksOf(Claim claim) {
 		return (claim.lock() != null) ? List.of(claim.lock()) : List.of();
 	}

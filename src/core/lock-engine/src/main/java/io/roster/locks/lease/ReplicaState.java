@@ -102,10 +102,6 @@ public final class ReplicaState {
 		return this.leases.get(id);
 	}
 
-	/**
-	 * Returns the tracked lease whose id is in the node's name, or {@code null} if there
-	 * is none.
-	 */
 	private @Nullable TrackedLease leaseOf(QueueNodeName node) {
 		return (node.lease() != null) ? find(node.lease()) : null;
 	}
@@ -319,10 +315,6 @@ public final class ReplicaState {
 		put(node, numbering);
 	}
 
-	/**
-	 * Assigns a node to the lease in its name, if any, tracking the lease if necessary.
-	 * If that lease has been released before, it is released again.
-	 */
 	private void assignToLease(QueueNode node) {
 		UUID id = node.name().lease();
 		if (id != null) {
@@ -340,10 +332,6 @@ public final class ReplicaState {
 		put(node, null);
 	}
 
-	/**
-	 * Stores a node like {@link #put(QueueNode)}, creating the queue if necessary, and
-	 * sets the queue's numbering unless it is {@code null}.
-	 */
 	private void put(QueueNode node, @Nullable Numbering numbering) {
 		LockQueue queue = this.queues.find(node.lock());
 		if (queue == null) {

@@ -61,11 +61,6 @@ final class Resync {
 		return after;
 	}
 
-	/**
-	 * Creates an empty queue for the znode of a lock, and carries over the known
-	 * configuration if the znode is still the same. The configuration of a semaphore is
-	 * marked as outdated.
-	 */
 	private static LockQueue createQueue(StoreEvent.Znode znode, @Nullable LockQueue known, long now) {
 		LockQueue queue = LockQueue.empty(znode.lock(), znode.czxid(), now).withNumbering(createNumbering(znode));
 		if (known == null) {

@@ -199,18 +199,10 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 				ApiDurations.toNonNegativeMillis(ttl - (this.conditions.time() - write.arrival())));
 	}
 
-	/**
-	 * Returns the remaining milliseconds of a TTL that started at the given time, or 0 if
-	 * it has elapsed.
-	 */
 	private long remainingMillis(LeaseNodes nodes, long since) {
 		return ApiDurations.toNonNegativeMillis(nodes.data().ttlNanos() - (this.conditions.time() - since));
 	}
 
-	/**
-	 * Creates the lease for an answer: held if a token is given, and otherwise waiting,
-	 * with its position in the queue of its first lock.
-	 */
 	private Lease createLease(LeaseNodes nodes, @Nullable Long token, long expiresInMs) {
 		QueueNode first = nodes.first();
 		LeaseData data = nodes.data();

@@ -151,10 +151,6 @@ public final class StoreEventHandler {
 		}
 	}
 
-	/**
-	 * Returns the node at the znode's path, or {@code null} if there is none or its czxid
-	 * differs. An unknown czxid counts as a match.
-	 */
 	private @Nullable QueueNode find(StoreEvent.Znode znode) {
 		QueueNodeName name = (znode.node() != null) ? QueueNodeName.parse(znode.node()) : null;
 		if (name == null) {

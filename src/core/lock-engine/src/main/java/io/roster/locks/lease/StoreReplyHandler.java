@@ -39,10 +39,6 @@ public final class StoreReplyHandler {
 
 	private static final Logger log = LoggerFactory.getLogger(StoreReplyHandler.class);
 
-	/**
-	 * The time for which expiry is paused after the ensemble has refused a step, in
-	 * nanoseconds.
-	 */
 	private static final long RETRY_DELAY_NANOS = 1_000_000_000;
 
 	private final ReplicaState state;
@@ -59,9 +55,6 @@ public final class StoreReplyHandler {
 	/** The locks whose expired nodes the ensemble refuses to delete. */
 	private final Set<String> locksWithUndeletableNodes = new HashSet<>();
 
-	/**
-	 * The locks for which a hidden node has already been logged.
-	 */
 	private final Set<String> locksWithHiddenNodes = new HashSet<>();
 
 	/**
@@ -205,9 +198,7 @@ public final class StoreReplyHandler {
 	}
 
 	/**
-	 * Returns the message of the reply's failure, if any. The stack trace is not logged,
-	 * because clients of other programs may hold many locks under ACLs that deny Roster
-	 * read access.
+	 * The stack trace is not logged, because clients of other programs may hold many locks under ACLs that deny Roster read access.
 	 */
 	private static @Nullable String failureMessage(StoreReply reply) {
 		return (reply.failure() != null) ? reply.failure().getMessage() : null;
@@ -247,10 +238,7 @@ public final class StoreReplyHandler {
 		}
 	}
 
-	/**
-	 * Logs a warning about a hidden node. Logs only once per lock, because a client may
-	 * create a node every second.
-	 */
+	/** Logs only once per lock, because a client may create a node every second. */
 	private void logHidden(QueueNode node) {
 		if (this.locksWithHiddenNodes.add(node.lock())) {
 			log.warn(
@@ -299,10 +287,6 @@ public final class StoreReplyHandler {
 		return true;
 	}
 
-	/**
-	 * Returns the time at which the most recent of the requests arrived, on the replica's
-	 * monotonic clock.
-	 */
 	private static long latestArrival(List<? extends PendingRequest<?>> requests) {
 		return requests.stream()
 			.map(PendingRequest::arrival)
@@ -428,11 +412,6 @@ public final class StoreReplyHandler {
 		}
 	}
 
-	/**
-	 * Applies the reply to an operator's request. On success, reports the end of the
-	 * lease and, if it was forced, removes the nodes. After a failure, marks the nodes to
-	 * be read again. Does nothing if the reply was lost.
-	 */
 	private void afterEnd(TrackedLease lease, Step.EndByOperator step, StoreReply reply) {
 		if (reply.isDone()) {
 			reportEnd(step);
@@ -446,9 +425,6 @@ public final class StoreReplyHandler {
 		}
 	}
 
-	/**
-	 * Marks an operator's request as done, and publishes its event.
-	 */
 	private void reportEnd(Step.EndByOperator step) {
 		step.request().isDone = true;
 		this.eventPublisher

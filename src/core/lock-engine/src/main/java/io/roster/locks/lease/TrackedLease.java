@@ -43,9 +43,6 @@ public final class TrackedLease {
 
 	final List<PendingRequest.End> operatorRequests = new ArrayList<>(0);
 
-	/**
-	 * The pending requests of all types.
-	 */
 	private List<PendingRequest<?>> requests = List.of();
 
 	/**
@@ -144,9 +141,6 @@ public final class TrackedLease {
 		return !this.requests.isEmpty();
 	}
 
-	/**
-	 * Rebuilds the snapshot of all pending requests from the lists for each type.
-	 */
 	private void collectRequests() {
 		List<PendingRequest<?>> all = new ArrayList<>(this.acquires);
 		all.addAll(this.renewals);

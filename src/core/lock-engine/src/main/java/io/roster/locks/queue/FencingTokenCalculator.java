@@ -146,10 +146,6 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 		return (token != null) ? token : tokenFor(node.czxid());
 	}
 
-	/**
-	 * Returns the retained token of the node's lease, or {@code null} if there is none or
-	 * it does not match the node.
-	 */
 	private @Nullable Long findRetainedToken(QueueNode node) {
 		UUID lease = node.name().lease();
 		Long token = (lease != null) ? this.retainedTokens.get(lease) : null;

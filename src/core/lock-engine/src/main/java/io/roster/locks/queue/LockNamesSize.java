@@ -41,9 +41,6 @@ public record LockNamesSize(int count, int bytes) {
 		return new LockNamesSize(this.count + other.count, this.bytes + other.bytes);
 	}
 
-	/**
-	 * Returns the size of a name in UTF-8, including its length prefix.
-	 */
 	private static int serializedSize(String lock) {
 		return LENGTH_PREFIX_BYTES + lock.getBytes(StandardCharsets.UTF_8).length;
 	}

@@ -247,11 +247,6 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 				this.hasCuratorSemaphore);
 	}
 
-	/**
-	 * Returns whether the next node can join the given number of holders, because a
-	 * permit is free, or because the lock has a single permit and both the node and the
-	 * first holder are shared.
-	 */
 	private boolean canJoinHolders(int holderCount, boolean isShared) {
 		if (holderCount < permits()) {
 			return true;
@@ -267,9 +262,6 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 		return waiters() == 0 && canJoinHolders(this.holders, mode == Mode.SHARED);
 	}
 
-	/**
-	 * Returns 1 if the node's name has the format of a read-write lock, and 0 otherwise.
-	 */
 	private static int countIfReadWrite(QueueNode node) {
 		return (node.name().kind() == LockKind.READ_WRITE) ? 1 : 0;
 	}

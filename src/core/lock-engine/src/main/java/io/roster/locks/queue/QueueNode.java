@@ -176,9 +176,6 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 		return asOutdated(now, this.lastKnownVersion.delayed(now - lastContactAt));
 	}
 
-	/**
-	 * Returns an outdated copy with a restarted TTL and the given last known version.
-	 */
 	private QueueNode asOutdated(long now, @Nullable KnownVersion knownVersion) {
 		return new QueueNode(this.lock, this.name, this.czxid, this.firstSeenAt, now, knownVersion, OUTDATED, this.type,
 				this.data, this.heldSince);
@@ -238,9 +235,6 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 				this.version, this.type, this.data, now);
 	}
 
-	/**
-	 * Returns the lock name and the node name, separated by a slash.
-	 */
 	@Override
 	public String toString() {
 		return this.lock + "/" + this.name.text();
@@ -290,9 +284,6 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 			return laterVersion != this.version && !isOnlyRevocation;
 		}
 
-		/**
-		 * Returns a copy whose time is later by the given number of nanoseconds.
-		 */
 		private KnownVersion delayed(long nanos) {
 			return new KnownVersion(this.version, this.receivedAt + nanos);
 		}

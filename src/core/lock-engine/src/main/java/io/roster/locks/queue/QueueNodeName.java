@@ -66,10 +66,6 @@ public record QueueNodeName(String text, long sequence, LockKind kind, boolean s
 		return new QueueNodeName(text, sequence, kind, shared, parseLeaseId(prefix));
 	}
 
-	/**
-	 * Extracts the lease id from a name without its sequence number. Returns {@code null}
-	 * if the name does not have the format of a lease.
-	 */
 	private static @Nullable UUID parseLeaseId(String prefix) {
 		if (!prefix.startsWith(PROTECTED_PREFIX) || prefix.length() <= END_OF_LEASE
 				|| prefix.charAt(END_OF_LEASE) != '-') {

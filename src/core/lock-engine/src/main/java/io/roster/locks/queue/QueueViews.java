@@ -100,10 +100,6 @@ public final class QueueViews {
 		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(limit).toList(), countInUse(found));
 	}
 
-	/**
-	 * Counts the non-empty locks with their holders and waiters. Locks of scheduled tasks
-	 * are counted separately.
-	 */
 	private static LockCounts countInUse(List<LockSummary> found) {
 		List<LockSummary> used = found.stream().filter((lock) -> lock.holders() + lock.waiters() > 0).toList();
 		List<LockSummary> locks = used.stream().filter((lock) -> lock.task() == null).toList();
@@ -133,20 +129,10 @@ public final class QueueViews {
 		return closest;
 	}
 
-	/**
-	 * Returns whether a name contains the given lower-case text, ignoring the case of the
-	 * name.
-	 */
 	private static boolean contains(@Nullable String name, String searchText) {
 		return name != null && name.toLowerCase(Locale.ROOT).contains(searchText);
 	}
 
-	/**
-	 * Creates the summary of a lock, with its kind, counts and scheduled task, the owner
-	 * (or else the principal) and age of its first holder, and the age of its first
-	 * waiter.
-	 * @param match the search result to include in the summary, if any
-	 */
 	private LockSummary summarize(LockQueue queue, LockSummary.@Nullable Match match) {
 		List<QueueNode> first = queue.firstHoldersAndWaiters(1);
 		String holderName = null;
@@ -165,10 +151,6 @@ public final class QueueViews {
 				waitingMs, match, queue.task());
 	}
 
-	/**
-	 * Returns the milliseconds since a holder was granted the lock, or since this replica
-	 * first saw a waiter.
-	 */
 	private long ageMillis(QueueNode node, boolean holds) {
 		Long since = node.heldSince();
 		if (holds && since != null) {
@@ -217,10 +199,6 @@ public final class QueueViews {
 				queue.task());
 	}
 
-	/**
-	 * Returns the first nodes up to the limit. The collection is not copied if it is
-	 * within the limit.
-	 */
 	private static Collection<QueueNode> truncate(Collection<QueueNode> nodes, int limit) {
 		if (nodes.size() <= limit) {
 			return nodes;
@@ -228,9 +206,6 @@ public final class QueueViews {
 		return nodes.stream().limit(limit).toList();
 	}
 
-	/**
-	 * Returns the revision of the snapshot as a decimal string.
-	 */
 	private String revision() {
 		return Long.toString(this.queues.revision());
 	}
@@ -298,11 +273,6 @@ public final class QueueViews {
 				node.principal(), node.principalType());
 	}
 
-	/**
-	 * Infers the kind of client that created a node. A lease, or an unread node that is
-	 * named like one, is {@code REST}. An ephemeral node with such a name is
-	 * {@code CURATOR}, and any other node is {@code FOREIGN}.
-	 */
 	private static ClientKind clientKind(QueueNode node) {
 		return switch (node.type()) {
 			case LEASE -> ClientKind.REST;
@@ -327,9 +297,6 @@ public final class QueueViews {
 		return (first != null) ? first.ttlStart() : node.ttlStart();
 	}
 
-	/**
-	 * Returns the holders and waiters of a lock, keyed by czxid.
-	 */
 	private Map<Long, QueueNode> indexByCzxid(String lock) {
 		Map<Long, QueueNode> nodes = new HashMap<>();
 		LockQueue queue = this.queues.find(lock);

@@ -85,10 +85,6 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 				sharesAfter(before, after), held, waiting);
 	}
 
-	/**
-	 * Returns the size of all lock names after a queue has been added, replaced or
-	 * removed.
-	 */
 	private LockNamesSize namesSizeAfter(@Nullable LockQueue before, @Nullable LockQueue after) {
 		if (before == null && after != null) {
 			return this.listed.plus(after.lock());
@@ -99,11 +95,6 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 		return this.listed;
 	}
 
-	/**
-	 * Returns the principals' shares after a queue has changed. If the principal of the
-	 * first node differs, the lock moves from the old principal's share to the new
-	 * principal's.
-	 */
 	private TreePMap<String, LockNamesSize> sharesAfter(@Nullable LockQueue before, @Nullable LockQueue after) {
 		String oldPrincipal = (before != null) ? before.principal() : null;
 		String newPrincipal = (after != null) ? after.principal() : null;

@@ -72,11 +72,6 @@ final class Declarations {
 		attemptDeclaration(lock, wanted, call, MAX_ATTEMPTS);
 	}
 
-	/**
-	 * Starts an attempt to declare a lock, unless the call has already completed. Syncs,
-	 * reads the znode of the lock even if the sync failed, and continues with
-	 * {@link #writeDeclaration}.
-	 */
 	private void attemptDeclaration(String lock, LockConfig wanted, CompletableFuture<DeclareResult> call,
 			int attemptsLeft) {
 		if (call.isDone()) {
@@ -135,9 +130,7 @@ final class Declarations {
 	}
 
 	/**
-	 * Returns the changes that create the znode of a lock. The znode of a declared lock
-	 * is also updated in the same transaction, because the cleanup of idle locks deletes
-	 * only empty locks whose znodes still have version 0.
+	 * The znode of a declared lock is also updated in the same transaction, because the cleanup of idle locks deletes only empty locks whose znodes still have version 0.
 	 */
 	private List<Change> changesToCreate(String lock, LockConfig config) {
 		Change create = new Change.CreateLock(path(lock), config.bytes());
@@ -278,10 +271,6 @@ final class Declarations {
 		return (config.kind() != null) ? config.kind() : LockKind.MUTEX;
 	}
 
-	/**
-	 * Fails the call with the reply's exception, or as unavailable if the reply was lost
-	 * or has no exception.
-	 */
 	private static void fail(CompletableFuture<?> call, StoreReply reply) {
 		if (reply.failure() != null && !reply.isLost()) {
 			call.completeExceptionally(reply.failure());

@@ -200,9 +200,6 @@ final class FloorKeeper {
 		return FencingFloor.isFloorZnode(znode.lock());
 	}
 
-	/**
-	 * Returns the path of a znode relative to the root of the locks.
-	 */
 	private static String relativePath(StoreEvent.Znode znode) {
 		return (znode.node() != null) ? znode.lock() + "/" + znode.node() : znode.lock();
 	}

@@ -41,10 +41,7 @@ final class IdleLockCleaner {
 	 */
 	static final int MAX_IDLE_LOCKS = 1_000;
 
-	/**
-	 * The time for which an idle lock is kept, in nanoseconds. A lock that is reused
-	 * sooner needs no new znode.
-	 */
+	/** A lock that is reused sooner needs no new znode. */
 	private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	private static final int BATCH_SIZE = 50;
@@ -94,9 +91,6 @@ final class IdleLockCleaner {
 		removeInBatches(List.copyOf(candidates));
 	}
 
-	/**
-	 * Returns whether the lock exists, is unused, and is not exempt from deletion.
-	 */
 	private boolean isIdle(@Nullable LockQueue queue) {
 		if (queue == null || queue.isUsed()) {
 			return false;
@@ -105,17 +99,10 @@ final class IdleLockCleaner {
 		return exemptIdleSince == null || exemptIdleSince != queue.idleSince();
 	}
 
-	/**
-	 * Exempts a lock from deletion until it has been used again.
-	 */
 	private void exempt(LockQueue queue) {
 		this.exemptLocks.put(queue.lock(), queue.idleSince());
 	}
 
-	/**
-	 * Reads the znodes of the given locks and deletes the removable ones, one batch after
-	 * the other.
-	 */
 	private void removeInBatches(List<LockQueue> idle) {
 		this.isRemoving = !idle.isEmpty();
 		List<LockQueue> batch = idle.subList(0, Math.min(BATCH_SIZE, idle.size()));

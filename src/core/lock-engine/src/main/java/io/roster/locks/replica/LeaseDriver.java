@@ -43,9 +43,6 @@ final class LeaseDriver {
 
 	private static final Logger log = LoggerFactory.getLogger(LeaseDriver.class);
 
-	/**
-	 * The delay before a lease is retried after its step has failed, in nanoseconds.
-	 */
 	private static final long RETRY_DELAY_NANOS = 1_000_000_000;
 
 	private final Replica replica;
@@ -64,9 +61,6 @@ final class LeaseDriver {
 
 	private final StoreReplyHandler replyHandler;
 
-	/**
-	 * The timers that wake the sleeping leases.
-	 */
 	private final Map<TrackedLease, SerialExecutor.Timer> wakeTimers = new HashMap<>();
 
 	/**
@@ -116,10 +110,6 @@ final class LeaseDriver {
 		});
 	}
 
-	/**
-	 * Passes a request to the serial executor, where it may be delayed during a
-	 * reconnection, and returns its future. Cancelling the future abandons the request.
-	 */
 	private <R> CompletableFuture<R> enqueue(UUID lease, PendingRequest<R> request) {
 		this.executor.execute(() -> this.replica.delayedRequests.runOrDelay(() -> acceptOrReject(lease, request)));
 		CompletableFuture<R> unused = request.future().whenComplete((answer, failure) -> {
@@ -130,10 +120,6 @@ final class LeaseDriver {
 		return request.future();
 	}
 
-	/**
-	 * Adds a request to its lease, or fails it if this replica is unavailable. A
-	 * cancelled request is dropped.
-	 */
 	private void acceptOrReject(UUID lease, PendingRequest<?> request) {
 		RuntimeException reason = this.replica.unavailableException();
 		if (reason != null) {
@@ -189,10 +175,6 @@ final class LeaseDriver {
 		}
 	}
 
-	/**
-	 * Executes the steps of a lease until the protocol lets it sleep. Then sets its wake
-	 * timer, or stops tracking the lease if it is idle.
-	 */
 	private void drive(TrackedLease lease) {
 		Step step = chooseNextStep(lease);
 		while (!(step instanceof Step.Sleep)) {
@@ -253,10 +235,6 @@ final class LeaseDriver {
 		this.executor.afterUnlock(() -> request.future().complete(step.result()));
 	}
 
-	/**
-	 * Removes a request from its lease, and fails its future outside of the serial
-	 * executor. An acquire is reported to the listeners as unavailable.
-	 */
 	private void fail(TrackedLease lease, PendingRequest<?> request, RuntimeException failure) {
 		publishEvents(LeaseEvents.forAcquireOutcome(request, LockEvent.Outcome.UNAVAILABLE, this.replica.now()));
 		this.state.remove(lease, request);
@@ -274,17 +252,10 @@ final class LeaseDriver {
 		lease.requests().forEach((request) -> fail(lease, request, failure));
 	}
 
-	/**
-	 * Publishes events to the listeners, such as the metrics and the audit trail.
-	 */
 	private void publishEvents(List<LockEvent> events) {
 		events.forEach(this.replica::publishEvent);
 	}
 
-	/**
-	 * Marks an acquire as waiting. If the acquire asks to be refused in a deadlock,
-	 * starts a search whose result wakes the lease.
-	 */
 	private void beginWait(TrackedLease lease, Step.BeginWait step) {
 		PendingRequest.Acquire request = step.request();
 		request.beginWait(this.replica.resyncCount());
@@ -334,10 +305,6 @@ final class LeaseDriver {
 		return step instanceof Step.Create || step instanceof Step.Renew || step instanceof Step.Delete;
 	}
 
-	/**
-	 * Creates the store request for a step, including the audit record if an operator
-	 * ends the lease.
-	 */
 	private StoreRequest createStoreRequest(Step.StoreStep step) {
 		Queues queues = this.state.queues();
 		if (step instanceof Step.EndByOperator end) {
@@ -403,10 +370,6 @@ final class LeaseDriver {
 		}
 	}
 
-	/**
-	 * Ensures that a timer wakes the lease no later than the given time, if any. If the
-	 * lease is idle, stops tracking it and cancels its timer instead.
-	 */
 	private void sleep(TrackedLease lease, @Nullable Long until) {
 		if (lease.isIdle()) {
 			this.state.stopTracking(lease);

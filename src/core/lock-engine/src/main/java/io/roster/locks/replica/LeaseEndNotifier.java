@@ -97,10 +97,6 @@ final class LeaseEndNotifier {
 		this.changedNodes.clear();
 	}
 
-	/**
-	 * Removes the listener of a lease, if any, and invokes it outside of the serial
-	 * executor.
-	 */
 	private void notifyListener(UUID lease, SerialExecutor executor) {
 		Consumer<UUID> listener = this.listeners.remove(lease);
 		if (listener != null) {

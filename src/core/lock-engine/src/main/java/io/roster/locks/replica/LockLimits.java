@@ -95,10 +95,6 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkLength("metadata", length(request.metadata()), this.maxMetadataChars, ", keys and values together");
 	}
 
-	/**
-	 * Validates the number of locks in a request, and that their names are valid and
-	 * distinct.
-	 */
 	private void checkLockList(List<String> locks) {
 		if (locks.isEmpty() || locks.size() > AcquireRequest.MAX_LOCKS) {
 			throw new InvalidLockRequestException("locks", "a request must name from 1 to " + AcquireRequest.MAX_LOCKS
@@ -136,8 +132,7 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	}
 
 	/**
-	 * Validates the length of a principal. The principal is stored in the lease's data,
-	 * so it has the same limit as an owner.
+	 * The principal is stored in the lease's data, so it has the same limit as an owner.
 	 */
 	private void checkPrincipal(@Nullable String principal) {
 		checkLength("principal", length(principal), this.maxOwnerChars);
@@ -179,9 +174,6 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkLength("reason", reason.length(), this.maxOwnerChars);
 	}
 
-	/**
-	 * Validates that a duration is within the given bounds, both inclusive.
-	 */
 	private static void checkRange(String field, Duration value, Duration from, Duration to) {
 		if (value.compareTo(from) < 0 || value.compareTo(to) > 0) {
 			throw new InvalidLockRequestException(field, "the " + field + " is from " + ApiDurations.format(from)
@@ -193,10 +185,6 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		checkLength(field, length, maxLength, "");
 	}
 
-	/**
-	 * Validates that a length does not exceed the maximum.
-	 * @param messageDetail the text that follows the limit in the error message
-	 */
 	private static void checkLength(String field, int length, int maxLength, String messageDetail) {
 		if (length > maxLength) {
 			throw new InvalidLockRequestException(field, "the %s has at most %d characters%s, this one has %d"
@@ -204,16 +192,10 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 		}
 	}
 
-	/**
-	 * Returns the length of the text, or 0 for {@code null}.
-	 */
 	private static int length(@Nullable String text) {
 		return (text != null) ? text.length() : 0;
 	}
 
-	/**
-	 * Returns the total number of characters in all keys and values.
-	 */
 	private static int length(Map<String, String> texts) {
 		return texts.entrySet().stream().mapToInt((text) -> text.getKey().length() + text.getValue().length()).sum();
 	}

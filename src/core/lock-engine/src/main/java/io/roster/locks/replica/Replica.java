@@ -108,11 +108,6 @@ final class Replica {
 		this.store.open(this.executor, this::handleEvent);
 	}
 
-	/**
-	 * Drives the leases that have been woken to choose their next step, resets high
-	 * sequence counters, and notifies the watchers of queues and the clients whose leases
-	 * have ended.
-	 */
 	private void afterEachTask() {
 		this.driver.driveAllAwake();
 		this.counters.resetEmptyQueues();

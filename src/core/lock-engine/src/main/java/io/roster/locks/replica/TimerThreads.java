@@ -49,8 +49,7 @@ final class TimerThreads implements AutoCloseable {
 	}
 
 	/**
-	 * Schedules a task with a fixed delay. Exceptions are caught and logged, because the
-	 * executor would otherwise never run the task again.
+	 * Exceptions are caught and logged, because the executor would otherwise never run the task again.
 	 */
 	private void schedulePeriodically(Duration delay, Runnable task) {
 		ScheduledFuture<?> unused = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.runLoggingFailure(task),
@@ -65,9 +64,6 @@ final class TimerThreads implements AutoCloseable {
 		return System.nanoTime() - this.lastTick < STALL_TIMEOUT.toNanos();
 	}
 
-	/**
-	 * Stops the periodic work and interrupts the threads, without waiting for them.
-	 */
 	@Override
 	public void close() {
 		this.threads.shutdownNow();

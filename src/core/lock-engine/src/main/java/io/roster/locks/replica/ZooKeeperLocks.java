@@ -82,10 +82,6 @@ public final class ZooKeeperLocks implements Locks {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
-	/**
-	 * Creates the store, the audit trail and the replica, subscribes to the mirror, and
-	 * starts the timer threads.
-	 */
 	private ZooKeeperLocks(Mirror mirror, Mirror records, Supplier<Znodes> znodes, LockOptions options,
 			LongSupplier ticker, Clock clock, long counterResetThreshold) {
 		this.store = new LockStore(mirror, znodes, options.writesTogether());
@@ -258,10 +254,6 @@ public final class ZooKeeperLocks implements Locks {
 				new PendingRequest.Renew(claim, FencingTokenCalculator.parse(fencingToken), endAfter));
 	}
 
-	/**
-	 * Validates the claim and releases its lease, whether it is held or waiting. The
-	 * result shows if the lease was already gone or belongs to another principal.
-	 */
 	@Override
 	public CompletableFuture<ReleaseResult> release(Claim claim) {
 		this.limits.check(claim);
@@ -326,10 +318,6 @@ public final class ZooKeeperLocks implements Locks {
 		return submit(lease, createEndRequest(lock, reason, operator, true));
 	}
 
-	/**
-	 * Validates the lock name and the reason, and creates an operator's request to end a
-	 * lease.
-	 */
 	private PendingRequest.End createEndRequest(String lock, String reason, @Nullable String operator,
 			boolean isForced) {
 		String name = this.limits.checkLock(lock);
@@ -426,10 +414,6 @@ public final class ZooKeeperLocks implements Locks {
 		this.replica.leaseEndNotifier.removeListener(listener);
 	}
 
-	/**
-	 * Returns all holders and waiters of a lock, like {@link #view(String, int)} without
-	 * a limit.
-	 */
 	@Override
 	public CompletableFuture<LockView> view(String lock) {
 		return view(lock, Integer.MAX_VALUE);

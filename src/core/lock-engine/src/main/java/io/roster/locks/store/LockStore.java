@@ -195,10 +195,6 @@ public final class LockStore implements AutoCloseable {
 			.thenAccept((answer) -> this.executor.execute(() -> replyHandler.accept(answer)));
 	}
 
-	/**
-	 * Converts a ZooKeeper reply to a {@link StoreReply} with either the znodes or the
-	 * failure.
-	 */
 	private StoreReply toStoreReply(Reply answer) {
 		if (!answer.isDone()) {
 			return new StoreReply(answer.outcome(), toException(answer));
@@ -401,7 +397,6 @@ public final class LockStore implements AutoCloseable {
 		});
 	}
 
-	/** Reads a group of znodes at once, and completes with one reply per path. */
 	private CompletableFuture<List<Reply>> readGroup(List<String> group) {
 		if (group.size() == 1) {
 			return znodes().read(group.get(0)).thenApply(List::of);
@@ -424,10 +419,6 @@ public final class LockStore implements AutoCloseable {
 		return Math.max(1, count);
 	}
 
-	/**
-	 * Marks the paths of a group to be read individually, unless the group has only one
-	 * path. Discards the earlier marks if there are too many.
-	 */
 	private void markPossiblyOversized(List<String> group) {
 		if (this.possiblyOversized.size() > MAX_POSSIBLY_OVERSIZED) {
 			this.possiblyOversized.clear();
@@ -437,9 +428,6 @@ public final class LockStore implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Raises {@link #largestDataSize} to the largest data size in the given replies.
-	 */
 	private void updateLargestDataSize(List<Reply> answers) {
 		for (Reply answer : answers) {
 			for (Node node : answer.nodes()) {
@@ -466,9 +454,6 @@ public final class LockStore implements AutoCloseable {
 		return this.mirror.refusal();
 	}
 
-	/**
-	 * Stops delivering events, stops the timer for batched writes, and closes the mirror.
-	 */
 	@Override
 	public void close() {
 		if (this.subscription != null) {

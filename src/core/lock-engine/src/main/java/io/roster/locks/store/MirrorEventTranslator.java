@@ -37,10 +37,6 @@ record MirrorEventTranslator(Mirror mirror) {
 		return new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
 	}
 
-	/**
-	 * Translates the change of one znode. Returns {@link StoreEvent.Other} if the znode
-	 * is neither a lock nor a queue node.
-	 */
 	private StoreEvent translate(long revision, NodeChange change) {
 		StoreEvent.Znode znode = toZnode(change.node());
 		if (znode == null) {
@@ -57,9 +53,6 @@ record MirrorEventTranslator(Mirror mirror) {
 		return new StoreEvent.Deleted(revision, znode);
 	}
 
-	/**
-	 * Returns all lock znodes in a snapshot, followed by all queue nodes.
-	 */
 	private List<StoreEvent.Znode> collectZnodes(Snapshot snapshot) {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (Node lock : snapshot.children(this.mirror.root())) {
@@ -74,9 +67,6 @@ record MirrorEventTranslator(Mirror mirror) {
 		return znodes;
 	}
 
-	/**
-	 * Returns whether the lock root does not exist or has never had a child.
-	 */
 	private boolean isUnused(Snapshot snapshot) {
 		Node root = snapshot.node(this.mirror.root()).orElse(null);
 		if (root == null) {
@@ -116,10 +106,6 @@ record MirrorEventTranslator(Mirror mirror) {
 		return stat != null && stat.getMzxid() != stat.getCzxid();
 	}
 
-	/**
-	 * Converts a mirror node that is a lock or a direct child of a lock. Returns
-	 * {@code null} for any other path.
-	 */
 	private StoreEvent.@Nullable Znode toZnode(Node node) {
 		String path = node.path();
 		String root = this.mirror.root();

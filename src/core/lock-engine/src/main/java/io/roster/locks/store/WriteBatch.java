@@ -90,9 +90,6 @@ final class WriteBatch {
 		return true;
 	}
 
-	/**
-	 * Returns the shared transactions, followed by the writes that are sent alone.
-	 */
 	private List<List<NodeWrite>> transactions() {
 		List<List<NodeWrite>> all = new ArrayList<>(this.sharedTransactions.size() + this.singleWrites.size());
 		for (Transaction transaction : this.sharedTransactions) {

@@ -91,9 +91,6 @@ final class WriteBatcher implements AutoCloseable {
 
 	private final Deque<NodeWrite> pendingWrites = new ArrayDeque<>();
 
-	/**
-	 * The number of sent writes that have no reply yet.
-	 */
 	private int writesInFlight;
 
 	/**
@@ -141,10 +138,6 @@ final class WriteBatcher implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Sends the next batch if it is ready. If writes remain queued, sets the timer for
-	 * the deadline, unless too many writes are in flight.
-	 */
 	private void sendOrSchedule() {
 		if (!this.pendingWrites.isEmpty() && isBatchReady()) {
 			sendBatch();
@@ -208,10 +201,6 @@ final class WriteBatcher implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Sends the writes as one transaction, and counts them as in flight until the reply
-	 * is handled in the serial executor.
-	 */
 	private void sendTransaction(Znodes currentZnodes, List<NodeWrite> writes) {
 		this.writesInFlight += writes.size();
 		long sentAt = System.nanoTime();
@@ -249,10 +238,6 @@ final class WriteBatcher implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns the part of a transaction's reply that belongs to the write at the given
-	 * index. A failure applies to all writes.
-	 */
 	private static Reply replyForWrite(Reply reply, int index) {
 		if (!reply.isDone()) {
 			return reply;

@@ -93,10 +93,6 @@ final class ChangedNodes {
 		return first;
 	}
 
-	/**
-	 * Returns whether a node can be reported: it has left its lock's queue, has current
-	 * data, or has already been read.
-	 */
 	private boolean isReady(NodeKey key) {
 		QueueNode current = this.queues.get().findInLine(key);
 		return current == null || current.isDataCurrent() || this.alreadyRead.contains(key);

@@ -171,10 +171,6 @@ public final class QueueWatches {
 		});
 	}
 
-	/**
-	 * Returns a callback that sends the snapshot after a read. If the ensemble did not
-	 * reply, no further reads are attempted.
-	 */
 	private Consumer<Boolean> snapshotCallback(String lock, List<Watcher> recipients, int tries) {
 		return (answered) -> {
 			int allowedReads = answered ? tries : 0;
@@ -242,10 +238,6 @@ public final class QueueWatches {
 		}
 	}
 
-	/**
-	 * Returns the last reported state of a node, or {@code null} if the node is absent
-	 * from the watchers' point of view.
-	 */
 	private @Nullable ReportedState reportedState(NodeKey key) {
 		if (this.reportedSinceBaseline.containsKey(key)) {
 			return this.reportedSinceBaseline.get(key);
@@ -253,10 +245,6 @@ public final class QueueWatches {
 		return baselineState(key);
 	}
 
-	/**
-	 * Returns the state of a node in the {@link #baseline}, or {@code null} if it is
-	 * absent there.
-	 */
 	private @Nullable ReportedState baselineState(NodeKey key) {
 		LockQueue queue = this.baseline.get(key.lock());
 		if (queue == null) {
@@ -282,10 +270,6 @@ public final class QueueWatches {
 		}
 	}
 
-	/**
-	 * Returns the current state of a node, or {@code null} if it no longer holds or
-	 * waits.
-	 */
 	private @Nullable ReportedState currentState(NodeKey key) {
 		QueueNode node = this.queues.get().findInLine(key);
 		if (node == null) {
@@ -294,9 +278,6 @@ public final class QueueWatches {
 		return new ReportedState(node, this.queues.get().holds(node));
 	}
 
-	/**
-	 * Returns whether there is a watcher of the given lock or of all locks.
-	 */
 	private boolean isWatched(String lock) {
 		return !this.watchers.isEmpty() && (this.watchers.containsKey("") || this.watchers.containsKey(lock));
 	}
@@ -317,9 +298,6 @@ public final class QueueWatches {
 		}
 	}
 
-	/**
-	 * Discards the pending changes, and marks all watchers as needing a new snapshot.
-	 */
 	private void fallBackToSnapshots() {
 		this.needsSnapshots = true;
 		this.changed.clear();
@@ -420,28 +398,17 @@ public final class QueueWatches {
 		}
 	}
 
-	/**
-	 * Creates the view of a node with its position in the current queue. Finding the
-	 * position does not iterate over the queue.
-	 */
+	/** Finding the position does not iterate over the queue. */
 	private Place toPlace(QueueNode node, boolean isHolding) {
 		LockQueue queue = this.queues.get().find(node.lock());
 		int position = (queue != null) ? queue.position(node.name()) : 0;
 		return this.views.get().place(node, isHolding, position);
 	}
 
-	/**
-	 * Queues an event for delivery on the watch thread. Falls back to snapshots if the
-	 * backlog is full.
-	 */
 	private void publish(List<Watcher> listeners, QueueEvent event) {
 		publish(listeners, () -> event);
 	}
 
-	/**
-	 * Queues a lazily created event for delivery on the watch thread. Falls back to
-	 * snapshots if the backlog is full.
-	 */
 	private void publish(List<Watcher> listeners, Supplier<QueueEvent> event) {
 		if (!this.thread.offer(listeners, event, MAX_BACKLOG)) {
 			fallBackToSnapshots();

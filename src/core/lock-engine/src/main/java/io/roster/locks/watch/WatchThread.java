@@ -70,10 +70,6 @@ final class WatchThread implements AutoCloseable {
 		return listeners.stream().anyMatch((listener) -> !listener.isClosed);
 	}
 
-	/**
-	 * Passes an event to a watcher unless it is closed. Logs any exception that the
-	 * listener throws.
-	 */
 	private static void deliver(Watcher watcher, QueueEvent event) {
 		try {
 			if (!watcher.isClosed) {
