@@ -24,11 +24,6 @@ class EnsembleHealthIndicator implements HealthIndicator {
 
 	private final CuratorFramework client;
 
-	/**
-	 * Reports {@code UP} if the lock engine is available, and {@code DOWN} otherwise. The
-	 * details contain the connect string and, if there is one, the reason why calls are
-	 * refused.
-	 */
 	@Override
 	public Health health() {
 		Health.Builder health = this.locks.isAvailable() ? Health.up() : Health.down();

@@ -18,11 +18,7 @@ class EventThreadHealthIndicator implements HealthIndicator {
 
 	private final Coordination coordination;
 
-	/**
-	 * Reports {@code DOWN} if the event thread appears to be blocked, and {@code UP}
-	 * otherwise, even without a connection. Logs the stack trace of a newly blocked
-	 * thread.
-	 */
+	/** Logs the stack trace of a newly blocked thread. */
 	@Override
 	public Health health() {
 		if (this.coordination.checkEventThread()) {

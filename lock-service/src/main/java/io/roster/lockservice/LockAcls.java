@@ -42,9 +42,6 @@ class LockAcls {
 		CompletableFuture<AclKeeper.Summary> unused = keeper.converge();
 	}
 
-	/**
-	 * Returns whether the name of the znode contains neither a UUID nor 32 hex digits.
-	 */
 	private static boolean mayBeGuessed(String path) {
 		return !RANDOM_ID.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
 	}

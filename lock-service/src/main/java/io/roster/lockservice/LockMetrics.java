@@ -82,10 +82,6 @@ class LockMetrics {
 		Gauge.builder(name, value).description(description).register(registry);
 	}
 
-	/**
-	 * Registers a timer whose histogram ranges from one millisecond to the given
-	 * duration.
-	 */
 	private static Timer registerTimer(MeterRegistry registry, String name, String description, Duration longest) {
 		return Timer.builder(name)
 			.description(description)
@@ -99,11 +95,6 @@ class LockMetrics {
 		return Counter.builder(name).description(description).register(registry);
 	}
 
-	/**
-	 * Updates the meters for a grant, an answered acquire call, the end of a lease, a
-	 * revocation or a refused renewal. A grant records the wait time, and counts as a
-	 * handover if the lease was queued.
-	 */
 	private void recordEvent(LockEvent event) {
 		if (event instanceof LockEvent.Granted granted) {
 			this.waitTimer.record(granted.waited());
@@ -125,10 +116,6 @@ class LockMetrics {
 		}
 	}
 
-	/**
-	 * Records how long the lock was held, if at all, and counts an expiry or a forced
-	 * release.
-	 */
 	private void recordEnd(LockEvent.Ended ended) {
 		if (ended.held() != null) {
 			this.holdTimer.record(ended.held());

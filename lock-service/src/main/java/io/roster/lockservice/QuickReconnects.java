@@ -112,9 +112,6 @@ final class QuickReconnects implements HostProvider {
 		}
 	}
 
-	/**
-	 * Records the time of the connection, and notifies the delegate.
-	 */
 	@Override
 	public void onConnected() {
 		this.connectedAt = this.ticker.getAsLong();

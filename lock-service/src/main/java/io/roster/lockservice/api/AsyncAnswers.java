@@ -74,10 +74,6 @@ class AsyncAnswers {
 		return toReturnValue(adapted, pending::interrupt);
 	}
 
-	/**
-	 * Returns the response if it is available. Otherwise returns a {@link DeferredResult}
-	 * for it, which runs the callback when the request ends.
-	 */
 	private static Object toReturnValue(CompletableFuture<ResponseEntity<Object>> response, Runnable requestEnded) {
 		if (response.isDone()) {
 			return response.join();

@@ -109,11 +109,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	 */
 	private final StringBuilder incomingMessage = new StringBuilder();
 
-	/**
-	 * Registers the connection, sets its idle timeout, and starts to receive messages.
-	 * Closes the session instead if the principal or this replica has too many open
-	 * connections.
-	 */
 	@Override
 	public void onOpen(Session opened, EndpointConfig config) {
 		this.sender.setSession(opened);
@@ -131,11 +126,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		this.openConnections.add(this);
 	}
 
-	/**
-	 * Collects the parts of a message, and handles the message once it is complete.
-	 * Closes the connection if the message is too long. Ignores the part if the
-	 * connection is closing.
-	 */
 	@Override
 	public void onMessage(String part, boolean last) {
 		if (this.sender.isClosing()) {
@@ -152,10 +142,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
-	/**
-	 * Starts the calls in a complete message. Closes the connection instead if the
-	 * credentials have expired, this replica is unavailable, or the message is malformed.
-	 */
 	private void handleMessage(String text) {
 		if (this.caller.isExpired(Instant.now())) {
 			close(CloseCodes.VIOLATED_POLICY, "The credentials have expired.");
@@ -236,12 +222,10 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 	}
 
-	/** Returns this connection's equal share of the limit on unanswered calls. */
 	private int fairShare() {
 		return MAX_UNANSWERED / Math.max(1, this.openConnections.size());
 	}
 
-	/** Passes the call on for execution, or rejects it with 404 if it has no route. */
 	private LeaseCallHandler.PendingCall dispatch(ConnectionCall call, @Nullable LeaseRoute route) {
 		if (route == null) {
 			String detail = "The call %s %s is not supported on a connection.".formatted(call.method(), call.path());
@@ -293,10 +277,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		return this.closeFuture;
 	}
 
-	/**
-	 * Unregisters the connection, completes {@link #whenClosed()}, interrupts the pending
-	 * acquire calls, and cancels the subscriptions to the ends of leases.
-	 */
 	@Override
 	public void onClose(Session closed, CloseReason reason) {
 		this.sender.markClosing();
@@ -306,9 +286,6 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		this.locks.removeLeaseEndListener(this);
 	}
 
-	/**
-	 * Logs the error at debug level, and takes no other action.
-	 */
 	@Override
 	public void onError(Session failed, Throwable cause) {
 		log.debug("A connection failed", cause);

@@ -53,9 +53,6 @@ class ConnectionController extends GracefulLifecycle {
 
 	private final LeaseCallHandler calls;
 
-	/**
-	 * The factory that creates the connection for a handshake request.
-	 */
 	private final Function<HttpServletRequest, CallConnection> factory;
 
 	private final Set<CallConnection> openConnections = ConcurrentHashMap.newKeySet();
@@ -98,9 +95,6 @@ class ConnectionController extends GracefulLifecycle {
 		container.upgradeHttpToWebSocket(request, response, endpoint, Map.of());
 	}
 
-	/**
-	 * Starts to close all connections, and returns a future for the end of each.
-	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<CallConnection> connections = List.copyOf(this.openConnections);

@@ -101,7 +101,6 @@ class LeaseCallFilter extends HttpFilter {
 		new Exchange(request, pending, report).begin();
 	}
 
-	/** Reads the request body, or returns an empty array if there is no body to read. */
 	private static byte[] readBody(HttpServletRequest request) throws IOException {
 		if (!hasBody(request)) {
 			return new byte[0];
@@ -109,7 +108,6 @@ class LeaseCallFilter extends HttpFilter {
 		return request.getInputStream().readNBytes(request.getContentLength());
 	}
 
-	/** Parses the body as JSON, or returns {@code null} if it is empty. */
 	private @Nullable JsonNode parseBody(byte[] body) {
 		if (body.length == 0) {
 			return null;
@@ -137,10 +135,6 @@ class LeaseCallFilter extends HttpFilter {
 		};
 	}
 
-	/**
-	 * Returns whether the request qualifies for the fast path: it has no query string,
-	 * its body is absent or is JSON of a known length, and it accepts a JSON response.
-	 */
 	private static boolean qualifiesForFastPath(HttpServletRequest request) {
 		return request.getQueryString() == null && hasKnownLength(request) && isJsonOrEmpty(request)
 				&& acceptsJson(request);
@@ -167,19 +161,12 @@ class LeaseCallFilter extends HttpFilter {
 		return contentType != null && JSON.matcher(contentType).matches();
 	}
 
-	/**
-	 * Returns whether the {@code Accept} header is absent, or contains
-	 * {@code application/json} or the wildcard for all types.
-	 */
 	private static boolean acceptsJson(HttpServletRequest request) {
 		String accept = request.getHeader(HttpHeaders.ACCEPT);
 		return accept == null || accept.contains(MediaType.APPLICATION_JSON_VALUE)
 				|| accept.contains(MediaType.ALL_VALUE);
 	}
 
-	/**
-	 * Returns whether there is a body to read. The body of a {@code DELETE} is ignored.
-	 */
 	private static boolean hasBody(HttpServletRequest request) {
 		return request.getContentLength() > 0 && !request.getMethod().equals("DELETE");
 	}
@@ -198,9 +185,6 @@ class LeaseCallFilter extends HttpFilter {
 
 		private final IntConsumer report;
 
-		/**
-		 * The action that stops monitoring the connection for a disconnect.
-		 */
 		private final Runnable stopMonitoring;
 
 		/**
@@ -255,10 +239,6 @@ class LeaseCallFilter extends HttpFilter {
 			}
 		}
 
-		/**
-		 * Writes the body and completes the request. Ignores a failure caused by a
-		 * disconnected client.
-		 */
 		private void writeAndComplete(byte[] text) {
 			try {
 				this.response.getOutputStream().write(text);
@@ -288,9 +268,6 @@ class LeaseCallFilter extends HttpFilter {
 				.thenAccept((answer) -> this.report.accept(answer.getStatusCode().value()));
 		}
 
-		/**
-		 * Cleans up as {@link #onComplete} does, and completes the request.
-		 */
 		@Override
 		public void onError(AsyncEvent event) {
 			onComplete(event);

@@ -66,9 +66,6 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	private final JsonMapper json;
 
-	/**
-	 * The acquire calls that have not been answered yet.
-	 */
 	private final Set<PendingCall> pendingAcquires = ConcurrentHashMap.newKeySet();
 
 	/**
@@ -101,10 +98,6 @@ class LeaseCallHandler extends GracefulLifecycle {
 		}
 	}
 
-	/**
-	 * Converts the JSON body to the given type, or returns {@code null} if there is no
-	 * body.
-	 */
 	private <T> @Nullable T convertBody(@Nullable JsonNode body, Class<T> type) {
 		return (body != null) ? this.json.treeToValue(body, type) : null;
 	}
@@ -225,10 +218,6 @@ class LeaseCallHandler extends GracefulLifecycle {
 		}
 	}
 
-	/**
-	 * Acquires the locks only if they are free. If they are taken, the returned future
-	 * fails with the given exception. Canceling the future cancels the attempt.
-	 */
 	private CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request, ProblemException limitExceeded) {
 		CompletableFuture<AcquireResult> attempt = this.locks.acquireIfFree(request);
 		CompletableFuture<AcquireResult> outcome = attempt.thenApply((result) -> {
@@ -269,10 +258,6 @@ class LeaseCallHandler extends GracefulLifecycle {
 		return !isStopping() && this.locks.isAvailable();
 	}
 
-	/**
-	 * Interrupts all unanswered acquire calls, and returns the futures of their
-	 * responses.
-	 */
 	@Override
 	protected Stream<CompletableFuture<?>> endAll() {
 		List<PendingCall> interrupted = List.copyOf(this.pendingAcquires);

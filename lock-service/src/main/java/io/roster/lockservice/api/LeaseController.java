@@ -42,9 +42,6 @@ class LeaseController implements LeaseApi {
 	 */
 	private final HttpServletRequest http;
 
-	/**
-	 * Acquires the lock with the client's lease id, or continues to wait for it.
-	 */
 	@Override
 	@PutMapping("/{lease}")
 	public Object acquire(String lock, String lease, @Nullable AcquireBody body) {
@@ -68,10 +65,6 @@ class LeaseController implements LeaseApi {
 				(response) -> withLocation(location, response));
 	}
 
-	/**
-	 * Adds the {@code Location} header to a successful response, and changes status 200
-	 * to 201. Returns an error response unchanged.
-	 */
 	private static ResponseEntity<Object> withLocation(URI location, ResponseEntity<Object> response) {
 		if (!response.getStatusCode().is2xxSuccessful()) {
 			return response;
@@ -131,10 +124,6 @@ class LeaseController implements LeaseApi {
 				LeaseResponses::revoked);
 	}
 
-	/**
-	 * Creates a {@link Claim} that identifies the lease and the principal of the current
-	 * request.
-	 */
 	private Claim createClaim(String lock, String lease) {
 		return Requester.of(this.http).createClaim(lock, lease);
 	}

@@ -109,10 +109,6 @@ class LockController {
 		return this.answers.respond(this.locks.locks(filter, matchLockNames, maxResults), ok::<Object>body);
 	}
 
-	/**
-	 * Returns a builder for a 200 response. Adds the {@code Roster-Stale} header if this
-	 * replica cannot reach ZooKeeper, and therefore responds with its last known state.
-	 */
 	private ResponseEntity.BodyBuilder createOkResponse() {
 		if (this.locks.isAvailable()) {
 			return ResponseEntity.ok();
@@ -175,10 +171,6 @@ class LockController {
 		return this.answers.respond(answer, Function.identity(), this.properties.answerWithin());
 	}
 
-	/**
-	 * Returns the response to a declaration: an error if the lock is in use, and
-	 * otherwise the queue of the lock as the requester may see it.
-	 */
 	private CompletableFuture<ResponseEntity<Object>> toDeclareResponse(String lock, DeclareResult result,
 			Requester requester) {
 		if (result instanceof DeclareResult.InUse inUse) {

@@ -76,10 +76,6 @@ class MultiLockController implements MultiLockApi {
 		return this.answers.respond(this.calls.release(createClaim(lease)));
 	}
 
-	/**
-	 * Creates a {@link Claim}, without a lock name, that identifies the lease and the
-	 * principal of the current request.
-	 */
 	private Claim createClaim(String lease) {
 		return Requester.of(this.http).createClaim(null, lease);
 	}

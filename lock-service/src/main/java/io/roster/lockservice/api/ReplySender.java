@@ -144,10 +144,6 @@ final class ReplySender {
 		}
 	}
 
-	/**
-	 * Sends the next batch of queued answers, and closes the connection if that fails.
-	 * Runs the callbacks of the answers in either case.
-	 */
 	private void writeNextBatch() {
 		List<QueuedAnswer> batch = new ArrayList<>();
 		synchronized (this.answers) {
@@ -252,10 +248,6 @@ final class ReplySender {
 
 		private int sent;
 
-		/**
-		 * Buffers the text. If the buffer is already full, first sends its content as a
-		 * part of the message.
-		 */
 		@Override
 		public void write(char[] text, int from, int count) throws IOException {
 			if (this.part.length() >= PART_CHARS) {
@@ -280,9 +272,6 @@ final class ReplySender {
 			this.endpoint.sendText(this.part.toString(), true);
 		}
 
-		/**
-		 * Does nothing.
-		 */
 		@Override
 		public void flush() {
 			// A part is only sent when it is full.

@@ -41,18 +41,11 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 
 	private final JsonMapper json;
 
-	/**
-	 * Replaces the JSON converter with one that sets {@code Content-Length}.
-	 */
 	@Override
 	public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
 		builder.withJsonConverter(new SizedJsonConverter(this.json));
 	}
 
-	/**
-	 * Forbids caching below {@code /api}, and adds the check of the {@code Accept} header
-	 * to the lock and multi-lock endpoints.
-	 */
 	@Override
 	public void addInterceptors(InterceptorRegistry registry) {
 		registry.addInterceptor(this).addPathPatterns("/api/**");
@@ -60,9 +53,6 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 			.addPathPatterns("/api/v1/locks/**", "/api/v1/multi-locks/**");
 	}
 
-	/**
-	 * Sets {@code Cache-Control: no-store}, and lets the request proceed.
-	 */
 	@Override
 	public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
 		forbidCaching(response);
@@ -93,12 +83,6 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 			return true;
 		}
 
-		/**
-		 * Returns whether the request accepts {@code application/json} or an application
-		 * type with the suffix {@code +json}. A missing {@code Accept} header accepts all
-		 * types.
-		 * @throws HttpMediaTypeNotAcceptableException if the header is malformed
-		 */
 		private static boolean acceptsJson(HttpServletRequest request) throws HttpMediaTypeNotAcceptableException {
 			List<MediaType> acceptedTypes = new HeaderContentNegotiationStrategy()
 				.resolveMediaTypes(new ServletWebRequest(request));

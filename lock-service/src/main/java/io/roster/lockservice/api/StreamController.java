@@ -139,10 +139,6 @@ class StreamController {
 			return this.locks.watch(this.lock, this.lastEventId, (event) -> events.accept(toStreamEvent(event)))::close;
 		}
 
-		/**
-		 * Converts a queue event to a {@code snapshot}, {@code added}, {@code updated} or
-		 * {@code removed} event, concealing the details that the requester may not see.
-		 */
 		private StreamEvent toStreamEvent(QueueEvent event) {
 			if (event instanceof QueueEvent.Snapshot snapshot) {
 				return toStreamEvent("snapshot", event, this.requester.conceal(snapshot.view()));
@@ -159,17 +155,10 @@ class StreamController {
 			return toStreamEvent("removed", event, this.requester.conceal(((QueueEvent.Removed) event).place()));
 		}
 
-		/**
-		 * Creates a stream event whose id is the revision of the queue event.
-		 */
 		private static StreamEvent toStreamEvent(String name, QueueEvent event, Object data) {
 			return new StreamEvent(name, event.revision(), () -> data);
 		}
 
-		/**
-		 * Returns an event without an id that reports whether the data of this replica is
-		 * stale, and how old it is.
-		 */
 		@Override
 		public StreamEvent heartbeat() {
 			return new StreamEvent("heartbeat", null,

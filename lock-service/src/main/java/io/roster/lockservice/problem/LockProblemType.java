@@ -17,9 +17,6 @@ public record LockProblemType(LockProblem kind) implements ProblemType {
 		return this.kind.name();
 	}
 
-	/**
-	 * Returns the HTTP status, the title and the advice of the error.
-	 */
 	@Override
 	public Text text() {
 		return new Text(HttpStatus.valueOf(this.kind.status()), this.kind.title(), this.kind.advice());

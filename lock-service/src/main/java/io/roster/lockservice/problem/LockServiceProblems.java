@@ -37,10 +37,6 @@ class LockServiceProblems implements ProblemCatalog {
 		return new LockProblemType(LockProblem.REFUSED);
 	}
 
-	/**
-	 * Describes an unreadable body as too large if it exceeds a limit of the parser, and
-	 * as malformed JSON otherwise.
-	 */
 	@Override
 	public ProblemDetail malformedBody(@Nullable Throwable cause, String fact) {
 		if (cause instanceof StreamConstraintsException) {
@@ -50,10 +46,6 @@ class LockServiceProblems implements ProblemCatalog {
 		return new LockProblemType(LockProblem.MALFORMED_JSON).because(fact);
 	}
 
-	/**
-	 * Returns the suffix of an error message that names the expected JSON value: an
-	 * object for a map, and a string for any other type or for {@code null}.
-	 */
 	@Override
 	public String describeExpectedType(@Nullable Class<?> type) {
 		if (type != null && Map.class.isAssignableFrom(type)) {
