@@ -69,11 +69,6 @@ final class Acquisition {
 		return this.result;
 	}
 
-	/**
-	 * Cancels the request in flight and releases the lease, so that no place remains in
-	 * the queue.
-	 * @return a future that completes when the release has finished
-	 */
 	private CompletableFuture<?> cancelAndRelease() {
 		this.currentRequest.cancel(true);
 		return this.requests.release();
@@ -92,10 +87,6 @@ final class Acquisition {
 		return cancelAndRelease();
 	}
 
-	/**
-	 * Sends the next acquire request, unless this acquisition has completed, and passes
-	 * the response to {@link #handleResponse}.
-	 */
 	private void sendAcquireRequest() {
 		if (!this.result.isDone()) {
 			CompletableFuture<ServiceResponse> sent = this.requests.acquire(this.waitUntil, this.giveUpAt);
@@ -136,11 +127,6 @@ final class Acquisition {
 		});
 	}
 
-	/**
-	 * Handles the response to an acquire request according to its status: granted, still
-	 * waiting or refused.
-	 * @throws LeaseLostException if the lease no longer exists
-	 */
 	private void handleResponse(ServiceResponse response) {
 		switch (response.status()) {
 			case ServiceResponse.OK -> handleGrant(response);
@@ -187,11 +173,6 @@ final class Acquisition {
 		sendAcquireRequest();
 	}
 
-	/**
-	 * Handles a response that reports the lease as waiting. If the maximum wait has
-	 * elapsed, releases the lease and then completes with an empty result. Otherwise
-	 * repeats the request.
-	 */
 	private void handleWaiting() {
 		if (this.requests.now() - this.waitUntil >= 0) {
 			var unused = this.requests.awaitReleaseAsync(this.requests.release())

@@ -45,9 +45,6 @@ final class BearerToken {
 		return "Bearer " + token;
 	}
 
-	/**
-	 * Calls the supplier, and wraps any failure in a {@link LockUnavailableException}.
-	 */
 	private @Nullable String obtainToken() {
 		try {
 			return this.supplier.get();

@@ -72,14 +72,8 @@ final class Connection implements WebSocket.Listener {
 
 	private final AtomicLong ids = new AtomicLong();
 
-	/**
-	 * The calls that are waiting for a response, by id.
-	 */
 	private final Map<Long, InFlightCall> pendingCalls = new ConcurrentHashMap<>();
 
-	/**
-	 * Whether a timeout check is scheduled.
-	 */
 	private final AtomicBoolean timeoutCheckScheduled = new AtomicBoolean();
 
 	/**
@@ -97,9 +91,6 @@ final class Connection implements WebSocket.Listener {
 	 */
 	private volatile long lastActivityAt = System.nanoTime();
 
-	/**
-	 * The fragments of the message that is being received.
-	 */
 	private final StringBuilder incoming = new StringBuilder();
 
 	/**
@@ -142,9 +133,6 @@ final class Connection implements WebSocket.Listener {
 		return ping();
 	}
 
-	/**
-	 * Sends a WebSocket ping and tracks it as a pending call.
-	 */
 	private CompletableFuture<@Nullable ServiceResponse> ping() {
 		return startCall(PING_ID, PING_TIMEOUT, () -> {
 			CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
@@ -185,11 +173,6 @@ final class Connection implements WebSocket.Listener {
 		return startCall(id, request.timeout(), () -> send(call));
 	}
 
-	/**
-	 * Registers a pending call with a timeout, and runs the action that sends it. If the
-	 * connection is already lost, completes the call with {@code null} instead of sending
-	 * it.
-	 */
 	private CompletableFuture<@Nullable ServiceResponse> startCall(long id, Duration timeout, Runnable sendAction) {
 		InFlightCall sent = new InFlightCall(this.ticker.getAsLong(), System.nanoTime() + timeout.toNanos(),
 				this.receivedMessages.get(), new CompletableFuture<>());
@@ -204,9 +187,6 @@ final class Connection implements WebSocket.Listener {
 		return sent.response;
 	}
 
-	/**
-	 * Schedules a timeout check if calls are pending and no check is scheduled yet.
-	 */
 	private void scheduleTimeoutCheck() {
 		if (!this.timeoutCheckScheduled.get() && !this.pendingCalls.isEmpty()
 				&& this.timeoutCheckScheduled.compareAndSet(false, true)) {
@@ -214,9 +194,6 @@ final class Connection implements WebSocket.Listener {
 		}
 	}
 
-	/**
-	 * Runs a task on the executor after one timeout check interval.
-	 */
 	private void runAfterInterval(Runnable task) {
 		CompletableFuture.delayedExecutor(TIMEOUT_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, this.executor)
 			.execute(task);
@@ -267,17 +244,10 @@ final class Connection implements WebSocket.Listener {
 		return false;
 	}
 
-	/**
-	 * Fails the call with a {@link TimeoutException}.
-	 */
 	private static void timeOut(InFlightCall sent) {
 		sent.response.completeExceptionally(new TimeoutException("no answer in time"));
 	}
 
-	/**
-	 * Removes the pending calls that match the filter, and completes each of them with
-	 * the given action.
-	 */
 	private void completeCalls(Predicate<InFlightCall> filter, Consumer<InFlightCall> completion) {
 		this.pendingCalls.forEach((id, sent) -> {
 			if (filter.test(sent) && this.pendingCalls.remove(id, sent)) {
@@ -286,10 +256,6 @@ final class Connection implements WebSocket.Listener {
 		});
 	}
 
-	/**
-	 * Queues a serialized call, and starts sending unless a message is already being
-	 * sent.
-	 */
 	private void send(String call) {
 		synchronized (this.outgoing) {
 			this.outgoing.add(call);
@@ -318,18 +284,10 @@ final class Connection implements WebSocket.Listener {
 		});
 	}
 
-	/**
-	 * Returns the attached socket, or throws a {@link NullPointerException} if there is
-	 * none yet.
-	 */
 	private WebSocket socket() {
 		return Objects.requireNonNull(this.socket, "the connection is not open");
 	}
 
-	/**
-	 * Removes as many calls from the outgoing queue as fit into one message, but at least
-	 * one, and returns them as a JSON array.
-	 */
 	private String nextMessage() {
 		StringJoiner message = new StringJoiner(",", "[", "]");
 		synchronized (this.outgoing) {
@@ -352,19 +310,11 @@ final class Connection implements WebSocket.Listener {
 		}
 	}
 
-	/**
-	 * Requests an unlimited number of messages from the socket.
-	 */
 	@Override
 	public void onOpen(WebSocket webSocket) {
 		webSocket.request(Long.MAX_VALUE);
 	}
 
-	/**
-	 * Collects the fragments of a message. Once the message is complete, records it as
-	 * activity, which answers a pending ping, and dispatches the responses and
-	 * notifications that it contains.
-	 */
 	@Override
 	public @Nullable CompletionStage<?> onText(WebSocket webSocket, CharSequence part, boolean last) {
 		// StringBuilder copies a String in bulk, but a buffer character by character.
@@ -379,19 +329,13 @@ final class Connection implements WebSocket.Listener {
 		return null;
 	}
 
-	/**
-	 * Records the pong as activity, which completes a pending ping.
-	 */
 	@Override
 	public @Nullable CompletionStage<?> onPong(WebSocket webSocket, ByteBuffer message) {
 		recordActivity();
 		return null;
 	}
 
-	/**
-	 * Counts an incoming message or pong and completes the pending ping, if any, with an
-	 * empty 200 response. Any incoming traffic counts as the response to a ping.
-	 */
+	/** Any incoming traffic counts as the response to a ping. */
 	private void recordActivity() {
 		this.receivedMessages.incrementAndGet();
 		InFlightCall ping = this.pendingCalls.remove(PING_ID);
@@ -400,11 +344,6 @@ final class Connection implements WebSocket.Listener {
 		}
 	}
 
-	/**
-	 * Dispatches one element of an incoming message. A notification that a lease has
-	 * ended is passed to the callback, and a response completes the pending call with the
-	 * same id. A response without a pending call is ignored.
-	 */
 	private void dispatch(Json element) {
 		if (element.has("lease")) {
 			this.leaseEndListener.accept(element.field("lease").text());
@@ -420,9 +359,6 @@ final class Connection implements WebSocket.Listener {
 		sent.response.complete(new ServiceResponse(status, element.field("body"), sent.sentAt, retryAfter));
 	}
 
-	/**
-	 * Marks the connection as lost, which completes all pending calls with {@code null}.
-	 */
 	@Override
 	public @Nullable CompletionStage<?> onClose(WebSocket webSocket, int code, String reason) {
 		log.debug("The replica has closed the connection: {} {}", code, reason);
@@ -430,27 +366,17 @@ final class Connection implements WebSocket.Listener {
 		return null;
 	}
 
-	/**
-	 * Logs the failure and marks the connection as lost, which completes all pending
-	 * calls with {@code null}.
-	 */
 	@Override
 	public void onError(WebSocket webSocket, Throwable failure) {
 		log.debug("The connection was lost", failure);
 		markLost();
 	}
 
-	/**
-	 * Marks the connection as lost and completes all pending calls with {@code null}.
-	 */
 	private void markLost() {
 		this.lost = true;
 		completeCalls((sent) -> true, (sent) -> sent.response.complete(null));
 	}
 
-	/**
-	 * Closes the socket abruptly and marks the connection as lost.
-	 */
 	private void abort() {
 		socket().abort();
 		markLost();

@@ -45,9 +45,6 @@ public final class HeldLock implements AutoCloseable {
 
 	private final LossListeners listeners;
 
-	/**
-	 * The callbacks to run when the lock is closed or lost.
-	 */
 	private final List<Runnable> endCallbacks = new ArrayList<>();
 
 	/**
@@ -221,11 +218,6 @@ public final class HeldLock implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Creates the exception for an unsuccessful renewal: a {@link LeaseLostException} if
-	 * the lease is gone or the confirmation arrived too late, and otherwise the exception
-	 * for the refusal.
-	 */
 	private LockException toRenewalException(ServiceResponse response) {
 		if (response.status() == ServiceResponse.OK || response.status() == ServiceResponse.GONE) {
 			return this.requests.leaseLostException(response);
@@ -307,12 +299,6 @@ public final class HeldLock implements AutoCloseable {
 		this.keptUntil = this.requests.now() + time.toNanos();
 	}
 
-	/**
-	 * Returns the current deadline, until which a renewal may be retried.
-	 * @throws IllegalStateException if this lock was closed
-	 * @throws LeaseLostException if this lock was lost, or if the deadline has passed,
-	 * which marks it as lost
-	 */
 	private synchronized long deadlineToRenew() {
 		if (this.closed) {
 			throw new IllegalStateException("lease %s of lock %s was already released".formatted(lease(), lock()));
@@ -376,10 +362,6 @@ public final class HeldLock implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Marks the lock as lost, notifies the loss listeners and runs the end callbacks.
-	 * Logs a warning unless the loss is caused by closing the client.
-	 */
 	private void markLost(Reason reason, String detail) {
 		LostLock lost = new LostLock(lock(), lease(), this.fencingToken, reason, detail);
 		this.loss = lost;
@@ -391,10 +373,6 @@ public final class HeldLock implements AutoCloseable {
 		runEndCallbacks();
 	}
 
-	/**
-	 * Discards the loss listeners, and runs and discards the callbacks registered with
-	 * {@link #onEnd(Runnable)}.
-	 */
 	private void runEndCallbacks() {
 		this.listeners.clear();
 		this.endCallbacks.forEach(Runnable::run);

@@ -102,9 +102,6 @@ record Json(@Nullable Object value) {
 		return 0;
 	}
 
-	/**
-	 * Returns this value serialized as JSON.
-	 */
 	@Override
 	public String toString() {
 		return write(this.value);

@@ -51,9 +51,6 @@ final class LazyTls extends SSLContextSpi {
 		}
 	}
 
-	/**
-	 * Does nothing and ignores the arguments.
-	 */
 	@Override
 	protected void engineInit(KeyManager @Nullable [] keys, TrustManager @Nullable [] trust,
 			@Nullable SecureRandom random) {

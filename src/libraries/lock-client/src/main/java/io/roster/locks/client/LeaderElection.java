@@ -129,9 +129,6 @@ public final class LeaderElection implements AutoCloseable {
 		return Optional.ofNullable(this.current).filter(Leadership::isValid);
 	}
 
-	/**
-	 * Competes for the leadership repeatedly, until the election or its client is closed.
-	 */
 	private void run() {
 		while (!this.closed && !this.client.isClosed()) {
 			acquireAndLead();
@@ -142,10 +139,6 @@ public final class LeaderElection implements AutoCloseable {
 		log.info("Left the election of {}: the election or its client was closed", this.lock);
 	}
 
-	/**
-	 * Waits for the lock, and then acts as the leader until the leadership ends. Pauses
-	 * after a failure, and logs only the first of consecutive failures.
-	 */
 	private void acquireAndLead() {
 		try {
 			Optional<HeldLock> held = await(this.client.tryAcquireAsync(this.lock, this.options));
@@ -205,10 +198,6 @@ public final class LeaderElection implements AutoCloseable {
 		return listenerStarted;
 	}
 
-	/**
-	 * Invokes a listener callback and logs any failure.
-	 * @return whether the callback returned normally
-	 */
 	private static boolean invokeListener(Runnable listener, Leadership leadership) {
 		try {
 			listener.run();
@@ -220,9 +209,6 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Blocks for the retry delay, or until the election is closed.
-	 */
 	private void pause() {
 		await(new CompletableFuture<Void>().completeOnTimeout(null, RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS));
 	}
@@ -277,10 +263,6 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Marks the election as closed and wakes up its thread, without waiting for the
-	 * thread to end.
-	 */
 	private void beginClose() {
 		synchronized (this) {
 			this.closed = true;
@@ -288,11 +270,6 @@ public final class LeaderElection implements AutoCloseable {
 		this.waitingFor.cancel(true);
 	}
 
-	/**
-	 * Waits up to the given time for the election thread to end, and logs a warning if it
-	 * is still running. Returns immediately if the election was never started, or if
-	 * called on the election thread.
-	 */
 	private void awaitEnd(long nanos) throws InterruptedException {
 		if (Thread.currentThread() != this.thread) {
 			TimeUnit.NANOSECONDS.timedJoin(this.thread, nanos);

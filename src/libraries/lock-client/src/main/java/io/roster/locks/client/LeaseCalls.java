@@ -297,9 +297,6 @@ final class LeaseCalls {
 		return response.status() == ServiceResponse.OK;
 	}
 
-	/**
-	 * Builds the renewal request that makes the lease end at the given ticker value.
-	 */
 	private Request buildFinalRenewal(long fencingToken, long time) {
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken), "endAfter", timeUntil(time)));
 		return new Request("POST", path("/renew"), body, this.client.answerTimeout());
@@ -339,9 +336,6 @@ final class LeaseCalls {
 		}
 	}
 
-	/**
-	 * Logs a warning if a release has failed or was refused.
-	 */
 	private void logFailedRelease(@Nullable ServiceResponse response, @Nullable Throwable failure) {
 		if (response == null || response.status() != ServiceResponse.OK) {
 			String reason = describeFailure(response, failure);
@@ -361,10 +355,6 @@ final class LeaseCalls {
 		return String.valueOf(failure);
 	}
 
-	/**
-	 * Returns the URL path of this lease at the single-lock or the multi-lock endpoint,
-	 * followed by the given suffix.
-	 */
 	private String path(String action) {
 		String collectionPath = this.multiLock ? MULTI_LOCKS_PATH : leasesPath(this.locks.get(0));
 		return collectionPath + "/" + this.lease + action;

@@ -41,10 +41,6 @@ public final class LeaseLimit {
 		throw response.toException();
 	}
 
-	/**
-	 * Sends a renewal with the given duration for a random lease id, and waits for the
-	 * response.
-	 */
 	private static ServiceResponse renewUnknownLease(LockClient client, Duration endAfter) throws InterruptedException {
 		String path = LeaseCalls.leasesPath("lease-limit") + "/" + UUID.randomUUID() + "/renew";
 		Request request = new Request("POST", path, Json.write(Map.of("endAfter", endAfter)), TIMEOUT);

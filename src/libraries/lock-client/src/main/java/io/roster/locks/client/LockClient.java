@@ -116,10 +116,6 @@ public final class LockClient implements AutoCloseable {
 		this.replicas = new Replicas(endpoints, this.ticker, workers());
 	}
 
-	/**
-	 * Returns the default owner, which consists of the process id and the host name, such
-	 * as {@code 4711@host}. Uses {@code localhost} if the host name cannot be resolved.
-	 */
 	private static String defaultOwner() {
 		long id = ProcessHandle.current().pid();
 		try {
@@ -265,10 +261,6 @@ public final class LockClient implements AutoCloseable {
 		return awaitAcquisition(startAcquisition(new LeaseCalls(this, List.of(lock), false, options)));
 	}
 
-	/**
-	 * Blocks until the acquisition completes. If the thread is interrupted, cancels the
-	 * acquisition, or releases the lock if it was already granted.
-	 */
 	private static Optional<HeldLock> awaitAcquisition(CompletableFuture<Optional<HeldLock>> acquisition)
 			throws InterruptedException {
 		try {
@@ -421,10 +413,6 @@ public final class LockClient implements AutoCloseable {
 		return registeredLocks().filter(HeldLock::isHeld).toList();
 	}
 
-	/**
-	 * Returns the registered locks that have not been garbage collected, without checking
-	 * whether they are still held.
-	 */
 	private Stream<HeldLock> registeredLocks() {
 		return this.held.values().stream().flatMap((reference) -> Stream.ofNullable(reference.lock()));
 	}

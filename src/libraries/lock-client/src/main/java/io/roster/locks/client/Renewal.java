@@ -28,9 +28,6 @@ final class Renewal {
 
 	private final LockReference reference;
 
-	/**
-	 * The callback that unregisters the lock from the client.
-	 */
 	private final Runnable unregister;
 
 	private final LeaseCalls requests;
@@ -94,11 +91,6 @@ final class Renewal {
 		return held;
 	}
 
-	/**
-	 * Expires the lock if its deadline has passed. If the lock is still held, schedules
-	 * another check for the current deadline. Releases the lease if the lock has been
-	 * garbage collected.
-	 */
 	private void watchDeadline() {
 		// Query the lock outside of this monitor, because a lock that expires here calls
 		// stop().
@@ -121,20 +113,12 @@ final class Renewal {
 		return this.requests.timeUntil(sentAt + interval);
 	}
 
-	/**
-	 * Schedules a renewal after the given delay, unless renewals have been stopped.
-	 */
 	private synchronized void scheduleRenewal(Duration delay) {
 		if (!this.stopped) {
 			this.cancelRenewal = this.timer.schedule(delay, this::renew);
 		}
 	}
 
-	/**
-	 * Sends a renewal asynchronously if the lock is still held, and passes the result to
-	 * {@link #handleResult}. Releases the lease instead if the lock has been garbage
-	 * collected.
-	 */
 	private void renew() {
 		HeldLock held = getLockOrRelease();
 		if (held != null && held.isHeld()) {

@@ -137,10 +137,6 @@ final class ReplicaEndpoint {
 			.thenCompose((answer) -> resendIfUnanswered(answer, () -> fallBackToHttp(request, authorization, result)));
 	}
 
-	/**
-	 * Returns the given response as a completed future, or makes the next attempt if
-	 * there is no response.
-	 */
 	private static <T extends @Nullable ServiceResponse> CompletableFuture<T> resendIfUnanswered(@Nullable T answer,
 			Supplier<CompletableFuture<T>> nextAttempt) {
 		if (answer != null) {
@@ -180,10 +176,6 @@ final class ReplicaEndpoint {
 		}
 	}
 
-	/**
-	 * Runs the client's callback that announces the held locks, after a short delay.
-	 * Schedules another announcement if further requests have arrived by then.
-	 */
 	private void scheduleAnnouncement() {
 		int coveredRequests = this.announcementRequests.get();
 		CompletableFuture.delayedExecutor(ANNOUNCEMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, this.context.executor)
@@ -195,10 +187,6 @@ final class ReplicaEndpoint {
 			});
 	}
 
-	/**
-	 * Returns whether the latest connection attempt has succeeded and the connection has
-	 * not been lost since.
-	 */
 	private synchronized boolean isConnected() {
 		Connection current = this.connection.getNow(null);
 		return current != null && current.isOpen();
@@ -250,19 +238,10 @@ final class ReplicaEndpoint {
 		return this.connection.isDone() ? this.connection : this.connectionOrTimeout;
 	}
 
-	/**
-	 * Returns whether the delay set by {@link #suspendConnecting} is still running.
-	 */
 	private synchronized boolean isConnectingSuspended() {
 		return this.context.ticker.getAsLong() - this.suspendedUntil < 0;
 	}
 
-	/**
-	 * Opens a WebSocket connection and verifies it with a ping. Suspends further attempts
-	 * for a while if either step fails.
-	 * @return a future that completes with the connection, or with {@code null} on
-	 * failure
-	 */
 	private CompletableFuture<@Nullable Connection> open(WebSocket.Builder handshake, String authorization) {
 		Connection opening = new Connection(this.context.ticker, this.context.executor, this.context.leaseEndListener);
 		handshake.connectTimeout(this.context.connectTimeout);

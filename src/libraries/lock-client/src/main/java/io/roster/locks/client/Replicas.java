@@ -87,11 +87,6 @@ final class Replicas {
 		this.replicas.forEach(ReplicaEndpoint::close);
 	}
 
-	/**
-	 * Runs an attempt, unless the call is already done. If the bearer token is
-	 * temporarily unavailable, retries after a delay while time remains. Any other
-	 * exception fails the call.
-	 */
 	private void runAttempt(Attempt attempt) {
 		if (attempt.result.isDone()) {
 			return;
@@ -110,10 +105,6 @@ final class Replicas {
 		}
 	}
 
-	/**
-	 * Builds the request of an attempt, sends it to the current replica, and handles the
-	 * result asynchronously.
-	 */
 	private void sendToCurrentReplica(Attempt attempt) {
 		int index = this.currentIndex.get();
 		ReplicaEndpoint replica = this.replicas.get(Math.floorMod(index, this.replicas.size()));
@@ -246,11 +237,6 @@ final class Replicas {
 		return scheduleRetry(sent.attempt, delay);
 	}
 
-	/**
-	 * Schedules the next attempt after the given delay, unless the deadline of the call
-	 * is reached by then.
-	 * @return whether the attempt was scheduled
-	 */
 	private boolean scheduleRetry(Attempt attempt, Duration pause) {
 		if (this.ticker.getAsLong() + pause.toNanos() - attempt.giveUpAt >= 0) {
 			return false;

@@ -104,16 +104,10 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 		return isRetryable(this.status) && CAPACITY_PROBLEMS.stream().noneMatch(this::hasProblemType);
 	}
 
-	/**
-	 * Returns whether the status is a server error or 429.
-	 */
 	private static boolean isRetryable(int status) {
 		return status >= SERVER_ERROR || status == TOO_MANY_REQUESTS;
 	}
 
-	/**
-	 * Returns whether the status is 401 or 403.
-	 */
 	private static boolean isAccessDenied(int status) {
 		return status == UNAUTHORIZED || status == FORBIDDEN;
 	}
@@ -183,10 +177,6 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 		return new LockRefusedException(this.status, message);
 	}
 
-	/**
-	 * Returns the problem detail, the whole body if it has no detail, or a hint if there
-	 * is no body.
-	 */
 	private String describeRefusal() {
 		if (this.body.isMissing()) {
 			return "it gave no reason, so it may be another server";

@@ -101,21 +101,12 @@ public final class TaskClaims {
 				() -> LockClient.await(send(client, "DELETE", leasePath, "")));
 	}
 
-	/**
-	 * Throws a {@link LockUnavailableException} if the caller no longer wants an attempt
-	 * to be made.
-	 */
 	private static void requireWanted(String task, BooleanSupplier isWanted) {
 		if (!isWanted.getAsBoolean()) {
 			throw new LockUnavailableException("the lock service did not answer in time for " + task, null);
 		}
 	}
 
-	/**
-	 * Runs an attempt, and retries it after a pause whenever the lock service is
-	 * unavailable. Rethrows the failure once the client is closed or the retry condition
-	 * is false.
-	 */
 	private static <T> T retryWhileUnavailable(LockClient client, BooleanSupplier shouldRetry, Attempt<T> attempt)
 			throws InterruptedException {
 		while (true) {
@@ -257,10 +248,6 @@ public final class TaskClaims {
 		}
 	}
 
-	/**
-	 * Returns the due time of a claim, which is stored as its owner. Throws a
-	 * {@code DateTimeParseException} if the owner is not an ISO-8601 instant.
-	 */
 	private static Instant dueOf(Json claim) {
 		return Instant.parse(claim.field("owner").text());
 	}

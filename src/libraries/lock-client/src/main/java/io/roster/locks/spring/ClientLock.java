@@ -46,9 +46,6 @@ final class ClientLock implements RosterLock {
 		this.name = name;
 	}
 
-	/**
-	 * Acquires the lock like {@link #lock(Duration)}, with the client's default TTL.
-	 */
 	@Override
 	public void lock() {
 		lock(this.client.defaults().ttl());
@@ -70,10 +67,6 @@ final class ClientLock implements RosterLock {
 		acquireUninterruptibly(options);
 	}
 
-	/**
-	 * Acquires the lock like {@link #lock()}, but stops waiting if the thread is
-	 * interrupted.
-	 */
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		AcquireOptions options = createOptions(AcquireOptions.FOREVER, this.client.defaults().ttl());
@@ -92,10 +85,6 @@ final class ClientLock implements RosterLock {
 		return this.localLock.tryLock() && acquireUninterruptibly(options);
 	}
 
-	/**
-	 * Acquires the lock like {@link #tryLock(Duration, Duration)}, with the client's
-	 * default TTL.
-	 */
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
 		return tryLock(Duration.ofNanos(unit.toNanos(time)), this.client.defaults().ttl());
@@ -118,10 +107,6 @@ final class ClientLock implements RosterLock {
 		return acquire(options.withMaxWait(Duration.ofNanos(remainingNanos)));
 	}
 
-	/**
-	 * Returns the client's default options with the given wait and TTL. The owner
-	 * consists of the client's owner and the name and id of the current thread.
-	 */
 	private AcquireOptions createOptions(Duration maxWait, Duration ttl) {
 		Thread thread = Thread.currentThread();
 		// Each thread is a separate owner, so that deadlock detection can distinguish
@@ -141,10 +126,6 @@ final class ClientLock implements RosterLock {
 		return completeAcquisition(() -> this.client.tryAcquire(this.name, options));
 	}
 
-	/**
-	 * Acquires the lease like {@link #acquire}, but keeps waiting if the thread is
-	 * interrupted.
-	 */
 	private boolean acquireUninterruptibly(AcquireOptions options) {
 		return completeAcquisition(() -> awaitUninterruptibly(this.client.tryAcquireAsync(this.name, options)));
 	}
@@ -182,11 +163,6 @@ final class ClientLock implements RosterLock {
 		}
 	}
 
-	/**
-	 * Returns whether the current thread already holds the lease from an earlier
-	 * acquisition.
-	 * @throws IllegalStateException if that lease has been lost
-	 */
 	private boolean isReentered() {
 		HeldLock current = this.lease;
 		if (this.localLock.getHoldCount() == 1 || current == null) {
@@ -198,10 +174,6 @@ final class ClientLock implements RosterLock {
 		return true;
 	}
 
-	/**
-	 * Waits uninterruptibly for the result of an acquisition, and rethrows the cause of a
-	 * failure as an unchecked exception.
-	 */
 	private static Optional<HeldLock> awaitUninterruptibly(CompletableFuture<Optional<HeldLock>> acquisition) {
 		try {
 			return acquisition.join();
@@ -284,10 +256,6 @@ final class ClientLock implements RosterLock {
 		}
 	}
 
-	/**
-	 * Returns whether the current thread has acquired this lock and has not lost the
-	 * lease since.
-	 */
 	@Override
 	public boolean isHeldByCurrentThread() {
 		HeldLock current = this.localLock.isHeldByCurrentThread() ? this.lease : null;
@@ -305,18 +273,11 @@ final class ClientLock implements RosterLock {
 		return requireHeld().fencingToken();
 	}
 
-	/**
-	 * Throws an {@link UnsupportedOperationException}, because a distributed lock has no
-	 * conditions.
-	 */
 	@Override
 	public Condition newCondition() {
 		throw new UnsupportedOperationException("a distributed lock has no conditions");
 	}
 
-	/**
-	 * Returns the name of the lock in the form {@code RosterLock[orders]}.
-	 */
 	@Override
 	public String toString() {
 		return "RosterLock[" + this.name + "]";

@@ -89,11 +89,6 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		return new TreeSet<>(this.holds.values().stream().map(HoldingLock.Hold::name).toList());
 	}
 
-	/**
-	 * Logs the held locks and publishes {@link HeldLocksInDoubt} if the connection is
-	 * suspended or lost. A reconnection is only logged. Does nothing for other states, or
-	 * if no lock is held.
-	 */
 	private void onConnectionStateChange(ConnectionState state) {
 		Set<String> names = heldLocks();
 		if (names.isEmpty()) {
@@ -128,9 +123,6 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	 */
 	private record QueuePath(String root) implements KeyToPathStrategy {
 
-		/**
-		 * Rejects a root that does not begin with a slash, or that ends with one.
-		 */
 		private QueuePath {
 			if (!root.startsWith("/") || root.length() == 1 || root.endsWith("/")) {
 				throw new IllegalArgumentException(
@@ -139,10 +131,6 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 			}
 		}
 
-		/**
-		 * Returns the root followed by the {@linkplain LockNames#stored stored form} of
-		 * the name. Rejects an empty name.
-		 */
 		@Override
 		public String pathFor(String key) {
 			if (key.isEmpty()) {

@@ -11,10 +11,6 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
  */
 final class InvalidUrlFailureAnalyzer extends AbstractFailureAnalyzer<InvalidUrlException> {
 
-	/**
-	 * Describes the invalid URL, and advises correcting {@code roster.locks.client.urls}
-	 * or disabling the lock client.
-	 */
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidUrlException cause) {
 		return new FailureAnalysis(

@@ -38,7 +38,6 @@ final class LaneStandby implements BeanPostProcessor {
 		return bean;
 	}
 
-	/** Returns whether this instance runs in a lane and is not allowed to lead there. */
 	private boolean requiresStandby() {
 		boolean isInLane = StringUtils.hasText(this.environment.getProperty("roster.lane"));
 		return isInLane && !this.environment.getProperty(LEAD_IN_LANE_PROPERTY, Boolean.class, false);

@@ -76,11 +76,6 @@ public final class LeaderElections implements SmartLifecycle {
 		return this.locks;
 	}
 
-	/**
-	 * Starts a new election for each lock, and a thread that keeps the JVM alive. Does
-	 * nothing if the elections are already running or no lock is configured. The
-	 * elections remain inactive if the client is in standby mode.
-	 */
 	@Override
 	public void start() {
 		if (!isRunning()) {
@@ -119,10 +114,6 @@ public final class LeaderElections implements SmartLifecycle {
 		LeaderElection.closeAll(elections);
 	}
 
-	/**
-	 * Returns whether the elections have been started and not stopped since. Always
-	 * returns {@code false} if no lock is configured.
-	 */
 	@Override
 	public boolean isRunning() {
 		return !this.runningElections.isEmpty();

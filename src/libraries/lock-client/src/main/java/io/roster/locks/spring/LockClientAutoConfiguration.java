@@ -82,11 +82,6 @@ public final class LockClientAutoConfiguration {
 		return builder.build();
 	}
 
-	/**
-	 * Configures the builder with the SSL context of the named bundle, and with the
-	 * bundle's ciphers and protocols if it specifies any. The SSL context follows reloads
-	 * of the bundle.
-	 */
 	private static void applySslBundle(LockClientBuilder builder, String name, SslBundles bundles) {
 		FollowedBundle<SSLContext> contexts = FollowedBundle.of("roster.locks.client.ssl.bundle", name, bundles,
 				SslBundle::createSslContext);
@@ -97,17 +92,11 @@ public final class LockClientAutoConfiguration {
 		}
 	}
 
-	/**
-	 * Returns the default owner name, in the form {@code application@host:pid}.
-	 */
 	private static String defaultOwner(Environment environment) {
 		String application = environment.getProperty("spring.application.name", "application");
 		return application + "@" + resolveHostName() + ":" + ProcessHandle.current().pid();
 	}
 
-	/**
-	 * Returns the local host name, or a placeholder if it cannot be resolved.
-	 */
 	private static String resolveHostName() {
 		try {
 			return InetAddress.getLocalHost().getHostName();

@@ -47,10 +47,6 @@ final class LockClientMetrics implements MeterBinder {
 		Objects.requireNonNull(this.losses.get(lost.reason())).incrementAndGet();
 	}
 
-	/**
-	 * Registers a counter of lost locks for each reason. The client's gauges and the
-	 * counters of skipped occurrences are registered only if the respective bean exists.
-	 */
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		this.client.ifAvailable((lockClient) -> bindClientGauges(lockClient, registry));
@@ -58,9 +54,6 @@ final class LockClientMetrics implements MeterBinder {
 		this.tasks.ifAvailable((lockedTasks) -> bindSkipped(lockedTasks.skipped(), registry));
 	}
 
-	/**
-	 * Registers the gauges for held locks and for the reachability of the lock service.
-	 */
 	private static void bindClientGauges(LockClient client, MeterRegistry registry) {
 		Gauge.builder("roster.locks.client.held", client, (source) -> source.heldLocks().size())
 			.description("Locks that this process holds")
@@ -78,9 +71,6 @@ final class LockClientMetrics implements MeterBinder {
 			.register(registry);
 	}
 
-	/**
-	 * Registers a counter of skipped task occurrences for each reason.
-	 */
 	private static void bindSkipped(SkippedOccurrences skipped, MeterRegistry registry) {
 		for (SkippedOccurrences.Reason reason : SkippedOccurrences.Reason.values()) {
 			FunctionCounter.builder("roster.locks.client.skipped", skipped, (counts) -> (double) counts.count(reason))

@@ -112,11 +112,6 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 		return Integer.MIN_VALUE;
 	}
 
-	/**
-	 * Returns whether the application has a unique lock client and uses it: there is a
-	 * {@link WithLock} method, a lock is held, or the client or the lock registry has
-	 * been injected into a bean other than the {@link #PASSIVE_BEANS}.
-	 */
 	private boolean usesLocks() {
 		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();
 		if (client == null) {
@@ -129,10 +124,6 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 		return Stream.of(clientNames).anyMatch(this::isInjected);
 	}
 
-	/**
-	 * Returns whether any bean other than the {@link #PASSIVE_BEANS} depends on the named
-	 * bean.
-	 */
 	private boolean isInjected(String name) {
 		List<String> passive = PASSIVE_BEANS.stream().map(this::resolveAlias).toList();
 		List<String> dependents = List.of(this.beans.getDependentBeans(resolveAlias(name)));
@@ -150,10 +141,6 @@ final class LockClientStopOrder implements ApplicationListener<ContextClosedEven
 		return isAlias ? aliases[0] : name;
 	}
 
-	/**
-	 * Adds the named bean and its transitive dependencies to the given set. Does not
-	 * resolve aliases.
-	 */
 	private void addWithDependencies(String name, Set<String> names) {
 		if (names.add(name)) {
 			for (String dependency : this.beans.getDependenciesForBean(name)) {

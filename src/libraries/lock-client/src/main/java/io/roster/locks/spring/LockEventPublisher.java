@@ -47,10 +47,6 @@ final class LockEventPublisher {
 		}
 	}
 
-	/**
-	 * Calls every listener of the context and of its ancestors, and then throws an
-	 * {@link IllegalStateException} if any of them failed.
-	 */
 	private void notifyAllListeners(Object event) {
 		List<Throwable> failures = new ArrayList<>();
 		for (ApplicationContext currentContext = this.context; currentContext != null; currentContext = currentContext

@@ -22,10 +22,6 @@ import org.springframework.util.ClassUtils;
  */
 final class WithLockAotProcessor implements BeanRegistrationAotProcessor {
 
-	/**
-	 * Returns a contribution that registers the parameter types of the bean's
-	 * {@link WithLock} methods, or {@code null} if the bean has no such method.
-	 */
 	@Override
 	public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
 		Set<Method> methods = MethodIntrospector
@@ -40,18 +36,10 @@ final class WithLockAotProcessor implements BeanRegistrationAotProcessor {
 		};
 	}
 
-	/**
-	 * Returns the method's annotation, which may be inherited or a meta-annotation, or
-	 * {@code null} if there is none.
-	 */
 	private static @Nullable WithLock findAnnotation(Method method) {
 		return AnnotatedElementUtils.findMergedAnnotation(method, WithLock.class);
 	}
 
-	/**
-	 * Registers binding hints for the method's generic parameter types, and allows the
-	 * public methods of each parameter type, or of its wrapper type, to be invoked.
-	 */
 	private static void registerParameters(Method method, ReflectionHints hints) {
 		new BindingReflectionHintsRegistrar().registerReflectionHints(hints, method.getGenericParameterTypes());
 		for (Class<?> type : method.getParameterTypes()) {

@@ -38,7 +38,6 @@ public final class JsonReader {
 		return value;
 	}
 
-	/** Reads a value, and the whitespace around it. */
 	private @Nullable Object readValue(int depth) {
 		skipWhitespace();
 		Object value = switch (peek()) {
@@ -54,10 +53,6 @@ public final class JsonReader {
 		return value;
 	}
 
-	/**
-	 * Returns the next nesting depth, or throws an exception if that would exceed the
-	 * maximum.
-	 */
 	private int nextDepth(int depth) {
 		if (depth == MAX_DEPTH) {
 			throw syntaxError("at most " + MAX_DEPTH + " levels of nesting");
@@ -65,10 +60,6 @@ public final class JsonReader {
 		return depth + 1;
 	}
 
-	/**
-	 * Reads an object into a map that keeps the order of the fields. If a name is
-	 * repeated, its last value wins.
-	 */
 	private Map<String, @Nullable Object> readObject(int depth) {
 		Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 		require('{');
@@ -115,10 +106,6 @@ public final class JsonReader {
 		return string.toString();
 	}
 
-	/**
-	 * Reads up to the next quote, backslash or control character, or to the end of the
-	 * text.
-	 */
 	private String readUnescapedCharacters() {
 		int start = this.position;
 		for (int next = peek(); next >= ' ' && next != '"' && next != '\\'; next = peek()) {
@@ -127,10 +114,6 @@ public final class JsonReader {
 		return this.text.substring(start, this.position);
 	}
 
-	/**
-	 * Reads the escape sequence that follows a backslash, and returns the character that
-	 * it represents.
-	 */
 	private char readEscapedCharacter() {
 		if (accept('u')) {
 			return readHexCharacter();
@@ -148,9 +131,6 @@ public final class JsonReader {
 		return character;
 	}
 
-	/**
-	 * Reads the four hexadecimal digits of a Unicode escape sequence.
-	 */
 	private char readHexCharacter() {
 		int start = this.position;
 		while (this.position < start + 4) {
@@ -180,10 +160,6 @@ public final class JsonReader {
 		return new Numeral(this.text.substring(start, this.position));
 	}
 
-	/**
-	 * Consumes one or more digits.
-	 * @param description the expected input, for the error message if there is no digit
-	 */
 	private void requireDigits(String description) {
 		int start = this.position;
 		while (peek() >= '0' && peek() <= '9') {
@@ -194,10 +170,6 @@ public final class JsonReader {
 		}
 	}
 
-	/**
-	 * Consumes the given keyword and returns the given value, or throws an exception if
-	 * the keyword does not follow.
-	 */
 	private @Nullable Boolean readLiteral(String word, @Nullable Boolean value) {
 		if (!this.text.startsWith(word, this.position)) {
 			throw syntaxError(word);
@@ -212,16 +184,12 @@ public final class JsonReader {
 		}
 	}
 
-	/**
-	 * Consumes the given character, or throws an exception if it does not follow.
-	 */
 	private void require(char character) {
 		if (!accept(character)) {
 			throw syntaxError("'" + character + "'");
 		}
 	}
 
-	/** Consumes the next character if it is the given one. */
 	private boolean accept(char character) {
 		if (peek() != character) {
 			return false;
@@ -230,14 +198,10 @@ public final class JsonReader {
 		return true;
 	}
 
-	/** Returns the next character without consuming it, or -1 at the end. */
 	private int peek() {
 		return (this.position < this.text.length()) ? this.text.charAt(this.position) : -1;
 	}
 
-	/**
-	 * Creates a syntax error that states what was expected at the current position.
-	 */
 	private IllegalArgumentException syntaxError(String description) {
 		return new IllegalArgumentException(
 				"this is not JSON: expected " + description + " at position " + (this.position + 1));

@@ -29,11 +29,6 @@ public final class JsonWriter {
 		return writer.json.toString();
 	}
 
-	/**
-	 * Appends a map as an object, a collection as an array, and a number,
-	 * {@link Numeral}, boolean or {@code null} as it is. Any other value is appended as a
-	 * quoted string.
-	 */
 	private void writeValue(@Nullable Object value) {
 		if (value instanceof Map<?, ?> fields) {
 			writeObject(fields);
@@ -90,10 +85,6 @@ public final class JsonWriter {
 		this.json.append('"');
 	}
 
-	/**
-	 * Appends a code point, as a Unicode escape sequence if it is a control character or
-	 * an unpaired surrogate.
-	 */
 	private void writeCodePoint(int codePoint) {
 		// UTF-8 cannot encode half of a surrogate pair.
 		if (codePoint < ' ' || Character.getType(codePoint) == Character.SURROGATE) {

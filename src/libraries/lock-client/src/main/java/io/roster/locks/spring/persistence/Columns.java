@@ -53,16 +53,10 @@ final class Columns {
 		return !names.isEmpty() && written.containsAll(names);
 	}
 
-	/**
-	 * Returns whether the property is insertable or updatable.
-	 */
 	private static boolean isWritable(AttributeMapping property) {
 		return property.getAttributeMetadata().isInsertable() || property.getAttributeMetadata().isUpdatable();
 	}
 
-	/**
-	 * Returns the table-qualified names of the columns to which the property is mapped.
-	 */
 	private static Set<String> getColumnNames(AttributeMapping property) {
 		Set<String> names = new HashSet<>();
 		property.forEachSelectable((index, column) -> names

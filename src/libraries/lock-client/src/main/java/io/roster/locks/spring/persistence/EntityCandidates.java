@@ -80,10 +80,6 @@ final class EntityCandidates {
 		return container instanceof PersistentCollection || container.getClass().getName().startsWith("java.");
 	}
 
-	/**
-	 * Adds the non-null values of the argument's accessible instance fields to the
-	 * candidates.
-	 */
 	private static void addFields(Object argument, List<Object> candidates) {
 		ReflectionUtils.doWithFields(argument.getClass(), (field) -> {
 			if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {

@@ -105,10 +105,6 @@ final class EntityRefresh {
 		return targets;
 	}
 
-	/**
-	 * Returns the entity with the given key in the application's session, or {@code null}
-	 * if it has not been loaded.
-	 */
 	private @Nullable ManagedEntity findInSession(EntityKey key) {
 		return ManagedEntity.of(this.session, this.session.getPersistenceContext().getEntity(key));
 	}

@@ -43,11 +43,6 @@ public final class LoadedEntities {
 		this.method = method;
 	}
 
-	/**
-	 * Creates a {@link SessionCheck} for each open Hibernate session of the current
-	 * thread that already contains entities, and registers the {@link HibernateListener}
-	 * with its factory.
-	 */
 	private void addSessionChecks() {
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
 			SessionImplementor session = findOpenSession(resource);
@@ -58,10 +53,6 @@ public final class LoadedEntities {
 		}
 	}
 
-	/**
-	 * Returns the open Hibernate session of a thread-bound resource, or {@code null} if
-	 * it has none.
-	 */
 	private static @Nullable SessionImplementor findOpenSession(Object resource) {
 		if (!(resource instanceof EntityManagerHolder holder) || !holder.getEntityManager().isOpen()) {
 			return null;
@@ -158,11 +149,6 @@ public final class LoadedEntities {
 		return entities != null && entities.runningRepositoryCalls > 0;
 	}
 
-	/**
-	 * {@linkplain #check Checks} the possible entities in the invocation's arguments,
-	 * including the elements of collections and the fields of arguments that are not
-	 * entities.
-	 */
 	private void checkArguments(MethodInvocation invocation) {
 		for (SessionCheck check : this.checksBySession.values()) {
 			check.check(EntityCandidates.findInArguments(invocation.getArguments(), check::isEntity));
@@ -180,10 +166,6 @@ public final class LoadedEntities {
 		}
 	}
 
-	/**
-	 * Logs a warning if the call may have used an outdated entity, at most once per
-	 * method.
-	 */
 	private void warnOnce() {
 		if (this.checksBySession.isEmpty() || WARNED_METHODS.contains(this.method)) {
 			return;

@@ -304,10 +304,6 @@ final class ManagedEntity {
 		return anyPropertyMatches(copy, Property::isUnsaved);
 	}
 
-	/**
-	 * Returns whether any property matches the predicate, which receives the property and
-	 * its value in the database.
-	 */
 	private boolean anyPropertyMatches(ManagedEntity copy, BiPredicate<Property, @Nullable Object> test) {
 		return anyPropertyMatches(copy, (property) -> true, test);
 	}
@@ -366,16 +362,10 @@ final class ManagedEntity {
 		}
 	}
 
-	/**
-	 * Returns all properties, with each embeddable replaced by its innermost properties.
-	 */
 	private Stream<Property> flattenProperties() {
 		return this.properties.stream().flatMap((property) -> property.flatten().stream());
 	}
 
-	/**
-	 * Returns the entity name and the id, for use in messages.
-	 */
 	@Override
 	public String toString() {
 		return this.entry.getEntityName() + " " + this.entry.getId();

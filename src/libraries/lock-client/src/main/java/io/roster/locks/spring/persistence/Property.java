@@ -185,9 +185,6 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 				&& ValueComparison.EXACT.isSame(this.mapping, this.current, stored);
 	}
 
-	/**
-	 * Returns whether this property is the inverse (non-owning) side of an association.
-	 */
 	private boolean isInverse() {
 		if (this.mapping instanceof PluralAttributeMapping plural) {
 			return plural.getCollectionDescriptor().isInverse();

@@ -26,10 +26,6 @@ public final class RepositoryPostProcessor implements BeanPostProcessor {
 		this.whenNeeded = whenNeeded;
 	}
 
-	/**
-	 * Customizes a Spring Data repository factory bean so that its proxies are passed to
-	 * {@link #adviseWhenNeeded}. Other beans are left unchanged.
-	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		if (bean instanceof RepositoryFactoryBeanSupport<?, ?, ?> repository) {

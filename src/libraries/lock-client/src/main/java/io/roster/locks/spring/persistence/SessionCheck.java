@@ -161,12 +161,6 @@ final class SessionCheck {
 		forgetDetachedEntities();
 	}
 
-	/**
-	 * Updates the columns of each outdated entity, or else adds the entity to the
-	 * refresh, or else records a problem.
-	 * @throws ConcurrencyFailureException if an entity cannot be refreshed and saving it
-	 * would overwrite a change by another writer
-	 */
 	private void updateOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
 			this.problems.remove(entity.instance());
@@ -389,10 +383,6 @@ final class SessionCheck {
 		return null;
 	}
 
-	/**
-	 * Returns whether the entity has a row and was loaded before the locked call rather
-	 * than during it.
-	 */
 	private boolean isOlderThanLock(ManagedEntity entity) {
 		return entity.hasRow() && !this.readDuringCall.contains(entity.instance());
 	}
@@ -436,9 +426,6 @@ final class SessionCheck {
 		}
 	}
 
-	/**
-	 * Returns whether the session's persistence context has no entry for the entity.
-	 */
 	private boolean isDetached(Object entity) {
 		return !this.session.getPersistenceContext().isEntryFor(entity);
 	}

@@ -76,10 +76,6 @@ final class StoredEntities {
 		return session;
 	}
 
-	/**
-	 * Enables the original session's filters in the given session, with their parameter
-	 * values, and disables all other filters.
-	 */
 	private static void copyFilters(SessionImplementor original, Session session) {
 		for (String name : original.getFactory().getDefinedFilterNames()) {
 			Filter filter = original.getEnabledFilter(name);
@@ -150,10 +146,6 @@ final class StoredEntities {
 		return copy.associatedKeys(associations);
 	}
 
-	/**
-	 * Loads an entity in the temporary session and returns it unproxied, or returns
-	 * {@code null} if its row does not exist.
-	 */
 	private @Nullable Object find(EntityKey key) {
 		try {
 			return Hibernate.unproxy(this.session.find(key.getEntityName(), key.getIdentifier()));

@@ -94,9 +94,6 @@ enum ValueComparison {
 		return type.getValues(embeddable)[position];
 	}
 
-	/**
-	 * Returns whether two embeddables have equal values in all their properties.
-	 */
 	private boolean hasSameParts(EmbeddableMappingType type, @Nullable Object first, @Nullable Object second) {
 		for (int i = 0; i < type.getNumberOfAttributeMappings(); i++) {
 			if (!isSame(type.getAttributeMapping(i), partOf(type, first, i), partOf(type, second, i))) {
@@ -182,9 +179,6 @@ enum ValueComparison {
 		return true;
 	}
 
-	/**
-	 * Returns how often each {@linkplain #keyOf entity key} occurs among the elements.
-	 */
 	private static Map<@Nullable Object, Integer> countKeys(EntityValuedModelPart type, Collection<Element> elements) {
 		Map<@Nullable Object, Integer> counts = new HashMap<>();
 		for (Element element : elements) {
@@ -193,11 +187,6 @@ enum ValueComparison {
 		return counts;
 	}
 
-	/**
-	 * Removes the first candidate that has the same value as the given element and, if
-	 * the mapping has an index, the same index.
-	 * @return whether such a candidate was found
-	 */
 	private boolean removeMatch(PluralAttributeMapping mapping, Element element, Deque<Element> candidates) {
 		CollectionPart index = mapping.getIndexDescriptor();
 		for (Iterator<Element> remaining = candidates.iterator(); remaining.hasNext();) {

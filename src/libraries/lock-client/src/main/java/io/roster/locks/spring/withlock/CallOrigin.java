@@ -31,10 +31,6 @@ final class CallOrigin {
 
 	private final AtomicBoolean attempted = new AtomicBoolean();
 
-	/**
-	 * Captures the occurrence that is bound to the current thread. The call comes from a
-	 * task if there is such an occurrence, or if the detector reports a task.
-	 */
 	private CallOrigin(MethodInvocation invocation, TaskDetector detector) {
 		this.occurrence = CURRENT_OCCURRENCE.get();
 		this.isTask = this.occurrence != null || detector.isCalledByTask(invocation);

@@ -65,9 +65,6 @@ final class DueTimeScheduler implements TaskScheduler {
 		return schedule;
 	}
 
-	/**
-	 * Schedules a single run. A locked task is wrapped, but has no due time.
-	 */
 	@Override
 	public ScheduledFuture<?> schedule(Runnable task, Instant start) {
 		return submit(task, () -> null, (work) -> this.scheduler.schedule(work, start));
@@ -84,10 +81,6 @@ final class DueTimeScheduler implements TaskScheduler {
 				(work) -> this.scheduler.scheduleAtFixedRate(work, start, period));
 	}
 
-	/**
-	 * Schedules a task like {@link #scheduleAtFixedRate(Runnable, Instant, Duration)},
-	 * starting now.
-	 */
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
 		return submit(task, createFixedRateDueTimes(getClock().instant(), period),

@@ -225,10 +225,6 @@ public final class LockInterceptor implements MethodInterceptor {
 		}
 	}
 
-	/**
-	 * Returns whether a result is of a reactive type other than a
-	 * {@link CompletionStage}.
-	 */
 	private static boolean isPublisher(@Nullable Object result) {
 		if (result == null || result instanceof CompletionStage) {
 			return false;

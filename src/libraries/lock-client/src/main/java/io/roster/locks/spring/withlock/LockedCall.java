@@ -198,10 +198,6 @@ public final class LockedCall {
 		});
 	}
 
-	/**
-	 * Returns the owner of the enclosing call, or else the owner of a lock that a
-	 * transaction retains, or else this call's own owner.
-	 */
 	private String resolveOwner(@Nullable LockedCall caller, Map<String, CallQueue> transactionLocks) {
 		if (caller != null) {
 			return caller.owner;
@@ -213,11 +209,6 @@ public final class LockedCall {
 		return Objects.requireNonNullElse(retained.countedLock.options.owner(), this.owner);
 	}
 
-	/**
-	 * Handles a failed acquisition. Postpones the occurrence if this is the first attempt
-	 * of a task and the lock service did not respond. Otherwise throws the failure in a
-	 * {@link CompletionException}, after reporting a task's first attempt as skipped.
-	 */
 	private void onFailure(Throwable failure) {
 		boolean isUnanswered = failure instanceof LockUnavailableException || failure instanceof TimeoutException;
 		if (this.occurrence != null && this.isFirstTaskAttempt && isUnanswered) {
@@ -228,12 +219,6 @@ public final class LockedCall {
 		throw new CompletionException(failure);
 	}
 
-	/**
-	 * Handles a wait that was cancelled or timed out. A task's first attempt is reported
-	 * as skipped, with the reason {@code STOPPED} or {@code BUSY} respectively.
-	 * @throws LockTimeoutException if the wait timed out and the method may not be
-	 * skipped
-	 */
 	private void onNotGranted(Duration maxWait) {
 		if (this.ended.isDone()) {
 			reportSkip(Reason.STOPPED, "the wait for its lock was cancelled");
@@ -272,17 +257,10 @@ public final class LockedCall {
 		return mayRun.get();
 	}
 
-	/**
-	 * Fails the pending request to the lock service with a {@link TimeoutException}.
-	 */
 	private synchronized void abandonAcquisition() {
 		this.acquisition.completeExceptionally(new TimeoutException("the lock service does not answer"));
 	}
 
-	/**
-	 * Returns the queue of the named lock from this call or the nearest enclosing call
-	 * that holds it and has not ended, or {@code null} if there is none.
-	 */
 	private @Nullable CallQueue findHeldLock(String name) {
 		if (!this.ended.isDone()) {
 			CallQueue queue = this.locks.get(name);
@@ -323,9 +301,6 @@ public final class LockedCall {
 		return true;
 	}
 
-	/**
-	 * Records a lock as held by this call, with an empty queue for nested calls.
-	 */
 	private void addLock(String name, CountedLock hold) {
 		this.locks.put(name, new CallQueue(hold, CompletableFuture.completedFuture(true)));
 	}
@@ -393,10 +368,6 @@ public final class LockedCall {
 		});
 	}
 
-	/**
-	 * Creates an observation that has not been started, tagged with the lock name
-	 * templates and an initial outcome.
-	 */
 	private Observation createObservation(String name, String outcome) {
 		return Observation.createNotStarted(name, this.observations)
 			.lowCardinalityKeyValue("lock", this.method.getMetricTag())

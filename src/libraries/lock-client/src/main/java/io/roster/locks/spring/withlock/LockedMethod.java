@@ -81,12 +81,6 @@ final class LockedMethod {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
 	}
 
-	/**
-	 * Parses a duration attribute of the annotation, resolving its placeholders.
-	 * @return the duration, or empty if the attribute is not set
-	 * @throws IllegalArgumentException if the duration is malformed, is negative or lacks
-	 * a unit
-	 */
 	private Optional<Duration> parseDuration(String attribute, Environment environment) {
 		String text = this.annotation.getString(attribute);
 		if (text.isEmpty()) {
@@ -99,20 +93,6 @@ final class LockedMethod {
 		return Optional.of(duration);
 	}
 
-	/**
-	 * Validates that the annotation can work on this method:
-	 * <ul>
-	 * <li>The method must be overridable, and must not be a lifecycle callback.
-	 * <li>There must be one annotation with 1 to 16 names, or with one name if the lock
-	 * is shared.
-	 * <li>The method must not return a {@link BaseStream}, or a primitive value if it may
-	 * be skipped. A returned {@link Future} must be a {@link CompletableFuture}, unless
-	 * the method is {@link Async}.
-	 * <li>Fencing needs an exclusive lock, a non-reactive method, the fencing guard and
-	 * Spring JDBC.
-	 * </ul>
-	 * @throws IllegalArgumentException if a rule is violated
-	 */
 	private void validate(Class<? extends Annotation> annotationType) {
 		int modifiers = this.method.getModifiers();
 		Class<?> returnType = this.method.getReturnType();
@@ -149,9 +129,6 @@ final class LockedMethod {
 		}
 	}
 
-	/**
-	 * Returns whether the method or its declaring class is annotated with {@link Async}.
-	 */
 	private boolean isAsync() {
 		return AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
 				|| AnnotatedElementUtils.hasAnnotation(this.method.getDeclaringClass(), Async.class);
@@ -264,9 +241,6 @@ final class LockedMethod {
 		return String.join(",", this.annotation.getStringArray("value"));
 	}
 
-	/**
-	 * Returns the fully qualified class name and the method name, for use in messages.
-	 */
 	@Override
 	public String toString() {
 		return ClassUtils.getQualifiedMethodName(this.method);

@@ -63,11 +63,6 @@ final class LockedTask implements SchedulingAwareRunnable {
 		this.schedule = schedule;
 	}
 
-	/**
-	 * Creates an occurrence with the next due time, records it as the latest, and runs
-	 * the task with that occurrence bound to the thread. Waits while a resumed run is in
-	 * progress.
-	 */
 	@Override
 	public void run() {
 		Occurrence occurrence = new Occurrence(this, this.dueTimes.get());
@@ -116,18 +111,11 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return this.scheduler.getClock().instant();
 	}
 
-	/**
-	 * Returns the scheduler qualifier of the wrapped runnable, or {@code null} if it has
-	 * none.
-	 */
 	@Override
 	public @Nullable String getQualifier() {
 		return (this.work instanceof SchedulingAwareRunnable aware) ? aware.getQualifier() : null;
 	}
 
-	/**
-	 * Returns the description of the wrapped runnable unchanged.
-	 */
 	@Override
 	public String toString() {
 		return this.work.toString();

@@ -61,10 +61,6 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return this.skipped;
 	}
 
-	/**
-	 * Registers the locked tasks of the bean's target class, and returns the bean
-	 * unchanged.
-	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		registerTasks(beanName, AopProxyUtils.ultimateTargetClass(bean));
@@ -104,10 +100,6 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
-	/**
-	 * Decorates the registrar's scheduler with a {@link DueTimeScheduler}. Does nothing
-	 * if the registrar has no scheduler.
-	 */
 	private void wrapScheduler(ScheduledTaskRegistrar registrar) {
 		TaskScheduler scheduler = registrar.getScheduler();
 		if (scheduler != null) {
@@ -156,10 +148,6 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
-	/**
-	 * Returns the locked tasks that the type declares or inherits, without using the
-	 * cache.
-	 */
 	private Set<Method> findTasks(Class<?> type) {
 		if (!AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
 			return Set.of();
@@ -168,9 +156,6 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return Set.copyOf(MethodIntrospector.selectMethods(type, lookup).keySet());
 	}
 
-	/**
-	 * Returns whether the method has both {@code @WithLock} and {@code @Scheduled}.
-	 */
 	private boolean isTask(Method method) {
 		return this.annotation.isPresentOn(method) && LockedMethod.isScheduled(method);
 	}
@@ -219,10 +204,6 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 				+ List.of(attributes.getStringArray("value"));
 	}
 
-	/**
-	 * Returns the bean name without the {@code scopedTarget.} prefix that Spring gives to
-	 * the target of a scoped proxy.
-	 */
 	private static String withoutScopePrefix(String beanName) {
 		if (ScopedProxyUtils.isScopedTarget(beanName)) {
 			return ScopedProxyUtils.getOriginalBeanName(beanName);

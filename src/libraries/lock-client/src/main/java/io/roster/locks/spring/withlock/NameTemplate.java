@@ -110,10 +110,6 @@ final class NameTemplate {
 				"no lock can have the name '" + text + "'. Use up to 200 characters, without outer spaces or emoji");
 	}
 
-	/**
-	 * Rejects an expression that is just an argument with no usable string form: an
-	 * array, a collection, or a final class that does not override {@code toString()}.
-	 */
 	private void checkConvertibleToText(SpelNode node) {
 		Class<?> type = (node instanceof VariableReference) ? requireParameterType(node) : Object.class;
 		require(!type.isArray() && !Collection.class.isAssignableFrom(type),
@@ -162,11 +158,6 @@ final class NameTemplate {
 		}
 	}
 
-	/**
-	 * Returns the type of the method parameter with the given name or positional alias
-	 * ({@code p0}, {@code a0}), or {@code null} if there is none. Returns {@code Object}
-	 * for {@code this}.
-	 */
 	private @Nullable Class<?> findParameterType(String name) {
 		String[] names = PARAMETER_NAME_DISCOVERER.getParameterNames(this.method);
 		for (int i = 0; i < this.method.getParameterCount(); i++) {
@@ -179,10 +170,6 @@ final class NameTemplate {
 		return name.equals("this") ? Object.class : null;
 	}
 
-	/**
-	 * Returns the type of the method parameter that a variable refers to.
-	 * @throws IllegalArgumentException if there is no such parameter
-	 */
 	private Class<?> requireParameterType(SpelNode variable) {
 		String name = variable.toStringAST().substring(1);
 		Class<?> type = findParameterType(name);
@@ -197,10 +184,6 @@ final class NameTemplate {
 		throw new IllegalArgumentException("there is no parameter '" + name + "'. " + hint);
 	}
 
-	/**
-	 * Rejects a property for which the type has neither a field nor an accessor. Accepts
-	 * any property on {@code Object} and on arrays.
-	 */
 	private static void checkProperty(Class<?> type, String name) {
 		String capitalized = StringUtils.capitalize(name);
 		boolean exists = ReflectionUtils.findField(type, name) != null
@@ -210,10 +193,6 @@ final class NameTemplate {
 				type.getSimpleName() + " has no property '" + name + "'");
 	}
 
-	/**
-	 * Rejects a method name that a final type does not have. Accepts any name on a type
-	 * that can be extended.
-	 */
 	private static void checkMethod(Class<?> type, String name) {
 		if (Modifier.isFinal(type.getModifiers())) {
 			require(ClassUtils.hasAtLeastOneMethodWithName(type, name),
@@ -242,12 +221,6 @@ final class NameTemplate {
 		return name.toString();
 	}
 
-	/**
-	 * Evaluates one expression and returns its value as text, unwrapping an
-	 * {@link Optional}.
-	 * @throws IllegalArgumentException if the evaluation fails, or if the value is
-	 * {@code null}, is blank, is a collection or has the default {@code toString()}
-	 */
 	private String evaluate(Expression part, EvaluationContext context) {
 		Object value;
 		try {
@@ -278,10 +251,6 @@ final class NameTemplate {
 		return value.toString();
 	}
 
-	/**
-	 * Creates the exception for an expression that yields no usable text for the lock
-	 * name.
-	 */
 	private IllegalArgumentException createInvalidNameException(Expression part, String reason,
 			@Nullable Exception cause) {
 		return new IllegalArgumentException("the lock '%s' of %s has no name: %s %s".formatted(this.text,

@@ -87,10 +87,6 @@ final class Occurrence {
 		return target().method().equals(method);
 	}
 
-	/**
-	 * Returns the bound target, or throws a {@link NullPointerException} if {@link #bind}
-	 * has not been called.
-	 */
 	private Target target() {
 		return Objects.requireNonNull(this.target);
 	}
@@ -138,18 +134,11 @@ final class Occurrence {
 		}
 	}
 
-	/**
-	 * Returns whether the occurrence has a due time, uses an exclusive lock and has not
-	 * been claimed yet. A task with a shared lock runs in all instances.
-	 */
+	/** A task with a shared lock runs in all instances. */
 	private boolean needsClaim() {
 		return this.due != null && target().method().mode() == Mode.EXCLUSIVE && !this.isClaimed;
 	}
 
-	/**
-	 * Starts {@link #decideWhetherToRun()} on the given executor, and stores and returns
-	 * its future.
-	 */
 	private CompletableFuture<Boolean> startDecision(Executor executor) {
 		CompletableFuture<Boolean> pending = CompletableFuture.supplyAsync(this::decideWhetherToRun, executor);
 		this.decision = pending;

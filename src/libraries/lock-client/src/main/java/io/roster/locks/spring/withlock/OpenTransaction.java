@@ -176,10 +176,6 @@ final class OpenTransaction implements TransactionSynchronization {
 		this.retainedLocks.forEach((name, queue) -> queue.countedLock.fencedBy.remove(name, this));
 	}
 
-	/**
-	 * Removes this transaction from the thread's list, releases its references to the
-	 * locks, and waits for the release.
-	 */
 	@Override
 	public void afterCompletion(int status) {
 		OPEN_TRANSACTIONS.get().remove(this);

@@ -134,10 +134,6 @@ final class ReactiveCalls {
 		return toFlux(() -> call.proceed(invocation.invocableClone()));
 	}
 
-	/**
-	 * Runs the step, and adapts its result to a {@link Flux}. A plain value becomes a
-	 * single element, {@code null} an empty publisher, and an exception an error signal.
-	 */
 	private static Flux<Object> toFlux(Step step) {
 		try {
 			Object result = step.run();

@@ -45,20 +45,12 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 		}).then();
 	}
 
-	/**
-	 * Returns the synchronization manager of the subscriber's active transaction, or an
-	 * empty {@link Mono} if there is none.
-	 */
 	private static Mono<TransactionSynchronizationManager> findActiveTransaction() {
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.onErrorComplete(NoTransactionException.class)
 			.filter((transaction) -> transaction.isActualTransactionActive() && transaction.isSynchronizationActive());
 	}
 
-	/**
-	 * Returns the instance of this class that is registered with the given transaction,
-	 * if any.
-	 */
 	private static Optional<ReactiveTransactionHolds> findRegistered(TransactionSynchronizationManager transaction) {
 		for (TransactionSynchronization synchronization : transaction.getSynchronizations()) {
 			if (synchronization instanceof ReactiveTransactionHolds registered) {

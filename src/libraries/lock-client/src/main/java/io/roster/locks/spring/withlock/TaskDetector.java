@@ -45,9 +45,6 @@ final class TaskDetector {
 		this.client = SingletonSupplier.of(this::findClient)::obtain;
 	}
 
-	/**
-	 * Returns the application's lock client, or empty if there is no unique one.
-	 */
 	private Optional<LockClient> findClient() {
 		return Optional.ofNullable(this.annotation.beans().getBeanProvider(LockClient.class).getIfUnique());
 	}
@@ -69,19 +66,10 @@ final class TaskDetector {
 			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().startsWith(TASK_FRAME_PREFIX)));
 	}
 
-	/**
-	 * Returns whether the method behaves differently when a task calls it. That applies
-	 * to a scheduled method and, in standby mode, to a method that is skipped when its
-	 * lock is busy.
-	 */
 	private boolean treatsTasksDifferently(LockedMethod method) {
 		return method.isScheduled() || (method.skipsIfBusy(false) && isStandingBy());
 	}
 
-	/**
-	 * Returns whether the application has a unique lock client and that client is in
-	 * standby mode.
-	 */
 	private boolean isStandingBy() {
 		return this.client.get().filter(LockClient::isStandingBy).isPresent();
 	}

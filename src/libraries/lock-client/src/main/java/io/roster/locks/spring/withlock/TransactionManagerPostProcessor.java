@@ -24,11 +24,6 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 		this.usage = usage;
 	}
 
-	/**
-	 * Arranges for an {@link AbstractPlatformTransactionManager} to receive the listener
-	 * once a locked method is found. Other beans, including reactive transaction
-	 * managers, are left unchanged.
-	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		if (bean instanceof AbstractPlatformTransactionManager manager) {
@@ -41,9 +36,7 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	}
 
 	/**
-	 * Adds the listener to a transaction manager, unless the manager has been
-	 * garbage-collected. The list of listeners is copied, because running transactions
-	 * may be iterating over it.
+	 * The list of listeners is copied, because running transactions may be iterating over it.
 	 */
 	private static void addListener(@Nullable AbstractPlatformTransactionManager manager) {
 		if (manager != null) {
@@ -60,10 +53,6 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	 */
 	private static final class OpenTransactionListener implements TransactionExecutionListener {
 
-		/**
-		 * Registers an {@link OpenTransaction} and records its start, provided that a new
-		 * transaction has begun successfully and has active synchronization.
-		 */
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null && transaction.isNewTransaction() && TransactionHolds.isInTransaction()) {

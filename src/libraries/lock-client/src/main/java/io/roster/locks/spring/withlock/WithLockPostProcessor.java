@@ -95,9 +95,6 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		}
 	}
 
-	/**
-	 * Parses, validates and returns the locked methods of the given type.
-	 */
 	private List<LockedMethod> parseLockedMethods(Class<?> type) {
 		List<LockedMethod> methods = new ArrayList<>();
 		if (AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
@@ -117,10 +114,6 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		rejectLockedCallbacks(type, definition.getDestroyMethodNames());
 	}
 
-	/**
-	 * Throws an {@link IllegalStateException} if a parameterless method with one of the
-	 * given names is annotated with {@code @WithLock}.
-	 */
 	private void rejectLockedCallbacks(Class<?> type, String @Nullable [] methodNames) {
 		if (methodNames == null) {
 			return;

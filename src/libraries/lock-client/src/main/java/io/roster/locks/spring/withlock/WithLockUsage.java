@@ -76,10 +76,6 @@ public final class WithLockUsage {
 		}
 	}
 
-	/**
-	 * Tests the type of the named bean without creating the bean. Returns {@code false}
-	 * if the type cannot be determined or inspected.
-	 */
 	private boolean typeMatches(String name, Predicate<Class<?>> condition) {
 		try {
 			Class<?> type = this.beans.getType(name, false);
