@@ -61,10 +61,6 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		requireSqlName("tokenColumn", tokenColumn);
 	}
 
-	/**
-	 * Throws an {@link IllegalArgumentException} unless the name is an unquoted SQL
-	 * identifier with at most one qualifier, such as {@code bank.account}.
-	 */
 	private static void requireSqlName(String parameterName, String name) {
 		if (!SQL_NAME.matcher(name).matches()) {
 			throw new IllegalArgumentException(parameterName + " must be a plain SQL name, not '" + name + "'");
@@ -181,10 +177,6 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 		}
 	}
 
-	/**
-	 * Stores the given token in the row, unless the row has a greater token.
-	 * @return whether the database reported an updated row
-	 */
 	private boolean raiseToken(Connection connection, Object key, long token) throws SQLException {
 		try (PreparedStatement update = connection.prepareStatement("update " + this.table + " set " + this.tokenColumn
 				+ " = ? where " + this.keyColumn + " = ? and " + this.tokenColumn + " <= ?")) {

@@ -100,17 +100,11 @@ public final class FencingGuard {
 		return ddl();
 	}
 
-	/**
-	 * Returns whether the database is MySQL or MariaDB.
-	 */
 	private static boolean isMySql(Connection connection) throws SQLException {
 		String product = connection.getMetaData().getDatabaseProductName();
 		return product.equals("MySQL") || product.equals("MariaDB");
 	}
 
-	/**
-	 * Reads an SQL script from this package on the class path.
-	 */
 	private static String readScript(String name) {
 		try (InputStream script = Objects.requireNonNull(FencingGuard.class.getResourceAsStream(name))) {
 			return new String(script.readAllBytes(), StandardCharsets.UTF_8);
@@ -216,12 +210,6 @@ public final class FencingGuard {
 		}
 	}
 
-	/**
-	 * Throws a {@link StaleTokenException} if the given token is lower than the stored
-	 * token of the resource or lower than the floor.
-	 * @param lockClause the SQL locking clause to append to the queries, or an empty
-	 * string
-	 */
 	private void rejectStaleToken(Connection connection, String resource, long token, String lockClause)
 			throws SQLException {
 		// With a single query for both keys, MySQL would scan a small table and lock all

@@ -41,10 +41,6 @@ public final class JpaTransactions {
 		});
 	}
 
-	/**
-	 * Flushes every entity manager that has joined the current transaction.
-	 * @return whether there was at least one such entity manager
-	 */
 	private static boolean flushAll() {
 		boolean flushed = false;
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().values())) {
