@@ -27,10 +27,6 @@ final class EmbeddedEnsemble {
 	private EmbeddedEnsemble() {
 	}
 
-	/**
-	 * Starts the ensemble with its fast timing, and registers a shutdown handler that
-	 * closes it.
-	 */
 	private static LocalEnsemble start() {
 		LocalEnsemble started = LocalEnsemble.start(1);
 		// Shutdown handlers run after the application contexts have closed and

@@ -50,9 +50,6 @@ final class EmbeddedLockService {
 		return "http://127.0.0.1:" + server.getAddress().getPort();
 	}
 
-	/**
-	 * Creates an HTTP server that is bound to a free loopback port, without starting it.
-	 */
 	private static HttpServer bindServer() {
 		try {
 			return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -49,12 +49,6 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 		}
 	}
 
-	/**
-	 * Returns the value suppliers of the test properties, by property name. The suppliers
-	 * of the ZooKeeper and lock service addresses start their servers on first use. The
-	 * other properties register the instance at 127.0.0.1, disable the grace period on
-	 * shutdown, and set ZooKeeper's log level to {@code warn}.
-	 */
 	private static Map<String, Supplier<String>> createProperties() {
 		Supplier<String> ensemble = SingletonSupplier.of(EmbeddedEnsemble::createRoot);
 		return Map.of("spring.cloud.zookeeper.connect-string", ensemble,

@@ -59,10 +59,6 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		}
 	}
 
-	/**
-	 * Parses and executes a request, and returns the response to send. An unknown route,
-	 * malformed JSON or any other failure results in an error response.
-	 */
 	private LockApiResponse processRequest(HttpExchange exchange) {
 		String method = exchange.getRequestMethod();
 		String path = exchange.getRequestURI().getRawPath();
@@ -86,10 +82,6 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		}
 	}
 
-	/**
-	 * Maps an exception to an error response, falling back to an internal error for an
-	 * unexpected exception.
-	 */
 	private static LockApiResponse toErrorResponse(Throwable cause) {
 		LockApiResponse response = LeaseResultMapper.forException(cause);
 		if (response != null) {
@@ -98,11 +90,6 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return LockProblem.INTERNAL_ERROR.because(cause.toString());
 	}
 
-	/**
-	 * Performs the acquisition, renewal or release that the route specifies, and waits
-	 * for its result. If the route names no lock, converts the response to the multi-lock
-	 * format.
-	 */
 	private LockApiResponse dispatch(LeaseRoute route, JsonNode body) {
 		LockApiResponse answer = switch (route.type()) {
 			case ACQUIRE -> acquireOne(route, readBody(body, AcquireFields.class));
@@ -114,21 +101,11 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return MultiLease.convertIfMultiLock(route.lock() == null, answer);
 	}
 
-	/**
-	 * Acquires the lock that the route names under the route's lease id, and waits for
-	 * the result. The TTL defaults to 30 seconds.
-	 */
 	private LockApiResponse acquireOne(LeaseRoute route, AcquireFields fields) {
 		List<String> names = List.of(Objects.requireNonNull(route.decodeLockName()));
 		return acquire(fields.toRequest(names, LockNames.parseLease(route.lease()), null, null, DEFAULT_TTL));
 	}
 
-	/**
-	 * Acquires all locks named in the request body under one lease, and waits for the
-	 * result. The TTL defaults to 30 seconds. Returns an error response if the body is
-	 * missing. An {@link InvalidLockRequestException} is rethrown with the field name of
-	 * the multi-lock request.
-	 */
 	private LockApiResponse acquireSeveral(JsonNode body) {
 		if (isMissing(body)) {
 			return LeaseResultMapper.invalid("body", "The body is missing.");
@@ -141,34 +118,19 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		}
 	}
 
-	/**
-	 * Requests the locks, blocks until there is a result, and maps it to a response.
-	 */
 	private LockApiResponse acquire(AcquireRequest request) {
 		return LeaseResultMapper.forAcquire(this.locks.acquire(request).join(), UnaryOperator.identity());
 	}
 
-	/**
-	 * Renews the lease with the optional fencing token and {@code endAfter}, blocks until
-	 * there is a result, and maps it to a response.
-	 */
 	private LockApiResponse renew(Claim claim, RenewFields fields) {
 		return LeaseResultMapper
 			.forRenew(this.locks.renew(claim, fields.fencingToken(), fields.parseEndAfter()).join());
 	}
 
-	/**
-	 * Creates a reference to an existing lease from the lock name and the lease id in the
-	 * route.
-	 */
 	private static Claim createClaim(LeaseRoute route) {
 		return new Claim(route.decodeLockName(), LockNames.parseLease(route.lease()), null);
 	}
 
-	/**
-	 * Converts the request body to the given type, treating a missing body as an empty
-	 * JSON object.
-	 */
 	private static <T> T readBody(JsonNode body, Class<T> type) {
 		if (isMissing(body)) {
 			return json.treeToValue(json.createObjectNode(), type);
@@ -176,17 +138,10 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		return json.treeToValue(body, type);
 	}
 
-	/**
-	 * Returns whether the body is absent or is the JSON value {@code null}.
-	 */
 	private static boolean isMissing(JsonNode body) {
 		return body.isMissingNode() || body.isNull();
 	}
 
-	/**
-	 * Sends an error as an {@code application/problem+json} response, with a
-	 * {@code Retry-After} header if the error specifies a delay.
-	 */
 	private static void sendProblem(HttpExchange exchange, LockApiResponse.Refusal refusal) throws IOException {
 		LockProblem problem = refusal.problem();
 		String fact = refusal.description();
@@ -203,10 +158,6 @@ record LockHandler(ZooKeeperLocks locks) implements HttpHandler {
 		send(exchange, problem.status(), "application/problem+json", body);
 	}
 
-	/**
-	 * Sends the body as JSON with the given status and content type, and with a
-	 * {@code Connection: close} header.
-	 */
 	private static void send(HttpExchange exchange, int status, String contentType, Object body) throws IOException {
 		byte[] bytes = json.writeValueAsBytes(body);
 		exchange.getResponseHeaders().set("Content-Type", contentType);

@@ -124,11 +124,6 @@ public final class TestConfig {
 			.replaceAll((key) -> Matcher.quoteReplacement(ConfigZnodes.nameOf(key.group())));
 	}
 
-	/**
-	 * Returns the reported reason why the application does not use a value: the value was
-	 * rejected, is overridden or requires a restart. Returns empty if the report contains
-	 * no such reason.
-	 */
 	private Optional<String> findRejectionReason(ReportOnConfig report, String property) {
 		for (Refused refused : report.refused()) {
 			if (this.contextPath.equals(refused.context()) && property.equals(refused.property())) {
@@ -144,11 +139,6 @@ public final class TestConfig {
 		return Optional.empty();
 	}
 
-	/**
-	 * Polls ZooKeeper until the application reports that it has read its configuration at
-	 * the given revision or later, and returns that report.
-	 * @throws IllegalStateException if no such report appears within 30 seconds
-	 */
 	private ReportOnConfig awaitReport(long revision) throws Exception {
 		long start = System.nanoTime();
 		while (System.nanoTime() - start < TIMEOUT.toNanos()) {

@@ -53,10 +53,6 @@ public final class TestServices {
 		return registration;
 	}
 
-	/**
-	 * Returns whether the application's directory lists an instance of the service with
-	 * the given id.
-	 */
 	private boolean isDiscovered(String service, String instanceId) {
 		return this.directory.instances(service).instances().stream().map(Instance::id).anyMatch(instanceId::equals);
 	}
