@@ -40,7 +40,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 
-	/** Setting its level above INFO disables all audit lines. */
+	/** The audit logger. Setting its level above INFO disables all audit lines. */
 	private static final Logger audit = LoggerFactory.getLogger("io.roster.locks.audit");
 
 	private static final int MAX_QUEUED_LINES = 10_000;
