@@ -27,7 +27,7 @@ public abstract class DeadlockContract extends LockContract {
 	private final String ben = "ben-" + UUID.randomUUID();
 
 	@Test
-	void ownersWhoWaitForEachOtherAreToldUntilOneGivesUp() throws Exception {
+	void deadlockIsReportedUntilAWaiterLeaves() throws Exception {
 		held(locks().acquire(wants(this.ann, this.lock, Duration.ZERO)));
 		held(locks().acquire(wants(this.ben, this.other, Duration.ZERO)));
 		AcquireRequest second = wants(this.ann, this.other, BOUND);
@@ -45,7 +45,7 @@ public abstract class DeadlockContract extends LockContract {
 	}
 
 	@Test
-	void whoWouldCloseACycleIsRefusedIfItAsksSoAndLeavesNothingBehind() throws Exception {
+	void requestThatRefusesDeadlocksIsRefusedInACycleAndLeavesTheQueue() throws Exception {
 		held(locks().acquire(wants(this.ann, this.lock, Duration.ZERO)));
 		AcquireRequest held = wants(this.ben, this.other, Duration.ZERO);
 		held(locks().acquire(held));
@@ -62,7 +62,7 @@ public abstract class DeadlockContract extends LockContract {
 	}
 
 	@Test
-	void anOwnerWhoWaitsForItselfIsNotToldButRefusedIfItAsksSo() throws Exception {
+	void ownerWaitingForItselfIsRefusedOnRequestButNotReported() throws Exception {
 		held(locks().acquire(wants(this.ann, this.lock, Duration.ZERO)));
 		assertThat(get(locks().acquire(wants(this.ann, this.lock, BOUND).refusingDeadlocks())))
 			.isEqualTo(new AcquireResult.Deadlocked(new Deadlock(List.of(this.ann), List.of(this.lock),
@@ -72,7 +72,7 @@ public abstract class DeadlockContract extends LockContract {
 	}
 
 	@Test
-	void whoAsksToBeRefusedWaitsWhereThereIsNoCycle() throws Exception {
+	void requestThatRefusesDeadlocksWaitsIfThereIsNoCycle() throws Exception {
 		AcquireRequest first = wants(this.ann, this.lock, Duration.ZERO).refusingDeadlocks();
 		held(locks().acquire(first));
 		CompletableFuture<AcquireResult> waits = locks().acquire(wants(this.ben, this.lock, BOUND).refusingDeadlocks());

@@ -26,7 +26,7 @@ public abstract class EndingContract extends LockContract {
 	private final UUID waiter = UUID.randomUUID();
 
 	@Test
-	void theHolderIsToldTheReasonAndMayGiveBackBefore() throws Exception {
+	void revokedHolderGetsTheReasonAndCanReleaseBeforeExpiry() throws Exception {
 		held(locks().acquire(exclusive(this.holder, Duration.ZERO)));
 		CompletableFuture<AcquireResult> next = locks().acquire(exclusive(this.waiter, BOUND));
 		awaitQueue(2);
@@ -53,7 +53,7 @@ public abstract class EndingContract extends LockContract {
 	}
 
 	@Test
-	void whoWaitsInARevokedPlaceIsTold() throws Exception {
+	void revokedWaiterGetsTheReason() throws Exception {
 		held(locks().acquire(exclusive(this.holder, Duration.ZERO)));
 		CompletableFuture<AcquireResult> next = locks().acquire(exclusive(this.waiter, Duration.ofSeconds(9), BOUND));
 		awaitQueue(2);
@@ -73,7 +73,7 @@ public abstract class EndingContract extends LockContract {
 	}
 
 	@Test
-	void aWaiterThatIsForcedOutIsTold() throws Exception {
+	void forcedReleaseOfAWaiterAnswersItsCallWithGone() throws Exception {
 		held(locks().acquire(exclusive(this.holder, Duration.ZERO)));
 		CompletableFuture<AcquireResult> next = locks().acquire(exclusive(this.waiter, BOUND));
 		awaitQueue(2);
@@ -83,7 +83,7 @@ public abstract class EndingContract extends LockContract {
 	}
 
 	@Test
-	void whatIsNotThereCannotBeEnded() throws Exception {
+	void revokingOrForcingAnUnknownLeaseReturnsGone() throws Exception {
 		assertThat(get(locks().revoke(this.lock, this.holder, REASON))).isEqualTo(EndResult.GONE);
 		assertThat(get(locks().force(this.lock, this.holder, REASON))).isEqualTo(EndResult.GONE);
 	}

@@ -52,7 +52,7 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
-	void whoDoesNotWaitIsToldTheHoldersAndLeavesNothingBehind() throws Exception {
+	void acquireWithoutWaitIsRefusedWithTheHoldersAndLeavesTheQueue() throws Exception {
 		UUID holder = UUID.randomUUID();
 		held(locks().acquire(exclusive(holder, Duration.ZERO)));
 		AcquireResult refused = get(locks().acquire(exclusive(UUID.randomUUID(), Duration.ZERO)));
@@ -67,7 +67,7 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
-	void aPlaceIsKeptWhenTheWaitHasPassedAndTheSameCallGoesOnInIt() throws Exception {
+	void timedOutWaiterKeepsItsPlaceForARepeatedAcquire() throws Exception {
 		UUID first = UUID.randomUUID();
 		UUID second = UUID.randomUUID();
 		held(locks().acquire(exclusive(first, Duration.ZERO)));
@@ -87,7 +87,7 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
-	void theSameCallAgainIsTheSameLease() throws Exception {
+	void repeatedAcquireReturnsTheSameLease() throws Exception {
 		UUID id = UUID.randomUUID();
 		Lease lease = held(locks().acquire(exclusive(id, Duration.ZERO)));
 		Lease again = held(locks().acquire(exclusive(id, Duration.ZERO)));
@@ -150,7 +150,7 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
-	void aRenewalOfNothingIsGone() throws Exception {
+	void renewalOfAnUnknownOrReleasedLeaseReturnsGone() throws Exception {
 		UUID id = UUID.randomUUID();
 		assertThat(get(locks().renew(this.lock, id, null))).isInstanceOf(RenewResult.Gone.class);
 		held(locks().acquire(exclusive(id, Duration.ZERO)));
@@ -220,7 +220,7 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
-	void aWaiterIsKeptBeyondItsTtlAndWhoIsGoneIsNot() throws Exception {
+	void waiterWithAnOpenCallOutlivesItsTtlAndAnAbandonedWaiterExpires() throws Exception {
 		UUID first = UUID.randomUUID();
 		held(locks().acquire(exclusive(first, Duration.ZERO)));
 		UUID gone = UUID.randomUUID();

@@ -40,7 +40,7 @@ public abstract class LimitsContract extends LockContract {
 	}
 
 	@Test
-	void whatIsOutsideOfTheLimitsIsRefusedWithItsField() throws Exception {
+	void valueOutsideTheLimitsIsRefusedWithItsField() throws Exception {
 		assertRefused("ttl", exclusive(UUID.randomUUID(), Duration.ofMillis(999), Duration.ZERO));
 		assertRefused("ttl", exclusive(UUID.randomUUID(), Duration.ofHours(25), Duration.ZERO));
 		assertRefused("wait", exclusive(UUID.randomUUID(), Duration.ofMinutes(6)));

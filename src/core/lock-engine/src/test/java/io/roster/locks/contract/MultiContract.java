@@ -39,7 +39,7 @@ public abstract class MultiContract extends LockContract {
 	private final UUID id = UUID.randomUUID();
 
 	@Test
-	void whatIsFreeIsHeldAtOnceWithOneToken() throws Exception {
+	void freeLocksAreGrantedAtOnceWithOneToken() throws Exception {
 		Lease lease = standing(locks().acquire(both(this.id, Duration.ZERO)), LeaseState.HELD);
 		assertThat(lease.lease()).isEqualTo(this.id.toString());
 		assertThat(lease.owner()).isEqualTo("alice");
@@ -58,7 +58,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void whereOneIsNotFreeNothingIsLeftBehind() throws Exception {
+	void multiLockWithOneBusyLockIsRefusedAndLeavesAllQueues() throws Exception {
 		UUID holder = UUID.randomUUID();
 		held(locks().acquire(exclusive(holder, Duration.ZERO)));
 		AcquireResult refused = get(locks().acquire(both(this.id, Duration.ZERO)));
@@ -72,7 +72,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void itWaitsForAllAndIsBehindWhoWasThereAndInFrontOfWhoCameLater() throws Exception {
+	void multiLockWaitsForAllLocksInOrderOfArrival() throws Exception {
 		UUID first = UUID.randomUUID();
 		UUID second = UUID.randomUUID();
 		held(locks().acquire(exclusive(first, Duration.ZERO)));
@@ -96,7 +96,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void theSameCallAgainIsTheSameLeaseInAnyOrder() throws Exception {
+	void repeatedAcquireWithReorderedNamesReturnsTheSameLease() throws Exception {
 		Lease lease = standing(locks().acquire(both(this.id, Duration.ZERO)), LeaseState.HELD);
 		Lease again = standing(locks().acquire(request(this.id, TTL, BOUND, this.other, this.lock)), LeaseState.HELD);
 		assertThat(again.fencingToken()).isEqualTo(lease.fencingToken());
@@ -131,7 +131,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void itIsRenewedFoundAndGivenBackByItsIdAlone() throws Exception {
+	void multiLockIsRenewedFoundAndReleasedByItsLeaseId() throws Exception {
 		Lease lease = standing(locks().acquire(both(this.id, Duration.ZERO)), LeaseState.HELD);
 		for (String token : new @Nullable String[] { lease.fencingToken(), null }) {
 			Lease renewed = standing(locks().renew(claim(this.id), token), LeaseState.HELD);
@@ -149,7 +149,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void whoGivesUpItsPlacesIsToldSoAndLetsOthersPass() throws Exception {
+	void releaseOfAWaitingMultiLockEndsItsCallAndUnblocksLaterWaiters() throws Exception {
 		UUID first = UUID.randomUUID();
 		held(locks().acquire(exclusive(first, Duration.ZERO)));
 		CompletableFuture<AcquireResult> both = locks().acquire(both(this.id, BOUND));
@@ -162,7 +162,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void oneThatNobodyRenewsExpiresAsAWhole() throws Exception {
+	void unrenewedMultiLockExpiresInAllQueues() throws Exception {
 		standing(locks().acquire(request(this.id, Duration.ofSeconds(1), Duration.ZERO, this.lock, this.other)),
 				LeaseState.HELD);
 		CompletableFuture<AcquireResult> one = locks().acquire(exclusive(UUID.randomUUID(), BOUND));
@@ -174,7 +174,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void itTakesAPermitOfASemaphoreAndWritesWhereOthersRead() throws Exception {
+	void multiLockTakesOnePermitOfASemaphoreAndTheWriteSideOfAReadWriteLock() throws Exception {
 		get(locks().declare(this.lock, LockKind.SEMAPHORE, 2));
 		get(locks().declare(this.other, LockKind.READ_WRITE));
 		held(locks().acquire(exclusive(UUID.randomUUID(), Duration.ZERO)));
@@ -192,7 +192,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void thoseThatCrossNeverWaitForEachOtherInACircle() throws Exception {
+	void multiLocksWithOppositeNameOrderDoNotDeadlock() throws Exception {
 		int[] counters = new int[2];
 		List<CompletableFuture<Void>> clients = new ArrayList<>();
 		for (int i = 0; i < 6; i++) {
@@ -227,7 +227,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void anOperatorEndsItAsAWhole() throws Exception {
+	void operatorEndsTheWholeMultiLockThroughOneOfItsLocks() throws Exception {
 		standing(locks().acquire(both(this.id, Duration.ZERO)), LeaseState.HELD);
 		assertThat(get(locks().force(this.lock, this.id, "hangs"))).isEqualTo(EndResult.DONE);
 		awaitPlaces(this.other, 0);
@@ -240,7 +240,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void itIsNoLeaseOfOneOfItsLocksAndTheOtherWayRound() throws Exception {
+	void leaseIdsOfSingleLocksAndMultiLocksAreNotInterchangeable() throws Exception {
 		standing(locks().acquire(both(this.id, Duration.ZERO)), LeaseState.HELD);
 		assertThat(refusal(() -> locks().renew(this.lock, this.id, null)).field()).isEqualTo("lease");
 		assertThat(refusal(() -> locks().release(this.lock, this.id)).field()).isEqualTo("lease");
@@ -257,7 +257,7 @@ public abstract class MultiContract extends LockContract {
 	}
 
 	@Test
-	void namesThatCannotBeAreRefused() throws Exception {
+	void multiLockWithInvalidNamesOrTtlIsRefused() throws Exception {
 		List<String[]> wrong = List.of(new String[0], new String[] { this.lock, this.lock },
 				new String[] { "..", this.lock }, new String[] { "a/" + this.lock, "a%2F" + this.lock },
 				IntStream.range(0, AcquireRequest.MAX_LOCKS + 1)

@@ -28,7 +28,7 @@ public abstract class MutexContract {
 	protected abstract Mutexes mutexes();
 
 	@Test
-	void aFreeLockIsHadAtOnce() throws Exception {
+	void freeLockIsGrantedAtOnce() throws Exception {
 		Turn turn = Objects.requireNonNull(mutexes().tryNow(this.lock));
 		awaitPlaces(1);
 		turn.end();
@@ -63,7 +63,7 @@ public abstract class MutexContract {
 	}
 
 	@Test
-	void whoDoesNotWaitLeavesNothingBehind() throws Exception {
+	void refusedAcquireWithoutWaitLeavesTheQueue() throws Exception {
 		Turn first = begun(mutexes().queue(this.lock));
 		assertThat(mutexes().tryNow(this.lock)).isNull();
 		awaitPlaces(1);
@@ -72,7 +72,7 @@ public abstract class MutexContract {
 	}
 
 	@Test
-	void whoGivesUpItsPlaceIsPassedOver() throws Exception {
+	void waiterThatLeavesTheQueueIsSkipped() throws Exception {
 		Turn first = begun(mutexes().queue(this.lock));
 		Turn second = mutexes().queue(this.lock);
 		awaitPlaces(2);
@@ -86,7 +86,7 @@ public abstract class MutexContract {
 	}
 
 	@Test
-	void onlyOneHasItAtATime() throws Exception {
+	void contendingClientsLoseNoUpdate() throws Exception {
 		int[] counter = { 0 };
 		int turns = 15;
 		List<CompletableFuture<Void>> clients = new ArrayList<>();

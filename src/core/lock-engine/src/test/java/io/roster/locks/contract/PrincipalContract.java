@@ -35,7 +35,7 @@ public abstract class PrincipalContract extends LockContract {
 	private final UUID id = UUID.randomUUID();
 
 	@Test
-	void itsPrincipalMayDoAllWithALease() throws Exception {
+	void principalCanAcquireRenewFindAndReleaseItsLease() throws Exception {
 		Lease lease = held(locks().acquire(mine(Duration.ZERO)));
 		assertThat(held(locks().acquire(mine(Duration.ZERO))).fencingToken()).isEqualTo(lease.fencingToken());
 		assertThat(renewed(locks().renew(by(OWNER), lease.fencingToken())).state()).isEqualTo(LeaseState.HELD);
@@ -82,7 +82,7 @@ public abstract class PrincipalContract extends LockContract {
 	}
 
 	@Test
-	void whoWaitsInAPlaceKeepsItWhenAStrangerAsksForItToo() throws Exception {
+	void waiterKeepsItsPlaceWhenAnotherPrincipalUsesItsLeaseId() throws Exception {
 		held(locks().acquire(exclusive(UUID.randomUUID(), Duration.ZERO).by(OWNER)));
 		CompletableFuture<AcquireResult> mine = locks().acquire(mine(Duration.ofSeconds(2)));
 		awaitQueue(2);
@@ -103,7 +103,7 @@ public abstract class PrincipalContract extends LockContract {
 	}
 
 	@Test
-	void theModeOfAStrangersLeaseIsNotTold() throws Exception {
+	void modeOfALeaseIsHiddenFromOtherPrincipals() throws Exception {
 		held(locks().acquire(mine(Duration.ZERO)));
 		AcquireRequest shared = new AcquireRequest(this.lock, this.id, "alice", Mode.SHARED, TTL, Duration.ZERO,
 				exclusive(this.id, Duration.ZERO).metadata(), STRANGER);
@@ -111,7 +111,7 @@ public abstract class PrincipalContract extends LockContract {
 	}
 
 	@Test
-	void aLeaseThatIsGoneIsNobodys() throws Exception {
+	void releasedLeaseIsGoneForOtherPrincipals() throws Exception {
 		held(locks().acquire(mine(Duration.ZERO)));
 		get(locks().release(by(OWNER)));
 		// A replica that lags may still know it as somebody's.

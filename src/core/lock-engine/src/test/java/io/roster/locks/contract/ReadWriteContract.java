@@ -26,7 +26,7 @@ public abstract class ReadWriteContract extends LockContract {
 	private final UUID writer = UUID.randomUUID();
 
 	@Test
-	void readersHoldItTogetherWithUniqueTokens() throws Exception {
+	void readersShareTheLockWithUniqueTokens() throws Exception {
 		Lease one = held(locks().acquire(shared(this.reader, Duration.ZERO)));
 		Lease two = held(locks().acquire(shared(this.secondReader, Duration.ZERO)));
 		assertThat(one.mode()).isEqualTo(Mode.SHARED);
@@ -111,7 +111,7 @@ public abstract class ReadWriteContract extends LockContract {
 	}
 
 	@Test
-	void anEmptyUndeclaredLockIsWhatItsNextUseMakesIt() throws Exception {
+	void emptyUndeclaredLockTakesItsKindFromTheNextAcquire() throws Exception {
 		held(locks().acquire(exclusive(this.writer, Duration.ZERO)));
 		get(locks().release(this.lock, this.writer));
 		awaitQueue(0);

@@ -37,7 +37,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void asManyHoldItAsItHasPermitsWithUniqueTokens() throws Exception {
+	void semaphoreGrantsEachPermitWithAUniqueToken() throws Exception {
 		Set<String> tokens = new HashSet<>();
 		for (int i = 0; i < PERMITS; i++) {
 			tokens.add(held(locks().acquire(exclusive(id(), Duration.ZERO))).fencingToken());
@@ -99,7 +99,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void itIsTakenInEitherModeAndTheLeaseKeepsIt() throws Exception {
+	void semaphoreAcceptsBothModesAndEachLeaseKeepsItsMode() throws Exception {
 		UUID sharing = id();
 		assertThat(held(locks().acquire(shared(sharing, Duration.ZERO))).mode()).isEqualTo(Mode.SHARED);
 		assertThat(held(locks().acquire(exclusive(id(), Duration.ZERO))).mode()).isEqualTo(Mode.EXCLUSIVE);
@@ -146,7 +146,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void fewerPermitsAndOtherKindsAreForTheTimeWhenNobodyUsesIt() throws Exception {
+	void semaphoreInUseRefusesFewerPermitsAndOtherKinds() throws Exception {
 		UUID holder = id();
 		held(locks().acquire(exclusive(holder, Duration.ZERO)));
 		DeclareResult inUse = new DeclareResult.InUse(LockKind.SEMAPHORE, PERMITS);
@@ -160,7 +160,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void aMutexInUseDoesNotBecomeOne() throws Exception {
+	void mutexInUseCannotBeDeclaredASemaphore() throws Exception {
 		String mutex = "lock-" + UUID.randomUUID();
 		get(locks().declare(mutex, LockKind.MUTEX));
 		UUID holder = id();
@@ -170,7 +170,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void aHolderThatIsGoneLetsTheNextIn() throws Exception {
+	void expiredHolderFreesItsPermit() throws Exception {
 		held(locks().acquire(exclusive(id(), Duration.ofSeconds(1), Duration.ZERO)));
 		for (int i = 1; i < PERMITS; i++) {
 			held(locks().acquire(exclusive(id(), Duration.ZERO)));
@@ -179,7 +179,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void neverMoreHoldItThanItHasPermits() throws Exception {
+	void holdersNeverExceedThePermits() throws Exception {
 		AtomicInteger holders = new AtomicInteger();
 		AtomicInteger most = new AtomicInteger();
 		int turns = 8;
@@ -212,7 +212,7 @@ public abstract class SemaphoreContract extends LockContract {
 	}
 
 	@Test
-	void permitsThatCannotBeAreRefused() throws Exception {
+	void invalidPermitsAreRefused() throws Exception {
 		assertThat(refusal(() -> locks().declare(this.lock, LockKind.SEMAPHORE, 0)).field()).isEqualTo("permits");
 		assertThat(refusal(() -> locks().declare(this.lock, LockKind.SEMAPHORE, 10_001)).field()).isEqualTo("permits");
 		assertThat(refusal(() -> locks().declare(this.lock, LockKind.MUTEX, 2)).field()).isEqualTo("permits");

@@ -21,7 +21,7 @@ class DeadlockSearchTests {
 
 	/** An ACL hides the node for as long as its client holds the lock. */
 	@Test
-	void aNodeThatThisReplicaMayNotReadIsNotReadAtEachLook() {
+	void scanSkipsUnreadableNodes() {
 		QueueNode hidden = node(0, QueueNode.UNKNOWN_CZXID);
 		QueueNode waiter = node(1, 7);
 		LockQueue queue = LockQueue.empty("a", 1, 0).withConfig(1, LockConfig.NONE, 0).with(hidden, 0).with(waiter, 0);

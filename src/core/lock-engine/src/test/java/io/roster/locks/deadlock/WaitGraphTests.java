@@ -25,19 +25,19 @@ class WaitGraphTests {
 	}
 
 	@Test
-	void whoWaitsForSomebodyWhoGoesOnIsInNone() {
+	void waitingForAnUnblockedOwnerIsNoDeadlock() {
 		assertThat(deadlocks(mutex("one", "a", "b", "c"), mutex("two", "b", "c"))).isEmpty();
 	}
 
 	@Test
-	void whoStandsInBetweenOrBehindIsNotTold() {
+	void waitersOutsideTheCycleAreNotReported() {
 		assertThat(deadlocks(mutex("one", "a", "between", "b", "behind"), mutex("two", "b", "a"))).singleElement()
 			.extracting(Deadlock::owners)
 			.isEqualTo(List.of("a", "b"));
 	}
 
 	@Test
-	void whoWaitsForItselfAloneIsNotTold() {
+	void ownerWaitingOnlyForItselfIsNotReported() {
 		assertThat(deadlocks(mutex("one", "a", "a", "b"), mutex("two", "b"))).isEmpty();
 	}
 
@@ -52,7 +52,7 @@ class WaitGraphTests {
 	}
 
 	@Test
-	void whoHoldsAllPermitsAndWaitsElsewhereIsStillOne() {
+	void ownerHoldingAllPermitsAndWaitingElsewhereCanDeadlock() {
 		List<WaitLine> lines = List.of(line("one", 2, writer("a"), writer("a"), writer("b")), mutex("two", "b", "a"));
 		assertThat(new WaitGraph(lines.stream().map(WaitLine::anonymizeRepeatedOwners).toList()).deadlocks())
 			.singleElement()
@@ -61,7 +61,7 @@ class WaitGraphTests {
 	}
 
 	@Test
-	void twoDeadlocksAreTold() {
+	void independentDeadlocksAreReportedSeparately() {
 		assertThat(deadlocks(mutex("one", "a", "b"), mutex("two", "b", "a"), mutex("three", "c", "d"),
 				mutex("four", "d", "e"), mutex("five", "e", "c")))
 			.extracting(Deadlock::owners)
@@ -89,13 +89,13 @@ class WaitGraphTests {
 	}
 
 	@Test
-	void oneHolderOfASemaphoreWhoGoesOnIsEnough() {
+	void semaphoreWithOneUnblockedHolderIsNoDeadlock() {
 		WaitLine semaphore = line("three", 2, writer("b"), writer("free"), writer("a"));
 		assertThat(deadlocks(mutex("one", "a", "b"), semaphore)).isEmpty();
 	}
 
 	@Test
-	void whoWaitsForASemaphoreOfWhichAllWaitIsInADeadlock() {
+	void semaphoreWhoseHoldersAllWaitForItsWaiterIsADeadlock() {
 		WaitLine semaphore = line("three", 2, writer("b"), writer("c"), writer("a"));
 		assertThat(deadlocks(mutex("one", "a", "b", "c"), semaphore)).singleElement()
 			.extracting(Deadlock::owners)
@@ -103,28 +103,28 @@ class WaitGraphTests {
 	}
 
 	@Test
-	void twoWhoHoldAPermitAndWantAnotherAreADeadlock() {
+	void twoHoldersThatEachWaitForASecondPermitAreADeadlock() {
 		assertThat(deadlocks(line("one", 2, writer("a"), writer("b"), writer("a"), writer("b")))).singleElement()
 			.extracting(Deadlock::owners)
 			.isEqualTo(List.of("a", "b"));
 	}
 
 	@Test
-	void severalLocksAtOnceAreWaitedForAllOfThem() {
+	void multiLockOwnerWaitsForAllOfItsLocks() {
 		// a stands first for one, and waits for two: who waits for one waits for a.
 		assertThat(deadlocks(mutex("one", "a", "b"), mutex("two", "b", "a"))).hasSize(1);
 		assertThat(deadlocks(mutex("one", "a", "b"), mutex("two", "c", "a", "b"), mutex("three", "b"))).isEmpty();
 	}
 
 	@Test
-	void ownersOfTwoPrincipalsAreTwo() {
+	void ownersWithTheSameNameAndDifferentPrincipalsAreDistinct() {
 		WaitLine one = new WaitLine("one", 1, List.of(spot("a", "p"), spot("b", "p")));
 		WaitLine two = new WaitLine("two", 1, List.of(spot("b", "p"), spot("a", "q")));
 		assertThat(deadlocks(one, two)).isEmpty();
 	}
 
 	@Test
-	void whoIsNotKnownWaitsInOnePlaceAndIsNotTold() {
+	void anonymousEntriesCountAsSeparateOwnersAndAreNotReported() {
 		QueueEntry stranger = new QueueEntry(null, false);
 		assertThat(deadlocks(new WaitLine("one", 1, List.of(stranger, writer("a"))),
 				new WaitLine("two", 1, List.of(writer("a"), stranger))))
@@ -153,7 +153,7 @@ class WaitGraphTests {
 	}
 
 	@Test
-	void tenThousandWaitersAreNoMatter() {
+	void deadlocksAreFoundAmongTenThousandWaiters() {
 		String[] names = IntStream.range(0, 10_000).mapToObj((i) -> "owner-" + i).toArray(String[]::new);
 		assertThat(deadlocks(mutex("one", names), mutex("two", "owner-9999", "owner-0"))).singleElement()
 			.extracting(Deadlock::owners)

@@ -30,7 +30,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	/** It would fail for ever, and nothing else would happen at this replica. */
 	@Test
-	void aRequestThatFailsAgainDoesNotStay() {
+	void failedRequestIsKeptForCleanupOnlyOnce() {
 		PendingRequest.Acquire request = add(
 				new PendingRequest.Acquire(AcquireRequest.exclusive("a", this.id, null, TTL, Duration.ZERO)));
 		request.ownVersion = 0;
@@ -58,7 +58,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void aRefusedRequestTakesNoNodeFromALaterOne() {
+	void refusedRequestKeepsTheNodeThatALaterRequestUses() {
 		node(new UUID(0, 8), List.of("a"), LeaseData.of(request(Duration.ZERO, "a")));
 		PendingRequest.Acquire refused = refuse();
 		acquire(Duration.ofSeconds(1), "a");
@@ -78,7 +78,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	/** Nobody but the client knows which of its calls was the last. */
 	@Test
-	void aRequestThatDoesNotWantToWaitStillWaitsInTheNodeOfAnother() {
+	void acquireWithoutWaitIsReportedAsWaitingIfItsLeaseIsAlreadyQueued() {
 		waiting();
 		PendingRequest.Acquire impatient = acquire(Duration.ZERO, "a");
 		written(ask(Step.Renew.class));
@@ -148,7 +148,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 
 	/** An older call of the client arrives at another replica, and creates it. */
 	@Test
-	void aRequestWhoseNodeSomebodyHasRemovedTakesNoLaterOne() {
+	void requestWhoseNodeWasDeletedDoesNotAdoptALaterNode() {
 		PendingRequest.Acquire acquire = waiting();
 		StoreEvent.Znode own = znode(last());
 		node(this.id, "a", data("a"));
@@ -178,7 +178,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void aDeclaredKindRefusesAModeAfterALook() {
+	void declaredMutexRefusesSharedModeAfterASync() {
 		declare("a", new LockConfig(LockKind.MUTEX, 1));
 		PendingRequest.Acquire shared = add(new PendingRequest.Acquire(
 				new AcquireRequest("a", this.id, null, Mode.SHARED, TTL, Duration.ZERO, Map.of(), null)));
@@ -187,7 +187,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void aCreateIsForARequestAndItsLikeInAllLocks() {
+	void oneCreateServesAllRequestsForTheSameLocks() {
 		PendingRequest.Acquire first = acquire(Duration.ZERO, "b", "a");
 		PendingRequest.Acquire same = acquire(Duration.ZERO, "a", "b");
 		acquire(Duration.ZERO, "a");
@@ -205,7 +205,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void aNodeOfAKindThatTheLockIsNoLongerMovesToTheEnd() {
+	void nodeIsRecreatedWhenTheKindOfItsLockChanges() {
 		PendingRequest.Acquire acquire = acquire(Duration.ofSeconds(1), "a");
 		created(ask(Step.Create.class));
 		declare("a", new LockConfig(LockKind.READ_WRITE, 1));
@@ -246,7 +246,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void theTtlCountsFromTheLastOfItsRequestsAlsoWhereTheClockRunsOver() {
+	void ttlCountsFromTheLatestRequestWhenTheClockOverflows() {
 		this.now = Long.MAX_VALUE;
 		acquire(Duration.ZERO, "a");
 		this.now += SECOND;
@@ -301,7 +301,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void whoeverDoesNotWaitIsToldTheHoldersWhoAreReadOnce() {
+	void acquireWithoutWaitReadsTheHoldersOnceBeforeItIsRefused() {
 		node(new UUID(0, 8), "a", null);
 		acquire(Duration.ZERO, "a");
 		created(ask(Step.Create.class));
@@ -312,7 +312,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void whoeverDoesNotWaitGetsTheLockWhenTheNodeOfARefusedRequestIsDeleted() {
+	void acquireWithoutWaitIsGrantedWhenTheNodeOfARefusedRequestIsDeleted() {
 		TrackedLease refused = refused("lock-");
 		acquire(Duration.ZERO, "a");
 		created(ask(Step.Create.class));
@@ -337,7 +337,7 @@ class AcquireRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void whoeverDoesNotWaitIsRefusedIfTheDeletesTakeLongerThanASecond() {
+	void acquireWithoutWaitIsRefusedIfPendingDeletesTakeASecond() {
 		refused("lock-");
 		acquire(Duration.ZERO, "a");
 		created(ask(Step.Create.class));

@@ -32,7 +32,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
 	@Test
-	void theTtlStandsStillWhileTheConnectionIsLostAndDoesNotStartAnew() {
+	void ttlPausesDuringAConnectionLossAndDoesNotRestart() {
 		held(List.of("a"));
 		long end = this.now + TTL.toNanos();
 		for (int i = 0; i < 3; i++) {
@@ -111,7 +111,7 @@ class ExpiryRulesTests extends AbstractOneLeaseTests {
 
 	/** Each node has an ACL of its own. */
 	@Test
-	void aLeaseThatCanBeReadSaysNothingOfAnotherOneInItsLock() {
+	void unreadableLeaseIsLoggedOnceDespiteAReadableLeaseInTheSameLock() {
 		node(new UUID(0, 8), "a", null);
 		TrackedLease readable = lease(new UUID(0, 8));
 		node(this.id, "a", null);

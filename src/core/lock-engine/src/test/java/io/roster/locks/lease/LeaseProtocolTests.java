@@ -32,7 +32,7 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void oneRequestOfALeaseIsOnItsWayAtATimeAndNoneOutOfSync() {
+	void leaseHasOneStoreRequestInFlightAndSendsNoneWhileOutOfSync() {
 		acquire(Duration.ZERO, "a");
 		Step.StoreStep create = ask(Step.Create.class);
 		this.replyHandler.beforeSend(this.lease, create, this.resyncs);
@@ -59,14 +59,14 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void firstItIsReadWhoseANodeIs() {
+	void unreadNodeIsReadBeforeARenewal() {
 		node(this.id, "a", null);
 		renew(null, "a");
 		assertThat(ask(Step.Read.class).nodes()).hasSize(1);
 	}
 
 	@Test
-	void anOperatorReadsLooksAndEndsAllNodes() {
+	void forcedReleaseReadsSyncsAndEndsAllNodes() {
 		node(this.id, List.of("a", "b"), null);
 		PendingRequest.End end = add(new PendingRequest.End("b", "why", null, true));
 		read(ask(Step.Read.class));
@@ -108,14 +108,14 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void strangersLearnThatALeaseIsNotTheirsAndNothingElse() {
+	void releaseByAnotherPrincipalReturnsNotYours() {
 		node(this.id, List.of("a"), LeaseData.of(request(Duration.ZERO, "a").by("ann")));
 		PendingRequest.Release release = release("a");
 		assertThat(next()).isEqualTo(new Step.Answer<>(release, ReleaseResult.NOT_YOURS));
 	}
 
 	@Test
-	void aReleaseDeletesAnyVersionAndOneThatFindsNothingLooksFirst() {
+	void releaseDeletesAnyVersionAndSyncsBeforeReturningGone() {
 		held(List.of("a"));
 		PendingRequest.Release release = release("a");
 		Step.Delete delete = ask(Step.Delete.class);
@@ -129,21 +129,21 @@ class LeaseProtocolTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void whatALockWasDeclaredAsIsReadBeforeItMatters() {
+	void changedDeclarationIsReadBeforeAnAcquire() {
 		this.eventHandler.handle(new StoreEvent.Written(++this.zxid, new StoreEvent.Znode("a", null, 101), null));
 		acquire(Duration.ZERO, "a");
 		assertThat(ask(Step.Read.class).locks()).containsExactly("a");
 	}
 
 	@Test
-	void whoeverCreatesNothingIsToldOfAnAbsenceAfterALook() {
+	void renewalOfAnUnknownLeaseReturnsGoneAfterASync() {
 		PendingRequest.Renew renewal = renew(null, "a");
 		synced();
 		assertThat(next()).isEqualTo(new Step.Answer<>(renewal, new RenewResult.Gone()));
 	}
 
 	@Test
-	void aNodeOfSeveralThatIsMissingAfterALookIsTheEndOfTheLease() {
+	void multiLockWithAMissingNodeIsDeletedAfterASync() {
 		held(List.of("a", "b"));
 		this.eventHandler.handle(new StoreEvent.Deleted(++this.zxid, znode(last())));
 		renew(null);

@@ -62,7 +62,7 @@ class RenewalRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void aFindLooksAndReadsAndChangesNothing() {
+	void findSyncsAndReadsWithoutWriting() {
 		held(List.of("a"));
 		write(last());
 		add(new PendingRequest.Find(new Claim(this.id, null)));
@@ -73,7 +73,7 @@ class RenewalRulesTests extends AbstractOneLeaseTests {
 
 	/** Its call arrived long ago, and this replica has kept its place since. */
 	@Test
-	void aWaiterIsToldHowLongItsPlaceIsKept() {
+	void findReportsTheRemainingTtlOfAWaiter() {
 		node(new UUID(0, 8), "a", null);
 		acquire(Duration.ofMinutes(1), "a");
 		created(ask(Step.Create.class));
@@ -87,7 +87,7 @@ class RenewalRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void anOnlookerIsNotToldOfATtlThatWasWrittenBeforeTheEnsembleWasRestored() {
+	void findIgnoresATtlWrittenBeforeTheEnsembleWasRestored() {
 		acquire(Duration.ofSeconds(1), "a");
 		created(ask(Step.Create.class));
 		this.lease.remove(this.lease.acquires.get(0));
@@ -100,7 +100,7 @@ class RenewalRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void anOnlookerIsNotToldOfATtlThatWasWrittenToOtherNodesOfTheLease() {
+	void findIgnoresATtlWrittenToOtherNodesOfTheLease() {
 		acquire(Duration.ofSeconds(1), "a");
 		Step.Create create = ask(Step.Create.class);
 		node(this.id, "a", data("a"));
@@ -172,7 +172,7 @@ class RenewalRulesTests extends AbstractOneLeaseTests {
 	}
 
 	@Test
-	void aNodeThatNobodyKeepsIsReadSoonAndDeletedByItsVersionAfterItsTtl() {
+	void unrenewedNodeIsReadAndThenDeletedByVersionAfterItsTtl() {
 		held(List.of("a"));
 		write(last());
 		assertThat(next()).isEqualTo(new Step.Sleep(this.now + ExpiryRules.READ_DELAY_NANOS));

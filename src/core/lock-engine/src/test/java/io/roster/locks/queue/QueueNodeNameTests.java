@@ -37,7 +37,7 @@ class QueueNodeNameTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "lock-0000000001", "_c_0123456789abcdef0123456789abcdef-lock-0000000001",
 			"0123456789abcdef__lock__0000000001", "_c_" + ID + "-lease-0000000001", "x_c_" + ID + "-lock-0000000001" })
-	void othersHaveAPlaceAndNoLease(String text) {
+	void foreignNameHasASequenceNumberButNoLeaseId(String text) {
 		QueueNodeName name = parse(text);
 		assertThat(name.sequence()).isOne();
 		assertThat(name.lease()).isNull();
@@ -65,7 +65,7 @@ class QueueNodeNameTests {
 	}
 
 	@Test
-	void theOrderIsCurators() {
+	void namesAreSortedAsInCurator() {
 		String[] names = { "_c_ffffffff-e89b-42d3-a456-426614174000-lock-0000000003",
 				"_c_00000000-e89b-42d3-a456-426614174000-lock-0000000007", "lock-0000000005",
 				"_c_0123456789abcdef0123456789abcdef-lock-0000000004", "_c_" + ID + "-lock-0000000006" };

@@ -58,7 +58,7 @@ class AuditTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whatOperatorsDoIsReadAtEveryReplicaAndAfterARestart() throws Exception {
+	void operatorActionsAreListedAtEveryReplicaAndAfterARestart() throws Exception {
 		this.a.held(this.lock, this.lease);
 		this.a.held("other", UUID.randomUUID());
 		TestReplica.get(this.a.locks.revoke(this.lock, this.lease, "first"));
@@ -92,7 +92,7 @@ class AuditTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aRemovedWaiterIsToldFromAHolder() throws Exception {
+	void recordOfAForcedReleaseDistinguishesWaitersFromHolders() throws Exception {
 		this.a.held(this.lock, this.lease);
 		List<UUID> waiters = Stream.generate(UUID::randomUUID).limit(5).toList();
 		for (UUID waiter : waiters) {
@@ -186,7 +186,7 @@ class AuditTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void listenersAreToldEachStepOnceAndOneThatFailsDoesNotMatter() throws Exception {
+	void listenerReceivesEachEventOnceDespiteAFailingListener() throws Exception {
 		this.a.locks.addListener((event) -> {
 			throw new StackOverflowError("an error that this test makes");
 		});
@@ -220,7 +220,7 @@ class AuditTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void theEndOfALeaseIsToldBeforeTheNextGrant() throws Exception {
+	void endOfALeaseIsPublishedBeforeTheNextGrant() throws Exception {
 		List<String> told = new CopyOnWriteArrayList<>();
 		this.a.locks.addListener((event) -> describe(event).ifPresent(told::add));
 		UUID second = UUID.randomUUID();

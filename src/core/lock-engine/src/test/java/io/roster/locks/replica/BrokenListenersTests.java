@@ -36,7 +36,7 @@ class BrokenListenersTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void anErrorOfOneWhoWatchesIsNotInTheWayOfTheOthers() throws Exception {
+	void failingWatcherDoesNotAffectOtherWatchers() throws Exception {
 		List<QueueEvent> told = new CopyOnWriteArrayList<>();
 		this.a.locks.watch(this.lock, null, (event) -> {
 			throw new StackOverflowError("an error that this test makes");

@@ -37,7 +37,7 @@ class CuratorReadWriteTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void readersOfBothShareItAndWritersOfBothTakeTurns() throws Exception {
+	void curatorAndRestReadersShareTheLockAndWritersTakeTurns() throws Exception {
 		CuratorTurn curatorReads = new CuratorTurn(curators().readLock());
 		curatorReads.begun().get(30, TimeUnit.SECONDS);
 		Results.held(TestReplica.get(this.a.shared(this.lock, this.reader, Duration.ZERO)));

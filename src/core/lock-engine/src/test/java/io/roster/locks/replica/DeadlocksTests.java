@@ -57,7 +57,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void eachReplicaTellsOnceWhoWaitsForWhomAndWhenItIsOver() throws Exception {
+	void eachReplicaLogsADeadlockAndItsEndOnce() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		acquire(this.b, "ben", OTHER).join();
 		UUID waiter = UUID.randomUUID();
@@ -111,7 +111,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void ofTwoWhoCloseACycleTogetherOneIsRefused() throws Exception {
+	void oneOfTwoConcurrentRequestsThatCloseACycleIsRefused() throws Exception {
 		for (int round = 0; round < 8; round++) {
 			String one = "one-" + round;
 			String two = "two-" + round;
@@ -133,7 +133,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whoGoesOnWaitingIsRefusedInACycleThatAnotherHasClosed() throws Exception {
+	void repeatedAcquireIsRefusedInACycleThatAnotherOwnerHasClosed() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		acquire(this.b, "ben", OTHER).join();
 		AcquireRequest request = AcquireRequest
@@ -164,7 +164,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whoseNodeExpiresAndIsCreatedAgainIsRefusedInACycleThatAnotherHasClosed() throws Exception {
+	void waiterWithARecreatedNodeIsRefusedInACycleThatAnotherOwnerHasClosed() throws Exception {
 		TestReplica.get(this.b.locks.acquire(holding("ann", this.lock)));
 		TestReplica.get(this.b.locks.acquire(holding("ben", OTHER)));
 		CompletableFuture<AcquireResult> ann = this.a.locks.acquire(refusing("ann", OTHER));
@@ -194,7 +194,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void oneFreeHolderOfASemaphoreIsEnoughAtAReplicaThatHasNotUsedIt() throws Exception {
+	void semaphoreWithAnUnblockedHolderIsNoDeadlockAtAnotherReplica() throws Exception {
 		TestReplica.get(this.a.locks.declare(OTHER, LockKind.SEMAPHORE, 2));
 		acquire(this.a, "ben", OTHER).join();
 		acquire(this.a, "free", OTHER).join();
@@ -223,7 +223,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void ofPlacesThatAreReadTogetherOneMayBeGone() throws Exception {
+	void batchedReadMarksMissingNodesAndReturnsTheOthers() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		String there = "/locks/" + this.lock + "/" + nodes().get(0);
 		List<StoreReply> replies = new CopyOnWriteArrayList<>();
@@ -245,7 +245,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void manyWhoWaitAreReadTogether() throws Exception {
+	void deadlockIsFoundBehindAHundredWaitersOfAnotherReplica() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		for (int i = 0; i < 100; i++) {
 			acquire(this.a, "waiter-" + i, this.lock);

@@ -36,7 +36,7 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void theyAreServedWhenTheConnectionIsBack() throws Exception {
+	void delayedRequestsAreServedAfterAReconnect() throws Exception {
 		CompletableFuture<RenewResult> renewed = this.a.locks.renew(this.lock, this.before, this.held.fencingToken());
 		CompletableFuture<AcquireResult> acquired = this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG);
 		this.a.link.accepting();
@@ -46,7 +46,7 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void theyAreRefusedIfThatTakesLongAndNothingIsDoneForThem() throws Exception {
+	void delayedRequestsAreRefusedWithoutEffectAfterTheMaximumDelay() throws Exception {
 		CompletableFuture<ReleaseResult> released = this.a.locks.release(this.lock, this.before);
 		CompletableFuture<AcquireResult> acquired = this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG);
 		assertThat(acquired).isNotDone();
@@ -58,7 +58,7 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void theyAreRefusedSoonerIfAnswersAreDueSooner() throws Exception {
+	void shortAnswerTimeoutLimitsTheDelay() throws Exception {
 		Duration due = DelayedRequests.MAX_DELAY.dividedBy(4);
 		try (TestReplica hasty = TestReplica.start(this.ensemble, TestReplica.options(due, LockLimits.defaults()))) {
 			hasty.time.stop();
@@ -71,18 +71,18 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aLookAtTheLockShowsTheLastKnownStateAtOnce() {
+	void viewReturnsTheLastKnownStateWithoutDelay() {
 		assertThat(this.a.locks.view(this.lock)).isCompletedWithValueMatching((view) -> view.holders().size() == 1);
 	}
 
 	@Test
-	void oneThatIsCancelledLeavesNothingBehind() throws Exception {
+	void cancelledDelayedRequestCreatesNoLease() throws Exception {
 		assertThat(this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG).cancel(false)).isTrue();
 		assertOnlyTheFirstLeaseIsThere();
 	}
 
 	@Test
-	void aReplicaThatStopsRefusesThem() {
+	void stoppingReplicaRefusesDelayedRequests() {
 		CompletableFuture<AcquireResult> acquired = this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG);
 		this.a.locks.close();
 		assertRefused(acquired);

@@ -60,7 +60,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aHolderIsToldOfAnEndThatItsReplicaHasNotSeen() throws Exception {
+	void holderIsNotifiedOfALeaseEndThatItsDisconnectedReplicaMissed() throws Exception {
 		UUID other = UUID.randomUUID();
 		this.a.held(this.lock, this.lease);
 		this.a.held("other", other);
@@ -87,7 +87,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void anyReplicaTakesAwayWhatAnotherOneHasLeft() throws Exception {
+	void replicaExpiresTheLeasesOfAStoppedReplica() throws Exception {
 		this.a.held(this.lock, this.lease);
 		this.b.awaitPlaces(this.lock, 1);
 		this.a.close();
@@ -111,7 +111,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aReplicaThatHasMissedARenewalTakesNothingAway() throws Exception {
+	void replicaThatMissedARenewalDoesNotExpireTheLease() throws Exception {
 		Lease held = this.a.held(this.lock, this.lease);
 		this.a.link.takeRequests();
 		this.a.link.holdAnswers();
@@ -151,7 +151,7 @@ class ExpiryTests extends AbstractReplicasTests {
 
 	/** From then on, TTLs stand still. */
 	@Test
-	void aReplicaThatLosesASilentConnectionKnowsWhenItHeardTheEnsembleLast() throws Exception {
+	void disconnectEventHasTheTimeSinceTheLastContact() throws Exception {
 		Duration silence = Duration.ofMillis(1_500);
 		BlockingQueue<StoreEvent> events = new LinkedBlockingQueue<>();
 		Mirror mirror = this.a.coordination.mirror("/locks", MirrorOptions.namesOnly());
@@ -168,7 +168,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void twoReplicasMayTakeAwayTheSameLease() throws Exception {
+	void concurrentExpiryAtTwoReplicasRemovesOnlyTheExpiredLease() throws Exception {
 		this.a.held(this.lock, this.lease);
 		CompletableFuture<AcquireResult> waiter = this.b.acquire(this.lock, UUID.randomUUID(), TestReplica.LONG);
 		this.a.awaitPlaces(this.lock, 2);
@@ -215,7 +215,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void foreignNodesAreNeverTakenAway() throws Exception {
+	void foreignNodesNeverExpire() throws Exception {
 		foreign("_c_" + UUID.randomUUID() + "-lock-", CreateMode.EPHEMERAL_SEQUENTIAL, "10.0.0.1");
 		foreign("_c_" + UUID.randomUUID() + "-lock-", CreateMode.PERSISTENT_SEQUENTIAL, "not a lease");
 		foreign("_c_" + UUID.randomUUID() + "-lock-", CreateMode.PERSISTENT_SEQUENTIAL, "{\"ttlMs\":0}");

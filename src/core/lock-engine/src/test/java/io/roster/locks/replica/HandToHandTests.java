@@ -47,7 +47,7 @@ class HandToHandTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void theNextHoldsWhileTheDeleteIsOnItsWay() throws Exception {
+	void nextWaiterIsGrantedWhileTheDeleteIsInFlight() throws Exception {
 		Lease before = this.a.held(this.lock, this.first);
 		CompletableFuture<AcquireResult> next = waiter(this.a, this.second, 2);
 		CompletableFuture<ReleaseResult> release = releaseAndHold(this.first);
@@ -105,7 +105,7 @@ class HandToHandTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void anotherReplicaPassesItsOwnReleaseOnToNobodyBehindThePlaceOfSomebodyElse() throws Exception {
+	void replicaDoesNotHandOverPastAnUncommittedReleaseOfAnotherReplica() throws Exception {
 		this.a.held(this.lock, this.first);
 		CompletableFuture<AcquireResult> next = waiter(this.a, this.second, 2);
 		CompletableFuture<AcquireResult> last = waiter(this.b, this.third, 3);
@@ -263,7 +263,7 @@ class HandToHandTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whatARefusalGivesUpIsNotPassedOnBeforeThatHasCommitted() throws Exception {
+	void nodeOfARefusedRequestBlocksWaitersUntilItsDeleteCommits() throws Exception {
 		this.b.held(this.lock, this.first);
 		this.a.awaitPlaces(this.lock, 1);
 		this.a.link.takeRequests();
@@ -364,7 +364,7 @@ class HandToHandTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void switchedOffTheNextWaitsForTheCommit() throws Exception {
+	void nextWaiterWaitsForTheCommitWhenHandoverIsDisabled() throws Exception {
 		LockOptions slow = new LockOptions("/locks", 0, Duration.ofSeconds(20), LockLimits.defaults(), false, true);
 		try (TestReplica off = TestReplica.start(this.ensemble, slow)) {
 			off.held(this.lock, this.first);

@@ -100,7 +100,7 @@ class HiddenNodesTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void anOnlookerIsNotToldThatAWaiterHoldsTheLock() throws Exception {
+	void findReportsALeaseBehindAHiddenNodeAsWaiting() throws Exception {
 		UUID waiter = UUID.randomUUID();
 		this.a.waiting(this.lock, waiter);
 		assertThat(TestReplica.get(this.b.locks.find(this.lock, waiter))).isInstanceOfSatisfying(FindResult.Found.class,
@@ -144,7 +144,7 @@ class HiddenNodesTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aReplicaThatStartsLaterGrantsItToNobodyEither() throws Exception {
+	void newReplicaDoesNotGrantALockThatAHiddenNodeHolds() throws Exception {
 		try (TestReplica late = TestReplica.start(this.ensemble)) {
 			CompletableFuture<AcquireResult> next = late.acquire(this.lock, UUID.randomUUID(), TestReplica.LONG);
 			late.awaitPlaces(this.lock, 2);

@@ -75,7 +75,7 @@ class InterleavingTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aLaggingReplicaDoesNotGrantWhatHasExpired() throws Exception {
+	void laggingReplicaDoesNotGrantAnExpiredLease() throws Exception {
 		this.a.held(this.lock, this.lease);
 		this.b.awaitPlaces(this.lock, 1);
 		this.b.link.holdAnswers();
@@ -225,7 +225,7 @@ class InterleavingTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aWaiterWhosePlaceIsRemovedIsToldAndDoesNotComeBack() throws Exception {
+	void waiterWhoseNodeIsDeletedGetsGoneAndIsNotQueuedAgain() throws Exception {
 		this.b.held(this.lock, this.lease);
 		CompletableFuture<AcquireResult> waiter = this.a.acquire(this.lock, this.other, TestReplica.LONG);
 		this.b.awaitPlaces(this.lock, 2);

@@ -37,7 +37,7 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void anExclusiveLeaseIsAWriterWhereTheQueueIsAReadWriteLocks() throws Exception {
+	void exclusiveLeaseJoinsAReadWriteQueueAsAWriter() throws Exception {
 		String reader = foreign("_c_" + UUID.randomUUID() + "-__READ__", CreateMode.EPHEMERAL_SEQUENTIAL, "10.0.0.1");
 		this.a.awaitPlaces(this.lock, 1);
 		CompletableFuture<AcquireResult> writer = this.a.acquire(this.lock, this.lease, TestReplica.LONG);
@@ -185,7 +185,7 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aReaderThatWasToldToWaitKeepsItsPlaceWhenTheLockBecomesAMutex() throws Exception {
+	void waitingReaderKeepsItsPlaceWhenTheLockBecomesAMutex() throws Exception {
 		misplaceAWriterBehindAReader();
 		UUID reader = UUID.randomUUID();
 		Results.waiting(TestReplica.get(this.b.shared(this.lock, reader, Duration.ofMillis(1))));
@@ -307,7 +307,7 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void morePermitsAreGivenAlsoWhereSomebodyComesMeanwhile() throws Exception {
+	void permitsAreRaisedDespiteAConcurrentAcquire() throws Exception {
 		TestReplica.get(this.a.locks.declare(this.lock, LockKind.SEMAPHORE, 1));
 		this.a.link.takeRequests();
 		this.a.link.hold(Link.MULTI);
@@ -320,7 +320,7 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void curatorsMutexStandsInASemaphoresQueueAndWaitsForItsHead() throws Exception {
+	void nodeOfACuratorMutexTakesOnePermitOfASemaphore() throws Exception {
 		TestReplica.get(this.b.locks.declare(this.lock, LockKind.SEMAPHORE, 2));
 		foreign("_c_" + UUID.randomUUID() + "-lock-", CreateMode.EPHEMERAL_SEQUENTIAL, "10.0.0.1");
 		this.a.awaitPlaces(this.lock, 1);

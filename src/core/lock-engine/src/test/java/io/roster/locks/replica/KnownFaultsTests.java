@@ -121,7 +121,7 @@ class KnownFaultsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aPutThatJoinsItsWaitingNodeKeepsItAtOnce() throws Exception {
+	void repeatedAcquireRenewsItsWaitingNodeAtOnce() throws Exception {
 		this.a.held(this.lock, this.first);
 		this.a.waiting(this.lock, this.second);
 		String node = nodesOf(this.second).get(0);

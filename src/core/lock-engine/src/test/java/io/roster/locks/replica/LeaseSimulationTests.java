@@ -32,7 +32,7 @@ class LeaseSimulationTests {
 	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 7_900;
 
 	@Test
-	void oneHoldsAtATimeWhoeverLagsOrDies() {
+	void mutualExclusionHoldsDespiteLagsAndCrashes() {
 		long grants = LongStream.range(FIRST, FIRST + HISTORIES).map((seed) -> run(seed, Fault.NONE)).sum();
 		assertThat(grants).isGreaterThan(HISTORIES);
 	}
@@ -52,7 +52,7 @@ class LeaseSimulationTests {
 	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
 	@Tag("slow")
-	void theSimulationFinds(Fault fault) {
+	void simulationDetectsAnInjectedFault(Fault fault) {
 		long first = (fault == Fault.HAND_OVER_AT_EXPIRY) ? FIRST_WITH_HAND_OVER_AT_EXPIRY : FIRST_WITH_A_FAULT;
 		boolean isFound = LongStream.range(first, first + WITH_A_FAULT)
 			.anyMatch((seed) -> breaksARule(seed, fault, null));

@@ -68,7 +68,7 @@ class LockQuotaTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aQueueHasAsManyNodesAsOneAnswerLists() throws Exception {
+	void queueIsLimitedToTheNodesThatFitIntoOneZooKeeperReply() throws Exception {
 		try (ZooKeeperLocks locks = MemoryLocks.over(new MemoryEnsemble())) {
 			AcquireResult last = null;
 			int readers = 0;

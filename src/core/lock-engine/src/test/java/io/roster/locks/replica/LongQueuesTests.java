@@ -41,7 +41,7 @@ class LongQueuesTests extends AbstractReplicasTests {
 	private static final int RENEWALS = 10;
 
 	@Test
-	void whoLooksAtAQueueDoesNotDelayItsLeases() throws Exception {
+	void viewsOfALongQueueDoNotDelayRenewals() throws Exception {
 		UUID lease = holdAll();
 		AtomicBoolean over = new AtomicBoolean();
 		ExecutorService lookers = Executors.newFixedThreadPool(LOOKERS);

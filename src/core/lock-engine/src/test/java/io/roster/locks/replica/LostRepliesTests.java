@@ -97,7 +97,7 @@ class LostRepliesTests {
 	}
 
 	@Test
-	void aHolderStaysOneIfItLeavesWhileItRepeatsItsCall() {
+	void holderKeepsItsLeaseWhenItsRepeatedAcquireIsCancelled() {
 		CompletableFuture<AcquireResult> first = acquire(Duration.ZERO);
 		this.connection.passAll();
 		Results.held(first.join());
@@ -110,7 +110,7 @@ class LostRepliesTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1 })
-	void anExpiryIsToldIfOnlyItsReplyIsLost(int answers) {
+	void expiryIsPublishedIfOnlyItsReplyIsLost(int answers) {
 		acquire(Duration.ZERO);
 		this.connection.passAll();
 		this.now += TTL.toNanos();
@@ -127,7 +127,7 @@ class LostRepliesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aReleaseIsToldOnceIfItsReplyIsLost(boolean isDone) {
+	void releaseIsPublishedOnceIfItsReplyIsLost(boolean isDone) {
 		acquire(Duration.ZERO);
 		this.connection.passAll();
 		CompletableFuture<ReleaseResult> released = this.replica.driver.submit(this.lease,
@@ -164,7 +164,7 @@ class LostRepliesTests {
 	}
 
 	@Test
-	void aPlaceThatCannotBeReadIsNotToldToBeGone() {
+	void forcedReleaseFailsAsUnavailableIfItsReadIsLost() {
 		CompletableFuture<EndResult> forced = force(foreignPlace("_c_" + this.lease + "-lock-"));
 		passUntil(() -> isSent("read"));
 		reconnect();

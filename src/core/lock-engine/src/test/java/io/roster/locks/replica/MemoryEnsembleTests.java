@@ -86,7 +86,7 @@ class MemoryEnsembleTests {
 	}
 
 	@Test
-	void whoeverIsToldTooMuchAtOnceGetsASnapshotInstead() throws Exception {
+	void watcherWithAFullBacklogGetsASnapshot() throws Exception {
 		List<QueueEvent> events = new CopyOnWriteArrayList<>();
 		CountDownLatch mayListen = new CountDownLatch(1);
 		try (ZooKeeperLocks locks = MemoryLocks.over(this.ensemble)) {

@@ -114,7 +114,7 @@ class MultiLocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aPlaceThatSomebodyTakesAwayIsTheEndOfTheLease() throws Exception {
+	void deletingOneNodeEndsTheWholeLease() throws Exception {
 		Lease held = held(this.a, this.lease);
 		this.raw.delete().forPath("/locks/" + this.lock + "/" + nodesOf(this.lease).get(0));
 		this.a.awaitPlaces(this.lock, 0);
@@ -123,7 +123,7 @@ class MultiLocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aPlaceWhoseAnchorSomebodyTookAwayEndsByItself() throws Exception {
+	void remainingNodeExpiresAfterTheFirstNodeIsDeleted() throws Exception {
 		held(this.b, this.lease);
 		this.a.awaitPlaces(this.lock, 1);
 		this.raw.delete().forPath("/locks/" + this.anchor + "/" + nodesOf(this.anchor, this.lease).get(0));
@@ -135,7 +135,7 @@ class MultiLocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aPlaceMayGoWhileItIsAskedWhetherItsAnchorStands() throws Exception {
+	void lockStaysUsableIfTheRemainingNodeIsDeletedDuringItsExpiry() throws Exception {
 		held(this.b, this.lease);
 		this.a.awaitPlaces(this.lock, 1);
 		this.raw.delete().forPath("/locks/" + this.anchor + "/" + nodesOf(this.anchor, this.lease).get(0));
@@ -151,7 +151,7 @@ class MultiLocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aLeaseMayGoWhileTheAnswerToItsExpiryIsLost() throws Exception {
+	void lockStaysUsableIfALeaseIsReleasedWhileItsExpiryIsLost() throws Exception {
 		held(this.b, this.lease);
 		this.a.awaitPlaces(this.lock, 1);
 		this.a.link.takeRequests();
@@ -185,7 +185,7 @@ class MultiLocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aWaiterOfTheWholeSurvivesTheEndOfTheSession() throws Exception {
+	void waitingMultiLockSurvivesTheEndOfTheSession() throws Exception {
 		this.b.held(this.lock, this.other);
 		CompletableFuture<AcquireResult> waiter = acquire(this.a, this.lease, TestReplica.LONG);
 		this.b.awaitPlaces(this.lock, 2);

@@ -84,7 +84,7 @@ class PartsTests {
 	}
 
 	@Test
-	void aRaisedFloorIsAboveWhatTheClockAndTheMemoryKnow() {
+	void raisedFloorExceedsTokensOfEarlierTimesAndOfTheKnownFloor() {
 		Instant now = Instant.parse("2026-01-01T01:00:00Z");
 		long manyElections = 60_000L << 32;
 		// As 0.1.0-preview.2 has written it a second ago, in an ensemble that is lost.
@@ -126,7 +126,7 @@ class PartsTests {
 	}
 
 	@Test
-	void onlyOfMetadataKeysAndValuesAreCountedTogether() {
+	void lengthErrorMentionsKeysAndValuesOnlyForMetadata() {
 		assertThatThrownBy(() -> LockLimits.defaults().checkReason("x".repeat(3000)))
 			.hasMessage("the reason has at most 2048 characters, this one has 3000");
 		AcquireRequest request = new AcquireRequest("a", new UUID(0, 7), null, Mode.EXCLUSIVE, Duration.ofSeconds(30),
@@ -156,7 +156,7 @@ class PartsTests {
 	}
 
 	@Test
-	void whatIsDueRunsInTheOrderOfItsTimeAndWhatIsCancelledDoesNot() {
+	void dueTimersRunInOrderAndCancelledTimersDoNotRun() {
 		SerialExecutor executor = new SerialExecutor(() -> {
 		});
 		executor.scheduleAt(30, () -> this.done.add("30"));
@@ -189,7 +189,7 @@ class PartsTests {
 	}
 
 	@Test
-	void aBodyThatIsBroughtFromWithinAnotherRunsAfterItAndAFailureIsIsolated() {
+	void nestedTaskRunsAfterTheOuterTaskAndAFailureIsIsolated() {
 		SerialExecutor executor = new SerialExecutor(() -> {
 		});
 		executor.execute(() -> {
@@ -220,7 +220,7 @@ class PartsTests {
 	@ValueSource(strings = { "", "{}", "null", "10.0.0.1", "{\"mode\":\"EXCLUSIVE\"}",
 			"{\"mode\":\"EXCLUSIVE\",\"ttlMs\":-1}", "{\"mode\":\"EXCLUSIVE\",\"ttlMs\":9223372036854775807}",
 			"{\"mode\":\"OTHER\",\"ttlMs\":1000}", "[]", "\u0000" })
-	void dataThatIsNoLeaseIsSomebodyElses(String data) {
+	void foreignDataIsNotParsedAsALease(String data) {
 		assertThat(parse(data)).isNull();
 	}
 

@@ -34,7 +34,7 @@ class PrincipalsTests extends AbstractReplicasTests {
 	private final UUID lease = UUID.randomUUID();
 
 	@Test
-	void theReplicaThatMadeALeaseKnowsWhoseItIsWithoutARead() throws Exception {
+	void creatingReplicaChecksThePrincipalWithoutARead() throws Exception {
 		warmUp();
 		Lease held = Results.held(TestReplica.get(acquire(this.a, OWNER)));
 		assertThat(TestReplica.get(acquire(this.a, STRANGER))).isEqualTo(new AcquireResult.NotYours());
@@ -46,7 +46,7 @@ class PrincipalsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void anotherReplicaReadsItOnceAsItAlwaysDid() throws Exception {
+	void otherReplicaReadsTheLeaseToCheckItsPrincipal() throws Exception {
 		warmUp();
 		Lease held = Results.held(TestReplica.get(acquire(this.b, OWNER)));
 		Awaitility.await().atMost(TestReplica.LONG).until(() -> this.a.locks.counts().held() == 1);
@@ -97,7 +97,7 @@ class PrincipalsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aReplicaThatDoesNotKnowWhoseAPlaceWasMakesItAnewWhenItIsGone() throws Exception {
+	void laggingReplicaCreatesANewLeaseIfTheUnreadNodeOfAnotherPrincipalIsGone() throws Exception {
 		UUID before = UUID.randomUUID();
 		this.b.held(this.lock, before);
 		this.b.release(this.lock, before);
@@ -115,7 +115,7 @@ class PrincipalsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aLeaseOfBeforeIsAnyonesAndStaysSo() throws Exception {
+	void leaseWithoutAPrincipalStaysUsableByAllPrincipals() throws Exception {
 		foreign("_c_" + this.lease + "-lock-", CreateMode.PERSISTENT_SEQUENTIAL,
 				"{\"owner\":\"alice\",\"mode\":\"EXCLUSIVE\",\"ttlMs\":30000,\"metadata\":{}}");
 		this.a.awaitPlaces(this.lock, 1);
@@ -154,7 +154,7 @@ class PrincipalsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whoAsksInNobodysNameHasNoWayToTheLeaseOfAPrincipal() throws Exception {
+	void anonymousCallerCannotRenewOrReleaseTheLeaseOfAPrincipal() throws Exception {
 		Lease held = Results.held(TestReplica.get(acquire(this.a, OWNER)));
 		for (TestReplica replica : List.of(this.a, this.b)) {
 			replica.awaitPlaces(this.lock, 1);

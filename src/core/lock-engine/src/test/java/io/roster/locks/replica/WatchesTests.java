@@ -34,7 +34,7 @@ class WatchesTests extends AbstractReplicasTests {
 	private final UUID second = UUID.randomUUID();
 
 	@Test
-	void eachReplicaTellsWhoComesHoldsAndGoes() throws Exception {
+	void eachReplicaReportsAddedGrantedAndRemovedLeases() throws Exception {
 		for (TestReplica replica : List.of(this.a, this.b)) {
 			UUID holder = UUID.randomUUID();
 			UUID waiter = UUID.randomUUID();
@@ -70,7 +70,7 @@ class WatchesTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void theSnapshotHasWhatIsThere() throws Exception {
+	void snapshotListsCurrentHoldersAndWaiters() throws Exception {
 		Lease held = this.a.held(this.lock, this.first);
 		this.a.waiting(this.lock, this.second);
 		this.b.awaitPlaces(this.lock, 2);
@@ -88,7 +88,7 @@ class WatchesTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whoHasTheStateIsToldOnlyWhatComes() throws Exception {
+	void watcherWithTheCurrentRevisionGetsOnlyLaterChanges() throws Exception {
 		List<QueueEvent> events = new CopyOnWriteArrayList<>();
 		String seen = "";
 		do {
@@ -108,7 +108,7 @@ class WatchesTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aRenewalIsNotToldAndAnotherOwnerIs() throws Exception {
+	void changedOwnerIsReportedButARenewalIsNot() throws Exception {
 		this.a.held(this.lock, this.first);
 		this.b.awaitPlaces(this.lock, 1);
 		List<QueueEvent> atA = new CopyOnWriteArrayList<>();
@@ -167,7 +167,7 @@ class WatchesTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whoComesWhileMuchHappensMissesNothing() throws Exception {
+	void watcherThatStartsDuringManyChangesMissesNoEvent() throws Exception {
 		List<Subscription> watches = new ArrayList<>();
 		List<Told> told = new ArrayList<>();
 		List<CompletableFuture<?>> done = new ArrayList<>();

@@ -60,7 +60,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whatIsCollectedGoesAsOneTransaction() throws Exception {
+	void queuedWritesAreSentAsOneTransaction() throws Exception {
 		UUID given = UUID.randomUUID();
 		Lease kept = this.a.held(this.lock, this.lease);
 		this.a.held("given", given);
@@ -79,7 +79,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void whatWasMadeInATransactionIsRenewedAndReleasedWithoutARead() throws Exception {
+	void leaseCreatedInABatchIsRenewedAndReleasedWithoutARead() throws Exception {
 		occupy();
 		together(this::acquireAll);
 		pass();
@@ -117,7 +117,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aTransactionThatIsRefusedIsTakenApart() throws Exception {
+	void writesOfARefusedTransactionAreResentIndividually() throws Exception {
 		Lease kept = this.a.held(this.lock, this.lease);
 		this.b.awaitPlaces(this.lock, 1);
 		occupy();
@@ -137,7 +137,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aReleaseOfWhatIsGoneDoesNotTakeTheOthersWithIt() throws Exception {
+	void releaseOfADeletedLeaseDoesNotFailTheRestOfItsBatch() throws Exception {
 		this.a.held(this.lock, this.lease);
 		this.b.awaitPlaces(this.lock, 1);
 		occupy();
@@ -161,7 +161,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aLockThatIsNotKnownDoesNotTakeTheOthersWithIt() throws Exception {
+	void createInAnUnknownLockDoesNotFailTheRestOfItsBatch() throws Exception {
 		occupy();
 		List<CompletableFuture<AcquireResult>> unknown = new ArrayList<>();
 		together(() -> {
@@ -205,7 +205,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aSlowEnsembleGetsTheNextBeforeItHasAnswered() throws Exception {
+	void nextBatchIsSentBeforeASlowEnsembleReplies() throws Exception {
 		this.a.link.takeRequests();
 		this.a.link.holdAnswers();
 		acquireFew();
@@ -217,7 +217,7 @@ class WriteBatcherTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	void aWriteGoesAlsoIfThoseWhoWereAnsweredDoNotWriteAgain() throws Exception {
+	void singleWriteAfterALargeBatchIsStillSent() throws Exception {
 		occupy();
 		together(this::acquireAll);
 		CompletableFuture<AcquireResult> next = this.acquired.get(0)

@@ -51,7 +51,7 @@ class WriteBatchTests {
 	}
 
 	@Test
-	void whatOftenFailsTakesNothingElseWithIt() {
+	void expiriesAreBatchedApartFromOtherWrites() {
 		NodeWrite expired = write(Op.delete("/locks/a/place", 0), 0, true);
 		NodeWrite create = create("a");
 		NodeWrite update = update("b", 10);
@@ -73,7 +73,7 @@ class WriteBatchTests {
 	}
 
 	@Test
-	void aSendingIsBoundedAndTheRestStaysInItsOrder() {
+	void batchIsBoundedAndRemainingWritesKeepTheirOrder() {
 		List<NodeWrite> writes = new ArrayList<>();
 		for (int i = 0; i < 2 * WriteBatch.MAX_TRANSACTIONS; i++) {
 			writes.add(create("a"));
