@@ -50,14 +50,14 @@ class AccessTests {
 	@ParameterizedTest
 	@CsvSource({ "force=true&reason=hangs, 403", "force=TRUE, 403", "force=, 403", "force=true&force=false, 403",
 			"force=false&force=true, 400", "force=false, 200", "reason=none, 400" })
-	void aForcedReleaseIsTheOperators(String query, int status) {
+	void forcedReleaseRequiresTheOperatorRole(String query, int status) {
 		String path = Replica.lease("forced", UUID.randomUUID()) + "?" + query;
 		assertThat(send(client, path, "DELETE", "").status()).isEqualTo(status);
 		assertThat(send(operator, path, "DELETE", "").status()).isNotIn(401, 403);
 	}
 
 	@Test
-	void aCallThatWaitsIsAnsweredToWhoeverMadeIt() {
+	void waitingCallOfAnAuthenticatedClientIsGranted() {
 		UUID first = UUID.randomUUID();
 		String body = "{\"wait\":\"60s\"}";
 		assertThat(send(client, Replica.lease("waits", first), "PUT", body).status()).isEqualTo(200);

@@ -63,7 +63,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void aReplicaWithAWrongPasswordSaysSoInEveryAnswer() {
+	void replicaWithAWrongPasswordReportsDeniedAccessInCallsAndHealth() {
 		try (Replica wrong = Replica.start(ensemble.connectString(), "roster.zookeeper.username=roster",
 				"roster.zookeeper.password=wrong-one")) {
 			await().atMost(BOUND)
@@ -76,7 +76,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void aLockThatIsRefusedAloneIsAnswered503AndTheOthersGoOn() throws Exception {
+	void lockWithADenyingAclReturns503WhileOtherLocksWork() throws Exception {
 		String alone = "alone" + UUID.randomUUID();
 		assertThat(replica.acquire(alone, UUID.randomUUID(), "30s", "0s").status()).isEqualTo(200);
 		roster.client().setACL().withACL(Ids.READ_ACL_UNSAFE).forPath("/locks/" + alone);
@@ -85,7 +85,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
-	void leasesAreReadableForApplicationsAndForeignLocksAreClosedAsTheyAreMade() throws Exception {
+	void leasesGetAReadableAclAndNewForeignLocksGetTheSharedAcl() throws Exception {
 		UUID lease = UUID.randomUUID();
 		assertThat(replica.acquire("mine", lease, "30s", "0s").status()).isEqualTo(200);
 		CuratorFramework client = roster.client();

@@ -83,7 +83,7 @@ class ConnectionTests {
 	}
 
 	@Test
-	void callsOfOneMessageAreAnsweredWhenTheirResultsAreThere(CapturedOutput output) throws Exception {
+	void callsOfOneMessageAreAnsweredIndependently(CapturedOutput output) throws Exception {
 		Line line = open(client.value());
 		UUID second = UUID.randomUUID();
 		line.send(call(1, "PUT", lease(this.lease), "{}"));
@@ -186,7 +186,7 @@ class ConnectionTests {
 	}
 
 	@Test
-	void aHolderWithHalfOfASurrogatePairInItsOwnerIsNamed() throws Exception {
+	void refusalIsSentWhenTheHoldersOwnerHasAnUnpairedSurrogate() throws Exception {
 		Line line = open(client.value());
 		line.send(call(1, "PUT", lease(this.lease), "{\"owner\":\"\\ud83d\"}"));
 		assertThat(line.answer().path("status").intValue()).isEqualTo(200);
@@ -219,7 +219,7 @@ class ConnectionTests {
 	}
 
 	@Test
-	void aPrincipalHasAConnectionForEachThreeOfItsCallsThatMayWait() {
+	void connectionsOfAPrincipalAreLimitedToAThirdOfItsWaitLimit() {
 		List<Line> lines = Stream.generate(() -> open(crowd.value())).limit(SharedReplicas.MAX_WAITS / 3 + 1).toList();
 		await().atMost(BOUND)
 			.untilAsserted(() -> assertThat(lines).filteredOn((line) -> line.closed.isDone())

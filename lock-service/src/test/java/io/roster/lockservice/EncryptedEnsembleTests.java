@@ -39,7 +39,7 @@ class EncryptedEnsembleTests {
 	private Path folder;
 
 	@Test
-	void locksAreHeldAndTakenMeanwhile() throws Exception {
+	void locksWorkWhileTheEnsembleSwitchesToTlsAndRotatesCertificates() throws Exception {
 		TestCertificates old = TestCertificates.create(this.folder, "old");
 		TestCertificates next = TestCertificates.create(this.folder, "next");
 		AtomicReference<SSLContext> members = new AtomicReference<>(old.context(old, next));

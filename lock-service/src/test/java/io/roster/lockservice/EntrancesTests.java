@@ -205,7 +205,7 @@ class EntrancesTests {
 	}
 
 	@Test
-	void whatTheFiltersRefuseIsRefused() throws IOException {
+	void unauthorizedAndMalformedLeaseCallsAreRefused() throws IOException {
 		String put = request("PUT", path(), "{}");
 		String delete = request("DELETE", path(), "");
 		assertRefused(401, put.replace(billing.value(), "rk_unknown"));
@@ -298,7 +298,7 @@ class EntrancesTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Tag("slow")
-	void whoClosesItsConnectionLeavesTheQueue(boolean encrypted) throws IOException {
+	void waiterThatClosesItsConnectionLeavesTheQueue(boolean encrypted) throws IOException {
 		Replica replica = encrypted ? tls : plain;
 		try (PlainClient holder = connect(plain)) {
 			holder.call(request("PUT", path(), "{\"ttl\":\"10m\"}"));
@@ -327,7 +327,7 @@ class EntrancesTests {
 
 	@Test
 	@Tag("slow")
-	void aReplicaThatStopsTellsAWaiterThatItKeepsItsPlace() throws IOException {
+	void stoppingReplicaAnswersAWaiterWith202() throws IOException {
 		try (Replica stopping = replica();
 				PlainClient holder = connect(plain);
 				PlainClient client = connect(stopping)) {

@@ -95,7 +95,7 @@ class GoneClientTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whoClosesItsConnectionLeavesTheQueue(boolean encrypted) throws Exception {
+	void waiterThatClosesItsConnectionLeavesTheQueue(boolean encrypted) throws Exception {
 		try (Socket client = connect(encrypted)) {
 			send(client, put("5m", "5s"));
 			awaitWaiters(1);
@@ -104,7 +104,7 @@ class GoneClientTests {
 	}
 
 	@Test
-	void whoClosesItsConnectionToThePlainPortLeavesTheQueue() throws Exception {
+	void waiterThatClosesItsConnectionToThePlainPortLeavesTheQueue() throws Exception {
 		try (Socket client = new Socket(tls.url().getHost(), plainPortOfTls)) {
 			send(client, put("5m", "5s"));
 			awaitWaiters(1);
@@ -114,7 +114,7 @@ class GoneClientTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whoIsKilledLeavesTheQueue(boolean encrypted) throws Exception {
+	void waiterWhoseConnectionIsResetLeavesTheQueue(boolean encrypted) throws Exception {
 		Socket client = connect(encrypted);
 		send(client, put("5m", "5s"));
 		awaitWaiters(1);
@@ -124,7 +124,7 @@ class GoneClientTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whoStaysIsNotDisturbedAndItsNextRequestIsNotLost(boolean encrypted) throws Exception {
+	void connectedWaiterKeepsItsPlaceAndItsPipelinedRequestIsAnswered(boolean encrypted) throws Exception {
 		try (Socket client = connect(encrypted)) {
 			client.setSoTimeout((int) BOUND.toMillis());
 			String look = "GET /api/v1/locks/%s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
@@ -157,7 +157,7 @@ class GoneClientTests {
 	}
 
 	@Test
-	void whoHasSaidAllItWillSayIsAnsweredThatItWaits() throws Exception {
+	void waiterThatHalfClosesItsConnectionGets202() throws Exception {
 		try (Socket client = connect(false)) {
 			client.setSoTimeout((int) BOUND.toMillis());
 			send(client, put("5m", "5s"));
@@ -169,7 +169,7 @@ class GoneClientTests {
 	}
 
 	@Test
-	void whoIsSilentIsKeptForItsWaitAndItsTtl() throws Exception {
+	void silentWaiterLeavesTheQueueAfterItsWaitAndTtl() throws Exception {
 		try (Socket client = connect(false)) {
 			send(client, put("1s", "5s"));
 			awaitWaiters(1);

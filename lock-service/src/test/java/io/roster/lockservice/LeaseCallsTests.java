@@ -139,7 +139,7 @@ class LeaseCallsTests {
 	}
 
 	@Test
-	void aLongListOfLocksHasTheLongestWaits() {
+	void limitedListOfLocksStartsWithTheLongestWait() {
 		String name = "long-list-";
 		for (int i = 0; i < 3; i++) {
 			replica.acquire(name + i, UUID.randomUUID(), "30s", "0s");
@@ -161,7 +161,7 @@ class LeaseCallsTests {
 	}
 
 	@Test
-	void theSameCallIsTheSameLease() {
+	void repeatedAcquireReturnsTheSameLease() {
 		String token = replica.acquire(this.lock, this.first, "30s", "0s").field("fencingToken");
 		Answer again = replica.acquire(this.lock, this.first, "30s", "0s");
 		assertThat(again.status()).isEqualTo(200);
@@ -170,7 +170,7 @@ class LeaseCallsTests {
 	}
 
 	@Test
-	void aQueueIsToldUpToALimit() {
+	void queueViewIsTruncatedToTheLimit() {
 		replica.acquire(this.lock, this.first, "30s", "0s");
 		replica.acquire(this.lock, this.second, "30s", "1ms");
 		replica.acquire(this.lock, UUID.randomUUID(), "30s", "1ms");
@@ -259,7 +259,7 @@ class LeaseCallsTests {
 	}
 
 	@Test
-	void aLeaseThatIsGoneIs410ForARenewalAndALookAndGoneForARelease() {
+	void releasedLeaseReturns410ForRenewAndFindAndGoneForRelease() {
 		replica.acquire(this.lock, this.first, "30s", "0s");
 		assertThat(replica.find(this.lock, this.first).field("state")).isEqualTo("HELD");
 		assertThat(replica.release(this.lock, this.first).field("state")).isEqualTo("RELEASED");
@@ -294,7 +294,7 @@ class LeaseCallsTests {
 	}
 
 	@Test
-	void theQueueShowsEverybody() {
+	void queueViewListsHoldersAndWaiters() {
 		replica.acquire(this.lock, this.first, "30s", "0s");
 		replica.acquire(this.lock, this.second, "30s", "100ms");
 		JsonNode queue = replica.queue(this.lock).json();

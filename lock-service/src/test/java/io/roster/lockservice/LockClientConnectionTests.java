@@ -267,7 +267,7 @@ class LockClientConnectionTests {
 	/** The next renewal comes after minutes. */
 	@ParameterizedTest
 	@CsvSource({ "true, force, GONE", "false, force, GONE", "true, revoke, REVOKED", "false, revoke, REVOKED" })
-	void aHolderIsToldAtOnceThatAnOperatorHasEndedItsLease(boolean isSameReplica, String how, LostLock.Reason reason)
+	void holderIsNotifiedAtOnceWhenAnOperatorEndsItsLease(boolean isSameReplica, String how, LostLock.Reason reason)
 			throws Exception {
 		connected().close();
 		HeldLock held = this.client.acquire(this.lock, PATIENT.withTtl(Duration.ofMinutes(20)));
@@ -284,7 +284,7 @@ class LockClientConnectionTests {
 
 	/** Its call was answered on another connection, or over HTTP. */
 	@Test
-	void aHolderIsToldAtOnceAlsoOnAConnectionThatWasOpenedLater() throws Exception {
+	void holderIsNotifiedOfARevocationAfterAReconnect() throws Exception {
 		connected().close();
 		HeldLock held = this.client.acquire(this.lock, PATIENT.withTtl(Duration.ofMinutes(20)));
 		CompletableFuture<LostLock> lost = new CompletableFuture<>();
@@ -330,7 +330,7 @@ class LockClientConnectionTests {
 	}
 
 	@Test
-	void whoBlocksAfterAnAcquisitionHoldsUpNobody() throws Exception {
+	void blockingCallbackOfAnAcquisitionDoesNotBlockTheConnection() throws Exception {
 		connected().close();
 		CompletableFuture<Void> done = this.client.tryAcquireAsync(this.lock, PATIENT)
 			.thenAccept((granted) -> granted.orElseThrow().close());

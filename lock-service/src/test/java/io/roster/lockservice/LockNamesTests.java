@@ -55,7 +55,7 @@ class LockNamesTests {
 	@ValueSource(strings = { "DOMAIN\\user", "\\\\host\\share", "C:\\in box\\a.txt", "invoices/2026/7", "/", "//",
 			"/var/../spool/", "https://example.com/a?b=c&d=%20#e", "100%", "a%2Fb", "a%5Cb", "a;b=c", "a+b", "...",
 			"Zürich", "发票/7", "{lock}", "\"'<>|^`" })
-	void aNameIsOneLockInEveryWay(String name) throws Exception {
+	void nameRefersToTheSameLockInAllApis(String name) throws Exception {
 		UUID lease = UUID.randomUUID();
 		String body = Replica.body("30s", "0s");
 		String single = Replica.lease(encoded(name), lease);
@@ -116,7 +116,7 @@ class LockNamesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { ".", "..", "zookeeper", "bike \ud83d\udeb2", "a\u200bb", " a" })
-	void aNameThatCannotBeIsRefusedInEveryWay(String name) {
+	void invalidNameIsRefusedByAllApis(String name) {
 		String path = Replica.lease(encoded(name).replace(".", "%2E"), UUID.randomUUID());
 		Answer http = replica.put(path, "{}");
 		assertThat(http.status()).as("HTTP").isEqualTo(400);

@@ -97,7 +97,7 @@ class OperationsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "templates/monitoring/rules.yaml", "files/dashboard.json" })
-	void whatTheChartWatchesIsExposed(String file) throws IOException {
+	void metricsThatTheChartUsesAreExposed(String file) throws IOException {
 		String meters = meters();
 		assertThat(Pattern.compile("(roster_locks|http)_[a-z_]+")
 			.matcher(Files.readString(Path.of("../helm/roster", file)))
@@ -110,7 +110,7 @@ class OperationsTests {
 	}
 
 	@Test
-	void theDescriptionIsOneThatGeneratorsOfClientsRead() {
+	void openApiDocumentHasNoLintFindings() {
 		assertThat(OpenApiLint.findings(replica.get("/v3/api-docs").text())).isEmpty();
 	}
 
@@ -127,7 +127,7 @@ class OperationsTests {
 	}
 
 	@Test
-	void clientsOfAllReleasesFindWhatTheyKnow() throws IOException {
+	void openApiDocumentIsCompatibleWithAllReleases() throws IOException {
 		ReleasedLines.verify("lock-service.txt", OpenApiLines.of(replica.get("/v3/api-docs").text()));
 	}
 

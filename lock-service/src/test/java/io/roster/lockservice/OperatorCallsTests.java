@@ -94,7 +94,7 @@ class OperatorCallsTests {
 	@ParameterizedTest
 	@CsvSource({ "?force=true, reason", "?force=true&reason=%20, reason", "?force=maybe&reason=x, force",
 			"?reason=x, reason" })
-	void whatAnOperatorMustSayIsNamed(String query, String field) {
+	void invalidParameterOfAForcedReleaseReturns400WithItsName(String query, String field) {
 		Answer answer = delete(Replica.lease("said", this.first) + query);
 		assertThat(answer.status()).isEqualTo(400);
 		assertThat(answer.field("field")).isEqualTo(field);
@@ -102,7 +102,7 @@ class OperatorCallsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "limit=0, limit", "limit=1001, limit", "limit=x, limit", "after=x, after" })
-	void aWrongPageOfTheTrailIsNamed(String query, String field) {
+	void invalidAuditParameterReturns400WithItsName(String query, String field) {
 		Answer answer = replica.get("/api/v1/audit?" + query);
 		assertThat(answer.status()).isEqualTo(400);
 		assertThat(answer.field("field")).isEqualTo(field);

@@ -112,7 +112,7 @@ class PrincipalCallsTests {
 	}
 
 	@Test
-	void aListingShowsStrangersNothingToActWith() {
+	void queueViewHidesLeaseIdsAndTokensOfOtherPrincipals() {
 		String path = Replica.lease("listed", this.lease);
 		String token = token(put(BILLING, path, "30s", "0s"));
 		UUID waiting = UUID.randomUUID();
@@ -129,7 +129,7 @@ class PrincipalCallsTests {
 	}
 
 	@Test
-	void aRefusalShowsStrangersNothingToActWith() {
+	void refusalHidesLeaseIdsAndTokensOfOtherPrincipals() {
 		String token = token(put(BILLING, Replica.lease("refused", this.lease), "30s", "0s"));
 		Answer stranger = put(SHIPPING, Replica.lease("refused", UUID.randomUUID()), "30s", "0s");
 		assertThat(stranger.field("type")).isEqualTo("urn:roster:problem:lock-held");
@@ -140,7 +140,7 @@ class PrincipalCallsTests {
 	}
 
 	@Test
-	void asManyCallsOfAPrincipalWaitAsMayAndNoMore() throws Exception {
+	void waitingCallAboveThePrincipalsLimitReturns429() throws Exception {
 		put(OPERATOR, Replica.lease("waits", this.lease), "30s", "0s");
 		CompletableFuture<Answer> one = later(SHIPPING, Replica.lease("waits", UUID.randomUUID()), "30s");
 		awaitWaiters(1);
@@ -167,7 +167,7 @@ class PrincipalCallsTests {
 	}
 
 	@Test
-	void aClientIsKnownByItsTokenAndIsToldWhenItIsNot() throws InterruptedException {
+	void bearerTokenDeterminesThePrincipalAndAnUnknownTokenGets401() throws InterruptedException {
 		try (LockClient client = client(BILLING); LockClient stranger = client(ApiKey.of("nobody", "client"))) {
 			try (HeldLock held = client.acquire("client")) {
 				assertThat(queue(VIEWER, "client")).contains("\"principal\":\"billing\"");

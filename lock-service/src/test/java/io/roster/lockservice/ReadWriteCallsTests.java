@@ -111,7 +111,7 @@ class ReadWriteCallsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "[]", "null", "[\"m\",\"m\"]", "[\"m\",null]", "[\"..\"]" })
-	void namesOfSeveralLocksAreThoseThatThereCanBe(String locks) {
+	void multiLockWithInvalidNamesReturns400(String locks) {
 		Answer refused = several(locks, this.writer);
 		assertThat(refused.status()).isEqualTo(400);
 		assertThat(refused.field("field")).isEqualTo("locks");

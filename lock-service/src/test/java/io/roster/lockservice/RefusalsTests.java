@@ -76,7 +76,7 @@ class RefusalsTests {
 			body              | {"ttl":"30s"} {}
 			body              | "30s"
 			""")
-	void aWrongFieldIsNamed(String field, String body) {
+	void invalidFieldReturns400WithItsName(String field, String body) {
 		Answer answer = replica.put(this.lease, body);
 		isProblem(answer, 400);
 		assertThat(answer.field("field")).as(answer.text()).isEqualTo(field);
@@ -84,7 +84,7 @@ class RefusalsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "owner", "metadata" })
-	void whatIsTooLongIsNamed(String field) {
+	void overlongFieldReturns400WithItsName(String field) {
 		String text = "x".repeat(3_000);
 		Answer answer = replica.put(this.lease,
 				field.equals("owner") ? "{\"owner\":\"" + text + "\"}" : "{\"metadata\":{\"a\":\"" + text + "\"}}");
@@ -95,7 +95,7 @@ class RefusalsTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "\u0000", "{", "{\"ttl\":}", "{\"ttl\":\"30s\",\"ttl\":\"40s\"}", "nul", "{\"ttl\":\"30s\"" })
-	void whatIsNoJsonIsSaidToBeNone(String body) {
+	void malformedJsonReturns400WithoutInternalDetails(String body) {
 		Answer answer = replica.put(this.lease, body);
 		isProblem(answer, 400);
 		assertThat(answer.field("type")).isEqualTo("urn:roster:problem:malformed-json");
@@ -158,7 +158,7 @@ class RefusalsTests {
 	}
 
 	@Test
-	void aClientThatWantsNoJsonIsToldSo() {
+	void requestThatDoesNotAcceptJsonReturns406() {
 		isProblem(replica.send(replica.request("/api/v1/locks").header("Accept", "text/html")), 406);
 	}
 
@@ -174,7 +174,7 @@ class RefusalsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "{}", "{\"kind\":\"mutex\"}", "{\"kind\":7}" })
-	void aKindIsOneThatThereIs(String body) {
+	void declarationWithAnInvalidKindReturns400(String body) {
 		Answer answer = replica.put("/api/v1/locks/refused", body);
 		isProblem(answer, 400);
 		assertThat(answer.field("field")).isEqualTo("kind");
@@ -184,7 +184,7 @@ class RefusalsTests {
 	@ValueSource(strings = { "{\"kind\":\"SEMAPHORE\"}", "{\"kind\":\"SEMAPHORE\",\"permits\":\"3\"}",
 			"{\"kind\":\"SEMAPHORE\",\"permits\":0}", "{\"kind\":\"SEMAPHORE\",\"permits\":1.5}",
 			"{\"kind\":\"SEMAPHORE\",\"permits\":99999999999}", "{\"kind\":\"MUTEX\",\"permits\":2}" })
-	void permitsAreThoseThatThereCanBe(String body) {
+	void declarationWithInvalidPermitsReturns400(String body) {
 		Answer answer = replica.put("/api/v1/locks/refused", body);
 		isProblem(answer, 400);
 		assertThat(answer.field("field")).isEqualTo("permits");

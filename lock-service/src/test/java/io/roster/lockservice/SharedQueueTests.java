@@ -67,7 +67,7 @@ class SharedQueueTests {
 	}
 
 	@Test
-	void excludeEachOtherAndTokensGrow() throws Exception {
+	void restAndCuratorClientsExcludeEachOtherAndTokensGrow() throws Exception {
 		CriticalSection section = new CriticalSection();
 		List<Long> tokens = new CopyOnWriteArrayList<>();
 		Stream<Callable<Void>> rest = IntStream.range(0, REST).mapToObj((i) -> () -> {
@@ -106,7 +106,7 @@ class SharedQueueTests {
 	}
 
 	@Test
-	void areServedInTheOrderOfTheirSequenceNumbers() throws Exception {
+	void restAndCuratorClientsAreServedInQueueOrder() throws Exception {
 		InterProcessMutex first = new InterProcessMutex(this.curator, "/locks/ordered");
 		first.acquire();
 		List<String> served = new CopyOnWriteArrayList<>();

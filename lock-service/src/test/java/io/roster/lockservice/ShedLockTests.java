@@ -91,7 +91,7 @@ class ShedLockTests {
 	}
 
 	@Test
-	void locksOfTwoNamesDoNotMeet() {
+	void locksWithDifferentNamesAreIndependent() {
 		SimpleLock lock = lock(this.here, LONG, Duration.ZERO).orElseThrow();
 		SimpleLock other = this.here.lock(configuration(this.name + "-other", LONG, Duration.ZERO)).orElseThrow();
 		other.unlock();
@@ -101,13 +101,13 @@ class ShedLockTests {
 
 	@Test
 	@Tag("slow")
-	void aLockThatNobodyGivesBackEndsAfterItsMost() {
+	void unreleasedLockExpiresAfterLockAtMostFor() {
 		assertThat(lock(this.here, Duration.ofSeconds(5), Duration.ZERO)).isPresent();
 		await().atMost(BOUND).until(() -> lock(this.there, LONG, Duration.ZERO).isPresent());
 	}
 
 	@Test
-	void aLockIsKeptForItsLeast() {
+	void releasedLockIsFreeAfterLockAtLeastFor() {
 		SimpleLock lock = lock(this.here, LONG, Duration.ofSeconds(1)).orElseThrow();
 		lock.unlock();
 		// Nobody waits in here, so that it is a matter of time when it is free.
@@ -115,7 +115,7 @@ class ShedLockTests {
 	}
 
 	@Test
-	void aLockIsKeptForItsLeastByAProcessThatHasEnded() {
+	void lockAtLeastForKeepsTheLockAfterTheClientIsClosed() {
 		lock(this.here, LONG, LONG).orElseThrow().unlock();
 		this.client.close();
 		assertThat(places()).isOne();
@@ -124,14 +124,14 @@ class ShedLockTests {
 
 	/** Such as at a deployment. */
 	@Test
-	void aLockIsFreeAfterItsLeastAlsoIfTheProcessHasEnded() {
+	void lockOfAClosedClientIsFreeAfterLockAtLeastFor() {
 		lock(this.here, LONG, Duration.ofSeconds(2)).orElseThrow().unlock();
 		this.client.close();
 		await().atMost(BOUND).until(() -> lock(this.there, LONG, Duration.ZERO).isPresent());
 	}
 
 	@Test
-	void anExtendedLockOutlastsWhatItWasTakenFor() {
+	void extensionRaisesTheTtl() {
 		SimpleLock lock = lock(this.here, Duration.ofSeconds(30), Duration.ZERO).orElseThrow();
 		SimpleLock extended = lock.extend(LONG, Duration.ZERO).orElseThrow();
 		SimpleLock again = extended.extend(LONG, Duration.ZERO).orElseThrow();
@@ -141,7 +141,7 @@ class ShedLockTests {
 	}
 
 	@Test
-	void anExtensionCanSayForHowLongAtLeast() {
+	void extensionAppliesItsLockAtLeastFor() {
 		SimpleLock lock = lock(this.here, Duration.ofSeconds(30), Duration.ZERO).orElseThrow();
 		lock.extend(LONG, LONG).orElseThrow().unlock();
 		assertThat(places()).isOne();
@@ -149,7 +149,7 @@ class ShedLockTests {
 
 	@Test
 	@Tag("slow")
-	void whatHasExpiredCannotBeExtended() {
+	void expiredLockCannotBeExtended() {
 		SimpleLock lock = lock(this.here, Duration.ofSeconds(5), Duration.ZERO).orElseThrow();
 		await().atMost(BOUND).until(() -> places() == 0);
 		assertThat(lock.extend(LONG, Duration.ZERO)).isEmpty();
@@ -157,7 +157,7 @@ class ShedLockTests {
 	}
 
 	@Test
-	void whatWasGivenBackOrExtendedIsNotValidAnyMore() {
+	void lockObjectIsInvalidAfterUnlockOrExtend() {
 		SimpleLock lock = lock(this.here, LONG, Duration.ZERO).orElseThrow();
 		SimpleLock extended = lock.extend(LONG, Duration.ZERO).orElseThrow();
 		assertThatIllegalStateException().isThrownBy(lock::unlock);
@@ -196,7 +196,7 @@ class ShedLockTests {
 	}
 
 	@Test
-	void whatTheServiceDoesNotAllowIsToldAndNotTakenForALockThatIsHeld() {
+	void rejectedTtlThrowsInsteadOfReportingABusyLock() {
 		assertThatExceptionOfType(LockException.class)
 			.isThrownBy(() -> lock(this.here, Duration.ofMillis(10), Duration.ZERO))
 			.withMessageContaining("ttl");

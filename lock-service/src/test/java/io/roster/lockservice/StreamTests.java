@@ -72,7 +72,7 @@ class StreamTests {
 	}
 
 	@Test
-	void tellsWhoComesHoldsAndGoes() throws Exception {
+	void streamReportsAddedGrantedAndRemovedLeases() throws Exception {
 		try (EventReader reader = open(billing, "/api/v1/locks/lively/stream")) {
 			Event snapshot = reader.next("snapshot");
 			assertThat(snapshot.data().path("name").asString()).isEqualTo("lively");
@@ -98,7 +98,7 @@ class StreamTests {
 
 	@Test
 	@Tag("slow")
-	void asManyCallsAreOpenAsTheReplicaHoldsAndNoMore() throws Exception {
+	void streamsAndWaitingCallsAboveMaxOpenReturn503() throws Exception {
 		try (Replica small = startReplica("roster.stream.max-open=2", "roster.stream.heartbeat=100ms",
 				"roster.locks.root=/open");
 				EventReader first = EventReader.open(http, request(small, billing, "/api/v1/stream"))) {
@@ -129,7 +129,7 @@ class StreamTests {
 	}
 
 	@Test
-	void whoHasTheRevisionGoesOnFromItAndAnyOtherGetsASnapshot() throws Exception {
+	void currentRevisionResumesTheStreamAndAnOldRevisionGetsASnapshot() throws Exception {
 		String first = "snapshot";
 		// The ensemble may remove a lock that nobody uses in between, and what is still
 		// being read for other readers makes it a snapshot too; but not each time.
@@ -165,7 +165,7 @@ class StreamTests {
 	}
 
 	@Test
-	void othersSeeNothingToActWith() throws Exception {
+	void streamHidesLeaseIdsAndTokensOfOtherPrincipals() throws Exception {
 		try (EventReader own = open(billing, "/api/v1/locks/hidden/stream");
 				EventReader other = open(viewer, "/api/v1/locks/hidden/stream");
 				EventReader all = open(operator, "/api/v1/locks/hidden/stream")) {
@@ -261,7 +261,7 @@ class StreamTests {
 	}
 
 	@Test
-	void aNameThatCannotBeIsRefused() {
+	void invalidLockNameReturns400() {
 		Answer refused = replica
 			.send(authorized(replica, viewer, "/api/v1/locks/zookeeper/stream").header("Accept", "text/event-stream"));
 		assertThat(refused.status()).as(refused.text()).isEqualTo(400);

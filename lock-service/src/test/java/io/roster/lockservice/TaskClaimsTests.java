@@ -25,7 +25,7 @@ class TaskClaimsTests {
 	private final String task = "task:" + UUID.randomUUID();
 
 	@Test
-	void oneOfManyWinsAtTwoReplicasAndOneLeaseStaysForEachPrincipal(SharedReplicas shared) throws Exception {
+	void concurrentClaimsHaveOneWinnerAndLeaveAtMostOneLeasePerPrincipal(SharedReplicas shared) throws Exception {
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try (LockClient open = shared.replica().client("open");
 				LockClient billing = LockClient.builder()

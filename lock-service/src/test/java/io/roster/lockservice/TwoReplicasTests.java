@@ -103,7 +103,7 @@ class TwoReplicasTests {
 
 	@Test
 	@Tag("slow")
-	void aClientOfBothGoesOnWhereOneIsAway() throws InterruptedException {
+	void clientFailsOverWhenOneReplicaStops() throws InterruptedException {
 		Replica away = Replica.start(connectString).awaitReady();
 		LockClient client = LockClient.builder().url(away.url()).url(left.url()).owner("both").build();
 		HeldLock held = client.acquire("away");
