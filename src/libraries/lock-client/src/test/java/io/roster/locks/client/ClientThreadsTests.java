@@ -21,7 +21,7 @@ class ClientThreadsTests {
 	private final CountDownLatch done = new CountDownLatch(1);
 
 	@Test
-	void whatHasNoThreadRunsLater() throws InterruptedException {
+	void taskRunsLaterIfNoThreadCanBeStarted() throws InterruptedException {
 		new ClientThreads(ClientThreadsTests::startsLater).workers().execute(this.done::countDown);
 		assertThat(this.done.await(30, TimeUnit.SECONDS)).isTrue();
 	}

@@ -71,7 +71,7 @@ class CredentialsTests {
 	}
 
 	@Test
-	void whatIsNoTokenIsNotSentAndNotTold() {
+	void malformedTokenIsNeitherSentNorShownInTheError() {
 		ScriptedReplica asked = replica(holds("7"));
 		this.token.set("two\r\nlines");
 		assertThatIllegalStateException().isThrownBy(() -> client().tryAcquire("a"))
@@ -103,7 +103,7 @@ class CredentialsTests {
 	}
 
 	@Test
-	void aProxyThatRefusesThemWithoutJsonIsBelievedToo() {
+	void unauthorizedResponseWithoutJsonIsNotRetried() {
 		ScriptedReplica asked = replica(answers(401, "<html>Unauthorized</html>"));
 		assertThatExceptionOfType(LockAccessDeniedException.class).isThrownBy(() -> client().acquire("a"))
 			.withMessageContaining("401");

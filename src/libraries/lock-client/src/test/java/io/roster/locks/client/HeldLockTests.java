@@ -72,7 +72,7 @@ class HeldLockTests {
 	}
 
 	@Test
-	void eachListenerIsToldOfTheLoss() throws InterruptedException {
+	void listenerIsNotifiedOfALossDespiteAFailingListener() throws InterruptedException {
 		ScriptedReplica replica = new ScriptedReplica(holds("7"), RELEASED);
 		this.replicas.add(replica);
 		LockClient client = LockClient.builder()
@@ -213,7 +213,7 @@ class HeldLockTests {
 	}
 
 	@Test
-	void aClientThatIsClosedGivesEverythingBackAndTellsTheHolders() throws Exception {
+	void closingTheClientReleasesAllLeasesAndNotifiesTheHolders() throws Exception {
 		CountDownLatch asked = new CountDownLatch(1);
 		CountDownLatch never = new CountDownLatch(1);
 		ScriptedReplica replica = replica(holds("7"), (exchange) -> {
@@ -242,7 +242,7 @@ class HeldLockTests {
 
 	/** The process may end then. */
 	@Test
-	void aClientThatIsClosedWaitsForWhatOthersGiveBack() throws Exception {
+	void closingTheClientWaitsForReleasesOfOtherThreads() throws Exception {
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch free = new CountDownLatch(1);
 		replica(holds("7"), (exchange) -> {
@@ -277,7 +277,7 @@ class HeldLockTests {
 	}
 
 	@Test
-	void knowsWhatItHoldsAndWhetherItIsAnswered() throws InterruptedException {
+	void clientReportsHeldLocksAndReachability() throws InterruptedException {
 		ScriptedReplica replica = replica(holds("7"), UNAVAILABLE, UNAVAILABLE, RELEASED);
 		LockClient client = client();
 		HeldLock held = client.acquire("a");
@@ -300,7 +300,7 @@ class HeldLockTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 429, 500, 502, 503, 504 })
-	void aServersErrorIsAskedAgain(int status) throws InterruptedException {
+	void serverErrorIsRetried(int status) throws InterruptedException {
 		ScriptedReplica replica = replica(answers(status, "{\"title\":\"no\"}"), holds("7"));
 		assertThat(client().acquire("a").fencingToken()).isEqualTo(7);
 		assertThat(count(replica, "PUT")).isEqualTo(2);

@@ -20,7 +20,7 @@ class HttpCallsTests {
 	private static final ScriptedReplica.Step RELEASED = ScriptedReplica.answers(200, "{\"state\":\"RELEASED\"}");
 
 	@Test
-	void aRefusedConnectionIsAskedForOnce() throws InterruptedException {
+	void refusedWebSocketHandshakeIsNotRepeated() throws InterruptedException {
 		try (ScriptedReplica replica = new ScriptedReplica(ScriptedReplica.holds("7"), RELEASED);
 				LockClient client = LockClient.builder().url(replica.url()).build()) {
 			client.acquire("a").close();
@@ -43,7 +43,7 @@ class HttpCallsTests {
 	}
 
 	@Test
-	void whoGivesUpDoesNotWaitForTheRestOfTheAnswer() throws Exception {
+	void cancellationDoesNotWaitForAStalledResponse() throws Exception {
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch free = new CountDownLatch(1);
 		ScriptedReplica.Step stalls = (exchange) -> {

@@ -39,7 +39,7 @@ class KeptLockTests {
 	}
 
 	@Test
-	void endsWhenItsTimeHasPassedWithoutThisProcess() throws Exception {
+	void closeLetsTheServiceEndTheLeaseAfterKeepAtLeast() throws Exception {
 		HeldLock held = client(holds("7"), RELEASED).acquire("a", NOT_RENEWED);
 		held.keepAtLeast(Duration.ofSeconds(20));
 		this.time.pass(Duration.ofSeconds(5));
@@ -87,7 +87,7 @@ class KeptLockTests {
 	}
 
 	@Test
-	void isLeftToItsTtlByAClientThatIsClosed() throws Exception {
+	void closingTheClientDoesNotReleaseAKeptLock() throws Exception {
 		HeldLock held = client(holds("7"), RELEASED).acquire("a", NOT_RENEWED);
 		held.keepAtLeast(Duration.ofSeconds(20));
 		this.client.close();
@@ -97,7 +97,7 @@ class KeptLockTests {
 
 	/** Spring does not wait for ever until a scheduled task ends. */
 	@Test
-	void isLeftToTheWorkThatGoesOnAfterTheClientIsClosed() throws Exception {
+	void lockWithoutRenewalIsReleasedByItsHolderAfterTheClientIsClosed() throws Exception {
 		HeldLock held = client(holds("7"), RELEASED).acquire("a", NOT_RENEWED);
 		this.client.close();
 		assertThat(held.isHeld()).isFalse();
@@ -108,7 +108,7 @@ class KeptLockTests {
 
 	/** The process may end right after the client was closed. */
 	@Test
-	void isToldToBeLostBeforeTheClientIsClosed() throws Exception {
+	void closingTheClientWaitsForTheLossListeners() throws Exception {
 		HeldLock held = client(holds("7")).acquire("a", NOT_RENEWED);
 		Thread closing = new Thread(this.client::close);
 		List<Reason> told = new CopyOnWriteArrayList<>();
@@ -124,7 +124,7 @@ class KeptLockTests {
 	}
 
 	@Test
-	void isNotKeptForLongerThanADeadProcessWouldKeepIt() throws Exception {
+	void keepAtLeastAboveTheTtlIsRejected() throws Exception {
 		HeldLock held = client(holds("7"), RELEASED).acquire("a", NOT_RENEWED);
 		assertThatIllegalArgumentException().isThrownBy(() -> held.keepAtLeast(held.ttl().plusNanos(1)))
 			.withMessageContaining("PT30S");
@@ -171,7 +171,7 @@ class KeptLockTests {
 	}
 
 	@Test
-	void isLostWhenTheExtensionTakesANewPlaceWhichIsGivenUp() throws Exception {
+	void isLostWhenTheExtensionReturnsAnotherToken() throws Exception {
 		assertLost(holds("8"));
 	}
 

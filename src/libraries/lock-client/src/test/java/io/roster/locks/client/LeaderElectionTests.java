@@ -62,7 +62,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void leadsUntilItIsClosedAndIsToldBeforeTheLockIsGivenBack() {
+	void closeNotifiesTheLeaderBeforeReleasingTheLock() {
 		election(holds("7"), RELEASED).start();
 		this.election.start();
 		awaitGranted(1);
@@ -80,7 +80,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void whoseLeaseIsNotRenewedLeadsNoMoreAndStandsAgain() throws InterruptedException {
+	void leaderWithAnExpiredLeaseStepsDownAndRejoinsTheElection() throws InterruptedException {
 		CountDownLatch asked = new CountDownLatch(1);
 		CountDownLatch never = new CountDownLatch(1);
 		election(holds("7"), (exchange) -> {
@@ -112,7 +112,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void aLeaderCanResignAndStandsAgain() {
+	void resignedLeaderRejoinsTheElection() {
 		election(holds("7"), RELEASED, holds("9"), RELEASED).start();
 		awaitGranted(1);
 		this.granted.get(0).resign();
@@ -123,7 +123,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void whoCannotBeginGivesTheLeadershipUpForAnother() {
+	void leaderWhoseListenerFailsReleasesTheLockAndRejoins() {
 		this.whenGranted = (leadership) -> {
 			if (leadership.fencingToken() == 7) {
 				throw new IllegalArgumentException("cannot begin");
@@ -136,7 +136,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void whoIsRefusedTriesOn() {
+	void refusedCandidateRetries() {
 		election(answers(403, "{\"detail\":\"not yours\"}"), holds("9"), RELEASED).start();
 		awaitGranted(1);
 		assertThat(methods()).containsExactly("PUT", "PUT");
@@ -144,7 +144,7 @@ class LeaderElectionTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "an error", "no token" })
-	void whoseTokenCannotBeHadStandsUntilItIsClosed(String fault) {
+	void candidateRetriesAfterItsTokenSupplierFails(String fault) {
 		AtomicInteger asked = new AtomicInteger();
 		this.token = () -> {
 			if (asked.getAndIncrement() > 0) {
@@ -161,7 +161,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void whoWaitsLeavesTheQueueWhenItIsClosed() throws Exception {
+	void closedCandidateLeavesTheQueue() throws Exception {
 		CountDownLatch asked = new CountDownLatch(1);
 		CountDownLatch never = new CountDownLatch(1);
 		election((exchange) -> {
@@ -177,7 +177,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void theListenerMayCloseIt() {
+	void listenerMayCloseTheElection() {
 		this.whenGranted = (leadership) -> this.election.close();
 		election(holds("7"), RELEASED).start();
 		Awaitility.await().atMost(BOUND).until(() -> methods().equals(List.of("PUT", "DELETE")));

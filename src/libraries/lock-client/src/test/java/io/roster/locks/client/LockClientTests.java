@@ -180,7 +180,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void aLockThatIsHeldIsNoErrorForATry() throws InterruptedException {
+	void tryAcquireOfABusyLockReturnsEmpty() throws InterruptedException {
 		ScriptedReplica replica = replica(LOCK_HELD);
 		assertThat(client().tryAcquire("a")).isEmpty();
 		assertThat(replica.calls()).hasSize(1);
@@ -207,7 +207,7 @@ class LockClientTests {
 
 	/** At the limit, a replica still keeps the place of the first call. */
 	@Test
-	void aLeaseIsGivenBackIfARepeatedCallFindsTooManyOthers() {
+	void leaseIsReleasedIfARepeatedCallGets429() {
 		ScriptedReplica replica = replica(losesTheAnswer(), (exchange) -> {
 			pass(Duration.ofMinutes(1));
 			answers(429, "{\"type\":\"urn:roster:problem:too-many-requests\"}").answer(exchange);
@@ -278,7 +278,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void whoAsksForItIsToldOfADeadlock() throws InterruptedException {
+	void acquireThatRefusesDeadlocksThrowsDeadlockException() throws InterruptedException {
 		ScriptedReplica replica = replica(
 				answers(409, "{\"type\":\"urn:roster:problem:deadlock\",\"detail\":\"a waits for b, b waits for a\"}"),
 				holds("7"));
@@ -302,7 +302,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void anotherServerIsToldFromALockService() {
+	void notFoundWithoutABodyIsReportedAsARefusalWithoutReason() {
 		replica(answers(404, ""));
 		assertThatExceptionOfType(LockRefusedException.class).isThrownBy(() -> client().acquire("a"))
 			.withMessageContaining("404: it gave no reason");
@@ -317,7 +317,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void anUnknownHostIsNoUnknownFailure() {
+	void unresolvedHostIsDescribedInTheFailure() {
 		Throwable failure = new ConnectException().initCause(new UnresolvedAddressException());
 		assertThat(Replicas.describe(failure)).contains("cannot be resolved");
 		assertThat(Replicas.describe(new IOException("cut"))).contains("cut");
@@ -418,7 +418,7 @@ class LockClientTests {
 
 	/** One that waits for ever makes an attempt every few seconds. */
 	@Test
-	void attemptsInVainLeaveNothingBehind() throws Exception {
+	void failedAttemptsDoNotAccumulateCallbacks() throws Exception {
 		ScriptedReplica replica = replica(UNAVAILABLE);
 		Replicas asked;
 		CompletableFuture<ServiceResponse> call;
@@ -444,7 +444,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void anAnswerThatIsNoJsonIsNoAnswer() throws InterruptedException {
+	void responseThatIsNotJsonIsRetried() throws InterruptedException {
 		ScriptedReplica replica = replica(answers(200, "<html>welcome</html>"), holds("7"), RELEASED);
 		client().acquire("a").close();
 		assertThat(replica.calls()).hasSize(3);
@@ -461,7 +461,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void anAnswerOfSomethingElseIsNoGrant() {
+	void unrelatedJsonResponseFailsAsUnavailable() {
 		replica(answers(200, "{\"status\":\"UP\"}"));
 		assertThatExceptionOfType(LockUnavailableException.class).isThrownBy(() -> client().tryAcquire("a"))
 			.withMessageContaining("UP");
@@ -504,7 +504,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void whatIsClosedIsNotRenewedAndIsClosedOnce() throws InterruptedException {
+	void closedLockCannotBeRenewedAndIsReleasedOnce() throws InterruptedException {
 		ScriptedReplica replica = replica(holds("7"), RELEASED);
 		HeldLock held = client().acquire("a");
 		held.close();
@@ -523,7 +523,7 @@ class LockClientTests {
 	}
 
 	@Test
-	void whatNobodyAnswersIsGivenBackInTheBackground() {
+	void leaseOfAnUnansweredAcquireIsReleasedInTheBackground() {
 		ScriptedReplica replica = replica(UNAVAILABLE);
 		LockClient client = builder().patience(Duration.ofMillis(200)).build();
 		assertThatExceptionOfType(LockUnavailableException.class).isThrownBy(() -> client.tryAcquire("a"))

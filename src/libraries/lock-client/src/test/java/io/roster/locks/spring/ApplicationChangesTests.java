@@ -53,7 +53,7 @@ class ApplicationChangesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lockClient", "lockRegistry", "lockProvider", "leaderElections", "withLockCalls" })
-	void aReleasedNameNamesTheDefinitionUnlessTheApplicationUsesIt(String name) {
+	void beanNameOfEarlierReleasesIsKeptUnlessTheApplicationUsesIt(String name) {
 		ApplicationContextRunner all = this.runner
 			.withConfiguration(AutoConfigurations.of(ShedLockAutoConfiguration.class));
 		String prefixed = "roster" + StringUtils.capitalize(name);

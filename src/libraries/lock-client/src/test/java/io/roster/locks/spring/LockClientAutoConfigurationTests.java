@@ -83,7 +83,7 @@ class LockClientAutoConfigurationTests {
 	}
 
 	@Test
-	void eachListenerIsToldOfALoss() {
+	void listenerIsNotifiedOfALossDespiteAFailingListener() {
 		this.runner.withUserConfiguration(FailingListener.class).run((context) -> {
 			FailingListener listener = context.getBean(FailingListener.class);
 			LostLock lost = new LostLock("a", UUID.randomUUID(), 7, LostLock.Reason.EXPIRED, "");
@@ -152,7 +152,7 @@ class LockClientAutoConfigurationTests {
 	}
 
 	@Test
-	void theApplicationHasTheLastWord() {
+	void builderCustomizerIsApplied() {
 		this.runner.withBean(LockClientBuilderCustomizer.class, () -> (builder) -> builder.owner("customized"))
 			.run((context) -> assertThat(context.getBean(LockClient.class).owner()).isEqualTo("customized"));
 	}
@@ -201,7 +201,7 @@ class LockClientAutoConfigurationTests {
 	}
 
 	@Test
-	void whatIsLostIsPublishedAndCounted() {
+	void lostLockIsPublishedAndCounted() {
 		try (ScriptedReplica replica = new ScriptedReplica(ScriptedReplica.holds("7"),
 				ScriptedReplica.answers(410, "{\"detail\":\"gone\"}"))) {
 			this.runner.withUserConfiguration(Losses.class)
@@ -334,7 +334,7 @@ class LockClientAutoConfigurationTests {
 	}
 
 	@Test
-	void standsForNothingByDefault() {
+	void noElectionRunsByDefault() {
 		this.runner.run((context) -> {
 			LeaderElections elections = context.getBean(LeaderElections.class);
 			assertThat(elections.locks()).isEmpty();
@@ -344,7 +344,7 @@ class LockClientAutoConfigurationTests {
 	}
 
 	@Test
-	void whoLeadsIsPublishedAndTheLeadershipEndsWithTheApplication() {
+	void leadershipIsPublishedAndEndsWithTheApplication() {
 		try (ScriptedReplica replica = new ScriptedReplica(ScriptedReplica.holds("7"),
 				ScriptedReplica.answers(200, "{\"state\":\"RELEASED\"}"))) {
 			Losses[] told = new Losses[1];

@@ -64,7 +64,7 @@ class RosterLockRegistryTests {
 	}
 
 	@Test
-	void aTtlThatCannotBeLeavesNothingBehind() throws Exception {
+	void invalidTtlLeavesTheLockFree() throws Exception {
 		RosterLock lock = registry(HOLDS, RELEASED).obtain("a");
 		assertThatIllegalArgumentException().isThrownBy(() -> lock.lock(Duration.ZERO));
 		assertThatIllegalArgumentException().isThrownBy(() -> lock.tryLock(Duration.ofSeconds(1), Duration.ZERO));
@@ -86,7 +86,7 @@ class RosterLockRegistryTests {
 	}
 
 	@Test
-	void aThreadThatHoldsItLocksItAgainWithoutAsking() throws Exception {
+	void reentrySendsNoRequest() throws Exception {
 		RosterLockRegistry registry = registry(HOLDS, RELEASED);
 		RosterLock lock = registry.obtain("a");
 		lock.lock();
@@ -129,7 +129,7 @@ class RosterLockRegistryTests {
 	}
 
 	@Test
-	void whatSomebodyElseHoldsIsNotHad() throws InterruptedException {
+	void tryLockOfABusyLockReturnsFalse() throws InterruptedException {
 		RosterLock lock = registry(LOCK_HELD).obtain("a");
 		assertThat(lock.tryLock()).isFalse();
 		assertThat(lock.tryLock(0, TimeUnit.SECONDS)).isFalse();
@@ -138,7 +138,7 @@ class RosterLockRegistryTests {
 	}
 
 	@Test
-	void unlockingWhatWasLostSaysSoAndLetsGo() {
+	void unlockOfALostLockThrowsAndFreesTheLock() {
 		RosterLockRegistry registry = registry(HOLDS, GONE, RELEASED, HOLDS, RELEASED);
 		RosterLock lock = registry.obtain("a");
 		lock.lock();
@@ -154,7 +154,7 @@ class RosterLockRegistryTests {
 	}
 
 	@Test
-	void aRefusalIsToldAsSpringTellsIt() {
+	void refusalThrowsCannotAcquireLockException() {
 		RosterLock lock = registry(ScriptedReplica.answers(400, "{\"detail\":\"ttl is too short\"}")).obtain("a");
 		assertThatExceptionOfType(CannotAcquireLockException.class).isThrownBy(lock::lock)
 			.withMessageContaining("ttl is too short");

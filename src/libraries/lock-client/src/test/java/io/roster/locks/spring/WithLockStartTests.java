@@ -79,7 +79,7 @@ class WithLockStartTests {
 	}
 
 	@Test
-	void aPartWithoutATextIsRefused() {
+	void argumentWithoutUsableTextIsRefusedInALockName() {
 		this.runner.withBean(Names.class).run((context) -> {
 			Names names = context.getBean(Names.class);
 			assertThatIllegalArgumentException().isThrownBy(() -> names.work(null))

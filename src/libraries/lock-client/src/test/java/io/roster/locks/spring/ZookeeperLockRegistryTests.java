@@ -69,7 +69,7 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void itsLocksStandInTheQueuesOfTheLockService() throws Exception {
+	void locksUseTheSameQueuesAsTheLockServiceAndCurator() throws Exception {
 		Lock lock = this.registry.obtain("bike-1");
 		lock.lock();
 		assertThat(this.client.getChildren().forPath("/locks/bike-1")).singleElement()
@@ -94,7 +94,7 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void whatIsHeldIsNotForgottenHoweverManyOthersAreUsed() {
+	void heldLockIsNotEvictedFromTheCache() {
 		this.registry.setCacheCapacity(1);
 		this.registry.obtain("held").lock();
 		this.registry.obtain("held").lock();
@@ -111,7 +111,7 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void onlyTheThreadThatHoldsItUnlocksIt() {
+	void onlyTheHoldingThreadCanUnlock() {
 		Lock lock = this.registry.obtain("bike-1");
 		lock.lock();
 		CompletableFuture<Void> other = CompletableFuture
@@ -123,7 +123,7 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void aLostConnectionIsToldWithTheLocksThatAreHeld() {
+	void lostConnectionIsPublishedWithTheHeldLocks() {
 		this.registry.obtain("bike-1").lock();
 		this.registry.obtain("bike-2").lock();
 		this.registry.obtain("bike-3").lock();
@@ -136,7 +136,7 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void withoutHeldLocksALostConnectionIsNobodysConcern() {
+	void lostConnectionIsNotPublishedWithoutHeldLocks() {
 		List<String> states = new CopyOnWriteArrayList<>();
 		this.registry.obtain("bike-1").lock();
 		this.registry.obtain("bike-1").unlock();
