@@ -146,7 +146,7 @@ class FencingGuardTests {
 	}
 
 	@Test
-	void whatIsNoNameOfATableIsRefused() {
+	void invalidTableNameIsRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new FencingGuard("t; drop table t"))
 			.withMessageContaining("drop");
 		assertThat(new FencingGuard("shop.tokens")).isNotNull();
@@ -159,7 +159,7 @@ class FencingGuardTests {
 	}
 
 	@Test
-	void whoIsCheckedWhileAGreaterTokenIsBeingWrittenWaitsAndIsRefused() throws Exception {
+	void lowerTokenIsRefusedAfterAConcurrentGreaterTokenCommits() throws Exception {
 		this.guard.check(this.connection, "bike-1", 7);
 		this.connection.commit();
 		this.guard.check(this.connection, "bike-1", 9);
@@ -182,7 +182,7 @@ class FencingGuardTests {
 	}
 
 	@Test
-	void ofManyThatInsertTheSameResourceNoneFails() throws Exception {
+	void concurrentFirstChecksOfAResourceAllSucceed() throws Exception {
 		CountDownLatch go = new CountDownLatch(1);
 		inThreads((thread) -> {
 			try (Connection own = connect()) {
