@@ -28,7 +28,7 @@ class EmbeddedLocksTests {
 	private LockClient locks;
 
 	@Test
-	void oneHoldsALockAtATime() throws InterruptedException {
+	void lockHasOneHolderAtATimeAndTokensGrow() throws InterruptedException {
 		long first;
 		try (HeldLock held = this.locks.acquire("bike 1")) {
 			first = held.fencingToken();
@@ -43,7 +43,7 @@ class EmbeddedLocksTests {
 	}
 
 	@Test
-	void aLockIsKeptForItsTimeAndNotForItsTtl() throws InterruptedException {
+	void closedLockIsFreeAfterKeepAtLeastInsteadOfItsTtl() throws InterruptedException {
 		HeldLock held = this.locks.acquire("bike-3");
 		held.keepAtLeast(Duration.ofSeconds(1));
 		held.close();

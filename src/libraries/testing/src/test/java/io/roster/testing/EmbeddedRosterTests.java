@@ -72,7 +72,7 @@ class EmbeddedRosterTests {
 	class AnotherContext {
 
 		@Test
-		void doesNotSeeTheFirst(@Autowired DiscoveryClient others) {
+		void secondContextDoesNotDiscoverTheFirstApplication(@Autowired DiscoveryClient others) {
 			await().atMost(BOUND).untilAsserted(() -> assertThat(others.getServices()).containsExactly("trips"));
 		}
 

@@ -32,7 +32,7 @@ class LaneStandbyTests {
 	private Environment environment;
 
 	@Test
-	void itNeitherLeadsNorRunsTasksAndItsOtherLocksWork() {
+	void instanceInALaneTakesLocksButNeitherLeadsNorRunsTasks() {
 		try (ConfigurableApplicationContext laptop = start("--roster.lane=anna")) {
 			Jobs jobs = laptop.getBean(Jobs.class);
 			await().atMost(BOUND).until(() -> jobs.ticks().get() > 3);
@@ -47,7 +47,7 @@ class LaneStandbyTests {
 	}
 
 	@Test
-	void itCanSaySo() {
+	void leadInLaneLetsAnInstanceInALaneLeadAndRunTasks() {
 		try (ConfigurableApplicationContext canary = start("--roster.lane=canary",
 				"--roster.locks.client.lead-in-lane=true")) {
 			awaitWork(canary);

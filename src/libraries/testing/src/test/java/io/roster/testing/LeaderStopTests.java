@@ -43,7 +43,7 @@ class LeaderStopTests {
 	private Environment environment;
 
 	@Test
-	void aLeaderThatStopsSlowlyLeavesTheListsAtOnce() {
+	void slowlyStoppingLeaderDeregistersAtOnce() {
 		ConfigurableApplicationContext leader = start("leader", SlowLeader.class, "boss");
 		await().atMost(START).until(() -> this.discovery.getInstances("leader").size() == 1);
 		SlowLeader job = leader.getBean(SlowLeader.class);
