@@ -41,12 +41,6 @@ final class BackupCommand extends Subcommand implements Runnable {
 	@Option(names = "--partial", description = "Save the backup also if Roster may not read some znodes.")
 	boolean partial;
 
-	/**
-	 * Downloads and verifies a backup, writes it to the file or to standard output, and
-	 * prints a summary.
-	 * @throws Failure if the file cannot be written, or if the backup is empty or is
-	 * incomplete without {@code --partial}
-	 */
 	@Override
 	public void run() {
 		try {
@@ -62,11 +56,8 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Downloads a backup and writes it to the target. The download goes to a temporary
-	 * file next to the target, so that an older backup is kept until the new backup is
-	 * complete. The temporary file is removed even after a failure.
+	 * The download goes to a temporary file next to the target, so that an older backup is kept until the new backup is complete.
 	 * @param target the backup file, or {@code null} for standard output
-	 * @return a summary with the size and the numbers of saved and omitted znodes
 	 */
 	private JsonObject backUp(@Nullable Path target) throws IOException {
 		Path partFile = createPartFile(target);
@@ -81,10 +72,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/**
-	 * Creates the temporary file for a download next to the target, or in the system's
-	 * temporary folder if the target is {@code null}. Only the file's owner can read it.
-	 */
+	/** Only the file's owner can read it. */
 	private static Path createPartFile(@Nullable Path target) throws IOException {
 		if (target == null) {
 			return Files.createTempFile("roster-", ".part");
@@ -106,12 +94,9 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Downloads a backup into the temporary file and returns its summary. If the server
-	 * refuses a complete backup and {@code --partial} is set, prints the server's message
-	 * and retries with a partial backup.
-	 * @param isPartial whether to request a partial backup. The first request never does,
-	 * because the server's rejection names the unreadable znodes
-	 * @throws Failure if the backup is empty, or is incomplete without {@code --partial}
+	 * Downloads a backup into the temporary file and returns its summary.
+	 * @param isPartial whether to request a partial backup.
+	 * The first request never does, because the server's rejection names the unreadable znodes
 	 */
 	private JsonObject download(Path partFile, boolean isPartial) {
 		String path = isPartial ? "/ensemble/backup?partial=true" : "/ensemble/backup";
@@ -129,10 +114,8 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Saves the response body in the temporary file, verifies the backup and returns its
-	 * summary. If the server cannot make a complete backup and {@code --partial} is set,
-	 * the result contains only the server's message, in the field {@code missing}.
-	 * @throws Failure for any other error response
+	 * Saves the response body in the temporary file, verifies the backup and returns its summary.
+	 * If the server cannot make a complete backup and {@code --partial} is set, the result contains only the server's message, in the field {@code missing}.
 	 */
 	private JsonObject download(HttpURLConnection connection, Path partFile) throws IOException {
 		JsonObject summary = new JsonObject();
@@ -186,11 +169,7 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/**
-	 * Returns the absolute path of the backup file. Resolves symbolic links, because the
-	 * link itself would otherwise be replaced.
-	 * @throws Failure if the name denotes something other than a regular file
-	 */
+	/** Resolves symbolic links, because the link itself would otherwise be replaced. */
 	private Path resolveTarget() throws IOException {
 		Path target = Path.of(this.file).toAbsolutePath();
 		if (this.file.endsWith("/") || existsButIsNotRegularFile(target)) {
@@ -199,18 +178,10 @@ final class BackupCommand extends Subcommand implements Runnable {
 		return Files.exists(target) ? target.toRealPath() : target;
 	}
 
-	/**
-	 * Returns whether the path exists, even as a dangling link, and is neither a regular
-	 * file nor a link to one.
-	 */
 	private static boolean existsButIsNotRegularFile(Path path) {
 		return Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(path);
 	}
 
-	/**
-	 * Moves the temporary file to the target atomically. If the target is {@code null},
-	 * copies the file to standard output instead, and closes standard output.
-	 */
 	private static void move(Path partFile, @Nullable Path target) throws IOException {
 		if (target != null) {
 			Files.move(partFile, target, StandardCopyOption.ATOMIC_MOVE);
@@ -221,20 +192,11 @@ final class BackupCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/**
-	 * Creates the failure, with exit code 1, for a backup file that cannot be written. A
-	 * {@link NoSuchFileException} is reported as a missing folder.
-	 */
 	private Failure writeFailure(IOException failure) {
 		String reason = (failure instanceof NoSuchFileException) ? "its folder does not exist" : failure.toString();
 		return new Failure(Failure.REFUSED, "%s cannot be written: %s".formatted(this.file, reason));
 	}
 
-	/**
-	 * Prints the number of saved znodes, the size, and whether the backup is partial, as
-	 * text or JSON. If the backup itself went to standard output, prints only the text,
-	 * to standard error.
-	 */
 	private void printSummary(JsonObject summary) {
 		long kilobytes = summary.getLong("bytes") / 1024 + 1;
 		String partialNote = (summary.getInt("leftOut") > 0) ? ", a part of the ensemble" : "";

@@ -49,10 +49,6 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		}
 	}
 
-	/**
-	 * Returns a buffered stream that decompresses the data if it begins with the magic
-	 * number of gzip.
-	 */
 	private static InputStream decompressIfNecessary(InputStream file) throws IOException {
 		InputStream in = new BufferedInputStream(file);
 		in.mark(2);
@@ -62,10 +58,7 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 	}
 
 	/**
-	 * Parses an uncompressed snapshot, passes each znode to the listener, and returns the
-	 * summary. A snapshot counts as a server's if it has sessions or data after its end
-	 * marker.
-	 * @throws IOException if the magic number or the checksum is wrong
+	 * A snapshot counts as a server's if it has sessions or data after its end marker.
 	 */
 	private static BackupSummary read(CheckedInputStream checked, ObjIntConsumer<String> listener) throws IOException {
 		DataInputStream in = new DataInputStream(checked);
@@ -99,9 +92,6 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		return new BackupSummary(znodes, Instant.ofEpochMilli(lastChange), writtenByServer);
 	}
 
-	/**
-	 * Reads past the snapshot's table of all ACLs.
-	 */
 	private static void skipAcls(DataInputStream in) throws IOException {
 		for (int acls = in.readInt(); acls > 0; acls--) {
 			in.readLong();
@@ -113,10 +103,6 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		}
 	}
 
-	/**
-	 * Reads a length-prefixed UTF-8 string. A negative length results in an empty string.
-	 * @throws IOException if the length exceeds {@link #MAX_STRING_BYTES}
-	 */
 	private static String readString(DataInputStream in) throws IOException {
 		int length = in.readInt();
 		if (length > MAX_STRING_BYTES) {

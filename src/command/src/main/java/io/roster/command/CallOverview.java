@@ -56,19 +56,11 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return withGaps(countDistinct("caller") + " of " + countDistinct("service"));
 	}
 
-	/**
-	 * Counts the distinct values of a field in all calls, and returns a text such as "2
-	 * callers".
-	 */
 	private String countDistinct(String field) {
 		return Terminal.formatCount((int) entries("calls").map((call) -> call.getString(field)).distinct().count(),
 				field);
 	}
 
-	/**
-	 * Appends the notes about missing data to the text. If the report could not be
-	 * fetched, returns "unknown" and the reason instead.
-	 */
 	private String withGaps(String known) {
 		if (this.failure != null) {
 			return "unknown (" + this.failure + ")";
@@ -77,10 +69,6 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return gaps.isEmpty() ? known : known + "; " + String.join("; ", gaps);
 	}
 
-	/**
-	 * Returns notes about missing data: instances that do not report their calls, and a
-	 * truncated list.
-	 */
 	private List<String> gaps() {
 		List<String> gaps = new ArrayList<>();
 		int unknown = this.json.getInt("unknown");
@@ -99,10 +87,6 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return entries("failures").map(CallOverview::describeFailingService).toList();
 	}
 
-	/**
-	 * Describes the percentage of a service's requests that fail, the reason, the start
-	 * time and the affected callers.
-	 */
 	private static ProblemMessage describeFailingService(JsonObject failure) {
 		return new ProblemMessage(
 				"About %d%% of the requests to %s fail: %s.".formatted(failure.getInt("failedPercent"),
@@ -120,11 +104,6 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 			.toList();
 	}
 
-	/**
-	 * Describes why, since when and by which callers an instance is ejected. The headline
-	 * says "is UP, but fails" if most callers have ejected it, and otherwise "has
-	 * failed".
-	 */
 	private static ProblemMessage describeEjectedInstance(JsonObject ejection) {
 		String verdict = ejection.getBoolean("sick") ? "is UP, but fails" : "has failed";
 		return new ProblemMessage(
@@ -156,8 +135,7 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 	}
 
 	/**
-	 * Returns a notice for each service that has calls in the given state. Skips lanes,
-	 * and services that are already listed as failing.
+	 * Returns a notice for each service that has calls in the given state.
 	 * @param text the format of the headline, with {@code %s} for the service name
 	 */
 	private List<ProblemMessage> noticesForState(String state, String text) {
@@ -205,17 +183,10 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return this.json.getBoolean("truncated") ? "unknown" : "not ejected";
 	}
 
-	/**
-	 * Returns how many callers have ejected an instance, such as "2 of 3 callers".
-	 */
 	private static String formatEjectionCount(JsonObject ejection) {
 		return ejection.getInt("ejectedBy") + " of " + Terminal.formatCount(ejection.getInt("callers"), "caller");
 	}
 
-	/**
-	 * Returns the reason and start time of a failure or ejection, such as "status 503
-	 * since 12:00:00". A missing reason is shown as "errors".
-	 */
 	private static String reasonSince(JsonObject entry) {
 		String reason = entry.getString("reason", "");
 		if (reason.isEmpty()) {
@@ -227,10 +198,6 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return reason + " since " + Terminal.formatTime(entry.getString("since"));
 	}
 
-	/**
-	 * Returns an abbreviated list of the applications that report a failure or ejection.
-	 * Ends with "and at least N more" if the server may have truncated its list.
-	 */
 	private static String formatApplications(JsonObject entry) {
 		List<String> names = entry.getArray("applications").stream().map(String::valueOf).toList();
 		if (names.size() < MAX_APPLICATIONS) {
@@ -281,10 +248,6 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return lines;
 	}
 
-	/**
-	 * Returns the caller's name and instance count, with the failure rate if its calls
-	 * fail, or a note if it has ejected an instance.
-	 */
 	private static String formatCallerWithState(JsonObject call) {
 		String suffix = switch (call.getString("state")) {
 			case "FAILING" -> ", " + formatFailureRate(call);
@@ -294,19 +257,11 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return formatCaller(call, suffix);
 	}
 
-	/**
-	 * Returns the caller's name, followed by its instance count and the given suffix in
-	 * parentheses.
-	 */
 	private static String formatCaller(JsonObject call, String suffix) {
 		return "%s (%s%s)".formatted(call.getString("caller"),
 				Terminal.formatCount(call.getInt("instances"), "instance"), suffix);
 	}
 
-	/**
-	 * Returns the name of the called service, followed by the problem with the calls, if
-	 * any.
-	 */
 	private static String formatTarget(JsonObject call) {
 		String problem = switch (call.getString("state")) {
 			case "NO_INSTANCE" -> " (no instance)";
@@ -317,32 +272,19 @@ record CallOverview(JsonObject json, @Nullable String failure) {
 		return call.getString("service") + problem;
 	}
 
-	/**
-	 * Returns a text such as "about 30% of calls fail", or just "calls fail" if the
-	 * percentage is missing or 0.
-	 */
 	private static String formatFailureRate(JsonObject call) {
 		int percent = call.getInt("failedPercent");
 		return (percent > 0) ? "about " + percent + "% of calls fail" : "calls fail";
 	}
 
-	/**
-	 * Returns whether the name in the given field has the form {@code service@lane}.
-	 */
 	private static boolean isInLane(JsonObject entry, String field) {
 		return LanesCommand.isInLane(entry.getString(field));
 	}
 
-	/**
-	 * Returns the entries of the named JSON array in which a field has the given value.
-	 */
 	private Stream<JsonObject> entriesWhere(String list, String field, String name) {
 		return entries(list).filter((entry) -> name.equals(entry.getString(field)));
 	}
 
-	/**
-	 * Returns the entries of the named JSON array, or none if the array is missing.
-	 */
 	private Stream<JsonObject> entries(String list) {
 		return ValueUsage.objects(this.json, list).stream();
 	}

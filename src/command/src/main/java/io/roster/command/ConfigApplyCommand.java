@@ -78,13 +78,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints the files, their differences from the stored values, and any warnings.
-	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and
-	 * waits for the running instances to report their use.
-	 * @return 2 if {@code --check} finds differences, 1 or 75 if {@code --require-use} is
-	 * not satisfied after a write, and otherwise 0
-	 * @throws Failure without {@code --force}, if the files have no properties or, except
-	 * with {@code --check}, if {@code --prune} would delete more than half of an
-	 * application's values
+	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and waits for the running instances to report their use.
+	 * @return 2 if {@code --check} finds differences, 1 or 75 if {@code --require-use} is not satisfied after a write, and otherwise 0
 	 */
 	@Override
 	public Integer call() {
@@ -121,10 +116,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		return awaitUse(api, diffs);
 	}
 
-	/**
-	 * Prints a table with the name, the application and the profile of each file,
-	 * followed by a blank line.
-	 */
 	private void printFiles(ConfigRepository repository) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("FILE", "APPLICATION", "PROFILE")));
 		repository.entries().forEach((entry) -> rows.add(List.of(entry.name(), entry.application(), entry.profile())));
@@ -133,11 +124,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Asks the server to compare each application's files with its stored values. The
-	 * shared files are included in every request. With {@code --prune}, stored values
-	 * that the files lack count as deletions. Writes nothing.
-	 * @throws Failure after printing the problems of all files, or if the server is too
-	 * old to import a folder
+	 * Asks the server to compare each application's files with its stored values.
+	 * Writes nothing.
 	 */
 	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
 		Map<String, String> shared = Map.of();
@@ -195,9 +183,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Warns about each excluded file whose name begins with the application's name and a
-	 * dot or a hyphen, because {@code --prune} deletes the values that only this file
-	 * defines. Does not check whether the diff has deletions.
+	 * Warns about each excluded file whose name begins with the application's name and a dot or a hyphen, because {@code --prune} deletes the values that only this file defines.
 	 */
 	private void warnOfExcludedFiles(ConfigDiff diff) {
 		for (String name : this.excluded) {
@@ -209,10 +195,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Fetches the stored applications, and warns that those without a file keep their
-	 * values. Prints nothing if all have files.
-	 */
 	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {
 		List<String> withFiles = repository.applications();
 		List<String> others = ValueUsage.objects(api.get("/config"), "applications")
@@ -227,11 +209,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints the differences if {@code --json} is set, and names the applications whose
-	 * stored values differ from the files on standard error. Returns {@link #DRIFT} if
-	 * there are any, and otherwise 0.
-	 */
 	private int reportDrift(List<ConfigDiff> diffs) {
 		printJson(diffs);
 		List<String> drifted = diffs.stream().filter(ConfigDiff::hasChanges).map(ConfigDiff::application).toList();
@@ -256,9 +233,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Writes the changes one step at a time, and prints the name of each written
-	 * application. Skips unchanged applications. Reports and rethrows the first failure,
-	 * without rolling back earlier applications.
+	 * Reports and rethrows the first failure, without rolling back earlier applications.
 	 */
 	private void write(Api api, List<ConfigDiff> diffs) {
 		for (WriteOrder.Step step : new WriteOrder(diffs).steps()) {
@@ -276,12 +251,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Waits for the running instances to report whether they use the changes, and prints
-	 * the result. With {@code --require-use}, unchanged values are checked too.
-	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
-	 * rejects a value, and otherwise 75
-	 */
 	private int awaitUse(Api api, List<ConfigDiff> diffs) {
 		List<ConfigEdit> edits = diffs.stream()
 			.flatMap((diff) -> diff.edits(this.options.requireUse).stream())
@@ -293,10 +262,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		return wait.report(edits);
 	}
 
-	/**
-	 * Prints the differences by application if {@code --json} is set. The field
-	 * {@code dryRun} is true for both {@code --dry-run} and {@code --check}.
-	 */
 	private void printJson(List<ConfigDiff> diffs) {
 		JsonObject applications = new JsonObject();
 		diffs.forEach((diff) -> applications.put(diff.application(), diff.json()));

@@ -76,12 +76,8 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Prints a single property. Details about its usage go to standard error, so that
-	 * scripts can read the value from standard output. They are printed only without
-	 * {@code --json}, and only on a terminal or if an instance has rejected the value.
-	 * @return 0, or 69 if the data is stale
-	 * @throws Failure if the property does not exist, after naming any instances that
-	 * still use a deleted value
+	 * Prints a single property.
+	 * Details about its usage go to standard error, so that scripts can read the value from standard output.
 	 */
 	private int printProperty(Api.Response response, String application, String key) {
 		JsonObject found = response.requireSuccess();
@@ -207,13 +203,6 @@ final class ConfigCommand extends Subcommand {
 		return null;
 	}
 
-	/**
-	 * Fetches the history of a property, and returns the response regardless of its
-	 * status. First reads the application's properties to find a server with current
-	 * data, because a 404 response does not show whether it is stale.
-	 * @throws Failure if the status is 404 but the server has no current data, so that
-	 * the property may exist after all
-	 */
 	private static Api.Response readVersions(Api api, String application, String key) {
 		// A 404 response does not show whether it is stale, so select the server with
 		// another request first.
@@ -226,13 +215,9 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Prints the change to a property, writes it, and waits for the running instances to
-	 * report whether they use it, if the server supports such reports. A concurrent
-	 * modification makes the write fail. An unchanged value is not written, but its usage
-	 * is still reported. A dry run neither writes nor waits, and returns 0.
+	 * Prints the change to a property, writes it, and waits for the running instances to report whether they use it, if the server supports such reports.
+	 * A concurrent modification makes the write fail.
 	 * @param value the new value, or {@code null} to delete the property
-	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
-	 * rejects the change, and otherwise 75
 	 */
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));

@@ -30,11 +30,6 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 			description = "yaml (the default) or properties.")
 	private ConfigFormat format = ConfigFormat.YAML;
 
-	/**
-	 * Fetches the values of the application and all its profiles, and prints them in the
-	 * selected format, or as JSON with {@code --json}. Fails if neither the application
-	 * nor any of its profiles is stored.
-	 */
 	@Override
 	public void run() {
 		Api api = createApi();
@@ -52,9 +47,6 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 		formatLines(found).forEach(terminal()::print);
 	}
 
-	/**
-	 * Returns an application's property values by key, without their metadata.
-	 */
 	private static JsonObject extractValues(JsonObject application) {
 		JsonObject values = new JsonObject();
 		application.getObject("properties")
@@ -62,10 +54,6 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 		return values;
 	}
 
-	/**
-	 * Returns the lines of the exported file, with a separate document for each profile
-	 * and the keys in sorted order.
-	 */
 	private List<String> formatLines(JsonObject applications) {
 		List<String> lines = new ArrayList<>();
 		for (Map.Entry<String, Object> document : new TreeMap<>(applications).entrySet()) {
@@ -82,9 +70,7 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Formats a property as a line. Comments out {@code spring.config.activate.*} and
-	 * {@code spring.profiles}, because in a file they would be a condition for the whole
-	 * document.
+	 * Comments out {@code spring.config.activate.*} and {@code spring.profiles}, because in a file they would be a condition for the whole document.
 	 */
 	private String formatProperty(String key, String value) {
 		String line = this.format.formatProperty(key, value);

@@ -48,14 +48,9 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	private final WriteOptions options = new WriteOptions();
 
 	/**
-	 * Prints the differences between the file and the stored values, and any warnings. A
-	 * dry run then warns if no running instance imports the configuration, and returns 0.
-	 * Otherwise writes the changes, if any, and waits for the running instances to report
-	 * their use. The use of unchanged values is checked too if nothing has changed or
-	 * {@code --require-use} is set.
-	 * @return 0, unless {@code --require-use} is not satisfied: then 1 if an instance
-	 * rejects a value, and otherwise 75
-	 * @throws Failure if the file has no properties
+	 * Prints the differences between the file and the stored values, and any warnings.
+	 * A dry run then warns if no running instance imports the configuration, and returns 0.
+	 * Otherwise writes the changes, if any, and waits for the running instances to report their use.
 	 */
 	@Override
 	public Integer call() {
@@ -87,10 +82,8 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	}
 
 	/**
-	 * Asks the server to compare the file's content with the stored values. Writes
-	 * nothing. The format is that of {@code --format} or of the file's extension, and is
-	 * otherwise left to the server.
-	 * @throws Failure if the server rejects the file, or is too old to import one
+	 * Asks the server to compare the file's content with the stored values.
+	 * Writes nothing.
 	 */
 	private JsonObject requestDiff(Api api, String text) {
 		JsonObject body = new JsonObject();

@@ -35,11 +35,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 
 	private boolean allPassed = true;
 
-	/**
-	 * Checks this machine's host name and the connection to each configured server, runs
-	 * the remaining checks on the reachable servers, and prints the results. Returns 1 if
-	 * a check has failed, and otherwise 0.
-	 */
 	@Override
 	public Integer call() {
 		checkHostName();
@@ -56,22 +51,11 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		report(true, terminal().green("ok  "), text, null);
 	}
 
-	/**
-	 * Reports a failed check, which makes the command exit with an error.
-	 */
 	private void reportFailure(String text, String advice) {
 		this.allPassed = false;
 		report(false, terminal().red("BAD "), text, advice);
 	}
 
-	/**
-	 * Prints the result of a check and adds it to the JSON output. Does not affect the
-	 * exit code.
-	 * @param passed the value of the JSON field {@code ok}
-	 * @param label the prefix of the printed line, which is not part of the JSON
-	 * @param advice a remedy to print on a second line, or {@code null} for none
-	 * @return the check's JSON object, to which the caller may add fields
-	 */
 	private JsonObject report(boolean passed, String label, String text, @Nullable String advice) {
 		JsonObject check = new JsonObject();
 		check.put("ok", passed);
@@ -85,10 +69,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		return check;
 	}
 
-	/**
-	 * Reports whether this machine can resolve its own host name, as a passed or failed
-	 * check.
-	 */
 	private void checkHostName() {
 		try {
 			InetAddress localHost = InetAddress.getLocalHost();
@@ -100,10 +80,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Tries to open a TCP connection to the server, reports the result and returns
-	 * whether it succeeded.
-	 */
 	private boolean checkConnection(URI url) {
 		int defaultPort = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
 		int port = (url.getPort() >= 0) ? url.getPort() : defaultPort;
@@ -126,11 +102,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Checks the clock, the credentials, the ensemble, the lock service and the access
-	 * settings through one server. A {@link Failure} is reported as a failed check and
-	 * skips the remaining checks of that server.
-	 */
 	private void checkServer(URI url) {
 		Api api = roster().server.createApi(List.of(url));
 		try {
@@ -176,11 +147,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Reports a quorum as a passed check, notices as notes, and all other findings as
-	 * failed checks. Also reports a failure if the server has no current data and no
-	 * critical finding explains why.
-	 */
 	private void checkEnsemble(EnsembleReport report) {
 		if (Boolean.TRUE.equals(report.quorum())) {
 			reportSuccess("ZooKeeper has a quorum.");
@@ -200,13 +166,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Lists the locks, and reports a passed check for current data, or a failed one for
-	 * stale data or a server error.
-	 * @param sessionWorks whether the server reaches ZooKeeper. If not, the advice is to
-	 * repair that connection first
-	 * @throws Failure if the request is rejected or gets no response
-	 */
 	private void checkLockService(Api api, boolean sessionWorks) {
 		Api.Response response = api.read("/lock-service/locks");
 		try {
@@ -223,11 +182,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Reports what the server considers unprotected, or a passed check if it finds
-	 * nothing. An open installation still works, so these findings do not affect the exit
-	 * code. After an error response, only notes that access was not checked.
-	 */
 	private void checkAccess(Api api) {
 		Api.Response response = api.read("/access");
 		terminal().print("Access");
@@ -247,11 +201,6 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 		findings.forEach(this::reportAccessFinding);
 	}
 
-	/**
-	 * Prints a finding as a note or, for any other severity, as "OPEN", and adds it to
-	 * the JSON output with its code. The field {@code ok} is true only for a note. Does
-	 * not affect the exit code.
-	 */
 	private void reportAccessFinding(JsonObject finding) {
 		boolean isNote = finding.getString("severity", "").equals("note");
 		String label = isNote ? "note " : terminal().yellow("OPEN ");

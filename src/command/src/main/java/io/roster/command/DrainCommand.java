@@ -34,10 +34,6 @@ final class DrainCommand extends Subcommand implements Runnable {
 			description = "The process keeps running: do not record its end as a normal stop.")
 	boolean staysRunning;
 
-	/**
-	 * Sets the instance's status to {@code DRAINING}, or to {@code OUT_OF_SERVICE} with
-	 * {@code --out-of-service}.
-	 */
 	@Override
 	public void run() {
 		String status = this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING";

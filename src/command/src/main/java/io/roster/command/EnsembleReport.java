@@ -88,19 +88,11 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 			.toList();
 	}
 
-	/**
-	 * Returns whether the server is recent enough to send a list of findings, even an
-	 * empty one.
-	 */
 	private boolean serverSendsFindings() {
 		return this.json.has("findings");
 	}
 
-	/**
-	 * Derives the findings for an older server. A lost quorum or refused connections are
-	 * critical. Each member that is unreachable, or that runs standalone although there
-	 * are others, causes a warning.
-	 */
+	/** Derives the findings for an older server. */
 	private List<Finding> derivedFindings() {
 		List<Finding> findings = new ArrayList<>();
 		if (refusesNewConnections()) {
@@ -139,33 +131,21 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 		return this.sessionWorks && !this.json.getBoolean("quorum") && tooFewRespond;
 	}
 
-	/**
-	 * Returns the members that are not marked as non-voting.
-	 */
 	private List<JsonObject> voters() {
 		return members().stream().filter((member) -> member.getBoolean("voter", true)).toList();
 	}
 
-	/**
-	 * Returns the member's role, such as "leader" or "unreachable", or an empty string if
-	 * it has none.
-	 */
 	private static String role(JsonObject member) {
 		return member.getString("role", "");
 	}
 
-	/**
-	 * Returns the member's state, or its more informative role if the member is serving
-	 * or has no state.
-	 */
 	private static String stateOrRole(JsonObject member) {
 		String state = member.getString("state", "serving");
 		return state.equals("serving") ? role(member) : state;
 	}
 
 	/**
-	 * Returns whether the member responds. Servers up to 0.1.0-preview.3 do not send the
-	 * field {@code answers}, so for them any role other than "unreachable" counts.
+	 * Servers up to 0.1.0-preview.3 do not send the field {@code answers}, so for them any role other than "unreachable" counts.
 	 */
 	private static boolean isResponding(JsonObject member) {
 		return member.getBoolean("answers", !role(member).equals("unreachable"));

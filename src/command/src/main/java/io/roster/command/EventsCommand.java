@@ -47,12 +47,6 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 			description = "How far to look back, such as 1h30m. 1h by default.")
 	Duration since = Duration.ZERO;
 
-	/**
-	 * Prints the events within {@code --since} of the server's time, oldest first,
-	 * optionally only those for the given name. If there are none, the data is current
-	 * and {@code --json} is not set, says so, or fails if the name is entirely unknown.
-	 * @return 0, or 69 if the server's data is stale
-	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -78,9 +72,7 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fetches the events of the given service, application or lock. For a service,
-	 * includes the events of its instances in lanes, and changes to the shares of those
-	 * lanes.
+	 * For a service, includes the events of its instances in lanes, and changes to the shares of those lanes.
 	 */
 	private List<Event> readEvents(Api api, String name) {
 		List<Event> all = readEvents(api);
@@ -105,11 +97,6 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		return List.copyOf(matching);
 	}
 
-	/**
-	 * Fetches the instance events, the operators' changes, the elections and the
-	 * revocations of locks, unsorted and regardless of {@code --since}. Prints a warning
-	 * and continues if the revocations cannot be read.
-	 */
 	private List<Event> readEvents(Api api) {
 		List<Event> all = new ArrayList<>();
 		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
@@ -135,9 +122,6 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		return all;
 	}
 
-	/**
-	 * Fails unless the name denotes the ensemble, a configured application or a service.
-	 */
 	private static void requireKnown(Api api, JsonObject applications, String name) {
 		if (!name.equals(ZOOKEEPER) && !Api.hasNamed(applications, "applications", name)
 				&& !Api.hasNamed(api.get("/services"), "services", name)) {
@@ -145,12 +129,6 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Converts an entry of the change log to an event. The text has the old and new value
-	 * of a property or a share, the action on a znode, or the new status of an instance
-	 * (the action, if no status was set), followed by the author and any reason. An entry
-	 * without a name is listed under its path.
-	 */
 	private static Event toChangeEvent(JsonObject change) {
 		String detail = change.getString("detail", "");
 		String description = switch (change.getString("area")) {
@@ -175,10 +153,6 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 				text);
 	}
 
-	/**
-	 * Converts an entry of the audit trail to an event of its lock. The text says which
-	 * holder or waiter was revoked or removed by force and, if known, by whom and why.
-	 */
 	private static Event toRevocationEvent(JsonObject entry) {
 		String role = entry.getString("state", "").equals("WAITING") ? "waiter" : "holder";
 		String owner = entry.getString("owner", entry.getString("lease", entry.getString("node", "?")));
@@ -193,18 +167,13 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
 	}
 
-	/**
-	 * Converts an election to an event of the ensemble that names the new and the
-	 * previous leader.
-	 */
 	private static Event toElectionEvent(JsonObject election) {
 		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member %d leads, before: member %d"
 			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
 	}
 
 	/**
-	 * Prints the events as a table. Repeated events share one row, which shows their
-	 * count and the time of the last occurrence.
+	 * Repeated events share one row, which shows their count and the time of the last occurrence.
 	 */
 	private void print(List<Event> events) {
 		Map<List<String>, List<Event>> lines = new LinkedHashMap<>();

@@ -26,13 +26,6 @@ final class InspectCommand extends Subcommand implements Runnable {
 	@Option(names = "--list", description = "Print the bytes and the path of each znode.")
 	boolean list;
 
-	/**
-	 * Verifies the backup, lists its znodes if {@code --list} is set, and prints a
-	 * summary.
-	 * @throws Failure if the backup is unreadable, corrupt or empty or, after the
-	 * summary, if it is a ZooKeeper server's own snapshot, which lacks the changes in the
-	 * transaction log
-	 */
 	@Override
 	public void run() {
 		BackupSummary backup;
@@ -52,10 +45,6 @@ final class InspectCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/**
-	 * Prints a znode's size and path, or collects the path for the JSON output. Does
-	 * nothing without {@code --list}.
-	 */
 	private void listZnode(String path, int bytes) {
 		if (this.list && terminal().isJson) {
 			this.paths.add(path);
@@ -65,10 +54,6 @@ final class InspectCommand extends Subcommand implements Runnable {
 		}
 	}
 
-	/**
-	 * Prints the number of znodes and the time of the latest change. The text also
-	 * confirms the checksum, and the JSON includes the paths if {@code --list} is set.
-	 */
 	private void printSummary(BackupSummary backup) {
 		JsonObject json = new JsonObject();
 		json.put("znodes", backup.znodes());

@@ -96,10 +96,6 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		return BigDecimal.valueOf(lane.getDouble("percent")).stripTrailingZeros().toPlainString() + "%";
 	}
 
-	/**
-	 * Prints the lanes with their shares and instances. Returns 0, or 69 if the data is
-	 * stale and {@code --json} is not set.
-	 */
 	@Override
 	public Integer call() {
 		JsonObject found = createApi().read("/lanes").requireSuccess();
@@ -110,10 +106,6 @@ final class LanesCommand extends Subcommand implements Callable<Integer> {
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
-	/**
-	 * Returns a table row for each instance of the lane, or a placeholder row if it has
-	 * none.
-	 */
 	private static List<List<String>> rows(JsonObject lane) {
 		List<List<String>> rows = ValueUsage.objects(lane, "instances")
 			.stream()

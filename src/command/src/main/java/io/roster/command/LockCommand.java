@@ -93,12 +93,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	private @Nullable GuardedProcess process;
 
 	/**
-	 * Acquires the lock from the lock service, runs the command while holding it, and
-	 * returns the job's exit code. Installs handlers that forward stop signals to the
-	 * job, and a shutdown hook that closes the lock client.
-	 * @throws Failure with exit code 64 for a blank name, a TTL below ten seconds or a
-	 * {@code --keep} above the TTL; 69 if no lock service is available; 74 if the lock is
-	 * lost; 75 if it is not free in time; and 1 for other errors
+	 * Acquires the lock from the lock service, runs the command while holding it, and returns the job's exit code.
+	 * Installs handlers that forward stop signals to the job, and a shutdown hook that closes the lock client.
 	 */
 	@Override
 	public Integer call() throws Exception {
@@ -155,11 +151,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Returns the URLs of the lock service's replicas, after verifying that one of them
-	 * responds. Uses {@code --lock-service} or the variables {@code ROSTER_LOCKS_URL} and
-	 * {@code ROSTER_CONSOLE_LOCKSERVICE} if set. Otherwise uses the server's URLs or, if
-	 * the server responds with 404, port 8770 of the same hosts.
-	 * @throws Failure if no lock service responds successfully
+	 * Returns the URLs of the lock service's replicas, after verifying that one of them responds.
 	 */
 	private List<URI> findLockServices() throws InterruptedException {
 		ServerOptions server = roster().server;
@@ -184,9 +176,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Sends a test request to the lock API and returns the response. Retries for up to
-	 * {@link #PROBE_TIMEOUT} while no server responds, because a server may be
-	 * restarting.
+	 * Retries for up to {@link #PROBE_TIMEOUT} while no server responds, because a server may be restarting.
 	 */
 	private static Api.Response probeWithRetry(Api api) throws InterruptedException {
 		long giveUpAt = System.nanoTime() + PROBE_TIMEOUT.toNanos();
@@ -207,8 +197,6 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	 * Acquires the lock, and prints a notice if it is still waiting after a second.
 	 * Without {@code --wait}, waits indefinitely, or not at all if {@code --keep} is set.
 	 * @return the held lock, or empty if the lock did not become free in time
-	 * @throws LockException if the lock client reports an error
-	 * @throws Failure with {@link Failure#LATER} if the wait fails for any other reason
 	 */
 	private Optional<HeldLock> acquire(LockClient client) throws Exception {
 		// With --keep, do not wait by default: a waiter would get the lock afterwards and
@@ -236,11 +224,6 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Runs the job to its end, releases the lock subject to {@code --keep}, and returns
-	 * the job's exit code, or that of the signal if the job was stopped.
-	 * @throws Failure if the job cannot be started, or if the lock is lost
-	 */
 	private int runJob(HeldLock held) throws IOException, InterruptedException {
 		if (this.keep != null) {
 			held.keepAtLeast(this.keep);
@@ -255,11 +238,6 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 		return job.exitCode();
 	}
 
-	/**
-	 * Starts the job, and stores it so that {@link #stop} can forward signals.
-	 * @throws Failure with {@link Failure#LOST} if the lock has already been lost, or
-	 * with {@link Failure#REFUSED} if the job cannot be started
-	 */
 	private synchronized GuardedProcess startJob(HeldLock held) {
 		if (!held.isHeld()) {
 			throw new Failure(Failure.LOST, "the lock %s was lost before the command began".formatted(this.lock));

@@ -23,11 +23,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 	@Parameters(arity = "0..1", paramLabel = "LOCK", description = "The name of a lock.")
 	@Nullable String lock;
 
-	/**
-	 * Prints the locks in use and the scheduled tasks. If a lock is named, prints its
-	 * holders and waiters instead, or its claims if it belongs to a task. Returns 0, or
-	 * 69 if the data is stale and {@code --json} is not set.
-	 */
 	@Override
 	public Integer call() {
 		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
@@ -46,11 +41,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
-	/**
-	 * Prints the holder, the holding time, the number of waiters and the longest wait of
-	 * each lock, or a message if no lock is in use. Omits scheduled tasks and idle locks,
-	 * and adds a note if the server has more locks than are shown.
-	 */
 	private void printLocks(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("LOCK", "HOLDER", "HELD FOR", "WAITERS", "LONGEST WAIT"));
@@ -69,10 +59,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints the table of the scheduled tasks, if there are any, and a note if the list
-	 * is incomplete.
-	 */
 	private void printTasks(TaskReport report) {
 		if (!report.tasks().isEmpty()) {
 			terminal().print("");
@@ -84,10 +70,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints a scheduled task, followed by a table of the claims on its due times and of
-	 * any waiters.
-	 */
 	private void printClaims(JsonObject queue) {
 		terminal().print(Terminal.escape("Scheduled task " + TaskReport.Task.of(queue).line()));
 		List<List<String>> rows = new ArrayList<>();
@@ -97,10 +79,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		terminal().printTable(rows);
 	}
 
-	/**
-	 * Prints the owner, the elapsed time and the lease of each holder and waiter of the
-	 * lock, or a message if it has none.
-	 */
 	private void printQueue(JsonObject queue) {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("", "OWNER", "SINCE", "LEASE"));
@@ -109,9 +87,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		printTable(rows, "Nobody holds " + this.lock + ".");
 	}
 
-	/**
-	 * Prints the table, or the given message if the table has only a header row.
-	 */
 	private void printTable(List<List<String>> rows, String ifEmpty) {
 		if (rows.size() == 1) {
 			terminal().print(ifEmpty);
@@ -121,12 +96,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Adds a table row with the owner, the elapsed time and the lease or znode of each
-	 * holder or waiter in the given field of the lock.
-	 * @param label the text of the first column, to which ", revoked" is appended where
-	 * applicable
-	 */
 	private static void addQueueRows(JsonObject lock, String field, String label, List<List<String>> rows) {
 		for (JsonObject entry : Api.entries(lock, field)) {
 			String state = entry.isString("revoked") ? label + ", revoked" : label;
@@ -135,10 +104,6 @@ final class LocksCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Formats a field in milliseconds as a duration. Returns an empty string if the field
-	 * is missing.
-	 */
 	private static String formatDuration(JsonObject from, String field) {
 		return from.has(field) ? Terminal.formatDuration(Duration.ofMillis(from.getLong(field))) : "";
 	}

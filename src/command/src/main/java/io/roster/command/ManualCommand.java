@@ -19,10 +19,6 @@ final class ManualCommand extends Subcommand implements Runnable {
 
 	private static final Pattern HEADING = Pattern.compile("^(\\S.*):$");
 
-	/**
-	 * Prints the man page in roff format: the synopsis, the main help, and a section for
-	 * each visible command with its help and that of its subcommands.
-	 */
 	@Override
 	public void run() {
 		PrintStream out = terminal().out;

@@ -19,10 +19,6 @@ final class RaiseTokensCommand extends Subcommand implements Runnable {
 	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
 	@Nullable String why;
 
-	/**
-	 * Asks the server to raise the fencing tokens, without asking for confirmation, and
-	 * prints the result.
-	 */
 	@Override
 	public void run() {
 		createApi().change("POST", Api.withReason("/ensemble/raise-tokens", this.why), Map.of());

@@ -46,11 +46,6 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 		return this.centres.stream().map(ReserveReport::describeCentre).collect(Collectors.joining("; "));
 	}
 
-	/**
-	 * Returns the data centre's name, its number of services, and either "not in use" or
-	 * the services whose reserve is in use. More than five such services are only
-	 * counted.
-	 */
 	private static String describeCentre(JsonObject centre) {
 		List<String> used = servicesInUse(centre);
 		String text = centre.getString("name") + ": "
@@ -91,9 +86,6 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 		return warnings;
 	}
 
-	/**
-	 * Returns the names of the services whose reserve in the given data centre is in use.
-	 */
 	private static List<String> servicesInUse(JsonObject centre) {
 		return ValueUsage.objects(centre, "services")
 			.stream()

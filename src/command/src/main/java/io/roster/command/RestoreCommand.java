@@ -51,14 +51,6 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	@Option(names = "--partial", description = "Accept a member's snapshot without its transaction log.")
 	boolean partial;
 
-	/**
-	 * Prints the plan, asks for confirmation and restores the backup. {@code --dry-run}
-	 * stops after the plan, and {@code --yes} alone skips both the plan and the question.
-	 * A backup from a pipe is first copied to a temporary file.
-	 * @return 1 if any znode cannot be restored, and otherwise 0
-	 * @throws Failure if the caller is not an operator, if the backup is a folder, or if
-	 * it is standard input and neither of the two options is set
-	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -109,11 +101,9 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Prints what a restore would change. Then asks for confirmation and restores the
-	 * backup, unless this is a dry run or the plan neither writes znodes nor raises the
-	 * fencing tokens.
+	 * Prints what a restore would change.
+	 * Then asks for confirmation and restores the backup, unless this is a dry run or the plan neither writes znodes nor raises the fencing tokens.
 	 * @return the result of the restore, or the plan if nothing was restored
-	 * @throws Failure if the user does not confirm
 	 */
 	private JsonObject previewAndRestore(Api api, Path backup) {
 		JsonObject plan = upload(api, backup, true);
@@ -128,10 +118,6 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return restore(api, backup);
 	}
 
-	/**
-	 * Restores the backup, and prints and returns the result. If the server becomes
-	 * unavailable, the error advises repeating the restore.
-	 */
 	private JsonObject restore(Api api, Path backup) {
 		try {
 			JsonObject result = upload(api, backup, false);
@@ -149,9 +135,7 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Uploads the backup with the command's path, reason and {@code --partial} option,
-	 * and returns the result of the restore. With {@code --dry-run}, requests the
-	 * complete lists of paths.
+	 * Uploads the backup with the command's path, reason and {@code --partial} option, and returns the result of the restore.
 	 * @param isDryRun whether the server only returns the plan and writes nothing
 	 */
 	private JsonObject upload(Api api, Path backup, boolean isDryRun) {
@@ -168,10 +152,6 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return api.transfer("POST", Api.withReason(requestPath, this.why), (connection) -> upload(connection, backup));
 	}
 
-	/**
-	 * Streams the backup as the request body, and returns the JSON of the response.
-	 * @throws Failure if the response is an error
-	 */
 	private static JsonObject upload(HttpURLConnection connection, Path backup) throws IOException {
 		connection.setRequestProperty("Content-Type", "application/octet-stream");
 		connection.setDoOutput(true);
@@ -182,9 +162,6 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return Api.Response.read(connection).requireSuccess();
 	}
 
-	/**
-	 * Returns whether the plan creates or changes at least one znode.
-	 */
 	private static boolean writesZnodes(JsonObject plan) {
 		return count(plan, "created") + count(plan, "changed") > 0;
 	}
@@ -197,22 +174,10 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		return plan.getBoolean("tokensRaised", plan.getBoolean("otherEnsemble"));
 	}
 
-	/**
-	 * Returns the number of znodes in a category: "created", "changed" or "refused".
-	 */
 	private static int count(JsonObject plan, String category) {
 		return plan.getObject(category).getInt("count");
 	}
 
-	/**
-	 * Prints the plan or the result of a restore: the backup's number of znodes and
-	 * latest change, whether the fencing tokens are raised, the paths that are skipped
-	 * because they belong to other Roster installations, and the created, changed and
-	 * refused znodes.
-	 * @param isPlan the value of the field {@code dryRun}, which is added to the given
-	 * JSON
-	 * @param tense the verb for the messages: "would be", "will be" or "were"
-	 */
 	private void print(JsonObject result, boolean isPlan, String tense) {
 		result.put("dryRun", isPlan);
 		terminal().printJson(result);
@@ -233,12 +198,6 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints the number and the paths of the znodes in a category, if there are any. The
-	 * list is limited to 20 paths, except with {@code --dry-run} and for refused znodes,
-	 * which are shown with their reasons. An incomplete list ends with a hint to use
-	 * {@code --dry-run}.
-	 */
 	private void printZnodes(JsonObject result, String category, String description) {
 		int count = count(result, category);
 		if (count == 0) {

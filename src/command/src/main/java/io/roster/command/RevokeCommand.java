@@ -44,12 +44,6 @@ final class RevokeCommand extends Subcommand implements Runnable {
 			+ "The old holder may still write. So this is safe only if the resource checks fencing tokens.")
 	boolean force;
 
-	/**
-	 * Revokes the specified lease, by default that of the only holder, and prints the
-	 * result. With {@code --force}, removes the holder or waiter immediately.
-	 * @throws Failure if the entry has no visible lease and {@code --force} is not set,
-	 * or if the specified lease neither exists nor appears in the audit trail
-	 */
 	@Override
 	public void run() {
 		Api api = createApi();
@@ -67,10 +61,6 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		terminal().print(Terminal.escape(describeResult(queueEntry, response.getString("state", ""))));
 	}
 
-	/**
-	 * Returns the API path of a holder's or waiter's lease, or of its znode if no lease
-	 * is known.
-	 */
 	private String pathOf(JsonObject queueEntry) {
 		String lease = queueEntry.getString("lease");
 		if (lease != null) {
@@ -79,11 +69,6 @@ final class RevokeCommand extends Subcommand implements Runnable {
 		return Api.path("/lock-service/locks/%s/places/%s", this.lock, queueEntry.getString("node", ""));
 	}
 
-	/**
-	 * Revokes the holder or waiter at the given path with a POST or, with
-	 * {@code --force}, removes it immediately with a DELETE. Returns the server's
-	 * response.
-	 */
 	private JsonObject revokeOrRemove(Api api, String path) {
 		if (this.force) {
 			return api.change("DELETE", Api.withReason(path, this.why), null);
@@ -106,18 +91,12 @@ final class RevokeCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Returns whether the name is the entry's lease id or znode name. For a direct
-	 * ZooKeeper client, {@code roster locks} shows the znode in place of the lease.
+	 * For a direct ZooKeeper client, {@code roster locks} shows the znode in place of the lease.
 	 */
 	private static boolean isNamed(JsonObject queueEntry, String name) {
 		return name.equals(queueEntry.getString("lease")) || name.equals(queueEntry.getString("node"));
 	}
 
-	/**
-	 * Returns a message with the owner and the new state, or one that says that the lease
-	 * had already ended if the state is {@code GONE}. For a revocation without
-	 * {@code --force}, adds how long the lease may still last.
-	 */
 	private String describeResult(JsonObject queueEntry, String state) {
 		if (state.equals("GONE")) {
 			return "It had already ended.";
@@ -134,13 +113,6 @@ final class RevokeCommand extends Subcommand implements Runnable {
 				+ ". --force ends it now.";
 	}
 
-	/**
-	 * Returns the holder or waiter to revoke, which defaults to the only holder. If the
-	 * specified lease is not in the queue, returns a placeholder marked as
-	 * {@link #UNLISTED}.
-	 * @throws Failure if no lease is specified and the lock does not have exactly one
-	 * holder
-	 */
 	private JsonObject findQueueEntry(Api api) {
 		JsonObject queue = api.get(Api.path("/lock-service/locks/%s", this.lock));
 		List<JsonObject> holders = Api.entries(queue, "holders");

@@ -137,10 +137,6 @@ public final class Roster {
 		return code;
 	}
 
-	/**
-	 * Creates a parser with the first subcommand that the arguments name, or with all
-	 * subcommands if they name none.
-	 */
 	private CommandLine commandLineFor(String[] args) {
 		for (String arg : args) {
 			if (isCommand(arg)) {
@@ -157,11 +153,6 @@ public final class Roster {
 		return commandLine(COMMANDS.keySet());
 	}
 
-	/**
-	 * Creates a parser with only the named subcommands. It writes to the terminal, uses
-	 * this class's error handlers, and does not expand arguments that begin with an at
-	 * sign.
-	 */
 	private CommandLine commandLine(Set<String> commands) {
 		CommandLine line = new CommandLine(this);
 		COMMANDS.forEach((name, command) -> {
@@ -178,10 +169,6 @@ public final class Roster {
 		return line;
 	}
 
-	/**
-	 * Prints a usage error with suggestions and the synopsis, and returns
-	 * {@link Failure#USAGE}.
-	 */
 	private int handleUsageError(ParameterException ex) {
 		this.terminal.err.println("roster: " + ex.getMessage());
 		UnmatchedArgumentException.printSuggestions(ex, this.terminal.err);
@@ -190,10 +177,6 @@ public final class Roster {
 		return Failure.USAGE;
 	}
 
-	/**
-	 * Prints the message of a {@link Failure} and returns its exit code. Any other
-	 * exception is printed as unexpected, with exit code 1.
-	 */
 	private int handleFailure(Exception ex) {
 		if (ex instanceof Failure failure) {
 			this.terminal.printError(failure.getMessage());
@@ -208,9 +191,6 @@ public final class Roster {
 	 */
 	static final class Version implements CommandLine.IVersionProvider {
 
-		/**
-		 * Returns the implementation version, or "unknown" if there is none.
-		 */
 		@Override
 		public String[] getVersion() {
 			String version = Roster.class.getPackage().getImplementationVersion();

@@ -31,14 +31,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	@Option(names = { "-w", "--watch" }, description = "Show each change, until Ctrl-C.")
 	boolean watch;
 
-	/**
-	 * Prints the services, or the instances of the selected service. With
-	 * {@code --watch}, then polls indefinitely and prints each changed listing; a failed
-	 * poll is reported and does not end the watch.
-	 * @return 0, or 69 if the data is stale and {@code --json} is not set
-	 * @throws Failure if the service is unknown and neither {@code --watch} nor
-	 * {@code --json} is set
-	 */
 	@Override
 	public Integer call() throws InterruptedException {
 		Api api = createApi();
@@ -70,12 +62,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return (shown.isStale() && !terminal().isJson) ? Failure.UNAVAILABLE : 0;
 	}
 
-	/**
-	 * Fetches the list of services, or the instances of the selected service with its
-	 * calls and lanes. With both {@code --json} and {@code --watch}, the listing has only
-	 * the server's plain list, without rows, notes, calls or lanes.
-	 * @param query the query string, which is used only if a service is selected
-	 */
 	private Listing readListing(Api api, String query) {
 		String path = (this.service != null) ? Api.path("/services/%s", this.service) + query : "/services";
 		JsonObject list = api.read(path).requireSuccess();
@@ -90,10 +76,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return listInstances(api, this.service, list);
 	}
 
-	/**
-	 * Creates a listing with each service's name, its number of instances and how many of
-	 * them are up.
-	 */
 	private static Listing listServices(JsonObject list) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("SERVICE", "INSTANCES", "UP")));
 		for (JsonObject entry : ValueUsage.objects(list, "services")) {
@@ -102,11 +84,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return new Listing(list, rows, List.of());
 	}
 
-	/**
-	 * Creates a listing with the address, status, registration time and id of each
-	 * instance, and its ejections if the service has callers. Also fetches the service's
-	 * calls and lanes, and adds them to the notes and to the given JSON.
-	 */
 	private Listing listInstances(Api api, String service, JsonObject list) {
 		CallOverview calls = CallOverview.read(api, service);
 		List<JsonObject> lanes = LanesCommand.readLanesOf(api, service, terminal());
@@ -131,10 +108,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		return new Listing(list, rows, notes);
 	}
 
-	/**
-	 * Returns one line with the lane's name, its share of the requests, and the address
-	 * and status of each of its instances.
-	 */
 	private static String describeLane(JsonObject lane) {
 		List<String> instances = ValueUsage.objects(lane, "instances")
 			.stream()
@@ -145,9 +118,8 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fails unless the service is listed or has past events. The error names any callers
-	 * of the service. The server itself returns an empty instance list for an unknown
-	 * name.
+	 * Fails unless the service is listed or has past events.
+	 * The server itself returns an empty instance list for an unknown name.
 	 */
 	private static void requireKnown(Api api, String service) {
 		if (!Api.hasNamed(api.get("/services"), "services", service)
@@ -158,10 +130,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints the listing as JSON or as a table with notes, and warns on standard error if
-	 * the data is stale.
-	 */
 	private void print(Listing listing) {
 		if (terminal().isJson) {
 			terminal().printJson(listing.json());
@@ -175,9 +143,6 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Returns a count as text, or "?" if the count is unknown.
-	 */
 	private static String formatCount(JsonObject service, String field) {
 		int number = service.getInt(field, -1);
 		return (number < 0) ? "?" : Integer.toString(number);

@@ -73,11 +73,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private TaskReport tasks = new TaskReport(List.of(), 0);
 
-	/**
-	 * Prints the summary of each topic and then the findings, most severe first, or "All
-	 * is well" if there are none. If the status cannot be fetched, prints only the error.
-	 * @return 2 for a critical finding or such an error, 1 for a warning, and otherwise 0
-	 */
 	@Override
 	public Integer call() {
 		Api api = createApi();
@@ -100,13 +95,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Queries the server and collects the summary lines and findings for ZooKeeper,
-	 * services, reserves, calls, locks, tasks, limits, configuration and lanes. Stale
-	 * data is a critical finding, and an impaired replica beside a current one is a
-	 * warning.
-	 * <p>
-	 * If the list of services has the status 503, checks only the ensemble, adds a
-	 * critical finding, and marks services and locks as unknown.
+	 * Queries the server and collects the summary lines and findings for ZooKeeper, services, reserves, calls, locks, tasks, limits, configuration and lanes.
+	 * Stale data is a critical finding, and an impaired replica beside a current one is a warning.
 	 */
 	private void collectStatus(Api api) {
 		Api.Response response = api.read("/services");
@@ -159,10 +149,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		checkLaneShares(api);
 	}
 
-	/**
-	 * Prints a topic's summary line, followed by the details for ZooKeeper's members or
-	 * the scheduled tasks.
-	 */
 	private void printTopic(String topic, String text) {
 		terminal().print("%-11s%s".formatted(topic, Terminal.escape(text)));
 		if (topic.equals(ZOOKEEPER)) {
@@ -173,9 +159,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints a finding in red if it is critical, and otherwise in yellow.
-	 */
 	private void print(Finding finding) {
 		for (String line : finding.problem().lines()) {
 			String text = Terminal.escape(line);
@@ -184,11 +167,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Prints the summary lines, the quorum, the members, the scheduled tasks and the
-	 * findings if {@code --json} is set. Notices are listed separately from the other
-	 * findings.
-	 */
 	private void printJson() {
 		JsonObject json = new JsonObject();
 		this.summary.forEach((topic, text) -> json.put(topic.toLowerCase(Locale.ROOT), text));
@@ -205,11 +183,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		this.findings.add(new Finding(level, new ProblemMessage(text, null)));
 	}
 
-	/**
-	 * Adds the ensemble's summary and findings, and its quorum and members for the JSON
-	 * output. Also adds a line for each member if there are findings or the server's
-	 * session does not work.
-	 */
 	private void checkEnsemble(EnsembleReport report) {
 		this.summary.put(ZOOKEEPER, report.summary());
 		this.ensembleFields.put("quorum", report.quorum());
@@ -222,10 +195,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Returns {@link #NOTICE} for a notice, {@link #CRITICAL} for a critical finding, and
-	 * {@link #WARNING} for any other severity.
-	 */
 	private static int levelOf(EnsembleReport.Finding finding) {
 		if (finding.isNotice()) {
 			return NOTICE;
@@ -235,10 +204,7 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Adds a critical finding for each service that has instances but none that is up.
-	 * For the first five services with an instance that is not up, also warns of statuses
-	 * that operators have set. Services in lanes are counted, but cause no findings.
-	 * @return the summary line with the numbers of services, instances and instances that
-	 * are up
+	 * @return the summary line with the numbers of services, instances and instances that are up
 	 */
 	private String checkServices(Api api, List<JsonObject> services) {
 		int instances = 0;
@@ -266,10 +232,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 				Terminal.formatCount(instances, "instance"), up);
 	}
 
-	/**
-	 * Adds a warning for each instance of the service whose status was set by an
-	 * operator.
-	 */
 	private void checkStatusOverrides(Api api, String service) {
 		JsonObject found = api.read(Api.path("/services/%s", service)).requireSuccess();
 		for (JsonObject instance : Api.entries(found, "instances")) {
@@ -286,11 +248,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds critical findings for services that have lost all instances, and warnings for
-	 * flapping instances, based on the last hour's events outside of lanes. If the
-	 * history is unavailable, only prints a message.
-	 * @return the services that an instance has recently left or that have an instance
-	 * that is not up; empty if the history is unavailable
+	 * Adds critical findings for services that have lost all instances, and warnings for flapping instances, based on the last hour's events outside of lanes.
+	 * @return the services that an instance has recently left or that have an instance that is not up; empty if the history is unavailable
 	 */
 	private Set<String> checkLosses(Api api, List<JsonObject> services, Instant now) {
 		InstanceLosses losses;
@@ -322,11 +281,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return affectedServices;
 	}
 
-	/**
-	 * Adds warnings for up to five configuration values that running instances have
-	 * rejected, and one with the total if there are more. If the request fails, only
-	 * prints a message.
-	 */
 	private void checkRefusedConfiguration(Api api) {
 		JsonObject refused;
 		try {
@@ -350,10 +304,6 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Adds a warning for each lane that has a share of the requests but no instance that
-	 * is up. A failed request is ignored.
-	 */
 	private void checkLaneShares(Api api) {
 		try {
 			for (JsonObject lane : ValueUsage.objects(api.read("/lanes").requireSuccess(), "lanes")) {
@@ -369,18 +319,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	/**
-	 * Adds one-line findings, with the same limit as {@link #addProblems}.
-	 */
 	private void addFindings(int level, List<String> texts, String overflowText) {
 		addProblems(level, texts.stream().map((text) -> new ProblemMessage(text, null)).toList(), overflowText);
 	}
 
-	/**
-	 * Adds up to six problems as findings. If there are more, adds the first five and one
-	 * further finding that counts the rest.
-	 * @param overflowText the text that follows "N more" in that finding
-	 */
 	private void addProblems(int level, List<ProblemMessage> problems, String overflowText) {
 		// A line that counts one further finding would be no shorter than the finding.
 		int shown = (problems.size() == MAX_LISTED + 1) ? MAX_LISTED + 1 : MAX_LISTED;
@@ -393,12 +335,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds critical findings for deadlocks, and warnings for the holders of other locks
-	 * with a wait of a minute or more, and stores the scheduled tasks. An unavailable
-	 * lock service causes a warning.
-	 * @return the summary line with the server's totals of holders and waiters or,
-	 * without totals, their numbers in the listed locks other than tasks; "unknown" if
-	 * the lock service is unavailable
+	 * Adds critical findings for deadlocks, and warnings for the holders of other locks with a wait of a minute or more, and stores the scheduled tasks.
+	 * @return the summary line with the server's totals of holders and waiters or, without totals, their numbers in the listed locks other than tasks; "unknown" if the lock service is unavailable
 	 */
 	private String checkLocks(Api api) {
 		JsonObject locks;
@@ -443,17 +381,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 		return "%d held, %d waiting".formatted(holders, waiters);
 	}
 
-	/**
-	 * Returns the elements of the named array, which must exist, as strings.
-	 */
 	private static List<String> getStrings(JsonObject from, String field) {
 		return from.getArray(field).stream().map(String::valueOf).toList();
 	}
 
-	/**
-	 * Returns a sentence with the holder, the name of its lock or the number of its
-	 * locks, and the longest wait for them.
-	 */
 	private static String describeLongWait(String holder, List<JsonObject> locks) {
 		long longestMs = locks.stream().mapToLong((lock) -> lock.getLong("waitingMs")).max().orElse(0);
 		String longest = Terminal.formatDuration(Duration.ofMillis(longestMs));

@@ -51,11 +51,6 @@ record TeamSettings(JsonObject team) {
 				""".formatted(field("username"), field("password"), field("clientUsername"), field("clientPassword"));
 	}
 
-	/**
-	 * Returns the reminder that the passwords are shown only once. Adds advice to replace
-	 * the address if the connect string begins with a loopback address, and instructions
-	 * for certificates if the ensemble uses TLS.
-	 */
 	private String notes() {
 		String notes = "Keep the passwords: they are shown only now.\n";
 		if (LOOPBACK.matcher(field("connectString")).matches()) {
@@ -68,10 +63,6 @@ record TeamSettings(JsonObject team) {
 				""".formatted(secretName()));
 	}
 
-	/**
-	 * Returns the properties for the team's registry-server and lock-service: the connect
-	 * string, the credentials of both ZooKeeper users, and any TLS settings.
-	 */
 	private String serverProperties() {
 		return """
 				# registry-server and lock-service of the team
@@ -84,10 +75,6 @@ record TeamSettings(JsonObject team) {
 				field("clientPassword")) + ifTls(TLS_PROPERTIES);
 	}
 
-	/**
-	 * Returns the properties for the team's applications: the connect string, the client
-	 * credentials, and any TLS settings.
-	 */
 	private String applicationProperties() {
 		return """
 				# Each application of the team
@@ -98,10 +85,6 @@ record TeamSettings(JsonObject team) {
 				+ ifTls(TLS_PROPERTIES);
 	}
 
-	/**
-	 * Returns the manifest of a Kubernetes Secret with the credentials of the team's
-	 * servers and clients.
-	 */
 	private String kubernetesSecret() {
 		return """
 				# With Helm: a Secret in the namespace of the team
@@ -118,10 +101,6 @@ record TeamSettings(JsonObject team) {
 				field("clientPassword"));
 	}
 
-	/**
-	 * Returns the Helm values with the connect string, the name of the Secret, and any
-	 * TLS settings.
-	 */
 	private String helmValues() {
 		return """
 				# With Helm: the values of the release
@@ -137,23 +116,14 @@ record TeamSettings(JsonObject team) {
 				""".formatted(secretName()));
 	}
 
-	/**
-	 * Returns the team's name with the suffix {@code -ensemble}.
-	 */
 	private String secretName() {
 		return field("name") + "-ensemble";
 	}
 
-	/**
-	 * Returns the text if the ensemble uses TLS, and an empty string otherwise.
-	 */
 	private String ifTls(String text) {
 		return this.team.getBoolean("tls") ? text : "";
 	}
 
-	/**
-	 * Returns a string field of the server's response, without any escaping.
-	 */
 	private String field(String name) {
 		return this.team.getString(name);
 	}

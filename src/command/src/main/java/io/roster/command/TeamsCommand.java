@@ -35,10 +35,6 @@ final class TeamsCommand extends Subcommand implements Runnable {
 	 */
 	private static final List<String> UNITS = List.of("B", "KB", "MB", "GB");
 
-	/**
-	 * Prints each team with its usage and quota of znodes and data, its state, and
-	 * whether its passwords are being replaced.
-	 */
 	@Override
 	public void run() {
 		JsonObject found = createApi().get("/teams");
@@ -138,12 +134,6 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		printResult(Map.of("removed", name), "Removed the team " + name + ".");
 	}
 
-	/**
-	 * Fetches a team that was added through the API.
-	 * @param advice the text to append to the error if the team is defined in the
-	 * server's properties
-	 * @throws Failure if the team does not exist or is defined in the server's properties
-	 */
 	private JsonObject requireAddedTeam(String name, String advice) {
 		JsonObject team = Api.entries(createApi().get("/teams"), "teams")
 			.stream()
@@ -157,30 +147,17 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		return team;
 	}
 
-	/**
-	 * Sends a request without a body, with the reason in the query, and returns the JSON
-	 * of the response. Uses the long timeout of file transfers, because a team may have
-	 * many znodes.
-	 * @throws Failure if the request fails
-	 */
+	/** Uses the long timeout of file transfers, because a team may have many znodes. */
 	private JsonObject send(String method, String call, @Nullable String why) {
 		String path = Api.withReason(call, why);
 		return createApi().transfer(method, path, (connection) -> Api.exchange(connection, null)).requireSuccess();
 	}
 
-	/**
-	 * Prints the JSON if {@code --json} is set, and the text otherwise.
-	 */
 	private void printResult(Map<String, ?> json, String text) {
 		terminal().printJson(json);
 		text.lines().map(Terminal::escape).forEach(terminal()::print);
 	}
 
-	/**
-	 * Parses a size such as {@code 100MB} into bytes, with units in steps of 1,000.
-	 * @throws Failure with {@link Failure#USAGE} unless the text is a whole number with a
-	 * unit
-	 */
 	private static long parseSize(String text) {
 		Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
 		if (!size.matches()) {
@@ -189,17 +166,10 @@ final class TeamsCommand extends Subcommand implements Runnable {
 		return new BigDecimal(size.group(1)).movePointRight(3 * UNITS.indexOf(size.group(2))).longValueExact();
 	}
 
-	/**
-	 * Formats a numeric field with thousands separators, or returns "-" if it is missing.
-	 */
 	private static String formatCount(JsonObject team, String field) {
 		return team.has(field) ? String.format(Locale.ROOT, "%,d", team.getLong(field)) : "-";
 	}
 
-	/**
-	 * Formats a field in bytes with a decimal unit and up to three significant digits,
-	 * such as "1.25 MB", or returns "-" if it is missing.
-	 */
 	private static String formatSize(JsonObject team, String field) {
 		if (!team.has(field)) {
 			return "-";

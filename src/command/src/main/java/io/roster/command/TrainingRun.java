@@ -82,10 +82,6 @@ final class TrainingRun {
 		}
 	}
 
-	/**
-	 * Discards the request body and responds with 200 and {@link #STUB_RESPONSE}, chunked
-	 * for a GET request and otherwise with a fixed length.
-	 */
 	private static void sendStubResponse(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			exchange.getRequestBody().readAllBytes();

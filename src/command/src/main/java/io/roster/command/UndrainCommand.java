@@ -20,10 +20,7 @@ final class UndrainCommand extends Subcommand implements Runnable {
 	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the change log.")
 	@Nullable String why;
 
-	/**
-	 * Sets the instance's status to {@code UP} and prints the result. Fails if the
-	 * instance's own status or health check keeps it out of service.
-	 */
+	/** Fails if the instance's own status or health check keeps it out of service. */
 	@Override
 	public void run() {
 		DrainCommand.setStatus(this, this.service, this.instance, "UP", this.why);

@@ -224,11 +224,9 @@ public final class Api {
 	}
 
 	/**
-	 * Tries each server in turn and returns the first result. The successful server is
-	 * tried first from then on. A server whose attempt fails with
-	 * {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error
-	 * is only skipped.
-	 * @throws Failure if a server rejects the request, or all servers are unavailable
+	 * Tries each server in turn and returns the first result.
+	 * The successful server is tried first from then on.
+	 * A server whose attempt fails with {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error is only skipped.
 	 */
 	private <T> T executeWithFailover(Attempt<URI, T> attempt) {
 		StringJoiner failures = new StringJoiner("; ");
@@ -252,12 +250,7 @@ public final class Api {
 		throw new Failure(Failure.UNAVAILABLE, failures + ". For another address, use --url or $ROSTER_URL");
 	}
 
-	/**
-	 * Sends a change to one server without retrying. If there are several, first probes
-	 * them to select one with current data.
-	 * @throws Failure with {@link Failure#UNAVAILABLE} after an I/O error, stating
-	 * whether the change may have been applied
-	 */
+	/** Sends a change to one server without retrying. */
 	private <T> T executeOnce(Attempt<URI, T> change) {
 		if (this.urls.size() > 1) {
 			// The probe moves a server that is connected to ZooKeeper to the front.
@@ -279,25 +272,15 @@ public final class Api {
 		}
 	}
 
-	/**
-	 * Moves a server to the front of the list, so that it is tried first.
-	 */
 	private void prefer(URI url) {
 		this.urls.remove(url);
 		this.urls.add(0, url);
 	}
 
-	/**
-	 * Joins the server's URL, the prefix {@code /api/v1} and the path.
-	 */
 	private static URI apiUrl(URI server, String path) {
 		return URI.create(server + "/api/v1" + path);
 	}
 
-	/**
-	 * Describes a connection or certificate error, as a phrase to append to the server's
-	 * URL.
-	 */
 	private static String describeFailure(IOException failure) {
 		Throwable innermost = failure;
 		boolean isCertificateError = false;
@@ -312,10 +295,6 @@ public final class Api {
 		return " does not answer: " + describeCause(failure);
 	}
 
-	/**
-	 * Returns "its name is unknown" for an unknown host, and otherwise the exception's
-	 * message or, without one, its string form.
-	 */
 	private static String describeCause(IOException failure) {
 		if (failure instanceof UnknownHostException) {
 			return "its name is unknown";
@@ -323,10 +302,6 @@ public final class Api {
 		return (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
 	}
 
-	/**
-	 * Prepares a connection with the timeouts, headers, credentials and trusted
-	 * certificates, and disables redirects. Sends nothing yet.
-	 */
 	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
 			throws IOException {
 		HttpURLConnection connection = (HttpURLConnection) apiUrl(url, path).toURL().openConnection();
@@ -365,10 +340,7 @@ public final class Api {
 	}
 
 	/**
-	 * Sends a PATCH request with a new {@link HttpClient}, because
-	 * {@link HttpURLConnection} does not support this method. Returns the response
-	 * regardless of its status, without the server's date.
-	 * @throws IOException if the request fails or the thread is interrupted
+	 * Sends a PATCH request with a new {@link HttpClient}, because {@link HttpURLConnection} does not support this method.
 	 */
 	private Response patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(url)
@@ -421,10 +393,6 @@ public final class Api {
 			}
 		}
 
-		/**
-		 * Returns the input stream or, for a status of 400 or above, the error stream,
-		 * which is {@code null} without a body.
-		 */
 		private static @Nullable InputStream openBody(HttpURLConnection connection, int status) throws IOException {
 			if (status < HttpURLConnection.HTTP_BAD_REQUEST) {
 				return connection.getInputStream();

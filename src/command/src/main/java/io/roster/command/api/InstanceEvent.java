@@ -36,10 +36,6 @@ public record InstanceEvent(Instant at, String service, String address, String c
 		return events;
 	}
 
-	/**
-	 * Creates an event from its JSON. The instance id replaces a missing address. The
-	 * cause is the new status for an update, and "unknown" if it is missing.
-	 */
 	private static InstanceEvent of(Instant at, JsonObject event) {
 		String change = event.getString("change");
 		String address = (event.getString("address") != null) ? Instances.address(event) : event.getString("instance");

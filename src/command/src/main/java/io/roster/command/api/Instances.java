@@ -57,10 +57,6 @@ public final class Instances {
 		return found.get(0);
 	}
 
-	/**
-	 * Returns whether the name is the lower-case form of the instance's id, of its
-	 * address with the port, or of its address alone.
-	 */
 	private static boolean hasIdOrAddress(JsonObject instance, String lowerCaseName) {
 		return lowerCaseName.equals(instance.getString("id").toLowerCase(Locale.ROOT))
 				|| lowerCaseName.equals(address(instance).toLowerCase(Locale.ROOT))

@@ -92,12 +92,6 @@ public final class ServerOptions {
 		return urls;
 	}
 
-	/**
-	 * Parses a server address and removes trailing slashes. An address without a scheme
-	 * defaults to HTTP, and to port 8760 if it has no port either.
-	 * @throws Failure with {@link Failure#USAGE} unless the result is an HTTP or HTTPS
-	 * URL with a host
-	 */
 	private static URI parseOne(String text) {
 		String url = text.contains("://") ? text : "http://" + text;
 		try {
@@ -144,10 +138,6 @@ public final class ServerOptions {
 		}
 	}
 
-	/**
-	 * Returns the content of {@code --key-file} or else {@code $ROSTER_KEY}, without a
-	 * byte order mark, or an empty string if neither is set.
-	 */
 	private String readRawKey() throws IOException {
 		if (this.keyFile != null) {
 			return new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8);

@@ -60,12 +60,6 @@ public final class TrustedCertificates {
 		}
 	}
 
-	/**
-	 * Reads the X.509 certificates in a PEM file.
-	 * @param name the description of the file in error messages
-	 * @throws Failure with {@link Failure#USAGE} if the file is missing, unreadable or
-	 * invalid, or has no certificates
-	 */
 	private static Collection<? extends Certificate> read(Path file, InputFile content, String name) {
 		String expected = name + " has no certificates in PEM, which begin with -----BEGIN CERTIFICATE-----";
 		if (!Files.isReadable(file) || Files.isDirectory(file)) {

@@ -112,10 +112,6 @@ public record ConfigDiff(String application, JsonObject json) {
 		}
 	}
 
-	/**
-	 * Returns the JSON entries of the changed properties, optionally followed by the
-	 * unchanged ones.
-	 */
 	private List<JsonObject> entries(boolean withUnchanged) {
 		List<JsonObject> lines = new ArrayList<>(ValueUsage.objects(this.json, "changes"));
 		if (withUnchanged) {
@@ -124,10 +120,6 @@ public record ConfigDiff(String application, JsonObject json) {
 		return lines;
 	}
 
-	/**
-	 * Converts a JSON entry to an edit. The entry's profile, if any, is appended to the
-	 * application name after a comma.
-	 */
 	private ConfigEdit toEdit(JsonObject entry) {
 		String name = this.application;
 		if (entry.has("profile")) {

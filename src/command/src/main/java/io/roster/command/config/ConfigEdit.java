@@ -26,10 +26,6 @@ public record ConfigEdit(String application, String key, @Nullable String before
 		}
 	}
 
-	/**
-	 * Returns the sign followed by {@code key=text}, with line breaks and control
-	 * characters escaped.
-	 */
 	private String formatLine(String sign, String text) {
 		String singleLine = text.replace("\r", "\\r").replace("\n", "\\n");
 		return Terminal.escape(sign + this.key + "=" + singleLine);

@@ -58,17 +58,10 @@ public enum ConfigFormat {
 		};
 	}
 
-	/**
-	 * Returns the text as an escaped, double-quoted YAML string.
-	 */
 	private static String quoted(String text) {
 		return '"' + escaped(text, "\"", false) + '"';
 	}
 
-	/**
-	 * Escapes backslashes, invisible characters and the given special characters.
-	 * @param isAscii whether to escape all non-ASCII characters as well
-	 */
 	private static String escaped(String text, String special, boolean isAscii) {
 		StringBuilder escaped = new StringBuilder();
 		for (int i = 0; i < text.length(); i++) {
@@ -89,10 +82,6 @@ public enum ConfigFormat {
 		return escaped.toString();
 	}
 
-	/**
-	 * Returns {@code false} for control, format, surrogate and unassigned characters, and
-	 * for line and paragraph separators.
-	 */
 	private static boolean isVisible(char character) {
 		return switch (Character.getType(character)) {
 			case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.UNASSIGNED,
@@ -107,11 +96,6 @@ public enum ConfigFormat {
 	 */
 	public static final class Converter implements ITypeConverter<ConfigFormat> {
 
-		/**
-		 * Returns the format for {@code yaml}, {@code yml} or {@code properties},
-		 * ignoring case.
-		 * @throws TypeConversionException if the format is not recognized
-		 */
 		@Override
 		public ConfigFormat convert(String text) {
 			ConfigFormat format = of(text);

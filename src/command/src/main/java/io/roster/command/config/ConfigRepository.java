@@ -71,9 +71,7 @@ public final class ConfigRepository {
 
 	/**
 	 * Returns the configuration files directly inside the folders, sorted by name.
-	 * Records as skipped the subfolders that are not among the given folders. Hidden and
-	 * excluded entries are ignored.
-	 * @throws Failure if there are no such files, or two have the same name
+	 * Records as skipped the subfolders that are not among the given folders.
 	 */
 	private List<Path> listFiles(List<Path> folders, Collection<String> excluded) {
 		Map<String, Path> files = new TreeMap<>();
@@ -103,10 +101,6 @@ public final class ConfigRepository {
 		return new ArrayList<>(files.values());
 	}
 
-	/**
-	 * Returns the sorted files and subfolders directly inside a folder.
-	 * @throws Failure if the path does not exist, is not a folder or cannot be read
-	 */
 	private static List<Path> children(Path folder) {
 		if (!Files.exists(folder)) {
 			throw new Failure(Failure.REFUSED, folder + " does not exist");
@@ -122,9 +116,6 @@ public final class ConfigRepository {
 		}
 	}
 
-	/**
-	 * Returns the normalized absolute path, without resolving symbolic links.
-	 */
 	private static Path absolute(Path path) {
 		return path.toAbsolutePath().normalize();
 	}
@@ -133,9 +124,6 @@ public final class ConfigRepository {
 		return String.valueOf(file.getFileName());
 	}
 
-	/**
-	 * Returns the file name without its extension.
-	 */
 	private static String stem(Path file) {
 		String name = nameOf(file);
 		return name.substring(0, name.lastIndexOf('.'));

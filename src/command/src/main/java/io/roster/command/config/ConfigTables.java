@@ -70,11 +70,6 @@ public final class ConfigTables {
 		details.forEach((line) -> terminal.print(terminal.yellow(Terminal.escape(line))));
 	}
 
-	/**
-	 * Returns the usage summary of a property, and adds its warnings and the instances
-	 * that do not use it to {@code details}. Instances whose usage is unknown are omitted
-	 * there.
-	 */
 	private static String summarizeUsage(String key, JsonObject json, Set<String> details) {
 		ValueUsage usage = new ValueUsage(json);
 		usage.warnings().forEach((warning) -> details.add("! " + warning));

@@ -42,19 +42,13 @@ public final class PlainPasswords {
 		}
 	}
 
-	/**
-	 * Returns whether the key ends with a word such as "password", "secret" or "token",
-	 * ignoring case and non-letters. Keys below {@code logging.level} never count.
-	 */
 	private static boolean isSecret(String key) {
 		String letters = key.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
 		return !key.startsWith("logging.level.") && SECRET_KEY.matcher(letters).find();
 	}
 
 	/**
-	 * Returns whether a value could be a secret in plain text, because it is not empty, a
-	 * boolean, encrypted or a file location. If the value begins with a placeholder,
-	 * checks only the default values and the text outside of placeholders.
+	 * If the value begins with a placeholder, checks only the default values and the text outside of placeholders.
 	 */
 	private static boolean isPlain(String value) {
 		String literal = value.startsWith("${") ? PLACEHOLDER.matcher(value).replaceAll("") : value;

@@ -48,11 +48,6 @@ public final class TextReader {
 		}
 	}
 
-	/**
-	 * Decodes a non-Unicode file with the charset of {@code --encoding}. Without that
-	 * option, uses windows-1252 and prints a warning.
-	 * @throws Failure if the bytes are not valid in that charset
-	 */
 	private String decodeLegacyEncoding(byte[] bytes, String file, Terminal terminal) {
 		Charset charset = (this.encoding != null) ? this.encoding : Charset.forName("windows-1252");
 		try {

@@ -42,9 +42,6 @@ public final class UsageWait {
 
 	private final Map<ConfigEdit, ValueUsage> usages = new LinkedHashMap<>();
 
-	/**
-	 * Messages that explain why the usage of a property is unknown.
-	 */
 	private final List<String> unknownReasons = new ArrayList<>();
 
 	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
@@ -86,11 +83,6 @@ public final class UsageWait {
 		}
 	}
 
-	/**
-	 * Returns whether {@code --wait} has not elapsed and an instance may still respond:
-	 * one is pending, or one's usage is unknown and {@link #UNKNOWN_USAGE_TIMEOUT} has
-	 * not elapsed.
-	 */
 	private boolean shouldKeepWaiting(Duration waited) {
 		if (waited.compareTo(this.options.wait) >= 0) {
 			return false;
@@ -98,17 +90,10 @@ public final class UsageWait {
 		return hasState("PENDING") || (hasState("UNKNOWN") && waited.compareTo(UNKNOWN_USAGE_TIMEOUT) < 0);
 	}
 
-	/**
-	 * Returns whether any instance is in the given state for any edited property.
-	 */
 	private boolean hasState(String state) {
 		return this.usages.values().stream().anyMatch((usage) -> usage.hasState(state));
 	}
 
-	/**
-	 * Fetches the current usage of each edit, replacing the previous results. The usage
-	 * of a property that has since been overwritten is recorded as unknown.
-	 */
 	private void readUsages(List<ConfigEdit> edits) {
 		this.applications.clear();
 		this.usages.clear();
@@ -144,12 +129,6 @@ public final class UsageWait {
 		return (usage != null) ? usage.json() : new JsonObject();
 	}
 
-	/**
-	 * Prints the usage of up to ten properties, problems first, and a hint if there are
-	 * more. Prints a single line instead if all properties have the same summary, no
-	 * instance is listed with a problem, and no reason for an unknown usage has been
-	 * recorded.
-	 */
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
 		boolean isUniform = this.unknownReasons.isEmpty() && summaries.size() == 1;
@@ -171,10 +150,6 @@ public final class UsageWait {
 		}
 	}
 
-	/**
-	 * Returns the sort key, which puts rejected values first and values that all
-	 * instances use last.
-	 */
 	private static int rank(ValueUsage usage) {
 		if (usage.hasState(ValueUsage.REFUSED)) {
 			return 0;
@@ -182,11 +157,6 @@ public final class UsageWait {
 		return usage.isUsedByAll() ? 2 : 1;
 	}
 
-	/**
-	 * Prints the usage summary of one property or deletion, in yellow unless all
-	 * instances use it, followed by examples of the instances that do not. Names the
-	 * application if several were edited.
-	 */
 	private void print(ConfigEdit edit, ValueUsage usage) {
 		String subject = (edit.value() == null) ? "The deletion of " + edit.key() : edit.key();
 		if (this.applications.size() > 1) {
@@ -200,11 +170,6 @@ public final class UsageWait {
 		usage.details(false).forEach((detail) -> this.terminal.print("  " + Terminal.escape(detail)));
 	}
 
-	/**
-	 * Warns about applications whose configuration no running instance imports. If
-	 * several applications were edited, those for which the server suggests no similar
-	 * name share one line.
-	 */
 	private void warnOfUnusedApplications() {
 		List<String> idle = new ArrayList<>();
 		this.applications.forEach((name, application) -> {

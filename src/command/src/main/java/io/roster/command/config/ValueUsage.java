@@ -89,10 +89,6 @@ public record ValueUsage(JsonObject json) {
 		return lines;
 	}
 
-	/**
-	 * Adds a line for each reason in a group, with the state and the instances that the
-	 * server names as examples. If it names only some, a further line counts the rest.
-	 */
 	private static void addDetails(JsonObject group, List<String> lines) {
 		List<JsonObject> examples = objects(group, "examples");
 		Map<String, List<String>> byReason = new LinkedHashMap<>();
@@ -110,24 +106,14 @@ public record ValueUsage(JsonObject json) {
 		}
 	}
 
-	/**
-	 * Returns a group's state and size, such as {@code in use by 2 of 3}.
-	 */
 	private String summarizeGroup(JsonObject group) {
 		return "%s %d of %d".formatted(stateLabel(group), group.getInt("count"), this.json.getInt("instances"));
 	}
 
-	/**
-	 * Returns the phrase for a group's state, such as "refused by", or
-	 * {@link #UNKNOWN_LABEL} for an unrecognized state.
-	 */
 	private static String stateLabel(JsonObject group) {
 		return STATE_LABELS.getOrDefault(group.getString("state", ""), UNKNOWN_LABEL);
 	}
 
-	/**
-	 * Returns the groups of instances, one for each usage state.
-	 */
 	private List<JsonObject> groups() {
 		return objects(this.json, "states");
 	}

@@ -77,10 +77,6 @@ final class CallerEnvironment {
 		return words;
 	}
 
-	/**
-	 * Returns the matched argument with the descriptor's path under {@code /proc}, or
-	 * unchanged if the descriptor is not a pipe.
-	 */
 	private static String resolvePipe(Matcher word) throws IOException {
 		Path link = Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + word.group(2));
 		boolean isPipe = Files.isSymbolicLink(link) && Files.readSymbolicLink(link).toString().startsWith("pipe:");

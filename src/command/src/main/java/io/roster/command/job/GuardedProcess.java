@@ -59,7 +59,6 @@ public final class GuardedProcess {
 	 */
 	private final Duration heartbeatTimeout;
 
-	/** The time between two heartbeats. */
 	private final Duration heartbeatInterval;
 
 	/** The time between SIGTERM and SIGKILL. */
@@ -207,10 +206,6 @@ public final class GuardedProcess {
 		return true;
 	}
 
-	/**
-	 * Returns whether there are still processes to wait for after the command has exited.
-	 * Reports them to the user once, after {@link #POLLS_BEFORE_REPORT} polls.
-	 */
 	private boolean hasProcessesLeft() {
 		List<Stat> left = processesToAwait(this.processes.refreshKnown());
 		if (left.isEmpty()) {
@@ -299,9 +294,6 @@ public final class GuardedProcess {
 			.waitFor();
 	}
 
-	/**
-	 * Returns the process ids, separated by spaces.
-	 */
 	private static String pids(List<Stat> job) {
 		return job.stream().map((process) -> Long.toString(process.pid())).collect(Collectors.joining(" "));
 	}

@@ -118,10 +118,6 @@ final class JobProcesses {
 		return this.known;
 	}
 
-	/**
-	 * Returns whether the named file of the process in {@code /proc} contains the job's
-	 * mark, or {@code false} if it is unreadable.
-	 */
 	private boolean hasMark(String pid, String file) {
 		return this.marked.matcher(readProcFile(pid, file)).find();
 	}
@@ -138,10 +134,6 @@ final class JobProcesses {
 		}
 	}
 
-	/**
-	 * Returns the process ids in {@code /proc} that are not yet in the given set, and
-	 * adds them to the set.
-	 */
 	private static List<String> listNewPids(Set<String> seen) {
 		List<String> pids = new ArrayList<>();
 		for (String name : Objects.requireNonNull(new File("/proc").list(), "/proc is missing")) {

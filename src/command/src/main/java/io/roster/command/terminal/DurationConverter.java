@@ -12,11 +12,6 @@ import picocli.CommandLine.TypeConversionException;
  */
 public final class DurationConverter implements ITypeConverter<Duration> {
 
-	/**
-	 * Parses a duration.
-	 * @throws TypeConversionException if the text is not a duration with a unit, or is
-	 * negative
-	 */
 	@Override
 	public Duration convert(String text) {
 		return Durations.parse(text)

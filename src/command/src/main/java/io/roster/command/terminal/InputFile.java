@@ -63,9 +63,7 @@ public final class InputFile {
 	}
 
 	/**
-	 * Detects the encoding from the byte order mark. UTF-16 without a mark is recognized
-	 * by the zero byte in its first character, which is assumed to be ASCII.
-	 * @return the charset, or {@code null} if none was detected
+	 * UTF-16 without a mark is recognized by the zero byte in its first character, which is assumed to be ASCII.
 	 */
 	private static @Nullable Charset detectCharset(byte[] bytes) {
 		if (startsWithByteOrderMark(bytes, StandardCharsets.UTF_8)) {

@@ -158,10 +158,6 @@ public final class Terminal {
 		return escape(text).codePoints().map(Terminal::characterWidth).sum();
 	}
 
-	/**
-	 * Returns the number of columns for a code point: 0 for combining marks, 2 for East
-	 * Asian wide characters and emoji, and otherwise 1.
-	 */
 	private static int characterWidth(int character) {
 		int type = Character.getType(character);
 		if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
@@ -186,9 +182,6 @@ public final class Terminal {
 		return applyStyle("31", text);
 	}
 
-	/**
-	 * Wraps the text in the given ANSI style if colours are enabled.
-	 */
 	private String applyStyle(String color, String text) {
 		return this.hasColors ? "\u001b[" + color + "m" + text + "\u001b[0m" : text;
 	}
