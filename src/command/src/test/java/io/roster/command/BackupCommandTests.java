@@ -59,7 +59,7 @@ class BackupCommandTests {
 	}
 
 	@Test
-	void aPartIsSavedOnlyOnRequestAndNamesWhatIsMissing() throws IOException {
+	void aPartialBackupIsSavedOnlyOnRequestAndNamesTheMissingZnodes() throws IOException {
 		Path file = Files.writeString(this.folder.resolve("backup"), "old");
 		this.server.answer(CALL, 409, "{'type':'urn:roster:problem:backup-partial','detail':'Cannot read /billing.'}");
 		this.server.answer(CALL + "?partial=true", 200, snapshot(), Map.of("Roster-Left-Out", "1"));
@@ -72,7 +72,7 @@ class BackupCommandTests {
 	}
 
 	@Test
-	void aPartFromAnEarlierServerDoesNotReplaceTheOldFile() throws IOException {
+	void aPartialBackupFromAnOlderServerDoesNotReplaceTheOldFile() throws IOException {
 		Path file = Files.writeString(this.folder.resolve("backup"), "old");
 		this.server.answer(CALL, 200, snapshot(), Map.of("Roster-Left-Out", "1"));
 		this.server.run("backup", file.toString()).assertFailed(1, "--partial");
@@ -91,7 +91,7 @@ class BackupCommandTests {
 	}
 
 	@Test
-	void aRestoreThatBreaksOffSaysHowToGoOn() throws IOException {
+	void anInterruptedRestoreAdvisesRepeatingTheRestore() throws IOException {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
 		this.server.answer("GET /caller", 200, "{'role':'operator'}");
 		this.server.answer("POST /ensemble/restore?dryRun=false", 503, "{'detail':'The connection was lost.'}");
@@ -99,7 +99,7 @@ class BackupCommandTests {
 	}
 
 	@Test
-	void theJsonOfARestoreTellsTheResultFromThePlanAndHasNoQuestion() throws Exception {
+	void theJsonOfARestoreDistinguishesPlanAndResultAndOmitsThePrompt() throws Exception {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
 		String plan = "{'created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
 		this.server.answer("GET /caller", "{'role':'operator'}");

@@ -76,7 +76,7 @@ class ConfigCommandTests {
 	@CsvSource({ "IN_USE, 0, In use by 1 of 1", "UNREAD, 75, not read by a: why", "REFUSED, 1, refused by a: why",
 			"RESTART, 75, taken only at a restart by a: why", "OVERRIDDEN, 75, overridden in a: why",
 			"PENDING, 75, no answer from 1 of 1", "UNKNOWN, 75, unknown for 1 of 1", "NOVEL, 75, unknown for 1 of 1" })
-	void theExitCodeSaysWhetherAValueIsInUseOnlyIfItIsAskedTo(String state, int code, String text) {
+	void theExitCodeReflectsTheUsageOnlyWithRequireUse(String state, int code, String text) {
 		this.server.answer("GET /config/bikesvc", """
 				{'instances':1,'properties':{'price':{'value':'3','usage':{'instances':1,
 				'states':[{'state':'%s','count':1,'examples':[{'instance':'a','reason':'why'}]}]}}}}"""
@@ -101,7 +101,7 @@ class ConfigCommandTests {
 	}
 
 	@Test
-	void theUseOfAnotherValueIsNoSuccess() {
+	void requireUseFailsIfTheValueWasOverwritten() {
 		this.server.answer("GET /config/bikesvc", "{'instances':1,'properties':{'price':{'value':'3','version':'7',"
 				+ "'usage':{'instances':1,'states':[{'state':'IN_USE','count':1}]}}}}");
 		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "somebody else");

@@ -26,7 +26,7 @@ class DoctorCommandTests {
 	}
 
 	@Test
-	void showsWhatIsOpenAndKeepsItsExitCode() throws Exception {
+	void openAccessIsReportedWithoutChangingTheExitCode() throws Exception {
 		this.server.answer("GET /access", NONE);
 		Run closed = this.server.run("doctor");
 		assertThat(closed.lines()).endsWith("Access",
@@ -47,7 +47,7 @@ class DoctorCommandTests {
 	@ParameterizedTest
 	@CsvSource({ "200, false, maxClientCnxns, no quorum", "200, true, no quorum, maxClientCnxns",
 			"503, false, no quorum, maxClientCnxns" })
-	void silentMembersAreNoLostQuorumWhileTheSessionWorks(int status, boolean stale, String right, String wrong) {
+	void unreachableMembersAreNotReportedAsALostQuorumWhileTheSessionWorks(int status, boolean stale, String right, String wrong) {
 		this.server.answer("GET /ensemble", "{'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}");
 		this.server.answer("GET /config", status, "{'stale':" + stale + "}");
 		Run run = this.server.run("doctor");
@@ -56,7 +56,7 @@ class DoctorCommandTests {
 	}
 
 	@Test
-	void namesTheCauseAndTheRemedyAndClaimsNoUnknownQuorum() {
+	void findingsShowCauseAndRemedyAndAnUnknownQuorumIsNotReported() {
 		this.server.answer("GET /config", 503, "{}");
 		this.server.answer("GET /ensemble",
 				"""
@@ -71,7 +71,7 @@ class DoctorCommandTests {
 
 	@ParameterizedTest
 	@CsvSource({ "403, key of an operator", "404, Upgrade", "500, log of the server" })
-	void withoutAnAnswerNothingIsCalledClosed(int status, String advice) {
+	void accessIsReportedAsUncheckedAfterAnErrorResponse(int status, String advice) {
 		this.server.answer("GET /access", status, "{}");
 		assertThat(this.server.run("doctor").out()).contains("note Access was not checked.", advice)
 			.doesNotContain("nothing open");

@@ -40,7 +40,7 @@ class FailoverTests {
 	}
 
 	@Test
-	void aRefusalIsFinal() {
+	void aRejectedRequestIsNotSentToTheNextAddress() {
 		this.first.answer("GET /config/shop", 403, "{'detail':'Needs a role.'}");
 		run("config get shop mode").assertFailed(1, "Needs a role.");
 		assertThat(this.second.calls()).isEmpty();

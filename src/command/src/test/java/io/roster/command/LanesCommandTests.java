@@ -35,7 +35,7 @@ class LanesCommandTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.05", "5", "half", "0.001%" })
-	void whatIsNoPercentageIsNotSent(String typed) {
+	void anInvalidPercentageIsRejectedWithoutARequest(String typed) {
 		this.server.run("lanes", "share", "canary", typed).assertFailed(64, "such as 5%");
 		assertThat(this.server.calls()).isEmpty();
 	}

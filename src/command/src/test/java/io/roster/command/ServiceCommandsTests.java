@@ -67,7 +67,7 @@ class ServiceCommandsTests {
 	}
 
 	@Test
-	void aFailingServiceHasItsShareAndALineForEachCaller() {
+	void aFailingServiceShowsItsFailureRateAndALineForEachCaller() {
 		this.server.answer("GET /calls?service=bikesvc", """
 				{'calls':[{'caller':'shop','service':'bikesvc','instances':2,'state':'FAILING','failedPercent':75},
 				{'caller':'recommendations','service':'bikesvc','instances':1,'state':'FAILING'}],'truncated':true,

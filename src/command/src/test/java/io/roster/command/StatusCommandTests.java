@@ -99,7 +99,7 @@ class StatusCommandTests {
 					Ejected by 1 of 3 callers: shop | 200 | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':1,'callers':3,'applications':['shop']}]}
 					ejected an instance is unknown | 503 | {'detail':'not loaded'}
 					""")
-	void otherTroubleOfCallersIsNamedAndExitsWith0(String notice, int status, String answer) throws Exception {
+	void minorProblemsOfCallersAreNoticesAndExitWith0(String notice, int status, String answer) throws Exception {
 		this.server.answer("GET /calls", status, answer);
 		assertThat(this.server.run("status").lines()).anyMatch((line) -> line.contains(notice))
 			.doesNotContain("All is well.");
@@ -139,7 +139,7 @@ class StatusCommandTests {
 	}
 
 	@Test
-	void aLaptopThatIsClosedIsNoFinding() {
+	void lostInstancesInALaneCauseNoFinding() {
 		this.server.answer("GET /services", "{'services':[{'name':'bikes@bob','instances':1,'up':0}]}");
 		this.server.answer("GET /lanes", "{'lanes':[{'name':'bob','percent':0,'instances':[]}]}");
 		this.server.answer("GET /events?limit=1000&after=0",
@@ -151,7 +151,7 @@ class StatusCommandTests {
 	}
 
 	@Test
-	void onlyAServiceThatHasLeftHomeIsWarnedOf() {
+	void aReserveInUseCausesAWarningOnlyIfLocalInstancesWereLost() {
 		this.server.answer("GET /services", "{'services':[{'name':'bikes','instances':1,'up':1}]}");
 		this.server.answer("GET /reserves",
 				"{'centres':[{'name':'west','services':[{'name':'bikes','inUse':true},{'name':'maps','inUse':true}]}]}");
