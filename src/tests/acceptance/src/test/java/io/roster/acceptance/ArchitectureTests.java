@@ -143,7 +143,7 @@ class ArchitectureTests {
 
 	/** All others send their requests through the package {@code coordination.znode}. */
 	@Test
-	void fewUseZooKeepersHandle() {
+	void onlyTheListedPackagesUseTheZooKeeperClass() {
 		noClasses().that()
 			.resideOutsideOfPackages(ROOT + "coordination..", ROOT + "ensemble", ROOT + "testing")
 			.should()
@@ -203,7 +203,7 @@ class ArchitectureTests {
 
 	/** The numbered steps in {@code package-info.java}. */
 	@Test
-	void theWaysThroughTheCodeNameClassesThatExist() throws IOException {
+	void walkthroughsNameOnlyExistingClasses() throws IOException {
 		Set<String> existing = product.stream().map(JavaClass::getSimpleName).collect(Collectors.toSet());
 		assertThat(WAY.matcher(packageInfos())
 			.results()
@@ -238,7 +238,7 @@ class ArchitectureTests {
 			// Jackson 3 needs newer annotations than those of Spring Boot 3.5.
 			"io.roster.locks.client..: tools.jackson.databind.. com.fasterxml.jackson..",
 			"io.roster.http..: org.apache.zookeeper.. org.apache.curator..", "io.roster.fencing..: org.apache.." })
-	void librariesStayWhereTheyBelong(String user, String libraries) {
+	void packagesDoNotUseForbiddenLibraries(String user, String libraries) {
 		noClasses().that()
 			.resideInAPackage(user)
 			.should()
@@ -303,7 +303,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void everyPackageSaysThatNothingInItIsNullUnlessMarked() {
+	void everyPackageIsNullMarked() {
 		classes().that()
 			.areTopLevelClasses()
 			.should()

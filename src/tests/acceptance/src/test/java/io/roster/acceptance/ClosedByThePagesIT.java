@@ -47,7 +47,7 @@ class ClosedByThePagesIT {
 	}
 
 	@Test
-	void thePackageWithItsCommentedLinesFilledIn() throws Exception {
+	void theCommentedSettingsOfThePackageSecureTheServer() throws Exception {
 		Path file = Files.writeString(this.folder.resolve("application.yml"), this.pages.ofPackage());
 		RunningApplication server = launch("src/server", Host.LOOPBACK, this.port,
 				List.of("spring.config.additional-location=" + file, "members=" + thisMachine()));
@@ -61,7 +61,7 @@ class ClosedByThePagesIT {
 	}
 
 	@Test
-	void theCommandForThreeMachines() throws Exception {
+	void theCommandForThreeMachinesSecuresZooKeeper() throws Exception {
 		List<String> settings = new ArrayList<>(this.pages.ofThreeMachines());
 		settings.addAll(List.of("members=" + thisMachine(), "roster.zookeeper.password=" + this.pages.password));
 		RunningApplication server = launch("src/server", Host.LOOPBACK, this.port, settings);
@@ -77,7 +77,7 @@ class ClosedByThePagesIT {
 	}
 
 	@Test
-	void dockerCompose() throws Exception {
+	void theSettingsForDockerComposeSecureTheServer() throws Exception {
 		List<String> environment = new ArrayList<>(List.of("env"));
 		environment.addAll(this.pages.ofCompose("registry-server"));
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
@@ -97,7 +97,7 @@ class ClosedByThePagesIT {
 
 	/** Against the advice, all teams have the same certificate. */
 	@Test
-	void theBlocksOfSecureRosterWithOneCertificateForAllTeams() throws Exception {
+	void theSecurityGuideSecuresAServerWhoseTeamsShareACertificate() throws Exception {
 		TestCertificates member = TestCertificates.create(this.folder, "roster");
 		TestCertificates shared = TestCertificates.create(this.folder, "applications");
 		String trusted = TestCertificates.certificatesPem(member, shared);

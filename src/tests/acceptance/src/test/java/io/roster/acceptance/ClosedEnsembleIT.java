@@ -121,7 +121,7 @@ class ClosedEnsembleIT {
 	}
 
 	@Test
-	void whoHasCredentialsGoesOnAndAStrangerReadsAndWritesNothing(@TempDir Path folder) throws Exception {
+	void authenticatedClientsWorkAndOthersCannotReadOrWrite(@TempDir Path folder) throws Exception {
 		registerInBothLayouts();
 		JsonNode held = queueOfThree("/api/v1/locks/bike-1/leases/");
 		operatorsWord();

@@ -120,7 +120,7 @@ class CommandIT {
 	}
 
 	@Test
-	void aCommandThatIsToldOfNoFreeLockDoesNotRun() throws Exception {
+	void aCommandDoesNotRunIfItsLockIsNotFree() throws Exception {
 		Job job = job("taken", "30s");
 		assertThat(roster("lock", "taken", "--wait", "0s", "--", "echo", "runs")).satisfies((refused) -> {
 			assertThat(refused.code()).isEqualTo(75);
@@ -167,7 +167,7 @@ class CommandIT {
 
 	/** Otherwise others would wait for its TTL. */
 	@Test
-	void whoStopsWhileItWaitsLeavesTheQueue() throws Exception {
+	void aStoppedWaiterLeavesTheQueue() throws Exception {
 		Job holder = job("queue", "1h");
 		Process waiter = start("lock", "queue", "--ttl", "1h", "--", "true");
 		await().atMost(BOUND).untilAsserted(() -> assertThat(roster("locks", "queue").output()).contains("waits"));
@@ -277,7 +277,7 @@ class CommandIT {
 	}
 
 	@Test
-	void theClassesOfALockComeFromTheArchive() throws Exception {
+	void theLockCommandLoadsItsClassesFromTheClassArchive() throws Exception {
 		Path loaded = this.folder.resolve("loaded");
 		Path logging = Files.writeString(this.folder.resolve("logging"),
 				"#!/bin/sh\n_JAVA_OPTIONS=-Xlog:class+load:file=" + loaded + " exec " + this.program + " \"$@\"\n");
@@ -289,7 +289,7 @@ class CommandIT {
 	}
 
 	@Test
-	void aWrongCallSaysTheRightOne() throws Exception {
+	void invalidArgumentsGetAHintAndAnUnreachableServerFails() throws Exception {
 		assertThat(roster("servces")).satisfies((wrong) -> {
 			assertThat(wrong.code()).isEqualTo(64);
 			assertThat(wrong.errors()).contains("Did you mean: roster services");
@@ -301,7 +301,7 @@ class CommandIT {
 	}
 
 	@Test
-	void theShellCompletesAndManExplains() throws Exception {
+	void theCompletionManualAndDoctorCommandsWork() throws Exception {
 		Files.writeString(this.folder.resolve("completion"), roster("completion").output());
 		Command.run("bash -n " + this.folder.resolve("completion"));
 		assertThat(roster("manual").output()).contains(".SH LOCK", ".SH CONFIG", "\\-\\-json");

@@ -67,7 +67,7 @@ class ConfigCommandIT {
 	}
 
 	@Test
-	void theCommandSaysWhoUsesAValueAndWhoRefusesIt() throws Exception {
+	void theCommandReportsWhichInstancesUseOrRejectAValue() throws Exception {
 		report("a", "0", "");
 		report("b", "0", "");
 		Answer early = set("bikes", "--wait", "0s");

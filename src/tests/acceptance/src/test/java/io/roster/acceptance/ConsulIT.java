@@ -171,7 +171,7 @@ class ConsulIT {
 	}
 
 	@Test
-	void whoIsKilledLeavesAndWhoComesBackIsFound() {
+	void aKilledInstanceIsRemovedAndFoundAgainAfterARestart() {
 		RunningApplication shop = consul("shop", this.agentPort).awaitReady();
 		awaitSeen("shop", 1);
 		shop.kill();
@@ -212,7 +212,7 @@ class ConsulIT {
 	}
 
 	@Test
-	void aReplicaIsReplacedAndNobodyIsMissed() {
+	void instancesStayRegisteredWhileAReplicaIsReplaced() {
 		awaitSeen("rides", 1);
 		String id = awaitRegistered("rides", 1).get(0).path("id").asString();
 		int port = this.first.port();

@@ -40,7 +40,7 @@ class DemoIT {
 	Path folder;
 
 	@Test
-	void whatItShowsWorksAndNothingStaysBehind() throws Exception {
+	void theDemoWorksAndLeavesNoProcessAfterItStops() throws Exception {
 		try (RunningDemo demo = RunningDemo.start(this.folder)) {
 			List<ProcessHandle> processes = demo.processes();
 			assertThat(processes).as(demo.output()).hasSize(PROCESSES);
@@ -74,7 +74,7 @@ class DemoIT {
 	}
 
 	@Test
-	void itsProcessesEndWithItWhenItIsKilled() {
+	void killingTheDemoEndsAllItsProcesses() {
 		try (RunningDemo demo = RunningDemo.launch(this.folder)) {
 			Awaitility.await("the start of all processes")
 				.atMost(Duration.ofSeconds(120))

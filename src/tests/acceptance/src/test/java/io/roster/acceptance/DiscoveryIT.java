@@ -61,7 +61,7 @@ class DiscoveryIT {
 	}
 
 	@Test
-	void anInstanceThatIsKilledCostsNoRequestAfterItsEnd() {
+	void noRequestFailsAfterAnInstanceIsKilled() {
 		RunningApplication third = launchBikesvc().awaitReady();
 		awaitInstances(3);
 		third.kill();
@@ -74,7 +74,7 @@ class DiscoveryIT {
 	}
 
 	@Test
-	void aSickInstanceLosesItsShareAndGetsItBack() {
+	void aFailingInstanceIsEjectedUntilItRecovers() {
 		String id = servers().path("instances").get(0).path("id").asString();
 		URI sickness = this.consumer.uri("/servers/" + id + "/sickness");
 		try {
@@ -96,7 +96,7 @@ class DiscoveryIT {
 	}
 
 	@Test
-	void anOutageOfTheEnsembleEmptiesNothing() {
+	void instancesStayListedDuringAnOutageOfTheEnsemble() {
 		this.ensemble.stop(1);
 		Awaitility.await("staleness").atMost(Duration.ofSeconds(30)).until(() -> servers().path("stale").asBoolean());
 		try (Load load = Load.on(this.consumer.uri("/rides"), 4)) {

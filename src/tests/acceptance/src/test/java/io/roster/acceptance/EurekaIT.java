@@ -179,7 +179,7 @@ class EurekaIT {
 	}
 
 	@Test
-	void aReplicaIsReplacedAndNobodyIsMissed() {
+	void instancesStayRegisteredWhileAReplicaIsReplaced() {
 		awaitSeen("rides", 1);
 		String id = registered("rides").get(0).path("id").asString();
 		int port = this.first.port();
@@ -191,7 +191,7 @@ class EurekaIT {
 	}
 
 	@Test
-	void whoIsSuspendedComesBackAndWhoIsKilledDoesNot() throws Exception {
+	void aResumedInstanceIsListedAgainAndAKilledInstanceIsRemoved() throws Exception {
 		String path = "/api/v1/services/visitor/instances";
 		for (int port : List.of(9001, 9002)) {
 			// If they were missing, the loss of the third would be doubted.

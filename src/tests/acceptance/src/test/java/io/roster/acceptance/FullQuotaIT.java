@@ -91,7 +91,7 @@ class FullQuotaIT {
 	}
 
 	@Test
-	void aEurekaServerIsToldOfTheQuota() throws Exception {
+	void eurekaReplicationGets429AtAFullQuota() throws Exception {
 		zkCli("setquota -N 1 /team");
 		Http.Answer answer = Http.post(this.registry.uri("/eureka/peerreplication/batch/"), """
 				{"replicationList":[{"action":"Register","appName":"PEER","id":"one","instanceInfo":%s}]}"""

@@ -99,7 +99,7 @@ class JobUnderLockIT {
 
 	/** systemd stops a service so. */
 	@Test
-	void aJobHasItsTimeIfAllProcessesGetSigterm() throws Exception {
+	void aJobFinishesUnderTheLockIfAllProcessesGetSigterm() throws Exception {
 		Process roster = startWorker("roster lock all --ttl 1h -- sh -c 'sh worker; true'");
 		// The job and the watchdog have both begun their work.
 		until(() -> roster.children().allMatch((child) -> child.children().findAny().isPresent()));
@@ -134,7 +134,7 @@ class JobUnderLockIT {
 	}
 
 	@Test
-	void theLockIsHeldForWhatAKilledCommandLeavesBehind() throws Exception {
+	void theLockIsHeldUntilTheChildrenOfAKilledCommandEnd() throws Exception {
 		Process roster = startWorker("roster lock background --ttl 1h -- sh -c 'sh worker & kill -s KILL $$'");
 		assertHeldUntilTheWorkerFinishes("background");
 		assertThat(exitCode(roster)).isEqualTo(137);

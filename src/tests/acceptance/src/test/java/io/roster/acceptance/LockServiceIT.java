@@ -55,7 +55,7 @@ class LockServiceIT {
 	}
 
 	@Test
-	void whatAKilledReplicaGaveExpiresAtTheOtherOneOrOutlivesTheRestart() {
+	void leasesOfAKilledReplicaExpireAtTheOtherReplicaOrSurviveTheRestart() {
 		URI held = lease(this.first, "bike-7");
 		URI waiting = lease(this.first, "bike-7");
 		JsonNode lease = Http.put(held, acquire("ann", "10m", "0s")).json();
@@ -84,7 +84,7 @@ class LockServiceIT {
 	}
 
 	@Test
-	void withoutAnEnsembleTheReplicasSaySoAndServeWhenThereIsOne() {
+	void replicasReturn503WithoutAnEnsembleAndRecoverWhenItReturns() {
 		List<URI> leases = List.of(lease(this.first, "bike-9"), lease(this.second, "bike-10"));
 		this.ensemble.stop(1);
 		leases.forEach((lease) -> awaitStatus(lease, 503, 30));

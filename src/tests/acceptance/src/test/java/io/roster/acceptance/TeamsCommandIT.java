@@ -287,7 +287,7 @@ class TeamsCommandIT {
 	}
 
 	@Test
-	void ofTwoRemovalsAtOnceTheSlowerOneSaysWhatHasHappened() throws Exception {
+	void theSlowerOfTwoConcurrentRemovalsExplainsItsFailure() throws Exception {
 		for (int i = 0; i < 10; i++) {
 			assertThat(Http.post(this.first.uri("/api/v1/teams"), "{\"name\":\"twice\"}").status()).isEqualTo(201);
 			CompletableFuture<Http.Answer> other = CompletableFuture
@@ -300,7 +300,7 @@ class TeamsCommandIT {
 	}
 
 	@Test
-	void noTeamHasANameThatZooKeeperTakesForItsOwn() throws Exception {
+	void aTeamNameThatBeginsWithZookeeperIsRejected() throws Exception {
 		assertRefused(this.roster.run("teams", "add", "zookeeper-ops"), "does not begin with 'zookeeper'");
 	}
 

@@ -330,7 +330,7 @@ class TeamsIT {
 	/** One znode and one byte are less than the team has, so no delete makes room. */
 	@ParameterizedTest
 	@ValueSource(strings = { "-N", "-B" })
-	void aFullQuotaIsNamedAtEveryDoorAndWhatExistsCanBeEnded(String limit) throws Exception {
+	void everyApiReportsAFullQuotaAndStillAllowsDeletions(String limit) throws Exception {
 		String eureka = """
 				{"instance":{"instanceId":"%s","hostName":"10.0.0.8","port":8080,"leaseInfo":{"durationInSecs":3600}}}""";
 		String consul = "{\"Name\":\"full\",\"ID\":\"%s\",\"Address\":\"10.0.0.9\",\"Port\":8080}";

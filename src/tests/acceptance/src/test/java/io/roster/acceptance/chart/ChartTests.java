@@ -149,7 +149,7 @@ class ChartTests {
 
 	@ParameterizedTest
 	@MethodSource("matrix")
-	void everyPortThatIsNamedIsThere(String kubernetes, Map<String, ?> values) {
+	void everyPortOfAServiceOrProbeExists(String kubernetes, Map<String, ?> values) {
 		Manifests manifests = Manifests.rendered("roster", kubernetes, values);
 		manifests.all("Service").forEach((service) -> {
 			String owner = selected(manifests, map(service, "spec", "selector")).get(0);
@@ -214,7 +214,7 @@ class ChartTests {
 	}
 
 	@Test
-	void membersKeepWhatTheyPromised() {
+	void membersHavePersistentStorageAndStableAddresses() {
 		Manifests manifests = Manifests.rendered("roster", "1.33",
 				Map.of("zookeeper.storage.size", "9Gi", "zookeeper.logStorage.size", "8Gi"));
 		assertThat(configuration(manifests)).contains("dataDir=/data", "dataLogDir=/datalog",
@@ -241,7 +241,7 @@ class ChartTests {
 
 	/** A list of properties has no gaps, so what may be missing is the last entry. */
 	@Test
-	void aFurtherKeyInTheSecretIsTheLastOne() {
+	void theAdditionalApiKeyOfTheSecretFollowsTheConfiguredKeys() {
 		Map<String, Object> values = Map.of("access.apiKeys[0].principal", "grafana", "access.apiKeys[0].role",
 				"viewer", "access.apiKeys[0].hash", "0a".repeat(32));
 		assertThat(Manifests.rendered("roster", "1.33", values).all("Deployment")).hasSize(2)
@@ -281,7 +281,7 @@ class ChartTests {
 	}
 
 	@Test
-	void peopleSignInAtTheIssuerAndBothServicesKnowTheirSessions() {
+	void signInConfiguresTheIssuerAndASessionKeyForBothServices() {
 		Manifests manifests = Manifests.rendered("roster", "1.33", SIGN_IN);
 		assertThat(environment(map(manifests.object("Deployment", "registry-server"), "spec", "template")))
 			.containsEntry("SPRING_SECURITY_OAUTH2_CLIENT_PROVIDER_LOGIN_ISSUERURI", "https://login.test")
@@ -299,7 +299,7 @@ class ChartTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1.20, policy/v1beta1", "1.21, policy/v1", "1.33, policy/v1" })
-	void disruptionBudgetsSpeakTheClustersVersion(String kubernetes, String apiVersion) {
+	void disruptionBudgetsUseTheApiVersionOfTheCluster(String kubernetes, String apiVersion) {
 		Manifests manifests = Manifests.rendered("roster", kubernetes, Map.of());
 		assertThat(manifests.all("PodDisruptionBudget")).hasSize(3).allSatisfy((budget) -> {
 			assertThat(text(budget, "apiVersion")).isEqualTo(apiVersion);
@@ -322,7 +322,7 @@ class ChartTests {
 
 	@ParameterizedTest
 	@CsvSource({ "roster, '', ''", "other, '', 'other-'", "other, mine, 'mine-'", "roster, mine, 'mine-'" })
-	void namesAreTheContractsInTheReleaseRosterAndDoNotCollideInOthers(String release, String override, String prefix) {
+	void namesHaveAPrefixOnlyWithAnotherReleaseNameOrAnOverride(String release, String override, String prefix) {
 		Manifests manifests = Manifests.rendered(release, "1.33", Map.of("fullnameOverride", override));
 		assertThat(manifests.names("Service")).containsExactlyInAnyOrder(prefix + "zookeeper",
 				prefix + "zookeeper-headless", prefix + "registry-server", prefix + "lock-service");

@@ -140,7 +140,7 @@ class HttpsTests {
 	}
 
 	@Test
-	void aCertificateThatIsThereIsKept() {
+	void anExistingCertificateIsKept() {
 		Manifests upgraded = Manifests.rendered("roster", "1.33",
 				Map.of("tls.mode", "required", "global." + SECRET + ".data.known", "b2xk"));
 		assertThat(map(upgraded.object("Secret", SECRET), "data")).isEqualTo(Map.of("known", "b2xk"));

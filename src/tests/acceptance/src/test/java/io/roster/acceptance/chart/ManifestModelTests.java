@@ -31,7 +31,7 @@ class ManifestModelTests {
 
 	@ParameterizedTest
 	@MethodSource("io.roster.acceptance.chart.ChartTests#matrix")
-	void everyFieldIsOneOfTheApis(String kubernetes, Map<String, ?> values) {
+	void everyFieldExistsInTheKubernetesApi(String kubernetes, Map<String, ?> values) {
 		Manifests manifests = Manifests.rendered("roster", kubernetes, values);
 		List<String> strangers = new ArrayList<>();
 		manifests.all().forEach((manifest) -> {

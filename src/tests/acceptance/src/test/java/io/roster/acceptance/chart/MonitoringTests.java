@@ -93,7 +93,7 @@ class MonitoringTests {
 	}
 
 	@Test
-	void whatIsNotThereIsNotWatched() {
+	void anExternalEnsembleIsNotMonitored() {
 		Manifests external = Manifests.rendered("roster", "1.33", Map.of("externalEnsemble.connectString", "zk1:2181",
 				"monitoring.prometheusRule", true, "monitoring.serviceMonitor", true));
 		assertThat(external.object("PrometheusRule", "roster-alerts").toString())

@@ -28,7 +28,7 @@ class ObserverTests {
 	private static final String DOMAIN = ".observer.team.svc.cluster.local:2181";
 
 	@Test
-	void thereAreNoneByDefault() {
+	void thereAreNoObserversByDefault() {
 		assertThat(rendered(0).all()).noneMatch((object) -> object.toString().contains("observer-0"));
 	}
 

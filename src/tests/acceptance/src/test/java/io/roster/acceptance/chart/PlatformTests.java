@@ -36,7 +36,7 @@ class PlatformTests {
 	}
 
 	@Test
-	void theValuesForPodsReachAllOfThemAndAPartMayHaveItsOwn() {
+	void podValuesApplyToAllPodsUnlessAComponentOverridesThem() {
 		Map<String, Object> values = new HashMap<>(ChartTests.BY_CERTIFICATE);
 		values.putAll(Map.of("nodeSelector.pool", "all", "zookeeper.nodeSelector.pool", "disks", "tolerations[0].key",
 				"spot", "priorityClassName", "high", "podLabels.team", "platform", "podAnnotations.owner", "ann",
@@ -76,7 +76,7 @@ class PlatformTests {
 	}
 
 	@Test
-	void aVariableStandsOnceAndAFlagIsAdded() {
+	void customVariablesReplaceDefaultsAndJvmFlagsAreAdded() {
 		String digest = "sha256:" + "0a".repeat(32);
 		Map<String, Object> pod = map(
 				rendered(Map.of("lockService.env.JAVA_TOOL_OPTIONS", "-Dmine", "lockService.env.SERVER_ADDRESS", "::",

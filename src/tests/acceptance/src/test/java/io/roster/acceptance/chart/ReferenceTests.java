@@ -39,7 +39,7 @@ class ReferenceTests {
 
 	@ParameterizedTest
 	@MethodSource("io.roster.acceptance.chart.ChartTests#matrix")
-	void everyNameIsADnsLabelAndNoneIsTwice(String kubernetes, Map<String, ?> values) {
+	void everyNameIsAUniqueDnsLabel(String kubernetes, Map<String, ?> values) {
 		List<String> names = Manifests.rendered("roster", kubernetes, values)
 			.all()
 			.map((object) -> object.get("kind") + " " + text(object, "metadata", "name"))
@@ -49,7 +49,7 @@ class ReferenceTests {
 
 	@ParameterizedTest
 	@MethodSource("io.roster.acceptance.chart.ChartTests#matrix")
-	void everyKeyThatIsReferredToIsThere(String kubernetes, Map<String, ?> values) {
+	void everyReferencedSecretKeyAndConfigMapExists(String kubernetes, Map<String, ?> values) {
 		Manifests manifests = Manifests.rendered("roster", kubernetes, values);
 		List<Map<String, Object>> references = new ArrayList<>();
 		manifests.all().forEach((object) -> collect(object, "secretKeyRef", references));
@@ -111,7 +111,7 @@ class ReferenceTests {
 	}
 
 	@Test
-	void secretsAreNewOnesAndThePodsGetHashesOfTheKeys() {
+	void secretsAreRandomAndPodsGetOnlyHashesOfTheKeys() {
 		Manifests manifests = Manifests.rendered("roster", "1.33", Map.of());
 		Map<String, Object> access = map(manifests.object("Secret", "roster-access"), "stringData");
 		assertThat(access).allSatisfy((key, value) -> assertThat(value.toString()).matches(
@@ -133,7 +133,7 @@ class ReferenceTests {
 	}
 
 	@Test
-	void secretsThatAreThereAreKept() {
+	void existingSecretsAreKept() {
 		String key = "rk_of-the-installation-before";
 		Manifests manifests = Manifests.rendered("roster", "1.33",
 				Map.of("global.roster-access.data.client", Base64.getEncoder().encodeToString(key.getBytes(UTF_8)),

@@ -34,7 +34,7 @@ class GeneratedClientIT {
 	Path folder;
 
 	@Test
-	void registersBeatsIsFoundAndGoes() throws Exception {
+	void aGeneratedClientRegistersRenewsFindsAndRemovesAnInstance() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				RunningApplication server = RunningApplication
 					.launch("registry-server", FreePorts.next(), this.folder,

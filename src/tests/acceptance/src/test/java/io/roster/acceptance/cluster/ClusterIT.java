@@ -229,7 +229,7 @@ class ClusterIT {
 
 	@Test
 	@Order(9)
-	void anInstallationOnTheOldVolumesFindsWhatWasThere() throws Exception {
+	void aReinstallationOnTheOldVolumesKeepsDataAndSecrets() throws Exception {
 		this.scene.step("uninstall, and install again on the old volumes", () -> {
 			Map<String, Map<String, String>> secrets = this.cluster.secrets();
 			this.release.uninstall();

@@ -74,7 +74,7 @@ class MutualTlsIT {
 	}
 
 	@Test
-	void withTheCertificatesOfTheChart() throws IOException {
+	void mutualTlsWorksWithTheCertificatesOfTheChart() throws IOException {
 		Assumptions.assumeTrue(this.settings.demos(), "the demo is the application");
 		this.values.putAll(Map.of("demos.enabled", true, "demos.bikesvc.replicas", 1, "zookeeper.observers", 1));
 		install();
@@ -87,7 +87,7 @@ class MutualTlsIT {
 	}
 
 	@Test
-	void withCertificatesOfTheUser() throws IOException {
+	void mutualTlsWorksWithCertificatesOfTheUser() throws IOException {
 		String suffix = "." + this.cluster.namespace() + ".svc";
 		Certificate members = Certificate.issue(this.folder, "members", "serverAuth,clientAuth", "zookeeper",
 				"*.zookeeper-headless" + suffix + ".cluster.local");

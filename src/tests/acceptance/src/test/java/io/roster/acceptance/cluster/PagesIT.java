@@ -290,7 +290,7 @@ class PagesIT {
 
 	@Test
 	@Order(10)
-	void nothingStaysAfterTheLastCommands() {
+	void theUninstallCommandsLeaveNoPodsOrSecrets() {
 		this.operator.run(KUBERNETES.block("Uninstall", "helm uninstall"));
 		this.operator.run(KUBERNETES.block("Uninstall", "k delete pvc"));
 		Awaitility.await("the end of all pods").until(() -> this.cluster.parts().isEmpty());

@@ -148,7 +148,7 @@ class RecoveryIT {
 	}
 
 	@Test
-	void membersThatAllDieComeBackByThePageAndGrowToFour() {
+	void crashingMembersRecoverWithTheDocumentedStepsAndScaleToFour() {
 		assumeTrue(!this.cluster.nodes().isEmpty(), "the cluster has no node");
 		// As OpenShift chooses a user.
 		install(" --set registryServer.replicas=0,lockService.replicas=0,zookeeper.env.SERVER_JVMFLAGS=-XX:MaxMetaspaceSize=4m --set-json 'podSecurityContext={\"runAsNonRoot\":true,\"runAsUser\":1000680000,\"fsGroup\":1000680000,\"seccompProfile\":{\"type\":\"RuntimeDefault\"}}'");

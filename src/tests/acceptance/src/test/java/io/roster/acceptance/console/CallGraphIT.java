@@ -21,7 +21,7 @@ class CallGraphIT {
 	private static final String MARKUP = "<img src=x>";
 
 	@Test
-	void anOperatorFindsWhatOnlyTheCallersSee(@TempDir Path folder) throws Exception {
+	void theConsoleShowsFailuresThatOnlyCallersReport(@TempDir Path folder) throws Exception {
 		String nowhere = "http://127.0.0.1:" + FreePorts.next();
 		try (CallScene scene = new CallScene(folder, "roster.imports[0].url=" + nowhere,
 				"roster.imports[0].services=far");

@@ -272,7 +272,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 	}
 
 	@Test
-	void buttonsOnAPhoneAreAsHighAsAFingerIsWide() {
+	void buttonsOnAPhoneAreAtLeast44PixelsHigh() {
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), server("/"),
 				new ConsolePage.Look("en", ColorScheme.LIGHT, PHONE))) {
 			for (String view : console.views()) {
@@ -356,7 +356,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 	}
 
 	@Test
-	void theAnswerToAnEarlierQuestionIsNotShown() {
+	void aLateResponseDoesNotReplaceNewerData() {
 		URI colour = server("/api/v1/config/late/colour");
 		Http.put(colour, "{\"value\":\"red\"}");
 		try (ConsolePage console = open("")) {
@@ -429,7 +429,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 
 	@Test
 	@Order(VIEWER)
-	void theHeaderOfAPhoneIsLowAndLeadsEverywhere() {
+	void theHeaderOnAPhoneIsCompactAndItsMenuOpensEveryView() {
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), closed.awaitReady().uri("/"),
 				new ConsolePage.Look("en", ColorScheme.LIGHT, PHONE))) {
 			console.go("overview");
@@ -452,7 +452,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 	}
 
 	@Test
-	void theSimulatorSaysWhoWinsAndWhenNobodyDoes() {
+	void theElectionSimulatorShowsTheLeaderOrThatThereIsNone() {
 		try (ConsolePage console = open("ensemble/simulator")) {
 			console.button("One lags").click();
 			assertThat(console.main().locator(".verdict")).containsText("Member 2 leads");
@@ -521,7 +521,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 
 	@Test
 	@Order(ELECTION)
-	void aStoppedLeaderIsTheBeginningOfAStory() {
+	void theElectionIsShownAfterTheLeaderStops() {
 		try (ConsolePage console = open("ensemble")) {
 			console.mark();
 			assertThat(console.text("3 of 3 members answer; 2 are needed. One member may fail.")).isVisible();
@@ -542,7 +542,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 
 	@Test
 	@Order(OUTAGE)
-	void anOutageOfTheMajorityShows() {
+	void aLostQuorumIsShown() {
 		try (ConsolePage console = open("ensemble")) {
 			assertThat(console.main().locator(".verdict")).containsText("There is a quorum.");
 			demo.member("stop", 1);

@@ -151,7 +151,7 @@ class KeycloakIT {
 	}
 
 	@Test
-	void whoHasNoRoleLearnsWhichGroupsHaveCome() {
+	void aUserWithoutARoleSeesTheGroupsOfTheToken() {
 		try (ConsolePage console = signIn("bob")) {
 			assertThat(console.page().getByRole(AriaRole.ALERT))
 				.containsText("'bob' has no role here: the claim 'groups' has '/sales'");

@@ -74,7 +74,7 @@ interface LockScenes {
 	}
 
 	@Test
-	default void aDeadlockEndsWhereItIsDrawn() {
+	default void aDeadlockCanBeResolvedFromItsDiagram() {
 		URI one = locks().queue("dead-1", "dora");
 		URI other = locks().queue("dead-2", "emil");
 		URI waits = locks().queue("dead-2", "dora");
@@ -112,7 +112,7 @@ interface LockScenes {
 	}
 
 	@Test
-	default void aHolderMayRenewNoMore() {
+	default void anOperatorStopsTheRenewalOfALease() {
 		URI lease = locks().queue("revoked", "ann");
 		try (ConsolePage console = open("locks/revoked")) {
 			console.press(console.holders(), "Stop renewing");
@@ -125,7 +125,7 @@ interface LockScenes {
 	}
 
 	@Test
-	default void ofVeryManyLocksTheSearchFindsThoseThatAreNotListed() {
+	default void theSearchFindsLocksBeyondTheLimitOfTheList() {
 		List<URI> leases = IntStream.range(0, 500).mapToObj((i) -> locks().queue("many-" + i, "ann")).toList();
 		URI last = locks().queue("zz-last", "zoe");
 		try (ConsolePage console = open("locks")) {
@@ -139,7 +139,7 @@ interface LockScenes {
 	}
 
 	@Test
-	default void theListSaysWhoHoldsAndFindsWhoWaits() {
+	default void theListShowsHoldersAndTheSearchFindsWaiters() {
 		URI holder = locks().queue("listed", "holder-of-listed");
 		URI waiter = locks().queue("listed", "waiter-of-listed");
 		try (ConsolePage console = open("locks")) {

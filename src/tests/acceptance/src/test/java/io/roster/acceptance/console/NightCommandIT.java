@@ -27,7 +27,7 @@ class NightCommandIT {
 	private static final Duration BOUND = Duration.ofMinutes(3);
 
 	@Test
-	void theTroubleIsFoundAndEnded(@TempDir Path folder) throws Exception {
+	void anOperatorDiagnosesAndResolvesIncidentsWithTheCommand(@TempDir Path folder) throws Exception {
 		try (RunningDemo demo = RunningDemo.start(folder); Night night = new Night(demo, folder)) {
 			InstalledCommand roster = new InstalledCommand(folder, demo.uri("registry-server", 0, "/"));
 			night.begin();

@@ -61,7 +61,7 @@ class NightIT {
 	}
 
 	@Test
-	void whatNeedsAttentionFitsOneScreenTheWorstFirst() {
+	void problemsFitOnOneScreenWithTheMostSevereFirst() {
 		try (ConsolePage console = open("overview")) {
 			Locator lines = console.main().locator("ul.attention > li");
 			assertThat(lines.first()).containsText(Night.LOST + ": 0 up since");
@@ -99,7 +99,7 @@ class NightIT {
 	}
 
 	@Test
-	void theInstanceThatComesAndGoesIsOneClickAway() {
+	void theOverviewLinksToAFlappingInstance() {
 		try (ConsolePage console = open("overview")) {
 			console.page().getByRole(AriaRole.LINK, named(Night.FLAPPING + " 127.0.0.1:9793 comes and goes")).click();
 			assertThat(console.page()).hasURL(Pattern.compile("services/" + Night.FLAPPING + "/127.0.0.1%3A9793"));
@@ -124,7 +124,7 @@ class NightIT {
 	}
 
 	@Test
-	void anInstanceThatComesAndGoesIsNoReplacement() {
+	void aFlappingInstanceDoesNotCountAsAReplacementForADrainedInstance() {
 		try (ConsolePage console = open("services/" + Night.FLAPPING)) {
 			assertThat(console.text("1 of 2 up")).isVisible();
 			Locator unsteady = console.row("127.0.0.1:9793");
@@ -137,7 +137,7 @@ class NightIT {
 	}
 
 	@Test
-	void whatGoesOnKeepsItsPlaceWhileItIsRead() {
+	void ongoingEventsKeepTheirPositionDuringUpdates() {
 		try (ConsolePage console = open("services/" + Night.FLAPPING)) {
 			Locator lines = console.main().locator("ol.events > li");
 			assertThat(lines).not().hasCount(0);
@@ -158,7 +158,7 @@ class NightIT {
 	}
 
 	@Test
-	void aServiceThatLostEverybodyStaysInTheList() {
+	void aServiceThatLostAllInstancesStaysInTheList() {
 		try (ConsolePage console = open("services")) {
 			assertThat(console.row(Night.LOST)).containsText("0 up, since");
 			assertThat(console.row(Night.LOST)).containsText("all lost");
@@ -169,7 +169,7 @@ class NightIT {
 	}
 
 	@Test
-	void whoChangedThePriceIsFoundAndItsHistoryIsOneClickAway() {
+	void aConfigurationChangeShowsItsAuthorAndLinksToItsHistory() {
 		try (ConsolePage console = open("overview")) {
 			console.main().getByRole(AriaRole.NAVIGATION).getByText("Configuration").click();
 			Locator line = console.main().locator("ol.events > li").first();
@@ -185,7 +185,7 @@ class NightIT {
 	}
 
 	@Test
-	void theStoryOfAnElectionBeginsWithItsCause() {
+	void anElectionIsShownWithItsCause() {
 		try (ConsolePage console = open("ensemble")) {
 			Pattern toTheSecond = Pattern
 				.compile("the leader until then, stopped answering at \\d\\d:\\d\\d:\\d\\d\\.");
@@ -206,7 +206,7 @@ class NightIT {
 	}
 
 	@Test
-	void allOfItIsReadableOnAPhoneAndByAScreenReader() {
+	void viewsWithIncidentsAreReadableOnAPhoneAndByAScreenReader() {
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), demo.uri("registry-server", 0, "/"),
 				new ConsolePage.Look("zh", ColorScheme.DARK, PHONE))) {
 			for (String view : List.of("overview", "services", "services/" + Night.FLAPPING, "ensemble")) {

@@ -25,7 +25,7 @@ class OpenAccessIT {
 	Path folder;
 
 	@Test
-	void theLogTheCommandAndTheConsoleSayTheSame() throws Exception {
+	void theLogTheCommandAndTheConsoleReportOpenAccess() throws Exception {
 		try (RunningApplication server = RunningApplication.launch("src/server", FreePorts.next(), this.folder,
 				"roster.embedded.data-dir=" + this.folder.resolve("data"),
 				"roster.embedded.client-port=" + FreePorts.next(), "roster.zookeeper.username=roster",

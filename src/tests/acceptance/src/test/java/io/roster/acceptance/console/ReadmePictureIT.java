@@ -16,7 +16,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 class ReadmePictureIT {
 
 	@Test
-	void theFirstPageWithASickInstance(@TempDir Path folder) throws Exception {
+	void capturesTheOverviewWithAFailingInstance(@TempDir Path folder) throws Exception {
 		try (CallScene scene = new CallScene(folder);
 				Chromium chromium = new Chromium();
 				ConsolePage console = ConsolePage.open(chromium.browser(), scene.uri("/"))) {

@@ -24,7 +24,7 @@ class ReserveIT {
 	Path folder;
 
 	@Test
-	void onlyAServiceThatHasLostItsInstancesAtHomeNeedsAttention() throws Exception {
+	void aReserveNeedsAttentionOnlyIfLocalInstancesWereLost() throws Exception {
 		int port = FreePorts.next();
 		try (RunningApplication west = centre("west", port);
 				RunningApplication east = centre("east", FreePorts.next(),

@@ -61,7 +61,7 @@ class ScreenshotsIT {
 
 	@ParameterizedTest
 	@MethodSource("looks")
-	void everyView(ConsolePage.Look look) {
+	void capturesEveryView(ConsolePage.Look look) {
 		Path target = Repository.root().resolve("src/tests/acceptance/target/screenshots");
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), demo.uri("registry-server", 0, "/"), look)) {
 			for (String view : console.views()) {

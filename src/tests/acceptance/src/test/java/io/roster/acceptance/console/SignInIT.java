@@ -117,7 +117,7 @@ class SignInIT {
 	}
 
 	@Test
-	void aGroupIsAnOperatorWhomBothServicesKnowUntilSheSignsOut() {
+	void aUserInTheOperatorGroupCanUseBothServicesUntilSignOut() {
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), server.uri(""))) {
 			signIn(console.go("locks"), "ada");
 			assertThat(console.page()).hasURL(server.uri("/#/locks").toString());
@@ -212,7 +212,7 @@ class SignInIT {
 	}
 
 	@Test
-	void whileTheIssuerIsAwayAKeyIsEnough() {
+	void anApiKeySignsInWhileTheIssuerIsUnavailable() {
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), alone.uri(""))) {
 			assertThat(console.go("").page().getByRole(AriaRole.ALERT))
 				.containsText("The description of the issuer cannot be read");
@@ -222,7 +222,7 @@ class SignInIT {
 	}
 
 	@Test
-	void whoHasNoRoleIsToldSo() {
+	void aUserWithoutARoleSeesAnError() {
 		try (ConsolePage console = ConsolePage.open(chromium.browser(), server.uri(""))) {
 			signIn(console.go(""), "bob");
 			assertThat(console.page().getByRole(AriaRole.ALERT)).containsText("'bob' has no role here");

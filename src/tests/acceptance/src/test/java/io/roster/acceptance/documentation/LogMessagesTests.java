@@ -25,7 +25,7 @@ class LogMessagesTests {
 	private static final Pattern PLUS = Pattern.compile("\"\\s*\\+\\s*\"");
 
 	@Test
-	void everyMessageOfRosterStandsInTheCode() throws IOException {
+	void everyDocumentedLogMessageExistsInTheCode() throws IOException {
 		String page = Files.readString(Repository.root().resolve("src/docs/how-to/operate.md"));
 		List<String> messages = OWN.matcher(page)
 			.results()

@@ -23,7 +23,7 @@ class SnippetsTests {
 	private static final Pattern SNIPPET = Pattern.compile("```(?:xml|yaml|java|groovy)\\R(.*?)```", Pattern.DOTALL);
 
 	@Test
-	void everySnippetStandsInASample() throws IOException {
+	void everySnippetExistsInASample() throws IOException {
 		Path root = Repository.root();
 		List<String> samples = texts(root.resolve("src/samples"), ".*\\w\\.(xml|yml|java|gradle)");
 		List<String> snippets = Stream

@@ -196,7 +196,7 @@ class EnsembleFaultsIT {
 
 	@Test
 	@Tag("core")
-	void aNodeOfAMegabyteAndGarbageStandAmongTheGoodOnes() throws Exception {
+	void oversizedAndMalformedZnodesFailNoRequest() throws Exception {
 		List<String> bad = new ArrayList<>();
 		Scene.assertNoneFails(this.name, this.consumer, () -> {
 			bad.add(this.znodes.create(CreateMode.EPHEMERAL_SEQUENTIAL, "bikesvc", new byte[1 << 20]));
@@ -212,7 +212,7 @@ class EnsembleFaultsIT {
 	}
 
 	@Test
-	void othersTakeTheNumbersThatComeNext() throws Exception {
+	void noRequestFailsIfForeignZnodesTakeTheNextSequenceNumbers() throws Exception {
 		List<String> squatters = new ArrayList<>();
 		Scene.assertNoneFails(this.name, this.consumer, () -> {
 			String number = this.znodes.create(CreateMode.EPHEMERAL_SEQUENTIAL, "other", "127.0.0.1:1");

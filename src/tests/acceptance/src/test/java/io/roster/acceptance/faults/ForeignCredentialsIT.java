@@ -85,7 +85,7 @@ class ForeignCredentialsIT {
 
 	@ParameterizedTest
 	@CsvSource({ "go, false", "go, true", "python, false", "python, true" })
-	void registerAndAreClosedToStrangers(String language, boolean open) {
+	void registrationsOfForeignProgramsHaveNoOpenAcl(String language, boolean open) {
 		String service = language + open;
 		try (ForeignProgram program = program(language, credentials(this.apps.password(), open), "register",
 				"/servers/" + service, "127.0.0.1:9001")) {
@@ -106,7 +106,7 @@ class ForeignCredentialsIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "go", "python" })
-	void standInOneQueueWithCurator(String language) throws Exception {
+	void foreignProgramsShareALockQueueWithCurator(String language) throws Exception {
 		String lock = "/locks/of-" + language;
 		InterProcessMutex mutex = new InterProcessMutex(this.operator.client(), lock);
 		mutex.acquire();
@@ -121,7 +121,7 @@ class ForeignCredentialsIT {
 
 	@ParameterizedTest
 	@CsvSource({ "go, register", "go, mirror", "go, lock", "python, register", "python, mirror", "python, lock" })
-	void withoutCredentialsOrWithWrongOnesAreRefused(String language, String what) {
+	void foreignProgramsWithoutValidCredentialsAreRejected(String language, String what) {
 		for (Map<String, String> environment : List.of(Map.<String, String>of(), credentials("wrong", false))) {
 			try (ForeignProgram program = program(language, environment, what, "/servers", "5")) {
 				soon(() -> assertThat(program.output()).containsIgnoringCase("auth"));

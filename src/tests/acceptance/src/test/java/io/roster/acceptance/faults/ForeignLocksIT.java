@@ -79,7 +79,7 @@ class ForeignLocksIT {
 
 	@ParameterizedTest
 	@CsvSource({ "go, /locks, bike", "python, /locks, bike", "go, /root, lock", "python, /root, lock" })
-	void standInOneQueueWithCuratorAndRest(String language, String root, String lock) throws Exception {
+	void foreignProgramsShareALockQueueWithCuratorAndRest(String language, String root, String lock) throws Exception {
 		String command = ForeignProgramsIT.requireCommand(language);
 		String path = root + "/" + lock;
 		Queue queue = new Queue(service(root), lock);

@@ -72,7 +72,7 @@ class ForeignProgramsIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "go", "python" })
-	void registerAndAreFoundAndBalancedTo(String language) throws Exception {
+	void foreignProgramsRegisterAndReceiveRequests(String language) throws Exception {
 		String command = requireCommand(language);
 		HttpServer server = serve(language);
 		String address = "127.0.0.1:" + server.getAddress().getPort();
@@ -99,7 +99,7 @@ class ForeignProgramsIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "go", "python" })
-	void seeTheInstancesInTheirOwnMirrors(String language) {
+	void foreignProgramsListRegisteredInstances(String language) {
 		String command = requireCommand(language);
 		Awaitility.await("the registration")
 			.atMost(Consumer.BOUND)

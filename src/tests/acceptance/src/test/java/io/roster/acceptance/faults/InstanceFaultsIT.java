@@ -103,7 +103,7 @@ class InstanceFaultsIT {
 
 	@Test
 	@Tag("core")
-	void aKilledInstanceFailsOnlyWhatWasInFlightAndNotIdempotent() throws Exception {
+	void aKilledInstanceFailsOnlyNonIdempotentRequestsInFlight() throws Exception {
 		haveProviders(3);
 		Provider killed = this.providers.remove(0);
 		long[] killing = new long[2];

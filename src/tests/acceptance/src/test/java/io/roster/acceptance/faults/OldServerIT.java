@@ -100,7 +100,7 @@ class OldServerIT {
 	}
 
 	@Test
-	void itIsAnOldOne() {
+	void theEnsembleRunsTheOldZooKeeperVersion() {
 		JsonNode ensemble = Http.get(this.registry.uri("/api/v1/ensemble")).json();
 		assertThat(ensemble.path("members").path(0).path("version").asString()).startsWith("3.8.");
 	}
@@ -124,7 +124,7 @@ class OldServerIT {
 	}
 
 	@Test
-	void anOutageEmptiesNothing() {
+	void noRequestFailsWhileZooKeeperRestarts() {
 		try (Load load = Load.on(this.consumer.uri("/rides"), 2)) {
 			load.awaitAnswers(50);
 			this.member.killAndRestart();

@@ -72,7 +72,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsATokenOfNoPlace() {
+	void findsATokenThatDoesNotMatchItsQueueEntry() {
 		held(1, 10, 100, 200);
 		held(2, 11, 200, 300);
 		place(1, 9, 12);
@@ -105,7 +105,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsAWriteOfNobody() {
+	void findsAWriteWithoutAGrant() {
 		this.events.add(called(1, Aim.of(LOCK), 100));
 		this.events.add(new Event.Accepted(1, LOCK, 110));
 		this.events.add(new Event.Ended(1, Outcome.FAILED, "", 120));
@@ -140,7 +140,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsAnAnswerThatMustNotBe() {
+	void findsAnUnexpectedResponse() {
 		this.events.add(called(1, Aim.of(LOCK), 100));
 		this.events.add(new Event.Ended(1, Outcome.UNEXPECTED, "500", 200));
 		assertFinds(Rule.EXPECTED_ANSWERS);
@@ -166,7 +166,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void letsSomebodyPassWhoseReleaseWasSent() {
+	void allowsOvertakingAHolderWhoseReleaseWasSent() {
 		held(1, 10, 100, 300);
 		this.events.add(new Event.ReleaseSent(1, 199));
 		held(2, 11, 200, 400);
@@ -176,7 +176,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void letsPlacesLeaveInAnyOrderThatWereNotGranted() {
+	void allowsWaitersToLeaveInAnyOrder() {
 		place(1, 10, 20);
 		place(2, 11, 12);
 		held(3, 13, 100, 200);
@@ -185,7 +185,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsAPlaceThatWasLeftBehind() {
+	void findsAQueueEntryThatWasLeftBehind() {
 		place(1, 10, Place.STANDS);
 		assertFinds(Rule.NOTHING_LEFT);
 	}
@@ -204,14 +204,14 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsAHolderBesideOneOfSeveralLocks() {
+	void findsASecondHolderOfALockInAMultiLockLease() {
 		held(1, BOTH, 10, 100, 300);
 		held(2, Aim.of("bike-2"), 11, 250, 400);
 		assertFinds(Rule.ONE_HOLDER);
 	}
 
 	@Test
-	void findsSeveralLocksThatWereNotQueuedForAtOnce() {
+	void findsAMultiLockLeaseThatWasNotQueuedAtomically() {
 		held(1, BOTH, 10, 100, 300);
 		place(1, LOCK, "lock-", 10, 20);
 		place(1, "bike-2", "lock-", 11, 20);
@@ -219,7 +219,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsAPartOfSeveralLocksThatWasQueuedForInVain() {
+	void findsAFailedMultiLockLeaseThatWasPartlyQueued() {
 		this.events.add(called(1, BOTH, 100));
 		this.events.add(new Event.Ended(1, Outcome.FAILED, "", 200));
 		place(1, "bike-2", "lock-", 11, 20);
@@ -227,7 +227,7 @@ class CheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void letsSomebodyPassWhoMayHaveGivenUp() {
+	void allowsOvertakingAWaiterThatMayHaveGivenUp() {
 		this.events.add(called(1, Aim.of(LOCK), 50));
 		this.events.add(new Event.Ended(1, Outcome.NOT_FREE, "", 300));
 		held(2, 11, 201, 300);

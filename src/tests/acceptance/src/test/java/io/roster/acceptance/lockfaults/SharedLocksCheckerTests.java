@@ -51,7 +51,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsTokensOfWritersThatDoNotGrowAndThoseOfReadersThatAreTheSame() {
+	void findsDecreasingWriterTokensAndDuplicateReaderTokens() {
 		held(1, WRITING, 10, 100, 200);
 		held(2, READING, 12, 200, 300);
 		held(3, READING, 12, 250, 300);
@@ -84,7 +84,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsOneMoreInASemaphoreThanItHasPermits() {
+	void findsMoreHoldersThanASemaphoreHasPermits() {
 		declared(PERMITS, 200, 0);
 		held(1, PART, 10, 100, 500);
 		held(2, PART, 11, 150, 200);
@@ -94,7 +94,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsTwoInASemaphoreWithOneToken() {
+	void findsTwoSemaphoreHoldersWithTheSameToken() {
 		declared(PERMITS, 200, 0);
 		held(1, PART, 10, 100, 500);
 		held(2, PART, 10, 150, 200);
@@ -102,7 +102,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsWhoOvertookAsManyAsASemaphoreHasPermits() {
+	void findsAHolderThatOvertookAsManyWaitersAsThereArePermits() {
 		declared(PERMITS, 200, 0);
 		for (int front = 1; front <= PERMITS; front++) {
 			held(front, PART, 9 + front, 600, 700);
@@ -116,7 +116,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void countsMorePermitsFromTheMomentWhenSomebodyAskedForThem() {
+	void countsAdditionalPermitsFromTheTimeOfTheirRequest() {
 		declared(1, 200, 0);
 		held(1, PART, 10, 100, 500);
 		held(2, PART, 11, 150, 500);
@@ -126,7 +126,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsOneMoreThanThePermitsThatALockHadWhenAPlaceEnded() {
+	void findsMoreHoldersThanTheLockHadPermitsWhenAQueueEntryEnded() {
 		declared(PERMITS + 1, 200, 0);
 		for (int holder = 1; holder <= PERMITS + 1; holder++) {
 			held(holder, PART, 9 + holder, 100, 500);
@@ -139,7 +139,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void findsADeclarationThatDidNotStay() {
+	void findsALostDeclaration() {
 		declared(2, 200, 0);
 		declared(3, 200, 20);
 		states(2, 3);
@@ -155,7 +155,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void letsADeclarationBeLateThatNobodyAnswered() {
+	void allowsAnUnansweredDeclarationToTakeEffectLate() {
 		declared(2, 0, 0);
 		declared(3, 200, 20);
 		states(3, 2);
@@ -172,7 +172,7 @@ class SharedLocksCheckerTests extends MadeUpHistory {
 	}
 
 	@Test
-	void letsADeclarationBeRefusedWhereAnUnansweredOneMayStand() {
+	void allowsARejectionIfAnUnansweredDeclarationMayHaveTakenEffect() {
 		declared(3, 200, 0);
 		declared(6, 0, 20);
 		declared(4, 409, 40);

@@ -122,7 +122,7 @@ class RecordReleaseIT {
 	}
 
 	@Test
-	void writesWhatScriptsKnow() throws Exception {
+	void writesTheHelpAndOutputOfTheCommand() throws Exception {
 		Build released = Build.of(Release.last());
 		try (RunningApplication server = DataFolder.withUser(this.temporary.resolve("data"))
 			.serve(released, this.temporary)) {
@@ -133,7 +133,7 @@ class RecordReleaseIT {
 	}
 
 	@Test
-	void writesWhatItsFilesSay() throws Exception {
+	void writesThePropertiesMetersOptionsBomAndChart() throws Exception {
 		Build released = Build.of(Release.last());
 		write("properties.txt", BuildLines.properties(released));
 		write("metrics.txt", BuildLines.meters(released));
@@ -147,7 +147,7 @@ class RecordReleaseIT {
 	}
 
 	@Test
-	void writesWhatClientsKnow() throws Exception {
+	void writesTheOpenApiContracts() throws Exception {
 		Build released = Build.of(Release.last());
 		int clientPort = FreePorts.next();
 		try (RunningApplication registry = RunningApplication.launchJar(released.jar("registry-server"),

@@ -38,7 +38,7 @@ class StoredDataIT {
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void theDataIsWholeAndInUse(Release release) throws Exception {
+	void theDataOfEachReleaseIsCompleteAndUsable(Release release) throws Exception {
 		DataFolder data = unpack(release);
 		try (RunningApplication server = data.serve(Build.present(), this.temporary)) {
 			for (var answer : data.readAnswers().properties()) {
@@ -162,7 +162,7 @@ class StoredDataIT {
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void theFencingGuardKnowsItsTokens(Release release) throws Exception {
+	void theFencingGuardReadsTheTokensOfEachRelease(Release release) throws Exception {
 		DataFolder data = unpack(release);
 		assertThat(data.fencing()).exists();
 		data.runFencingGuard(Build.present());

@@ -145,7 +145,7 @@ class UpgradeIT {
 	}
 
 	@Test
-	void nobodyNoticesARollingUpgradeAndTheWayBack() throws Exception {
+	void noCallFailsDuringARollingUpgradeAndRollback() throws Exception {
 		assertThat(this.servers
 			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
 			.status()).isEqualTo(200);
