@@ -28,7 +28,7 @@ class FencingGuardTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theGuardKeepsItsPromise(Database.Product product) throws Exception {
+	void theGuardRejectsStaleTokensAndKeepsResourcesIndependent(Database.Product product) throws Exception {
 		try (Database database = new Database(product);
 				Connection connection = database.connect();
 				Statement statement = connection.createStatement()) {

@@ -232,7 +232,7 @@ class WithLockTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "MONO", "FLUX", "SUSPENDING", "FLOW" })
-	void aCallerThatIsCancelledAtAnyTimeLeavesNothing(Kind kind) {
+	void aCallerThatIsCancelledAtAnyTimeLeavesTheLockFree(Kind kind) {
 		double nanos = 5e6;
 		for (int i = 0; i < 60; i++) {
 			// The timeout follows the time that a call takes.
