@@ -80,7 +80,7 @@ class GrpcTests extends ChannelFixture {
 	}
 
 	@Test
-	void weightsAndDrainCount() throws Exception {
+	void callsFollowWeightsAndAvoidADrainedInstance() throws Exception {
 		String heavy = instance(this.service, "heavy", Map.of("weight", "3"));
 		instance(this.service, "light", Map.of());
 		awaitAnswers(this.channel, "heavy", "light");
@@ -95,7 +95,7 @@ class GrpcTests extends ChannelFixture {
 	}
 
 	@Test
-	void theOwnZoneComesFirstUntilItsInstanceIsSick() throws Exception {
+	void theLocalZoneIsPreferredUntilItsInstanceFails() throws Exception {
 		AtomicBoolean sick = new AtomicBoolean();
 		Server near = Who.serve((request) -> {
 			if (sick.get()) {
@@ -133,7 +133,7 @@ class GrpcTests extends ChannelFixture {
 	}
 
 	@Test
-	void theReserveAnswersWhileNothingAtHomeDoes() throws Exception {
+	void theReserveIsUsedWhileNoLocalInstanceResponds() throws Exception {
 		Server abroad = Who.serve((request) -> "abroad");
 		this.started.add(abroad::shutdownNow);
 		this.caller.getBean(CuratorFramework.class)
