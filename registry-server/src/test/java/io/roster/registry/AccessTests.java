@@ -379,8 +379,7 @@ class AccessTests {
 	/** A client may give up long before its wait is over, and ask again. */
 	@ParameterizedTest
 	@CsvSource({ "/api/v1/services/left, revision, ETag", "/v1/health/service/left, index, X-Consul-Index" })
-	void aLongPollStopsCountingWhenItsClientDisconnects(String path, String parameter, String header)
-			throws Exception {
+	void aLongPollStopsCountingWhenItsClientDisconnects(String path, String parameter, String header) throws Exception {
 		ApiClient api = new ApiClient(this.port);
 		String token = issuer.token(parameter, "viewer");
 		String[] credentials = { "Authorization", "Bearer " + token };

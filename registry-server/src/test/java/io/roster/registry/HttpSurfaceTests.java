@@ -110,7 +110,8 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 	}
 
 	@Test
-	void actuatorExposesHealthInfoAndMetricsButNotTheEnvironment(@Autowired HealthEndpointGroups groups) throws Exception {
+	void actuatorExposesHealthInfoAndMetricsButNotTheEnvironment(@Autowired HealthEndpointGroups groups)
+			throws Exception {
 		assertThat(this.api.json("/actuator/health").get("status").asString()).isEqualTo("UP");
 		assertThat(this.api.json("/actuator/health/liveness").get("status").asString()).isEqualTo("UP");
 		assertThat(Objects.requireNonNull(groups.get("liveness")).isMember("eventThread")).isTrue();

@@ -45,7 +45,8 @@ class Tally {
 	}
 
 	/**
-	 * Once the map is full, increments the count of {@code "others"} instead, even if the instance is already in the map.
+	 * Once the map is full, increments the count of {@code "others"} instead, even if the
+	 * instance is already in the map.
 	 */
 	private static void increment(ConcurrentMap<String, Long> counts, String instance) {
 		String name = (counts.size() < MAX_NAMES) ? instance : "others";

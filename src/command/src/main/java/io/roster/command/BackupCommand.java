@@ -56,7 +56,8 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * The download goes to a temporary file next to the target, so that an older backup is kept until the new backup is complete.
+	 * The download goes to a temporary file next to the target, so that an older backup
+	 * is kept until the new backup is complete.
 	 * @param target the backup file, or {@code null} for standard output
 	 */
 	private JsonObject backUp(@Nullable Path target) throws IOException {
@@ -95,8 +96,8 @@ final class BackupCommand extends Subcommand implements Runnable {
 
 	/**
 	 * Downloads a backup into the temporary file and returns its summary.
-	 * @param isPartial whether to request a partial backup.
-	 * The first request never does, because the server's rejection names the unreadable znodes
+	 * @param isPartial whether to request a partial backup. The first request never does,
+	 * because the server's rejection names the unreadable znodes
 	 */
 	private JsonObject download(Path partFile, boolean isPartial) {
 		String path = isPartial ? "/ensemble/backup?partial=true" : "/ensemble/backup";
@@ -114,8 +115,9 @@ final class BackupCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Saves the response body in the temporary file, verifies the backup and returns its summary.
-	 * If the server cannot make a complete backup and {@code --partial} is set, the result contains only the server's message, in the field {@code missing}.
+	 * Saves the response body in the temporary file, verifies the backup and returns its
+	 * summary. If the server cannot make a complete backup and {@code --partial} is set,
+	 * the result contains only the server's message, in the field {@code missing}.
 	 */
 	private JsonObject download(HttpURLConnection connection, Path partFile) throws IOException {
 		JsonObject summary = new JsonObject();

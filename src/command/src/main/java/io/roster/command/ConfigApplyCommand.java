@@ -78,8 +78,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Prints the files, their differences from the stored values, and any warnings.
-	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and waits for the running instances to report their use.
-	 * @return 2 if {@code --check} finds differences, 1 or 75 if {@code --require-use} is not satisfied after a write, and otherwise 0
+	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and
+	 * waits for the running instances to report their use.
+	 * @return 2 if {@code --check} finds differences, 1 or 75 if {@code --require-use} is
+	 * not satisfied after a write, and otherwise 0
 	 */
 	@Override
 	public Integer call() {
@@ -124,8 +126,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Asks the server to compare each application's files with its stored values.
-	 * Writes nothing.
+	 * Asks the server to compare each application's files with its stored values. Writes
+	 * nothing.
 	 */
 	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
 		Map<String, String> shared = Map.of();
@@ -183,7 +185,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Warns about each excluded file whose name begins with the application's name and a dot or a hyphen, because {@code --prune} deletes the values that only this file defines.
+	 * Warns about each excluded file whose name begins with the application's name and a
+	 * dot or a hyphen, because {@code --prune} deletes the values that only this file
+	 * defines.
 	 */
 	private void warnOfExcludedFiles(ConfigDiff diff) {
 		for (String name : this.excluded) {

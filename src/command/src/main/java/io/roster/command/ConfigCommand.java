@@ -76,8 +76,8 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Prints a single property.
-	 * Details about its usage go to standard error, so that scripts can read the value from standard output.
+	 * Prints a single property. Details about its usage go to standard error, so that
+	 * scripts can read the value from standard output.
 	 */
 	private int printProperty(Api.Response response, String application, String key) {
 		JsonObject found = response.requireSuccess();
@@ -215,8 +215,9 @@ final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Prints the change to a property, writes it, and waits for the running instances to report whether they use it, if the server supports such reports.
-	 * A concurrent modification makes the write fail.
+	 * Prints the change to a property, writes it, and waits for the running instances to
+	 * report whether they use it, if the server supports such reports. A concurrent
+	 * modification makes the write fail.
 	 * @param value the new value, or {@code null} to delete the property
 	 */
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {

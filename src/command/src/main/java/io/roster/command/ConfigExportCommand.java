@@ -70,7 +70,8 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * Comments out {@code spring.config.activate.*} and {@code spring.profiles}, because in a file they would be a condition for the whole document.
+	 * Comments out {@code spring.config.activate.*} and {@code spring.profiles}, because
+	 * in a file they would be a condition for the whole document.
 	 */
 	private String formatProperty(String key, String value) {
 		String line = this.format.formatProperty(key, value);

@@ -48,9 +48,10 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	private final WriteOptions options = new WriteOptions();
 
 	/**
-	 * Prints the differences between the file and the stored values, and any warnings.
-	 * A dry run then warns if no running instance imports the configuration, and returns 0.
-	 * Otherwise writes the changes, if any, and waits for the running instances to report their use.
+	 * Prints the differences between the file and the stored values, and any warnings. A
+	 * dry run then warns if no running instance imports the configuration, and returns 0.
+	 * Otherwise writes the changes, if any, and waits for the running instances to report
+	 * their use.
 	 */
 	@Override
 	public Integer call() {
@@ -82,8 +83,8 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	}
 
 	/**
-	 * Asks the server to compare the file's content with the stored values.
-	 * Writes nothing.
+	 * Asks the server to compare the file's content with the stored values. Writes
+	 * nothing.
 	 */
 	private JsonObject requestDiff(Api api, String text) {
 		JsonObject body = new JsonObject();

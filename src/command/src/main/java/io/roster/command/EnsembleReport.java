@@ -145,7 +145,8 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	}
 
 	/**
-	 * Servers up to 0.1.0-preview.3 do not send the field {@code answers}, so for them any role other than "unreachable" counts.
+	 * Servers up to 0.1.0-preview.3 do not send the field {@code answers}, so for them
+	 * any role other than "unreachable" counts.
 	 */
 	private static boolean isResponding(JsonObject member) {
 		return member.getBoolean("answers", !role(member).equals("unreachable"));

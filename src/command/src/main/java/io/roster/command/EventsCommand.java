@@ -72,7 +72,8 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * For a service, includes the events of its instances in lanes, and changes to the shares of those lanes.
+	 * For a service, includes the events of its instances in lanes, and changes to the
+	 * shares of those lanes.
 	 */
 	private List<Event> readEvents(Api api, String name) {
 		List<Event> all = readEvents(api);
@@ -173,7 +174,8 @@ final class EventsCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Repeated events share one row, which shows their count and the time of the last occurrence.
+	 * Repeated events share one row, which shows their count and the time of the last
+	 * occurrence.
 	 */
 	private void print(List<Event> events) {
 		Map<List<String>, List<Event>> lines = new LinkedHashMap<>();

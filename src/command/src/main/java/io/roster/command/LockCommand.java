@@ -93,8 +93,9 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	private @Nullable GuardedProcess process;
 
 	/**
-	 * Acquires the lock from the lock service, runs the command while holding it, and returns the job's exit code.
-	 * Installs handlers that forward stop signals to the job, and a shutdown hook that closes the lock client.
+	 * Acquires the lock from the lock service, runs the command while holding it, and
+	 * returns the job's exit code. Installs handlers that forward stop signals to the
+	 * job, and a shutdown hook that closes the lock client.
 	 */
 	@Override
 	public Integer call() throws Exception {
@@ -151,7 +152,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Returns the URLs of the lock service's replicas, after verifying that one of them responds.
+	 * Returns the URLs of the lock service's replicas, after verifying that one of them
+	 * responds.
 	 */
 	private List<URI> findLockServices() throws InterruptedException {
 		ServerOptions server = roster().server;
@@ -176,7 +178,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Retries for up to {@link #PROBE_TIMEOUT} while no server responds, because a server may be restarting.
+	 * Retries for up to {@link #PROBE_TIMEOUT} while no server responds, because a server
+	 * may be restarting.
 	 */
 	private static Api.Response probeWithRetry(Api api) throws InterruptedException {
 		long giveUpAt = System.nanoTime() + PROBE_TIMEOUT.toNanos();

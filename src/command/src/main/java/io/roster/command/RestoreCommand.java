@@ -101,8 +101,9 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Prints what a restore would change.
-	 * Then asks for confirmation and restores the backup, unless this is a dry run or the plan neither writes znodes nor raises the fencing tokens.
+	 * Prints what a restore would change. Then asks for confirmation and restores the
+	 * backup, unless this is a dry run or the plan neither writes znodes nor raises the
+	 * fencing tokens.
 	 * @return the result of the restore, or the plan if nothing was restored
 	 */
 	private JsonObject previewAndRestore(Api api, Path backup) {
@@ -135,7 +136,8 @@ final class RestoreCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Uploads the backup with the command's path, reason and {@code --partial} option, and returns the result of the restore.
+	 * Uploads the backup with the command's path, reason and {@code --partial} option,
+	 * and returns the result of the restore.
 	 * @param isDryRun whether the server only returns the plan and writes nothing
 	 */
 	private JsonObject upload(Api api, Path backup, boolean isDryRun) {

@@ -91,7 +91,8 @@ final class RevokeCommand extends Subcommand implements Runnable {
 	}
 
 	/**
-	 * For a direct ZooKeeper client, {@code roster locks} shows the znode in place of the lease.
+	 * For a direct ZooKeeper client, {@code roster locks} shows the znode in place of the
+	 * lease.
 	 */
 	private static boolean isNamed(JsonObject queueEntry, String name) {
 		return name.equals(queueEntry.getString("lease")) || name.equals(queueEntry.getString("node"));

@@ -118,8 +118,8 @@ final class ServicesCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Fails unless the service is listed or has past events.
-	 * The server itself returns an empty instance list for an unknown name.
+	 * Fails unless the service is listed or has past events. The server itself returns an
+	 * empty instance list for an unknown name.
 	 */
 	private static void requireKnown(Api api, String service) {
 		if (!Api.hasNamed(api.get("/services"), "services", service)

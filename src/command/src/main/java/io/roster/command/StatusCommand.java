@@ -95,8 +95,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Queries the server and collects the summary lines and findings for ZooKeeper, services, reserves, calls, locks, tasks, limits, configuration and lanes.
-	 * Stale data is a critical finding, and an impaired replica beside a current one is a warning.
+	 * Queries the server and collects the summary lines and findings for ZooKeeper,
+	 * services, reserves, calls, locks, tasks, limits, configuration and lanes. Stale
+	 * data is a critical finding, and an impaired replica beside a current one is a
+	 * warning.
 	 */
 	private void collectStatus(Api api) {
 		Api.Response response = api.read("/services");
@@ -204,7 +206,8 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	/**
 	 * Adds a critical finding for each service that has instances but none that is up.
-	 * @return the summary line with the numbers of services, instances and instances that are up
+	 * @return the summary line with the numbers of services, instances and instances that
+	 * are up
 	 */
 	private String checkServices(Api api, List<JsonObject> services) {
 		int instances = 0;
@@ -248,8 +251,10 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds critical findings for services that have lost all instances, and warnings for flapping instances, based on the last hour's events outside of lanes.
-	 * @return the services that an instance has recently left or that have an instance that is not up; empty if the history is unavailable
+	 * Adds critical findings for services that have lost all instances, and warnings for
+	 * flapping instances, based on the last hour's events outside of lanes.
+	 * @return the services that an instance has recently left or that have an instance
+	 * that is not up; empty if the history is unavailable
 	 */
 	private Set<String> checkLosses(Api api, List<JsonObject> services, Instant now) {
 		InstanceLosses losses;
@@ -335,8 +340,11 @@ final class StatusCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	/**
-	 * Adds critical findings for deadlocks, and warnings for the holders of other locks with a wait of a minute or more, and stores the scheduled tasks.
-	 * @return the summary line with the server's totals of holders and waiters or, without totals, their numbers in the listed locks other than tasks; "unknown" if the lock service is unavailable
+	 * Adds critical findings for deadlocks, and warnings for the holders of other locks
+	 * with a wait of a minute or more, and stores the scheduled tasks.
+	 * @return the summary line with the server's totals of holders and waiters or,
+	 * without totals, their numbers in the listed locks other than tasks; "unknown" if
+	 * the lock service is unavailable
 	 */
 	private String checkLocks(Api api) {
 		JsonObject locks;

@@ -47,7 +47,8 @@ class DoctorCommandTests {
 	@ParameterizedTest
 	@CsvSource({ "200, false, maxClientCnxns, no quorum", "200, true, no quorum, maxClientCnxns",
 			"503, false, no quorum, maxClientCnxns" })
-	void unreachableMembersAreNotReportedAsALostQuorumWhileTheSessionWorks(int status, boolean stale, String right, String wrong) {
+	void unreachableMembersAreNotReportedAsALostQuorumWhileTheSessionWorks(int status, boolean stale, String right,
+			String wrong) {
 		this.server.answer("GET /ensemble", "{'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}");
 		this.server.answer("GET /config", status, "{'stale':" + stale + "}");
 		Run run = this.server.run("doctor");

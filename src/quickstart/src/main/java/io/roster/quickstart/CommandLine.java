@@ -110,8 +110,8 @@ final class CommandLine {
 	}
 
 	/**
-	 * Returns the action with the given name, ignoring case.
-	 * Also accepts {@code run}, which the usage does not list.
+	 * Returns the action with the given name, ignoring case. Also accepts {@code run},
+	 * which the usage does not list.
 	 */
 	private static MemberAction parseAction(String word) {
 		try {

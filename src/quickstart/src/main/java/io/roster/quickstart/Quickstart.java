@@ -83,7 +83,8 @@ public final class Quickstart {
 	}
 
 	/**
-	 * Ignores the port options, and uses the ports of the last demo in that folder, or else the standard ports.
+	 * Ignores the port options, and uses the ports of the last demo in that folder, or
+	 * else the standard ports.
 	 */
 	private int runMember(Command.Member command) throws IOException, InterruptedException {
 		Options options = command.options();

@@ -78,7 +78,8 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	}
 
 	/**
-	 * ZooKeeper treats the subject as an additional user of the session, so teams with the same subject are not isolated.
+	 * ZooKeeper treats the subject as an additional user of the session, so teams with
+	 * the same subject are not isolated.
 	 */
 	private Optional<Finding> checkSharedCertificate() {
 		boolean hasChroot = connectString().matches(".*/.+");

@@ -142,7 +142,8 @@ class AgentController extends ConsulErrors {
 	}
 
 	/**
-	 * The id is captured as the rest of the path because it may contain slashes, as in Consul.
+	 * The id is captured as the rest of the path because it may contain slashes, as in
+	 * Consul.
 	 */
 	private static String stripLeadingSlash(String path) {
 		return path.startsWith("/") ? path.substring(1) : path;

@@ -131,7 +131,8 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * The checks are filtered before serialization, because only a few of them are critical.
+	 * The checks are filtered before serialization, because only a few of them are
+	 * critical.
 	 */
 	private Query<InstanceCheck> checks(Supplier<List<Entry>> entries, HealthCheck.@Nullable State requiredState) {
 		Supplier<List<InstanceCheck>> found = () -> entries.get()
@@ -144,7 +145,8 @@ class CatalogController extends ConsulErrors {
 	}
 
 	/**
-	 * The tags are read directly from the request, because Spring would split a tag at its commas.
+	 * The tags are read directly from the request, because Spring would split a tag at
+	 * its commas.
 	 */
 	private static Predicate<Entry> createTagFilter(HttpServletRequest request) {
 		String[] tags = request.getParameterValues("tag");

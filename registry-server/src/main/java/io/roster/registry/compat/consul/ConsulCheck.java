@@ -101,8 +101,9 @@ final class ConsulCheck {
 	}
 
 	/**
-	 * The probe always connects to the instance's address.
-	 * The host of the URL, which is often {@code localhost}, is only used for the {@code Host} header, and its credentials become an {@code Authorization} header.
+	 * The probe always connects to the instance's address. The host of the URL, which is
+	 * often {@code localhost}, is only used for the {@code Host} header, and its
+	 * credentials become an {@code Authorization} header.
 	 */
 	private static Probe createHttpProbe(ConsulBody check, String address) {
 		String method = check.text("Method", "GET").toUpperCase(Locale.ROOT);

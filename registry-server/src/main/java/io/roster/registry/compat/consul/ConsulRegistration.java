@@ -138,7 +138,8 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 	}
 
 	/**
-	 * A Consul service may have no port (0), in which case the data has neither address nor port.
+	 * A Consul service may have no port (0), in which case the data has neither address
+	 * nor port.
 	 */
 	private static InstanceData createInstanceData(String address, int port) {
 		if (port == 0) {

@@ -184,7 +184,8 @@ class EurekaApplications {
 	}
 
 	/**
-	 * Returns a value that changes whenever the directory or a registration record changes.
+	 * Returns a value that changes whenever the directory or a registration record
+	 * changes.
 	 */
 	private String revision() {
 		Problem.requireLoaded(this.directory.loaded() && this.states.loaded(), this.directory::refusal);

@@ -66,7 +66,8 @@ final class EurekaXml {
 	}
 
 	/**
-	 * Skips the element if its name is empty or too long, so that clients can still parse the rest of the document.
+	 * Skips the element if its name is empty or too long, so that clients can still parse
+	 * the rest of the document.
 	 */
 	private void writeElement(String key, JsonNode value) throws XMLStreamException {
 		String name = encodeName(key);

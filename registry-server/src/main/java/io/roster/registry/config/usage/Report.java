@@ -53,7 +53,8 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 	}
 
 	/**
-	 * {@link UseState} is ordered from worst to best, beginning with {@code REFUSED} and ending with {@code IN_USE}.
+	 * {@link UseState} is ordered from worst to best, beginning with {@code REFUSED} and
+	 * ending with {@code IN_USE}.
 	 */
 	private static void keepWorst(Map<List<String>, Entry> entries, Entry entry) {
 		List<String> key = List.of(entry.context(), entry.property());

@@ -136,7 +136,8 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * The data of a declared lock is written twice, because lock-service stores a declaration as the second version of its znode.
+	 * The data of a declared lock is written twice, because lock-service stores a
+	 * declaration as the second version of its znode.
 	 */
 	private List<Op> buildCreateOperations(StoredZnode znode) {
 		Op create = Op.create(znode.path(), znode.data(), getInitialAcl(znode), CreateMode.PERSISTENT);

@@ -60,7 +60,8 @@ final class MemberLogin extends Configuration {
 	}
 
 	/**
-	 * The alias is used only if the user has several passwords, because earlier releases do not accept it.
+	 * The alias is used only if the user has several passwords, because earlier releases
+	 * do not accept it.
 	 */
 	private Map<String, String> ownLogin() {
 		DigestCredentials own = this.users.get(0);

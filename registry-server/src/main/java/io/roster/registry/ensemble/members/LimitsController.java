@@ -101,8 +101,8 @@ class LimitsController {
 	/**
 	 * Adds a warning if one client address uses at least 80% of the member's
 	 * {@code maxClientCnxns}, or reports the limit as unknown if the member does not
-	 * provide the figures. A setting of 0 means no limit.
-	 * The individual connections are fetched, with a blocking request, only if their total is that high.
+	 * provide the figures. A setting of 0 means no limit. The individual connections are
+	 * fetched, with a blocking request, only if their total is that high.
 	 */
 	private void checkConnections(MemberStatus member, @Nullable String setting, LimitsView limits) {
 		String unknown = "connections from one address (a member does not answer '%s')";

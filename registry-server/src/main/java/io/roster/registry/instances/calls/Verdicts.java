@@ -142,7 +142,8 @@ final class Verdicts {
 	}
 
 	/**
-	 * The threshold applies to each application separately, so that callers of working routes do not hide the failures of other callers.
+	 * The threshold applies to each application separately, so that callers of working
+	 * routes do not hide the failures of other callers.
 	 */
 	private List<FailureView> findFailingServices() {
 		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();

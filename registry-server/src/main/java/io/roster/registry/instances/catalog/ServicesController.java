@@ -63,8 +63,8 @@ class ServicesController {
 	}
 
 	/**
-	 * The ETag is weak, because {@code ageMs} differs in each response.
-	 * Stale data adds the suffix {@code -stale}, so that a client notices when an outage begins and ends.
+	 * The ETag is weak, because {@code ageMs} differs in each response. Stale data adds
+	 * the suffix {@code -stale}, so that a client notices when an outage begins and ends.
 	 */
 	private static ResponseEntity.BodyBuilder okWithEtag(String revision, boolean stale) {
 		String suffix = stale ? "-stale" : "";

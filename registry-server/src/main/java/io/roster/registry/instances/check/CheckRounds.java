@@ -428,7 +428,8 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * A failed write is only logged, because the next run detects the difference again.
+		 * A failed write is only logged, because the next run detects the difference
+		 * again.
 		 */
 		private void storeResult(ProbeResult result) {
 			String id = this.check.id();

@@ -225,7 +225,8 @@ final class StreamedRegistry implements RemoteRegistry {
 		}
 
 		/**
-		 * A data line is handled immediately, because Roster writes the data of an event on a single line.
+		 * A data line is handled immediately, because Roster writes the data of an event
+		 * on a single line.
 		 */
 		@Override
 		public void onNext(String line) {

@@ -66,7 +66,8 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * The version is stored first, so that a reader that sees the new count also finds the version.
+	 * The version is stored first, so that a reader that sees the new count also finds
+	 * the version.
 	 */
 	private void recordChange(NodeChange change) {
 		if (RegistrationRecord.isHeartbeat(change)) {

@@ -113,8 +113,8 @@ class InstanceController {
 	}
 
 	/**
-	 * Returns the operation that adds a change log entry, without executing it.
-	 * If the root znode of the log is missing, also sends a request to create it.
+	 * Returns the operation that adds a change log entry, without executing it. If the
+	 * root znode of the log is missing, also sends a request to create it.
 	 */
 	private Op changeLogOp(Instance instance, InstancePatch body, Author author) {
 		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;

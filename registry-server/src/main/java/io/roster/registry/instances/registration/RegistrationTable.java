@@ -256,7 +256,8 @@ final class RegistrationTable implements AutoCloseable {
 	}
 
 	/**
-	 * The row is replaced atomically, so that no query misses an instance that still exists.
+	 * The row is replaced atomically, so that no query misses an instance that still
+	 * exists.
 	 */
 	private RowChange updateRow(String recordPath, List<String> instancePaths, StoredRegistration found,
 			@Nullable NodeChange cause) {

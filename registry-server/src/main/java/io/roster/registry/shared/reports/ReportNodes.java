@@ -98,7 +98,8 @@ public class ReportNodes {
 	}
 
 	/**
-	 * The parents are not created in one transaction, because another replica may already have created some of them.
+	 * The parents are not created in one transaction, because another replica may already
+	 * have created some of them.
 	 */
 	private static void create(Znodes znodes, String path, ZnodeGrant grant) {
 		CompletableFuture<Reply> unused = znodes.create(path, new byte[0], grant, CreateMode.PERSISTENT);

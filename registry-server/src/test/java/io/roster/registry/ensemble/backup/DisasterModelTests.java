@@ -54,7 +54,8 @@ class DisasterModelTests {
 	@Execution(ExecutionMode.CONCURRENT)
 	@ParameterizedTest
 	@MethodSource("seeds")
-	void randomDisastersNeitherLowerFencingTokensNorReuseSequenceNumbers(long seed, @TempDir Path folder) throws Exception {
+	void randomDisastersNeitherLowerFencingTokensNorReuseSequenceNumbers(long seed, @TempDir Path folder)
+			throws Exception {
 		try (Site site = new Site(folder); RunningApplication application = site.startApplication()) {
 			Model model = new Model(site, application, new Random(seed * 7919));
 			try {

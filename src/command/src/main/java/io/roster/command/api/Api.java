@@ -224,9 +224,10 @@ public final class Api {
 	}
 
 	/**
-	 * Tries each server in turn and returns the first result.
-	 * The successful server is tried first from then on.
-	 * A server whose attempt fails with {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error is only skipped.
+	 * Tries each server in turn and returns the first result. The successful server is
+	 * tried first from then on. A server whose attempt fails with
+	 * {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error
+	 * is only skipped.
 	 */
 	private <T> T executeWithFailover(Attempt<URI, T> attempt) {
 		StringJoiner failures = new StringJoiner("; ");
@@ -340,7 +341,8 @@ public final class Api {
 	}
 
 	/**
-	 * Sends a PATCH request with a new {@link HttpClient}, because {@link HttpURLConnection} does not support this method.
+	 * Sends a PATCH request with a new {@link HttpClient}, because
+	 * {@link HttpURLConnection} does not support this method.
 	 */
 	private Response patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(url)

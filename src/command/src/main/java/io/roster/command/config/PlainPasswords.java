@@ -48,7 +48,8 @@ public final class PlainPasswords {
 	}
 
 	/**
-	 * If the value begins with a placeholder, checks only the default values and the text outside of placeholders.
+	 * If the value begins with a placeholder, checks only the default values and the text
+	 * outside of placeholders.
 	 */
 	private static boolean isPlain(String value) {
 		String literal = value.startsWith("${") ? PLACEHOLDER.matcher(value).replaceAll("") : value;

@@ -63,7 +63,8 @@ public final class InputFile {
 	}
 
 	/**
-	 * UTF-16 without a mark is recognized by the zero byte in its first character, which is assumed to be ASCII.
+	 * UTF-16 without a mark is recognized by the zero byte in its first character, which
+	 * is assumed to be ASCII.
 	 */
 	private static @Nullable Charset detectCharset(byte[] bytes) {
 		if (startsWithByteOrderMark(bytes, StandardCharsets.UTF_8)) {

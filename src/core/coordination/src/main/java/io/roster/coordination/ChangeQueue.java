@@ -209,8 +209,8 @@ final class ChangeQueue {
 	}
 
 	/**
-	 * The stat is {@code null} if the node is missing or access is denied.
-	 * Any other error ends the watch without calling the callback.
+	 * The stat is {@code null} if the node is missing or access is denied. Any other
+	 * error ends the watch without calling the callback.
 	 */
 	private void readStat(String path, Consumer<@Nullable Stat> callback) {
 		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {

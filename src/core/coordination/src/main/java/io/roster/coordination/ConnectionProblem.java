@@ -115,8 +115,8 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Translates a failed handshake into advice for the operator, or returns {@code null} if TLS is not the cause.
-	 * May probe the server again in plain text.
+	 * Translates a failed handshake into advice for the operator, or returns {@code null}
+	 * if TLS is not the cause. May probe the server again in plain text.
 	 */
 	private @Nullable String explain(IOException failure, ClientTls settings) {
 		String message = String.valueOf(failure.getMessage());
@@ -190,7 +190,8 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Reads from the socket so that a late rejection by the server is thrown as an exception.
+	 * Reads from the socket so that a late rejection by the server is thrown as an
+	 * exception.
 	 */
 	private static void awaitRefusal(Socket socket) throws IOException {
 		try {
@@ -204,7 +205,8 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * Returns whether the server uses TLS, regardless of whether its certificate is trusted.
+	 * Returns whether the server uses TLS, regardless of whether its certificate is
+	 * trusted.
 	 */
 	private boolean speaksTls() {
 		try {
@@ -228,7 +230,8 @@ public final class ConnectionProblem {
 	}
 
 	/**
-	 * A server without a quorum does not count, because it closes connections regardless of TLS.
+	 * A server without a quorum does not count, because it closes connections regardless
+	 * of TLS.
 	 */
 	private boolean servesPlainText() {
 		return answersWith((first) -> first >= ' ' && first != NOT_SERVING);

@@ -59,8 +59,9 @@ final class Heartbeat {
 	}
 
 	/**
-	 * Sends all probes in one request and passes each result to its watch.
-	 * If results are missing, each watch checks the server separately if the request's result code is {@code OK}, and is detached from its mirror otherwise.
+	 * Sends all probes in one request and passes each result to its watch. If results are
+	 * missing, each watch checks the server separately if the request's result code is
+	 * {@code OK}, and is detached from its mirror otherwise.
 	 */
 	private void send(Map<SubtreeWatch, List<Op>> probes, ZooKeeper handle) {
 		List<Op> operations = probes.values().stream().flatMap(List::stream).toList();

@@ -223,7 +223,8 @@ final class SubtreeReader {
 	}
 
 	/**
-	 * Uses a plain request to avoid the few bytes that a {@code multi} adds to the response.
+	 * Uses a plain request to avoid the few bytes that a {@code multi} adds to the
+	 * response.
 	 */
 	private void readAlone(String path) {
 		this.watch.handle().getData(path, false, (rc, p, context, data, stat) -> this.watch.handleResponse(rc, () -> {

@@ -156,8 +156,8 @@ class SubtreeWatch {
 	}
 
 	/**
-	 * Sets a recursive watch on each given part, if parts are watched separately.
-	 * The server sets these watches before it responds to any later read.
+	 * Sets a recursive watch on each given part, if parts are watched separately. The
+	 * server sets these watches before it responds to any later read.
 	 */
 	private void watchParts(Set<String> newParts) {
 		if (!this.mirror.options().watchesParts()) {

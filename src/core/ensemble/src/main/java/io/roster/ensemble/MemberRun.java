@@ -117,7 +117,8 @@ interface MemberRun extends AutoCloseable {
 		}
 
 		/**
-		 * Opens a {@link GuardedTransactionLog} through {@link SharedJvm#openLog}, so that a member that has lost its data starts without a vote.
+		 * Opens a {@link GuardedTransactionLog} through {@link SharedJvm#openLog}, so
+		 * that a member that has lost its data starts without a vote.
 		 */
 		private FileTxnSnapLog openGuardedLog() {
 			try {
@@ -149,7 +150,8 @@ interface MemberRun extends AutoCloseable {
 		}
 
 		/**
-		 * Synchronized because a write error and a regular stop may close the run concurrently.
+		 * Synchronized because a write error and a regular stop may close the run
+		 * concurrently.
 		 */
 		@Override
 		public synchronized void close() {

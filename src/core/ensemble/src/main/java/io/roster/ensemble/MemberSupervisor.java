@@ -136,7 +136,8 @@ public final class MemberSupervisor implements AutoCloseable {
 	}
 
 	/**
-	 * Performs one periodic check: monitors a running member, starts a waiting member that has been admitted, or retries a stopped member after its restart delay.
+	 * Performs one periodic check: monitors a running member, starts a waiting member
+	 * that has been admitted, or retries a stopped member after its restart delay.
 	 */
 	private synchronized void check() {
 		try {

@@ -26,8 +26,8 @@ class EpochMigrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 3, 3, 3", "3, 3, 27, 3", "4, 3, 4, 4", "3, 4, 5, 5", "70, 3, 3, 3" })
-	void theAcceptedEpochIsLoweredOnlyIfNoLeaderProposedIt(long remembered, String current, String accepted, String expected)
-			throws IOException {
+	void theAcceptedEpochIsLoweredOnlyIfNoLeaderProposedIt(long remembered, String current, String accepted,
+			String expected) throws IOException {
 		Path data = Files.createDirectories(this.folder.resolve("version-2"));
 		Files.writeString(data.resolve("currentEpoch"), current);
 		Files.writeString(data.resolve("acceptedEpoch"), accepted);

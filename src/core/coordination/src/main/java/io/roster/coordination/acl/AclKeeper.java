@@ -88,8 +88,10 @@ public final class AclKeeper {
 	}
 
 	/**
-	 * Checks and corrects the ACLs of the given paths, and creates any missing roots among them.
-	 * @param recursive whether to include the descendants, watch for a missing chroot, and log how many znodes were changed
+	 * Checks and corrects the ACLs of the given paths, and creates any missing roots
+	 * among them.
+	 * @param recursive whether to include the descendants, watch for a missing chroot,
+	 * and log how many znodes were changed
 	 */
 	private CompletableFuture<Summary> scan(List<String> paths, boolean recursive) {
 		ZooKeeper handle = this.coordination.currentHandle();

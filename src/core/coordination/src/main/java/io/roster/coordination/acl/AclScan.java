@@ -131,8 +131,10 @@ final class AclScan {
 	}
 
 	/**
-	 * Creates the given path, which is a planned root or one of its ancestors, logs and counts the creation, and then checks the root again.
-	 * If the path's parent is missing and is not {@code /}, creates the parent instead, and the next check of the root continues from there.
+	 * Creates the given path, which is a planned root or one of its ancestors, logs and
+	 * counts the creation, and then checks the root again. If the path's parent is
+	 * missing and is not {@code /}, creates the parent instead, and the next check of the
+	 * root continues from there.
 	 */
 	private void create(String root, String path) {
 		List<ACL> acl = this.plan.aclOf(path);

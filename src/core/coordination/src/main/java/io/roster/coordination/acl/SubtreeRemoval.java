@@ -212,7 +212,8 @@ public final class SubtreeRemoval implements AutoCloseable {
 	}
 
 	/**
-	 * {@code NoNode} counts as success, because a znode can disappear with its session at any time.
+	 * {@code NoNode} counts as success, because a znode can disappear with its session at
+	 * any time.
 	 */
 	private static <T> void complete(CompletableFuture<T> future, int rc, String path, T result) {
 		Code code = Code.get(rc);

@@ -78,7 +78,8 @@ public final class SeparateSession implements AutoCloseable {
 
 	/**
 	 * Starts the client and waits up to 30 seconds for it to connect.
-	 * @param access the source of the ACLs of new znodes, which is not used for authentication
+	 * @param access the source of the ACLs of new znodes, which is not used for
+	 * authentication
 	 */
 	private static SeparateSession start(CuratorFramework client, ZnodeAccess access)
 			throws KeeperException, InterruptedException {

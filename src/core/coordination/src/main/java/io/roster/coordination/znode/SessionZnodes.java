@@ -158,7 +158,8 @@ final class SessionZnodes implements Znodes {
 	}
 
 	/**
-	 * A plain request is cheaper for the ensemble, and its response includes the stat of a created znode.
+	 * A plain request is cheaper for the ensemble, and its response includes the stat of
+	 * a created znode.
 	 */
 	private CompletableFuture<Reply> sendSingle(Op change) {
 		String path = change.getPath();

@@ -61,8 +61,8 @@ public final class SubtreeWalk {
 	}
 
 	/**
-	 * Lists the queued paths batch by batch and visits their children.
-	 * Completes with {@code true} when the queue is empty, or with {@code false} if stopped early.
+	 * Lists the queued paths batch by batch and visits their children. Completes with
+	 * {@code true} when the queue is empty, or with {@code false} if stopped early.
 	 */
 	private CompletableFuture<Boolean> walkRemaining() {
 		if (this.pathsToList.isEmpty() || this.shouldStop.getAsBoolean()) {

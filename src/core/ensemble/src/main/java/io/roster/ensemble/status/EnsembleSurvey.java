@@ -101,8 +101,9 @@ record EnsembleSurvey(Duration timeout, List<MemberAddress> observers, Map<Membe
 	}
 
 	/**
-	 * Waits for a reply until just after the deadline, and returns the fallback result after a timeout or an interrupt.
-	 * The deadline is also enforced here because a host name lookup cannot be given a timeout.
+	 * Waits for a reply until just after the deadline, and returns the fallback result
+	 * after a timeout or an interrupt. The deadline is also enforced here because a host
+	 * name lookup cannot be given a timeout.
 	 */
 	private static <M, T> T await(M member, Future<T> reply, long deadline, BiFunction<M, String, T> fallback) {
 		try {

@@ -113,7 +113,8 @@ public final class AccessRules {
 	}
 
 	/**
-	 * A matcher for GET also matches HEAD, which has the same handler and so requires the same role.
+	 * A matcher for GET also matches HEAD, which has the same handler and so requires the
+	 * same role.
 	 */
 	private static RequestMatcher createMatcher(HttpMethod method, String path) {
 		RequestMatcher exact = PathPatternRequestMatcher.withDefaults().matcher(method, path);

@@ -85,7 +85,8 @@ final class ApiKeys {
 	}
 
 	/**
-	 * The error message omits the value, because the key itself may have been configured by mistake.
+	 * The error message omits the value, because the key itself may have been configured
+	 * by mistake.
 	 */
 	private static String requireValidHash(String property, @Nullable String hash) {
 		if (hash == null || !HASH.matcher(hash).matches()) {

@@ -100,7 +100,8 @@ final class AuditFilter extends OncePerRequestFilter {
 		}
 
 		/**
-		 * Spring MVC responds to the timeout, and {@link #onComplete} is called afterwards.
+		 * Spring MVC responds to the timeout, and {@link #onComplete} is called
+		 * afterwards.
 		 */
 		@Override
 		public void onTimeout(AsyncEvent event) {

@@ -76,7 +76,8 @@ final class CredentialsMask extends TurboFilter implements AutoCloseable {
 	}
 
 	/**
-	 * Audit lines are not masked, because they contain no credentials and a lock name may look like a key.
+	 * Audit lines are not masked, because they contain no credentials and a lock name may
+	 * look like a key.
 	 */
 	private static boolean isAudit(Logger logger) {
 		return logger.getName().startsWith("io.roster.audit") || logger.getName().startsWith("io.roster.locks.audit");

@@ -129,7 +129,8 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 	}
 
 	/**
-	 * Method names alone are not unique, and springdoc would number them in an unstable order.
+	 * Method names alone are not unique, and springdoc would number them in an unstable
+	 * order.
 	 */
 	private static String operationId(HandlerMethod method) {
 		io.swagger.v3.oas.annotations.Operation annotation = method
@@ -178,7 +179,8 @@ public final class OperationDefaults implements GlobalOperationCustomizer, Globa
 	}
 
 	/**
-	 * When the annotations list only errors, springdoc attaches the success content to each error response, so the content is taken from there.
+	 * When the annotations list only errors, springdoc attaches the success content to
+	 * each error response, so the content is taken from there.
 	 */
 	private static void addSuccessResponse(ApiResponses responses, HandlerMethod method) {
 		if (responses.keySet().stream().anyMatch((status) -> status.startsWith("2"))) {

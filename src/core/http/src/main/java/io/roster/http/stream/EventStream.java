@@ -204,8 +204,9 @@ final class EventStream {
 	}
 
 	/**
-	 * Removes and returns the next queued event.
-	 * If the queue is empty, marks the write task as finished, ends the output if the stream is ending, and returns {@code null}.
+	 * Removes and returns the next queued event. If the queue is empty, marks the write
+	 * task as finished, ends the output if the stream is ending, and returns
+	 * {@code null}.
 	 */
 	private @Nullable StreamEvent pollEvent(EmitterOutput destination) {
 		synchronized (this) {

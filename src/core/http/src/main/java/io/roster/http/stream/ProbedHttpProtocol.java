@@ -213,8 +213,8 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 	}
 
 	/**
-	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had disconnected.
-	 * A request that has just been read still gets its response.
+	 * Shuts down the input of a connection, so that Tomcat closes it as if the client had
+	 * disconnected. A request that has just been read still gets its response.
 	 */
 	private static void shutdownInput(NioSocketWrapper connection) {
 		SocketChannel channel = connection.getSocket().getIOChannel();

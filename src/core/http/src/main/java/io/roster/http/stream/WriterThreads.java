@@ -26,7 +26,8 @@ public final class WriterThreads {
 	}
 
 	/**
-	 * The number of threads is unbounded, because a write to a stalled client blocks until the web server's timeout and must not delay other writes.
+	 * The number of threads is unbounded, because a write to a stalled client blocks
+	 * until the web server's timeout and must not delay other writes.
 	 */
 	private static Executor createExecutor(Environment environment) {
 		if (Threading.VIRTUAL.isActive(environment)) {

@@ -124,8 +124,8 @@ class SessionsTests {
 					Google, no groups | preferred_username | email | ann@example.com | ann@example.com | {"sub":"1076","email":"ann@example.com","email_verified":true,"hd":"example.com"}
 					AD FS, one group | upn | group | Platform Team | ann@example.com | {"sub":"x8Zq=","upn":"ann@example.com","unique_name":"EXAMPLE\\\\ann","group":"Platform Team"}
 					""")
-	void claimsOfCommonIssuersYieldTheNameAndTheOperatorRole(String issuer, String nameClaim, String rolesClaim, String group, String name,
-			String claims) {
+	void claimsOfCommonIssuersYieldTheNameAndTheOperatorRole(String issuer, String nameClaim, String rolesClaim,
+			String group, String name, String claims) {
 		Sessions company = new Sessions(properties(this.key, nameClaim, rolesClaim, List.of(group)), (id) -> false,
 				Clock.systemUTC());
 		assertThat(company.begin(JsonMapper.shared().readValue(claims, new TypeReference<Map<String, Object>>() {

@@ -26,7 +26,8 @@ class ConfigurationFileTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "application.yml", "application-default.yaml", "imported.yml" })
-	void invalidUtf8FailsTheStartAndNamesTheFile(String name, @TempDir Path folder, CapturedOutput output) throws IOException {
+	void invalidUtf8FailsTheStartAndNamesTheFile(String name, @TempDir Path folder, CapturedOutput output)
+			throws IOException {
 		Files.writeString(folder.resolve("application.properties"), "spring.config.import=optional:imported.yml");
 		Path file = Files.writeString(folder.resolve(name), "# Büro\ncity: Bonn", Charset.forName("windows-1252"));
 		assertThatRuntimeException().isThrownBy(() -> readCity(folder));

@@ -225,7 +225,8 @@ public final class DeadlockSearch {
 	}
 
 	/**
-	 * Skips locks whose configuration is not current, because they could produce a wrong report.
+	 * Skips locks whose configuration is not current, because they could produce a wrong
+	 * report.
 	 */
 	private static List<WaitLine> toWaitLines(Queues queues, List<List<QueueNode>> lines) {
 		List<WaitLine> waits = new ArrayList<>();

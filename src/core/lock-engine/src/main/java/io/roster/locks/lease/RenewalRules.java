@@ -160,7 +160,8 @@ final class RenewalRules {
 	}
 
 	/**
-	 * A renewal with the holder's token is reported as held regardless of its position in the queue, because this replica may still see a released node in front.
+	 * A renewal with the holder's token is reported as held regardless of its position in
+	 * the queue, because this replica may still see a released node in front.
 	 */
 	private static Step createRenewalAnswer(PendingRequest.Renew request, RuleInput input, LeaseNodes leaseNodes) {
 		Long token = request.token;

@@ -198,7 +198,8 @@ public final class StoreReplyHandler {
 	}
 
 	/**
-	 * The stack trace is not logged, because clients of other programs may hold many locks under ACLs that deny Roster read access.
+	 * The stack trace is not logged, because clients of other programs may hold many
+	 * locks under ACLs that deny Roster read access.
 	 */
 	private static @Nullable String failureMessage(StoreReply reply) {
 		return (reply.failure() != null) ? reply.failure().getMessage() : null;

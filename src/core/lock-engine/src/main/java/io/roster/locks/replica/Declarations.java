@@ -130,7 +130,8 @@ final class Declarations {
 	}
 
 	/**
-	 * The znode of a declared lock is also updated in the same transaction, because the cleanup of idle locks deletes only empty locks whose znodes still have version 0.
+	 * The znode of a declared lock is also updated in the same transaction, because the
+	 * cleanup of idle locks deletes only empty locks whose znodes still have version 0.
 	 */
 	private List<Change> changesToCreate(String lock, LockConfig config) {
 		Change create = new Change.CreateLock(path(lock), config.bytes());

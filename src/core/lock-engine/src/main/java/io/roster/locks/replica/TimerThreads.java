@@ -49,7 +49,8 @@ final class TimerThreads implements AutoCloseable {
 	}
 
 	/**
-	 * Exceptions are caught and logged, because the executor would otherwise never run the task again.
+	 * Exceptions are caught and logged, because the executor would otherwise never run
+	 * the task again.
 	 */
 	private void schedulePeriodically(Duration delay, Runnable task) {
 		ScheduledFuture<?> unused = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.runLoggingFailure(task),

@@ -36,7 +36,8 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 	}
 
 	/**
-	 * The list of listeners is copied, because running transactions may be iterating over it.
+	 * The list of listeners is copied, because running transactions may be iterating over
+	 * it.
 	 */
 	private static void addListener(@Nullable AbstractPlatformTransactionManager manager) {
 		if (manager != null) {
