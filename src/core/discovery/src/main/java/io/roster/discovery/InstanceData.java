@@ -79,10 +79,6 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 		metadata = Collections.unmodifiableMap(copy);
 	}
 
-	/**
-	 * Removes the brackets that enclose an IPv6 address in a URL. Returns any other
-	 * address unchanged.
-	 */
 	private static @Nullable String withoutBrackets(@Nullable String address) {
 		if (address == null) {
 			return null;
@@ -157,8 +153,7 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	}
 
 	/**
-	 * Returns a copy with the given values and the current port. All copies are created
-	 * here, so that a new record component only needs to be added in one place.
+	 * All copies are created here, so that a new record component only needs to be added in one place.
 	 */
 	private InstanceData copy(@Nullable String address, boolean secure, InstanceStatus status,
 			Map<String, String> metadata) {

@@ -31,9 +31,6 @@ import org.apache.zookeeper.data.Stat;
  */
 public final class InstanceEditor {
 
-	/**
-	 * The maximum number of attempts when an edit conflicts with concurrent writes.
-	 */
 	private static final int MAX_ATTEMPTS = 10;
 
 	private final Coordination coordination;
@@ -73,11 +70,6 @@ public final class InstanceEditor {
 		return Tasks.withCause(edit(Znodes.of(this.coordination), instance, edit, otherOperations, MAX_ATTEMPTS));
 	}
 
-	/**
-	 * Reads the znode, applies the change and commits it with a version check. Retries
-	 * after a version conflict while attempts remain. Fails with {@code NoNode} if the
-	 * znode has been deleted or recreated.
-	 */
 	private static CompletableFuture<Instance> edit(Znodes znodes, Instance instance, InstanceEdit edit,
 			List<Op> otherOperations, int remainingAttempts) {
 		return znodes.read(instance.path()).thenCompose((read) -> {

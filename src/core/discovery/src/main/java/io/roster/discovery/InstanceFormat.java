@@ -136,11 +136,6 @@ public final class InstanceFormat {
 		return editedData;
 	}
 
-	/**
-	 * Returns the child object with the given name, creating it if the field is missing
-	 * or null.
-	 * @throws IllegalArgumentException if the field has another type
-	 */
 	private static ObjectNode getOrCreateObject(ObjectNode parent, String name) {
 		JsonNode child = parent.path(name);
 		if (child.isObject()) {
@@ -152,9 +147,6 @@ public final class InstanceFormat {
 		throw new IllegalArgumentException("its data has a " + name + " in another program's format");
 	}
 
-	/**
-	 * Encodes the JSON as UTF-8, without checking its size.
-	 */
 	private static byte[] serialize(JsonNode node) {
 		try {
 			return MAPPER.writeValueAsBytes(node);
@@ -196,18 +188,11 @@ public final class InstanceFormat {
 		return Content.NONE;
 	}
 
-	/**
-	 * Returns the registration id, or {@code null} if it is missing, blank or not a
-	 * string.
-	 */
 	private static @Nullable String readId(JsonNode root) {
 		String id = root.path("id").textValue();
 		return (id != null && !id.isBlank()) ? id : null;
 	}
 
-	/**
-	 * Returns the registration time, or {@code null} if it is missing or invalid.
-	 */
 	private static @Nullable Instant readRegistrationTime(JsonNode root) {
 		JsonNode time = root.path(REGISTRATION_TIME);
 		if (time.isIntegralNumber() && time.canConvertToLong()) {
@@ -247,9 +232,6 @@ public final class InstanceFormat {
 		return root != null && root.path("payload").path("metadata").has(InstanceData.STATUS_SET_KEY);
 	}
 
-	/**
-	 * Parses the data as a JSON object. Returns empty for any other content.
-	 */
 	private static Optional<ObjectNode> parseJsonObject(byte[] bytes) {
 		if (!startsAsObject(bytes)) {
 			return Optional.empty();
@@ -279,11 +261,7 @@ public final class InstanceFormat {
 		return false;
 	}
 
-	/**
-	 * Parses the data as {@code host:port}, returning empty if it is not a valid
-	 * endpoint. Invalid UTF-8 is decoded as U+FFFD, which is never part of a valid
-	 * endpoint.
-	 */
+	/** Invalid UTF-8 is decoded as U+FFFD, which is never part of a valid endpoint. */
 	private static Optional<Endpoint> parseEndpoint(byte[] bytes) {
 		if (bytes.length > Endpoint.MAX_LENGTH) {
 			return Optional.empty();
@@ -291,12 +269,6 @@ public final class InstanceFormat {
 		return Endpoint.parse(new String(bytes, StandardCharsets.UTF_8).strip());
 	}
 
-	/**
-	 * Converts Curator's JSON to instance data. A disabled instance is
-	 * {@code OUT_OF_SERVICE}, and any other has the status in its metadata, by default
-	 * {@code UP}. An {@code sslPort} marks the instance as secure and takes precedence
-	 * over the port. An invalid endpoint is omitted.
-	 */
 	private static InstanceData fromJson(JsonNode root) {
 		Map<String, String> metadata = readMetadata(root.path("payload").path("metadata"));
 		boolean enabled = root.path("enabled").asBoolean(true);
@@ -313,19 +285,11 @@ public final class InstanceFormat {
 		return new InstanceData(endpoint.address(), endpoint.port(), secure, status, metadata);
 	}
 
-	/**
-	 * Returns the port number in the given JSON node, or the invalid port 0 if the node
-	 * is not an integer.
-	 */
 	private static int readPort(JsonNode node) {
 		boolean isInt = node.isIntegralNumber() && node.canConvertToInt();
 		return isInt ? node.intValue() : 0;
 	}
 
-	/**
-	 * Converts a JSON object to a map of strings. Null values are skipped, and nested
-	 * values are kept as JSON text.
-	 */
 	private static Map<String, String> readMetadata(JsonNode node) {
 		Map<String, String> metadata = new LinkedHashMap<>();
 		for (Map.Entry<String, JsonNode> entry : node.properties()) {

@@ -122,10 +122,6 @@ public record InstanceParser(String root, @Nullable String curatorRoot, Set<Nest
 		return null;
 	}
 
-	/**
-	 * Returns whether the path is the root of either layout, or an ancestor of such a
-	 * root.
-	 */
 	private boolean isRootOrAncestorOfRoot(String path) {
 		return isSameOrAncestor(path, this.root)
 				|| (this.curatorRoot != null && isSameOrAncestor(path, this.curatorRoot));
@@ -157,9 +153,6 @@ public record InstanceParser(String root, @Nullable String curatorRoot, Set<Nest
 		return new Place(Layout.CURATOR, name, null);
 	}
 
-	/**
-	 * Returns whether the path is the given root or one of its ancestors.
-	 */
 	private static boolean isSameOrAncestor(String path, String root) {
 		return root.equals(path) || relativePathStart(path, root) >= 0;
 	}

@@ -45,9 +45,6 @@ public record NodeName(String service, @Nullable Integer sequence) {
 		return new NodeName(node.substring(0, suffixStart), (int) number);
 	}
 
-	/**
-	 * Returns whether all characters from the given index onwards are ASCII digits.
-	 */
 	private static boolean endsWithDigits(String node, int from) {
 		for (int i = from; i < node.length(); i++) {
 			if (node.charAt(i) < '0' || node.charAt(i) > '9') {

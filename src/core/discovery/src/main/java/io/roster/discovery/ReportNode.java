@@ -58,7 +58,6 @@ public final class ReportNode {
 
 	private String parent = this.bucket;
 
-	/** The path of the znode, once it is created. */
 	private @Nullable String createdPath;
 
 	private @Nullable Object state;
@@ -116,10 +115,6 @@ public final class ReportNode {
 		write();
 	}
 
-	/**
-	 * Switches back to the regular bucket and writes the report again, if the given
-	 * condition is true.
-	 */
 	private synchronized void republishIf(boolean condition) {
 		if (condition) {
 			this.parent = this.bucket;
@@ -128,12 +123,6 @@ public final class ReportNode {
 		}
 	}
 
-	/**
-	 * Creates or updates the znode in the background if a write is pending. Does nothing
-	 * while another write is in progress, before a state has been published, or if the
-	 * state was read in another session. An exception is logged at debug level and leaves
-	 * the write pending.
-	 */
 	private void write() {
 		if (this.writing || !this.writePending) {
 			return;
@@ -214,11 +203,6 @@ public final class ReportNode {
 		write();
 	}
 
-	/**
-	 * Records the given path as the current report, and deletes the previously created
-	 * znode if it has another path.
-	 * @param path the znode to keep, or {@code null} to keep none
-	 */
 	private void keepOnly(@Nullable String path) throws Exception {
 		if (this.createdPath != null && !this.createdPath.equals(path)) {
 			this.client.delete().inBackground().forPath(this.createdPath);
@@ -226,10 +210,6 @@ public final class ReportNode {
 		this.createdPath = path;
 	}
 
-	/**
-	 * Watches a missing parent znode, and writes the report again as soon as the parent
-	 * exists.
-	 */
 	private void watchParent(String missing) throws Exception {
 		this.client.checkExists()
 			.usingWatcher(this.parentWatcher)
@@ -238,8 +218,7 @@ public final class ReportNode {
 	}
 
 	/**
-	 * Schedules another write in five minutes, unless one is already scheduled. Polling
-	 * is necessary because changes to an ACL or a quota do not trigger a watch.
+	 * Polling is necessary because changes to an ACL or a quota do not trigger a watch.
 	 */
 	private void retryLater() {
 		if (this.retry.isDone()) {

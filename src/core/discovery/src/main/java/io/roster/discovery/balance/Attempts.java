@@ -84,9 +84,6 @@ public final class Attempts {
 		return places;
 	}
 
-	/**
-	 * Returns whether at least two counted attempts have failed in the place.
-	 */
 	private boolean hasFailedRepeatedlyIn(Place place) {
 		return countFailures((target) -> target.place() == place) >= COMMON_CAUSE_THRESHOLD;
 	}
@@ -113,11 +110,6 @@ public final class Attempts {
 		};
 	}
 
-	/**
-	 * Returns whether to retry after a dropped upload, which is the case only for the
-	 * first such drop of an idempotent request. Counts the drop only for an idempotent
-	 * request.
-	 */
 	private boolean retryAfterDroppedUpload() {
 		if (!this.idempotent) {
 			return false;
@@ -189,9 +181,6 @@ public final class Attempts {
 		return contains(this.failed, instance) || contains(this.refused, instance);
 	}
 
-	/**
-	 * Returns whether one of the targets has the same identity as the instance.
-	 */
 	private static boolean contains(List<Target> targets, Candidate instance) {
 		for (Target target : targets) {
 			if (target.instance().identity().equals(instance.identity())) {
@@ -210,10 +199,6 @@ public final class Attempts {
 				&& countFailures((each) -> each.instance().isInZone(instance.zone())) >= COMMON_CAUSE_THRESHOLD;
 	}
 
-	/**
-	 * Returns the number of failed targets that match the filter, excluding uncounted
-	 * refusals.
-	 */
 	private long countFailures(Predicate<Target> filter) {
 		return this.failed.stream().filter(filter).count();
 	}

@@ -157,10 +157,6 @@ final class EjectionState {
 		return new Ejection(this.cause, this.reason, this.pauses, Duration.ofNanos(timeUntilProbe(now)));
 	}
 
-	/**
-	 * Returns the time until both the pause and any delay by a chosen or running request
-	 * have ended, or 0 if a probe is due.
-	 */
 	private long timeUntilProbe(long now) {
 		return Math.max(0, Math.max(this.endsAt - now, this.nextProbeAt - now));
 	}

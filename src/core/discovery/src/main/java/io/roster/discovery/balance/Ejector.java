@@ -117,12 +117,6 @@ final class Ejector<T> {
 		}
 	}
 
-	/**
-	 * Records a successful attempt, which marks the instance as reached, ends its failure
-	 * streak and the service's, and readmits the instance if it is ejected. If the
-	 * instance was unreachable, the other unreachable instances become due for a probe.
-	 * Sticky requests are left out of the failure rates.
-	 */
 	private void recordSuccess(Exchange<T> exchange, long now) {
 		InstanceLoad load = exchange.load();
 		load.recordResponse(exchange.begunAt());
@@ -264,14 +258,6 @@ final class Ejector<T> {
 		return 5 * healthy >= this.entries.size();
 	}
 
-	/**
-	 * Ejects an instance for failed requests, provided that another instance remains in
-	 * use. Otherwise readmits the instance if it is currently ejected.
-	 * <p>
-	 * An ejection resets the instance's failure rate and the service's count of
-	 * consecutive failures. The pause lasts at least eight seconds, and grows with each
-	 * repetition.
-	 */
 	private void ejectForFailures(Exchange<T> exchange, String reason, long now) {
 		InstanceLoad load = exchange.load();
 		if (hasOtherInUse(load)) {
@@ -289,9 +275,6 @@ final class Ejector<T> {
 		return this.entries.stream().map(Entry::load).anyMatch((other) -> other != load && !other.isEjected());
 	}
 
-	/**
-	 * Readmits all instances that are ejected for failed requests.
-	 */
 	private void readmitFailing(long now) {
 		for (Entry<T> entry : this.entries) {
 			if (entry.load().isEjectedFor(Cause.FAILURES)) {
@@ -300,10 +283,6 @@ final class Ejector<T> {
 		}
 	}
 
-	/**
-	 * Starts a pause of the given length for the instance, and queues a notification for
-	 * the listener.
-	 */
 	private void eject(Exchange<T> exchange, Cause cause, String reason, long length, long now) {
 		EjectionState pause = exchange.load().ejectionState();
 		pause.beginPause(cause, reason, length, now);

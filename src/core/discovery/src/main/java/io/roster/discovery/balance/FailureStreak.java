@@ -89,9 +89,6 @@ final class FailureStreak {
 		}
 	}
 
-	/**
-	 * Returns whether there is a streak that has not expired.
-	 */
 	private boolean isActive(long now) {
 		return this.failures > 0 && this.expiresAt - now > 0;
 	}
@@ -119,11 +116,6 @@ final class FailureStreak {
 		return new Symptom(false, Cause.FAILURES, this.status, this.streakStartedAt);
 	}
 
-	/**
-	 * Returns whether the failures span at least {@link #MIN_SPAN}, up to the last
-	 * failure. The span begins at {@link #unstableSince} if the instance is ejected for
-	 * failed requests, and at the start of the streak otherwise.
-	 */
 	private boolean hasLastedLongEnough(@Nullable Cause ejectedFor) {
 		// An instance that is ejected for failing some of its requests has successful
 		// responses between the failures.

@@ -73,9 +73,6 @@ final class InstanceLoad {
 		this.reachedAt = now;
 	}
 
-	/**
-	 * Converts a duration to nanoseconds, clamped between zero and {@link #MAX_WARM_UP}.
-	 */
 	private static long boundedNanos(Duration time) {
 		if (time.isNegative()) {
 			return 0;

@@ -139,18 +139,10 @@ public final class LeastRequests<T> {
 		return Optional.of(chosen.instance());
 	}
 
-	/**
-	 * Returns whether the instance is not ejected, or is due for a probe that this
-	 * request may send.
-	 */
 	private static boolean isUsable(InstanceLoad load, boolean mayProbe, long now) {
 		return !load.isEjected() || (mayProbe && !load.ejectionState().isPaused(now));
 	}
 
-	/**
-	 * Chooses an instance regardless of ejections, preferring those that the request has
-	 * not tried yet.
-	 */
 	private @Nullable Entry<T> nextIgnoringEjections(@Nullable InstanceGroups<T> preferred, Attempts attempts,
 			long now) {
 		Entry<T> untried = nextUntried(preferred, (entry) -> true, attempts, now);
@@ -160,11 +152,6 @@ public final class LeastRequests<T> {
 		return next(preferred, (entry) -> true, now);
 	}
 
-	/**
-	 * Chooses a usable instance that the request has not tried yet, if possible outside
-	 * the zones in which the request has failed repeatedly. Returns {@code null} if there
-	 * is none.
-	 */
 	private @Nullable Entry<T> nextUntried(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> usable,
 			Attempts attempts, long now) {
 		Predicate<Entry<T>> untried = usable.and((entry) -> !attempts.hasTried(entry.candidate()));
@@ -175,10 +162,6 @@ public final class LeastRequests<T> {
 		return next(preferred, untried, now);
 	}
 
-	/**
-	 * Chooses an eligible instance from the preferred instances, if given, falling back
-	 * to all instances, and advances the rotation. Returns {@code null} if there is none.
-	 */
 	private @Nullable Entry<T> next(@Nullable InstanceGroups<T> preferred, Predicate<Entry<T>> eligible, long now) {
 		if (preferred != null) {
 			Entry<T> chosen = preferred.next(eligible, now);
@@ -221,9 +204,8 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Groups a subset of the current list. Omits unknown instances, and omits suspects
-	 * unless the current list contains only suspects. A suspect is an instance that is
-	 * still listed although its registration is gone.
+	 * Groups a subset of the current list.
+	 * Omits unknown instances, and omits suspects unless the current list contains only suspects.
 	 */
 	private InstanceGroups<T> groupSubset(List<T> instances) {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());
@@ -280,10 +262,7 @@ public final class LeastRequests<T> {
 		};
 	}
 
-	/**
-	 * Records the end and outcome of an attempt, which may eject or readmit instances.
-	 * Returns the listener notifications to run outside of the lock.
-	 */
+	/** Returns the listener notifications to run outside of the lock. */
 	private synchronized List<Runnable> finish(Exchange<T> exchange, AttemptOutcome outcome, int status) {
 		exchange.load().recordRequestEnd(exchange.begunAt(), outcome);
 		this.ejector.recordOutcome(exchange, outcome, status, this.ticker.getAsLong());
@@ -327,10 +306,6 @@ public final class LeastRequests<T> {
 		return Optional.ofNullable(load.streak().toSymptom(load.ejectionState().cause(), this.ticker.getAsLong()));
 	}
 
-	/**
-	 * Returns the state stored under the instance's identity, or {@code null} if the
-	 * instance is unknown.
-	 */
 	private @Nullable InstanceLoad loadOf(T instance) {
 		return this.loads.get(this.candidateMapper.apply(instance).identity());
 	}

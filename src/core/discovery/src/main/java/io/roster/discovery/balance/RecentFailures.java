@@ -176,17 +176,10 @@ final class RecentFailures {
 				+ " of its last requests with 5xx or without an answer, and another instance none";
 	}
 
-	/**
-	 * Returns the number of failures among the last {@link #LAST_REQUESTS} requests.
-	 */
 	private int countLastFailures() {
 		return Long.bitCount(this.history & ((1L << LAST_REQUESTS) - 1));
 	}
 
-	/**
-	 * Multiplies the compared request and failure counts, of both this instance and the
-	 * others, by the factor.
-	 */
 	private void scaleCounts(double factor) {
 		this.requests *= factor;
 		this.failures *= factor;
@@ -194,9 +187,6 @@ final class RecentFailures {
 		this.otherFailures *= factor;
 	}
 
-	/**
-	 * Returns the failure rate of this instance minus that of the other instances.
-	 */
 	private double excessFailureRate() {
 		return this.failures / this.requests - this.otherFailures / this.otherRequests;
 	}
@@ -211,10 +201,6 @@ final class RecentFailures {
 				- logLikelihood(this.failures + this.otherFailures, this.requests + this.otherRequests);
 	}
 
-	/**
-	 * Returns the binomial log-likelihood of the counts at their observed failure rate,
-	 * or 0 if no request or every request has failed.
-	 */
 	private static double logLikelihood(double failed, double all) {
 		if (failed <= 0 || failed >= all) {
 			return 0;

@@ -63,10 +63,6 @@ final class RequestsInProgress {
 		return this.startedInCurrentPeriod + this.startedInPreviousPeriod;
 	}
 
-	/**
-	 * Moves on to the period that contains the given time, and shifts the per-period
-	 * counts accordingly.
-	 */
 	private void advancePeriod(long now) {
 		if (now - this.periodBegunAt >= PERIOD) {
 			long periods = (now - this.periodBegunAt) / PERIOD;

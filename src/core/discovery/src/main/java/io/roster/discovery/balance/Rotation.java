@@ -68,10 +68,7 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Consumes the turn of the instance at the given index, and returns whether the
-	 * instance receives the request. The turn is skipped if the instance is both busy and
-	 * stalled, if it is not yet warm enough, or if it is busy and the skip budget allows
-	 * it.
+	 * Consumes the turn of the instance at the given index, and returns whether the instance receives the request.
 	 */
 	private boolean tryTakeTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();
@@ -121,9 +118,6 @@ final class Rotation<T> {
 		return load.isStalled(now) || ownRequests >= busyThreshold;
 	}
 
-	/**
-	 * Adds the slot to the queue at the time of its instance's next turn.
-	 */
 	private void enqueue(Slot slot) {
 		slot.due = this.entries.get(slot.index).load().turn().due();
 		this.queue.add(slot);

@@ -101,10 +101,6 @@ final class RoundRobinSchedule {
 			return this.due;
 		}
 
-		/**
-		 * Schedules the turn with the given number at a random position within its slice
-		 * of the round.
-		 */
 		private void schedule(long next) {
 			double position = (double) RoundRobinSchedule.this.random.applyAsLong(POSITIONS) / POSITIONS;
 			this.number = next;

@@ -95,11 +95,6 @@ public final class Directory implements AutoCloseable {
 	/** Whether the lists come from the ensemble, and not from the snapshot file. */
 	private volatile boolean fromEnsemble;
 
-	/**
-	 * Creates a directory that is not yet subscribed to its mirrors. If a snapshot file
-	 * is configured and usable, publishes its lists and asks the mirrors to read and
-	 * watch its services.
-	 */
 	private Directory(List<MirroredRoot> roots, InstanceParser instanceParser, DirectoryOptions options) {
 		this.roots = roots;
 		this.indexBuilder = new IndexBuilder(instanceParser, roots, options, this.pendingReads::containsKey);
@@ -178,9 +173,6 @@ public final class Directory implements AutoCloseable {
 		return directory;
 	}
 
-	/**
-	 * Subscribes to the mirrors and schedules the periodic maintenance task.
-	 */
 	private void start(List<MirroredRoot> roots) {
 		for (MirroredRoot root : roots) {
 			Subscription subscription = root.mirror().subscribe((event) -> onEvent(root, event));
@@ -228,9 +220,6 @@ public final class Directory implements AutoCloseable {
 		return currentIndex.namesLoaded() && currentIndex.isLoaded(service);
 	}
 
-	/**
-	 * Completes and removes the pending futures of all services that are now loaded.
-	 */
 	private void completeReads() {
 		this.pendingReads.forEach((service, read) -> {
 			if (isLoaded(service) && this.pendingReads.remove(service, read)) {
@@ -239,18 +228,11 @@ public final class Directory implements AutoCloseable {
 		});
 	}
 
-	/**
-	 * Adds a service to {@link #pendingReads}, and asks all mirrors to read and watch it.
-	 */
 	private void watchService(String service) {
 		CompletableFuture<Void> unused = getOrCreatePendingRead(service);
 		this.roots.forEach((root) -> root.mirror().read(service));
 	}
 
-	/**
-	 * Returns the future that completes when the service is loaded, registering one if
-	 * necessary. Does not start a read.
-	 */
 	private CompletableFuture<Void> getOrCreatePendingRead(String service) {
 		return this.pendingReads.computeIfAbsent(service, (each) -> new CompletableFuture<>());
 	}
@@ -289,10 +271,6 @@ public final class Directory implements AutoCloseable {
 		return currentIndex;
 	}
 
-	/**
-	 * Creates the list of a service from the given index, with the current staleness and
-	 * age.
-	 */
 	private ServiceList createServiceList(ServiceIndex currentIndex, String service) {
 		return new ServiceList(service, currentIndex.revisionText(service), currentIndex.isLoaded(service),
 				this.staleness.stale(), this.staleness.age(), currentIndex.service(service).instances());
@@ -315,10 +293,6 @@ public final class Directory implements AutoCloseable {
 				this.staleness.age(), entries);
 	}
 
-	/**
-	 * Creates an entry with the service's instance count, or with
-	 * {@link ServiceCatalog#NOT_LOADED} if only its name is known.
-	 */
 	private static ServiceCatalog.Entry toCatalogEntry(String name, ServiceIndex.Service service) {
 		int instanceCount = service.loaded() ? service.size() : ServiceCatalog.NOT_LOADED;
 		return new ServiceCatalog.Entry(name, instanceCount);
@@ -402,10 +376,6 @@ public final class Directory implements AutoCloseable {
 		return addSubscriber(new Subscriber(null, listener));
 	}
 
-	/**
-	 * Registers a subscriber, delivers its initial snapshots, and returns the
-	 * subscription that removes it.
-	 */
 	private Subscription addSubscriber(Subscriber subscriber) {
 		synchronized (this.lock) {
 			subscriber.enqueueInitialSnapshots(this.index, (service) -> createSnapshotEvent(this.index, service));
@@ -447,10 +417,6 @@ public final class Directory implements AutoCloseable {
 			.orElse(null);
 	}
 
-	/**
-	 * Applies a mirror event to the index, and notifies the service and staleness
-	 * listeners.
-	 */
 	private void onEvent(MirroredRoot root, MirrorEvent event) {
 		publish(() -> this.indexBuilder.applyEvent(root, event));
 		this.staleness.notifyIfChanged();
@@ -467,10 +433,6 @@ public final class Directory implements AutoCloseable {
 		saveSnapshot();
 	}
 
-	/**
-	 * Submits the current index for writing to the snapshot file when a write is due, if
-	 * a file is configured and the index was read from ZooKeeper.
-	 */
 	private void saveSnapshot() {
 		if (this.snapshotKeeper != null && this.fromEnsemble) {
 			this.snapshotKeeper.saveIfDue(this.index, this.staleness.age());

@@ -116,12 +116,6 @@ final class IndexBuilder {
 		return applyChanges(new Update(this.index), changes, false);
 	}
 
-	/**
-	 * Applies the creation, update or deletion of a single znode, and records the effect
-	 * in the given changes. A creation or update is only applied if the service is listed
-	 * and the root's mirror has read it. Also updates the znode count of a service that
-	 * is only known by name.
-	 */
 	private void applyNodeChange(MirroredRoot root, NodeChange change, Changes changes) {
 		this.onDemandServices.countNodes(change);
 		if (change instanceof NodeChange.Deleted deleted) {
@@ -140,11 +134,6 @@ final class IndexBuilder {
 		return (service) -> root.isLoaded(service) && this.onDemandServices.isListed(service);
 	}
 
-	/**
-	 * Parses a znode and adds or updates its instance, or removes the known instance if
-	 * the znode no longer describes one. Skips unchanged znodes, paths that cannot hold
-	 * an instance in the root's layouts, and services that do not match the filter.
-	 */
 	private void readNode(MirroredRoot root, Node node, Predicate<String> services, Changes changes) {
 		InstanceParser.Place place = this.instanceParser.place(node.path());
 		if (place == null || !services.test(place.service())) {
@@ -165,11 +154,6 @@ final class IndexBuilder {
 		}
 	}
 
-	/**
-	 * Removes the instance of a deleted znode, if it is known with the same czxid. The
-	 * removal counts as a deliberate deregistration if the znode had a deregistration
-	 * marker or did not belong to a session.
-	 */
 	private void removeNode(MirroredRoot root, NodeChange.Deleted deleted, Changes changes) {
 		InstanceVersion known = findKnownInstance(root, deleted.node());
 		if (known != null && known.czxid() == deleted.node().czxid()) {
@@ -183,10 +167,6 @@ final class IndexBuilder {
 		}
 	}
 
-	/**
-	 * Returns the known instance at the path of the znode, or {@code null} if there is
-	 * none in the layouts of the given root.
-	 */
 	private @Nullable InstanceVersion findKnownInstance(MirroredRoot root, Node node) {
 		InstanceVersion known = this.registeredNodes.findByPath(node.path());
 		if (known == null || !root.hasLayout(known.instance().layout())) {
@@ -222,10 +202,6 @@ final class IndexBuilder {
 		return applyChanges(new Update(this.index), changes, firstReading);
 	}
 
-	/**
-	 * Adds, updates and removes the known instances of the given root and services so
-	 * that they match the snapshot.
-	 */
 	private void reconcileWithSnapshot(MirroredRoot root, Snapshot snapshot, Predicate<String> services,
 			Changes changes) {
 		for (InstanceVersion instance : this.registeredNodes.all()) {
@@ -239,10 +215,6 @@ final class IndexBuilder {
 		}
 	}
 
-	/**
-	 * Records that a mirror has read the given services on demand, and lists those that
-	 * are not waiting for another mirror.
-	 */
 	private Update onServicesRead(MirroredRoot root, Set<String> services) {
 		root.markLoaded(services);
 		return listServices(
@@ -270,19 +242,10 @@ final class IndexBuilder {
 		return applyChanges(update, changes, true);
 	}
 
-	/**
-	 * Returns whether the snapshot contains the znode of the instance, with the same
-	 * czxid.
-	 */
 	private static boolean existsIn(InstanceVersion instance, Snapshot snapshot) {
 		return snapshot.node(instance.path()).filter((node) -> node.czxid() == instance.czxid()).isPresent();
 	}
 
-	/**
-	 * Returns the znodes of the snapshot that may be instances in the layouts of the
-	 * given root: the children of the sequential root, and the grandchildren of Curator's
-	 * root.
-	 */
 	private List<Node> findInstanceNodes(MirroredRoot root, Snapshot snapshot) {
 		List<Node> nodes = new ArrayList<>();
 		if (root.hasLayout(Layout.SEQUENTIAL)) {
@@ -332,11 +295,6 @@ final class IndexBuilder {
 		}
 	}
 
-	/**
-	 * Completes the update with the service names, and makes its index the current index.
-	 * Marks the index as loaded once it has been restored or read from the ensemble. If
-	 * services are read on demand, the names only count as loaded in the latter case.
-	 */
 	private Update store(Update update) {
 		this.onDemandServices.updateNames(update);
 		if (this.fromEnsemble || this.restored) {
@@ -477,10 +435,6 @@ final class IndexBuilder {
 			}
 		}
 
-		/**
-		 * Returns the listed instance with the same service and key, or {@code null} if
-		 * there is none.
-		 */
 		private @Nullable InstanceVersion find(InstanceVersion instance) {
 			return this.index.service(instance.service()).byKey().get(instance.key());
 		}

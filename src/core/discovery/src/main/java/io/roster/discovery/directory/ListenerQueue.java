@@ -60,10 +60,6 @@ class ListenerQueue<E> {
 		while (requestsToHandle != 0);
 	}
 
-	/**
-	 * Passes an event to the listener unless the queue is closed, and logs anything that
-	 * the listener throws.
-	 */
 	private void notifyListener(E event) {
 		if (this.closed) {
 			return;

@@ -119,9 +119,6 @@ final class OnDemandServices {
 			.collect(Collectors.toUnmodifiableSet());
 	}
 
-	/**
-	 * Returns whether every mirror has either read the service or is no longer awaited.
-	 */
 	private boolean isReadyToList(String service, boolean fromEnsemble, long waited) {
 		for (MirroredRoot root : this.roots) {
 			if (!hasRead(root, service) && shouldWaitFor(root, fromEnsemble, waited)) {

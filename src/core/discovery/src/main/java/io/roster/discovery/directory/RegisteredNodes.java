@@ -154,10 +154,6 @@ final class RegisteredNodes {
 		return related;
 	}
 
-	/**
-	 * Records that an instance has become listed, and updates the count of routable
-	 * instances.
-	 */
 	private void markListed(InstanceVersion instance, Changes changes) {
 		changes.recordListed(instance);
 		if (instance.routable()) {
@@ -165,10 +161,6 @@ final class RegisteredNodes {
 		}
 	}
 
-	/**
-	 * Records that an instance is no longer listed, and updates the count of routable
-	 * instances.
-	 */
 	private void markUnlisted(InstanceVersion instance, Changes changes) {
 		changes.recordUnlisted(instance);
 		if (instance.routable()) {
@@ -182,10 +174,6 @@ final class RegisteredNodes {
 		}
 	}
 
-	/**
-	 * Indexes the instance by path and, if it has an endpoint, by service and endpoint.
-	 * The znodes at an endpoint are sorted with the newest sequential one first.
-	 */
 	private void addToIndexes(InstanceVersion instance) {
 		this.byPath.put(instance.path(), instance);
 		if (instance.endpoint() != null) {
@@ -197,10 +185,6 @@ final class RegisteredNodes {
 		}
 	}
 
-	/**
-	 * Removes the instance from the path and endpoint indexes, dropping an endpoint that
-	 * has no znodes left.
-	 */
 	private void removeFromIndexes(InstanceVersion instance) {
 		this.byPath.remove(instance.path());
 		this.byEndpoint.computeIfPresent(ServiceEndpoint.of(instance), (present, all) -> {
@@ -211,10 +195,6 @@ final class RegisteredNodes {
 		});
 	}
 
-	/**
-	 * Returns the znodes with the same endpoint and registration id as the instance, or
-	 * none if the instance has no registration id.
-	 */
 	private Stream<InstanceVersion> findWithSameRegistration(InstanceVersion instance) {
 		String id = instance.registrationId();
 		if (id == null) {
@@ -223,18 +203,10 @@ final class RegisteredNodes {
 		return findAtSameEndpoint(instance).stream().filter((each) -> id.equals(each.registrationId()));
 	}
 
-	/**
-	 * Returns all znodes of the instance's service at its endpoint, including its own and
-	 * hidden ones. The list is empty if the instance has no endpoint.
-	 */
 	private List<InstanceVersion> findAtSameEndpoint(InstanceVersion instance) {
 		return this.byEndpoint.getOrDefault(ServiceEndpoint.of(instance), List.of());
 	}
 
-	/**
-	 * Returns whether the znode of the instance exists and is not hidden by another
-	 * znode.
-	 */
 	private boolean isListed(InstanceVersion instance) {
 		if (!contains(instance) || isHiddenByDirectRegistration(instance)) {
 			return false;
@@ -253,10 +225,6 @@ final class RegisteredNodes {
 				&& findAtSameEndpoint(instance).stream().anyMatch((other) -> !other.isOfEurekaOrConsul());
 	}
 
-	/**
-	 * Returns whether the first znode takes precedence over the second. A sequential
-	 * znode hides znodes in Curator's layout and older sequential znodes.
-	 */
 	private static boolean hides(InstanceVersion other, InstanceVersion instance) {
 		return other.instance().layout() == Layout.SEQUENTIAL
 				&& (instance.instance().layout() == Layout.CURATOR || other.czxid() > instance.czxid());

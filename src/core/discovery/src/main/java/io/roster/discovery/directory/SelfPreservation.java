@@ -124,11 +124,6 @@ final class SelfPreservation {
 		return new SuspectChanges(suspects, cleared);
 	}
 
-	/**
-	 * Returns whether an instance that is no longer listed is a loss: it was routable and
-	 * not deregistered, its znode is gone, and no routable instance of its service uses
-	 * its endpoint.
-	 */
 	private static boolean isLoss(InstanceVersion instance, RegisteredNodes.Changes changes,
 			RegisteredNodes registeredNodes) {
 		if (!instance.routable() || changes.wasDeregistered(instance)) {
@@ -265,10 +260,6 @@ final class SelfPreservation {
 			}
 		}
 
-		/**
-		 * Returns the keys by which an instance is matched with a loss: its name and, if
-		 * present, its endpoint and registration id.
-		 */
 		private static List<Object> lookupKeysOf(InstanceVersion instance) {
 			List<Object> lookupKeys = new ArrayList<>(List.of(instance.key()));
 			Endpoint endpoint = instance.endpoint();
@@ -308,10 +299,6 @@ final class SelfPreservation {
 			return isAmbiguousId ? List.of() : losses;
 		}
 
-		/**
-		 * Removes the given losses, and returns the instances among them that were
-		 * suspects.
-		 */
 		private List<InstanceVersion> remove(List<Loss> losses) {
 			List<InstanceVersion> removed = new ArrayList<>();
 			for (Loss loss : losses) {
@@ -338,10 +325,7 @@ final class SelfPreservation {
 					- findOlderThan(this.suspects, maxAgeNanos, now).size();
 		}
 
-		/**
-		 * Returns the leading losses that exceed the given age. The set must be ordered
-		 * oldest first.
-		 */
+		/** The set must be ordered oldest first. */
 		private static List<Loss> findOlderThan(Set<Loss> losses, long maxAgeNanos, long now) {
 			return losses.stream().takeWhile((each) -> each.age(now) > maxAgeNanos).toList();
 		}

@@ -116,10 +116,6 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		return withService(name, NO_INSTANCES);
 	}
 
-	/**
-	 * Returns a copy in which a service is replaced and the revision is adjusted. A
-	 * loaded service without instances is removed.
-	 */
 	private ServiceIndex withService(String name, Service service) {
 		long total = this.revision - service(name).revision + service.revision;
 		if (service.loaded && service.size() == 0) {
@@ -149,10 +145,6 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 			this.loaded = loaded;
 		}
 
-		/**
-		 * Creates an empty service of which only the name is loaded. Its revision is a
-		 * hash of the name.
-		 */
 		private static Service nameOnly(String name) {
 			long revision = InstanceVersion.revision(new Node(name, Node.UNKNOWN, null, null));
 			return new Service(TreePMap.<String, InstanceVersion>empty(), revision, false);
@@ -187,10 +179,6 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 			return result;
 		}
 
-		/**
-		 * Returns a loaded copy in which the instance is added or replaces the one with
-		 * the same key. The revision remains the sum of the instances' revisions.
-		 */
 		private Service with(InstanceVersion instance) {
 			InstanceVersion before = this.byKey.get(instance.key());
 			long previousRevision = (before != null) ? before.revision() : 0;
@@ -199,9 +187,7 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		}
 
 		/**
-		 * Returns a loaded copy without the instance's key, and with the instance's
-		 * revision subtracted. The argument must be the stored version: nothing is
-		 * checked, so an absent or different version would corrupt the revision.
+		 * The argument must be the stored version: nothing is checked, so an absent or different version would corrupt the revision.
 		 */
 		private Service without(InstanceVersion instance) {
 			return new Service(this.byKey.minus(instance.key()), this.revision - instance.revision(), true);

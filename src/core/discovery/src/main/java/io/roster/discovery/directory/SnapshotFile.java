@@ -183,9 +183,6 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			return new InstanceVersion(instance.withUriSpec(this.uriSpec), this.revision);
 		}
 
-		/**
-		 * Returns the value, or throws a {@link NullPointerException} if it is missing.
-		 */
 		private static <T> T required(@Nullable T value) {
 			return Objects.requireNonNull(value, "a required field is missing");
 		}

@@ -43,10 +43,6 @@ final class SnapshotKeeper implements AutoCloseable {
 	 */
 	private volatile @Nullable ServiceIndex latestIndex;
 
-	/**
-	 * The revision of the index that was last written, or {@code null} before the first
-	 * write.
-	 */
 	private volatile @Nullable Long writtenRevision;
 
 	/** The earliest time of the next write, on the ticker. */
@@ -95,20 +91,11 @@ final class SnapshotKeeper implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns whether nothing has been written yet, or the revision of the index differs
-	 * from the revision that was last written.
-	 */
 	private boolean hasUnsavedChanges(ServiceIndex index) {
 		Long savedRevision = this.writtenRevision;
 		return savedRevision == null || savedRevision != index.revision();
 	}
 
-	/**
-	 * Writes the latest index if it has changed, and restarts the write interval even if
-	 * the write fails. Logs the first failure and the subsequent recovery instead of
-	 * throwing. Always clears the flag for a write in progress.
-	 */
 	private void write() {
 		ServiceIndex index = this.latestIndex;
 		try {

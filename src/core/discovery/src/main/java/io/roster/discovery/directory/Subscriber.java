@@ -69,11 +69,6 @@ final class Subscriber extends ListenerQueue<ServiceEvent> {
 		}
 	}
 
-	/**
-	 * Returns whether to pass on an event. A subscriber to one service receives that
-	 * service's events. A subscriber to all services receives all events except those of
-	 * services for which the update requests a snapshot.
-	 */
 	private boolean shouldReceive(ServiceEvent event, IndexBuilder.Update update) {
 		if (this.service != null) {
 			return this.service.equals(event.service());

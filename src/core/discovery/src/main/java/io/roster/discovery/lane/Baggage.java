@@ -77,9 +77,6 @@ public final class Baggage {
 		return withLane(lines, effectiveLane).get(0);
 	}
 
-	/**
-	 * Splits the header lines at commas into trimmed, non-empty members.
-	 */
 	private static Stream<String> members(Collection<String> lines) {
 		return lines.stream()
 			.flatMap((line) -> Arrays.stream(line.split(",", -1)))

@@ -116,11 +116,6 @@ final class DesiredData {
 		this.overrideListeners.forEach(Runnable::run);
 	}
 
-	/**
-	 * Recomputes the effective data and its serialized form. Drops the operator's
-	 * metadata with a warning if the combined data cannot be serialized, for example
-	 * because it is too large. A failure to serialize the remaining data is thrown.
-	 */
 	private void recompute() {
 		InstanceData data = this.override.applyTo(this.applicationData);
 		try {

@@ -57,10 +57,6 @@ sealed interface NodeLocation {
 	 */
 	Optional<Node> findCreatedNode(long session);
 
-	/**
-	 * Returns whether the node has a stat that names the given session as its ephemeral
-	 * owner.
-	 */
 	private static boolean isOwned(Node node, long session) {
 		return node.stat() != null && node.stat().getEphemeralOwner() == session;
 	}
@@ -93,10 +89,6 @@ sealed interface NodeLocation {
 			return znodes.ensure(this.mirror.root(), ZnodeGrant.SHARED);
 		}
 
-		/**
-		 * Returns the first mirrored child of the root that the session owns, that is
-		 * named after the service, and whose data contains this registration's id.
-		 */
 		@Override
 		public Optional<Node> findCreatedNode(long session) {
 			return this.mirror.snapshot()
@@ -108,9 +100,6 @@ sealed interface NodeLocation {
 				.findFirst();
 		}
 
-		/**
-		 * Returns {@code below <root>}, for log messages.
-		 */
 		@Override
 		public String toString() {
 			return "below " + this.mirror.root();
@@ -153,18 +142,11 @@ sealed interface NodeLocation {
 				.thenApply((reply) -> reply.orRootCause(root));
 		}
 
-		/**
-		 * Returns the mirrored znode at this location's path if the session owns it. Does
-		 * not check its data.
-		 */
 		@Override
 		public Optional<Node> findCreatedNode(long session) {
 			return this.mirror.snapshot().node(path()).filter((node) -> isOwned(node, session));
 		}
 
-		/**
-		 * Returns {@code as <path>}, for log messages.
-		 */
 		@Override
 		public String toString() {
 			return "as " + path();

@@ -86,9 +86,6 @@ final class Reconciler {
 	 */
 	private boolean mirrorLags;
 
-	/**
-	 * The action that cancels the scheduled call to {@link #endMirrorLag}.
-	 */
 	private Runnable cancelLagTimer = () -> {
 	};
 
@@ -216,10 +213,6 @@ final class Reconciler {
 		}
 	}
 
-	/**
-	 * Discards the pending request and the state of the znode if they belong to a session
-	 * other than the given one.
-	 */
 	private void forgetOtherSessions(long session) {
 		this.calls.forgetOtherSessions(session);
 		if (this.ownNode != null && this.ownNode.session() != session) {
@@ -272,10 +265,6 @@ final class Reconciler {
 		}
 	}
 
-	/**
-	 * Returns whether the mirror contains a different znode at the path, or contains none
-	 * although it should have caught up.
-	 */
 	private boolean mirrorContradicts(OwnNode node, Optional<Node> mirrored) {
 		if (mirrored.isPresent()) {
 			return !node.isSameZnode(mirrored.get());
@@ -283,12 +272,6 @@ final class Reconciler {
 		return !this.mirrorLags;
 	}
 
-	/**
-	 * Sends the request to create the znode, tracking a fixed path beforehand. On
-	 * success, stores the znode's state and gives the mirror time to catch up. If the
-	 * request fails, creates the missing parent, waits for a conflicting znode to
-	 * disappear, or schedules a retry.
-	 */
 	private void create(Znodes znodes) {
 		String path = this.nodeLocation.path();
 		if (path != null) {
@@ -334,10 +317,6 @@ final class Reconciler {
 		}
 	}
 
-	/**
-	 * Announces to the mirror that this session owns znodes, and tolerates the absence of
-	 * the znode from the mirror for {@link #MIRROR_LAG}.
-	 */
 	private void allowMirrorLag() {
 		this.mirror.announceOwnNodes();
 		this.mirrorLags = true;
@@ -345,10 +324,6 @@ final class Reconciler {
 		this.cancelLagTimer = this.tasks.runAfter(MIRROR_LAG, this::endMirrorLag);
 	}
 
-	/**
-	 * Stops tolerating the absence of the znode from the mirror, and reconciles. Resets
-	 * {@link #interferenceBackoff} if the znode has survived until now.
-	 */
 	private void endMirrorLag() {
 		this.mirrorLags = false;
 		if (this.ownNode != null) {
@@ -357,10 +332,6 @@ final class Reconciler {
 		reconcile();
 	}
 
-	/**
-	 * Sends the request to create the znode's parent. Schedules a retry if the request
-	 * fails, unless the parent already exists.
-	 */
 	private void createParent(Znodes znodes) {
 		this.calls.track(znodes, this.nodeLocation.createParent(znodes), (reply) -> {
 			if (!reply.isDone() && reply.outcome() != RequestOutcome.EXISTS) {
@@ -369,11 +340,6 @@ final class Reconciler {
 		});
 	}
 
-	/**
-	 * Writes the desired data to the znode with a version check. On success, stores the
-	 * new version, and backs off if the write replaced invalid data. Passes a failure to
-	 * {@link #onRequestRejected}.
-	 */
 	private void write(Znodes znodes, OwnNode node) {
 		SerializedData data = this.writeTracker.beginWrite();
 		Op write = Op.setData(node.path(), data.bytes(), node.version());
@@ -391,10 +357,6 @@ final class Reconciler {
 		});
 	}
 
-	/**
-	 * Clears the state of the znode if the delete request succeeded or the znode no
-	 * longer exists. Passes any other reply to {@link #onRequestRejected}.
-	 */
 	private void onDeleteReply(Znodes znodes, OwnNode node, Reply reply) {
 		if (reply.isDone() || reply.outcome() == RequestOutcome.NO_NODE) {
 			clearOwnNode();
@@ -404,10 +366,6 @@ final class Reconciler {
 		}
 	}
 
-	/**
-	 * Handles a rejected update or deletion. Reads the znode if another client has
-	 * changed or deleted it, and otherwise schedules a retry.
-	 */
 	private void onRequestRejected(Znodes znodes, OwnNode node, Reply reply, String action) {
 		if (reply.outcome() == RequestOutcome.BAD_VERSION || reply.outcome() == RequestOutcome.NO_NODE) {
 			checkOwnNode(znodes, node);
@@ -417,11 +375,6 @@ final class Reconciler {
 		}
 	}
 
-	/**
-	 * Reads the znode directly from ZooKeeper. Confirms the ownership if it is still the
-	 * same znode, treats a missing or replaced znode as deleted by another client, and
-	 * schedules a retry after any other error.
-	 */
 	private void checkOwnNode(Znodes znodes, OwnNode node) {
 		this.calls.track(znodes, znodes.read(node.path()), (reply) -> {
 			if (reply.isDone() && node.isSameZnode(reply.node())) {
@@ -454,17 +407,10 @@ final class Reconciler {
 		allowMirrorLag();
 	}
 
-	/**
-	 * Returns the data version of a node, which must have a stat.
-	 */
 	private static int version(Node node) {
 		return Objects.requireNonNull(node.stat()).getVersion();
 	}
 
-	/**
-	 * Stores the state of the znode, tracks its path, resets the retry backoff and
-	 * publishes the instance id.
-	 */
 	private void setOwnNode(OwnNode node) {
 		if (this.ownNode == null) {
 			this.ownPaths.add(node.path(), this);
@@ -474,10 +420,6 @@ final class Reconciler {
 		this.identity.markRegistered(node);
 	}
 
-	/**
-	 * Clears the state of a znode that another client has deleted. Unless the
-	 * registration is closing, registers again after a backoff.
-	 */
 	private void onExternalDeletion(OwnNode node) {
 		clearOwnNode();
 		if (this.closing) {
@@ -489,11 +431,6 @@ final class Reconciler {
 		pause(this.interferenceBackoff.nextDelay());
 	}
 
-	/**
-	 * Clears the local state of the znode and the instance id, without deleting the
-	 * znode. Also stops tracking a sequential path and cancels the timer for the mirror's
-	 * lag.
-	 */
 	private void clearOwnNode() {
 		untrackSequentialPath();
 		this.ownNode = null;
@@ -541,10 +478,6 @@ final class Reconciler {
 		});
 	}
 
-	/**
-	 * Ends the registration and completes {@link #deregistered()}. Logs the
-	 * deregistration if the instance has ever been registered.
-	 */
 	private void completeDeregistration() {
 		if (this.identity.wasRegistered()) {
 			log.info("deregistered {} {}", this.service, this.nodeLocation);
@@ -565,11 +498,6 @@ final class Reconciler {
 				+ " was closed before the ensemble confirmed; the znode is deleted when its session ends"));
 	}
 
-	/**
-	 * Fails {@link #failureAtEnd()}, and with it the pending updates, as well as the
-	 * future of the first id if it is incomplete. The first call also stops tracking the
-	 * fixed path of the znode, if any.
-	 */
 	private void endRegistration() {
 		IllegalStateException cause = new IllegalStateException("the registration of " + this.service + " has ended");
 		boolean isFirstCall = this.failureAtEnd.completeExceptionally(cause);

@@ -78,10 +78,6 @@ final class RegisteredId {
 		set(Optional.empty());
 	}
 
-	/**
-	 * Stores the id and notifies the listeners if it has changed. The first id also
-	 * completes {@link #firstId()}.
-	 */
 	private void set(Optional<String> id) {
 		if (!id.equals(this.current)) {
 			this.current = id;
@@ -102,9 +98,6 @@ final class RegisteredId {
 		this.listeners.remove(listener);
 	}
 
-	/**
-	 * Passes the id to a listener, and logs any exception that the listener throws.
-	 */
 	private static void notifyListener(Consumer<Optional<String>> listener, Optional<String> id) {
 		try {
 			listener.accept(id);

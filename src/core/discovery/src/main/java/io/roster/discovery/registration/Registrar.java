@@ -54,9 +54,6 @@ public final class Registrar implements AutoCloseable {
 	 */
 	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
 
-	/**
-	 * The mirror of the root of each layout in which instances are registered.
-	 */
 	private final Map<Layout, Mirror> mirrors;
 
 	private final Clock clock;
@@ -172,11 +169,6 @@ public final class Registrar implements AutoCloseable {
 		return registration;
 	}
 
-	/**
-	 * Creates one reconciler per layout, and arranges for all of them to run when an
-	 * operator overrides the data. Only the first layout counts towards
-	 * {@link #reregistrations()}.
-	 */
 	private List<Reconciler> createReconcilers(InstanceWriter writer, DesiredData desiredData) {
 		List<Reconciler> reconcilers = new ArrayList<>();
 		this.mirrors.forEach((layout, mirror) -> {
@@ -248,10 +240,6 @@ public final class Registrar implements AutoCloseable {
 		return this.reregistrations.sum();
 	}
 
-	/**
-	 * Dispatches a mirror event: a synchronization to all reconcilers, and znode changes
-	 * to the affected reconcilers.
-	 */
 	private void onEvent(MirrorEvent event) {
 		if (event instanceof MirrorEvent.Synced) {
 			runForEachReconciler(Reconciler::onMirrorSynced);
@@ -261,10 +249,6 @@ public final class Registrar implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Schedules a reconciliation for each reconciler that tracks the path of the changed
-	 * znode. A deletion is reported through {@link Reconciler#onNodeDeleted}.
-	 */
 	private void onChange(NodeChange change) {
 		String path = change.node().path();
 		for (Reconciler each : this.ownPaths.reconcilers(path)) {
@@ -277,10 +261,6 @@ public final class Registrar implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Schedules a task on the registrar's thread for every reconciler of every
-	 * registration.
-	 */
 	private void runForEachReconciler(Consumer<Reconciler> task) {
 		this.tasks.run(() -> {
 			for (Registration registration : this.registrations) {

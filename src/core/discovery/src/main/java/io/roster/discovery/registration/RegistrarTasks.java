@@ -27,9 +27,6 @@ final class RegistrarTasks implements AutoCloseable {
 	private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1,
 			new DaemonThreads("roster-registrar"), new ThreadPoolExecutor.DiscardPolicy());
 
-	/**
-	 * The lock that is held while a task runs.
-	 */
 	private final ReentrantLock taskLock = new ReentrantLock();
 
 	/**
@@ -90,9 +87,6 @@ final class RegistrarTasks implements AutoCloseable {
 		return () -> waiting.cancel(false);
 	}
 
-	/**
-	 * Runs a task while holding the lock, and logs anything that the task throws.
-	 */
 	private void runLocked(Runnable task) {
 		this.taskLock.lock();
 		try {

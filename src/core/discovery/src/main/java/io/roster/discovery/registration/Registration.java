@@ -119,10 +119,6 @@ public final class Registration implements AutoCloseable {
 		return combineFutures(Reconciler::deregistered);
 	}
 
-	/**
-	 * Applies the function to each reconciler, and returns a future that completes when
-	 * all resulting futures have completed.
-	 */
 	private CompletableFuture<Void> combineFutures(Function<Reconciler, CompletableFuture<Void>> futureOf) {
 		return CompletableFuture.allOf(this.reconcilers.stream().map(futureOf).toArray(CompletableFuture[]::new));
 	}
@@ -205,10 +201,6 @@ public final class Registration implements AutoCloseable {
 		return combineFutures(this::whenWritten);
 	}
 
-	/**
-	 * Schedules a reconciliation, and returns a future that completes when the reconciler
-	 * has written the desired data, or fails if the registration ends first.
-	 */
 	private CompletableFuture<Void> whenWritten(Reconciler reconciler) {
 		CompletableFuture<Void> written = new CompletableFuture<>();
 		this.tasks.run(() -> reconciler.completeWhenWritten(written));

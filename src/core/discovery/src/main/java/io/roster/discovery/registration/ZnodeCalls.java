@@ -74,12 +74,6 @@ final class ZnodeCalls {
 			.thenAccept((answer) -> this.tasks.run(() -> onReply(reply, answer, handler)));
 	}
 
-	/**
-	 * Clears the pending request and passes its reply to the handler. If the reply was
-	 * lost, only records the loss and leaves the request pending. Runs
-	 * {@link #afterReply} in both cases, but does nothing if the request has been
-	 * discarded.
-	 */
 	private void onReply(CompletableFuture<Reply> request, Reply reply, Consumer<Reply> handler) {
 		if (this.pendingRequest != request) {
 			return;

@@ -74,17 +74,10 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 				hasSkippedEntries || json.path("truncated").asBoolean(false));
 	}
 
-	/**
-	 * Returns a string field truncated to {@link #MAX_TEXT_LENGTH}, or an empty string if
-	 * there is none.
-	 */
 	private static String readText(JsonNode parent, String field) {
 		return Objects.requireNonNullElse(ReportJson.text(parent.path(field), MAX_TEXT_LENGTH), "");
 	}
 
-	/**
-	 * Returns the {@code forMs} field, clamped between zero and ten years.
-	 */
 	private static long readDurationMillis(JsonNode parent) {
 		return Math.max(0, Math.min(ReportJson.longValue(parent.path("forMs"), 0), MAX_DURATION_MILLIS));
 	}
@@ -103,10 +96,6 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	public record Service(String name, int instances, boolean idle, @Nullable Failures failed,
 			List<FaultyInstance> ejected, List<FaultyInstance> failing) {
 
-		/**
-		 * Converts this service to JSON, omitting the share of failed requests if it is
-		 * unknown.
-		 */
 		private JsonNode write() {
 			ObjectNode json = JsonNodeFactory.instance.objectNode();
 			json.put("service", this.name);
@@ -120,12 +109,6 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 			return json;
 		}
 
-		/**
-		 * Reads a service with at most the given number of ejected instances and
-		 * {@link ReportOnCalls#MAX_ENTRIES} failing ones. Skips ejected instances without
-		 * an address. A missing or invalid instance count becomes
-		 * {@link Integer#MAX_VALUE}.
-		 */
 		private static Service read(JsonNode json, int maxEjected) {
 			int instances = ReportJson.intValue(json.path("instances"), Integer.MAX_VALUE);
 			List<FaultyInstance> ejected = ReportJson.firstElements(json.path("ejected"), maxEjected)
@@ -173,10 +156,6 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 	 */
 	public record Failures(int percent, String reason, long forMs) {
 
-		/**
-		 * Converts these failures to JSON, including the reason and duration only if the
-		 * share is positive.
-		 */
 		private JsonNode write() {
 			ObjectNode json = JsonNodeFactory.instance.objectNode().put("percent", this.percent);
 			if (this.percent > 0) {
@@ -185,10 +164,6 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 			return json;
 		}
 
-		/**
-		 * Reads the failures with a bounded reason and duration. Missing or invalid
-		 * fields become zero or an empty string.
-		 */
 		private static Failures read(JsonNode json) {
 			return new Failures(ReportJson.intValue(json.path("percent"), 0), readText(json, "reason"),
 					readDurationMillis(json));
@@ -224,10 +199,6 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 				.put("forMs", this.forMs);
 		}
 
-		/**
-		 * Reads an instance with bounded strings and a bounded duration. Missing or
-		 * invalid fields become zero or an empty string.
-		 */
 		private static FaultyInstance read(JsonNode json) {
 			return new FaultyInstance(readText(json, "address"), readText(json, "cause"), readText(json, "reason"),
 					readDurationMillis(json));

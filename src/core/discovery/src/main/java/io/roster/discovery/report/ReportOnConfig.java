@@ -47,11 +47,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 				+ "|a (number such as 2.5|duration such as 30s|size such as 10MB))"
 				+ "|it goes with \\S+, which is refused|it cannot be decrypted|the application has no such property");
 
-	/**
-	 * Writes the report as JSON, with the revision as a string. Always sets the flags
-	 * {@code evidence} and {@code publicReasons}, and sets {@code truncated} if the
-	 * report is not complete.
-	 */
 	@Override
 	public String toJson() {
 		ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -91,9 +86,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 				contexts, refused, notes, readHiddenLists(json.path("hiddenLists")), complete);
 	}
 
-	/**
-	 * Parses the revision from a JSON string, returning -1 if it is missing or invalid.
-	 */
 	private static long readRevision(JsonNode json) {
 		String text = readText(json);
 		try {
@@ -113,11 +105,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
-	/**
-	 * Reads up to {@link #MAX_ENTRIES} refused values, skipping entries without a context
-	 * or property. A reason that may contain secrets is replaced with a reference to the
-	 * application's log.
-	 */
 	private static List<Refused> readRefused(JsonNode report) {
 		List<Refused> refused = new ArrayList<>();
 		for (JsonNode each : elementsOfArray(report.path("refused"))) {
@@ -155,11 +142,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
-	/**
-	 * Reads up to {@link #MAX_ENTRIES} notes, skipping entries without a context or
-	 * property, and removing credentials from the reasons of {@link Kind#OVERRIDDEN}
-	 * notes.
-	 */
 	private static List<Note> readNotes(JsonNode json) {
 		List<Note> notes = new ArrayList<>();
 		for (JsonNode each : elementsOfArray(json)) {
@@ -183,10 +165,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
-	/**
-	 * Reads up to {@link #MAX_ENTRIES} hidden lists, skipping entries that lack a
-	 * context, a list name or a positive element count.
-	 */
 	private static List<HiddenList> readHiddenLists(JsonNode json) {
 		List<HiddenList> lists = new ArrayList<>();
 		for (JsonNode each : elements(json)) {
@@ -200,33 +178,18 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		return List.copyOf(lists);
 	}
 
-	/**
-	 * Returns whether the JSON is an array of this size. A missing or null node counts as
-	 * an empty array.
-	 */
 	private static boolean hasSize(JsonNode list, int size) {
 		return (list.isArray() || list.isMissingNode() || list.isNull()) && list.size() == size;
 	}
 
-	/**
-	 * Returns up to {@link #MAX_ENTRIES} elements of an array, or an empty list for any
-	 * other JSON.
-	 */
 	private static List<JsonNode> elementsOfArray(JsonNode json) {
 		return json.isArray() ? elements(json) : List.of();
 	}
 
-	/**
-	 * Returns up to {@link #MAX_ENTRIES} elements of an array or values of an object.
-	 */
 	private static List<JsonNode> elements(JsonNode json) {
 		return ReportJson.firstElements(json, MAX_ENTRIES);
 	}
 
-	/**
-	 * Returns a string truncated to {@link #MAX_TEXT_LENGTH}, or {@code null} for any
-	 * other JSON.
-	 */
 	private static @Nullable String readText(JsonNode json) {
 		return ReportJson.text(json, MAX_TEXT_LENGTH);
 	}
@@ -284,10 +247,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 			return name().toLowerCase(Locale.ROOT);
 		}
 
-		/**
-		 * Returns the kind with the given stored name, or {@link #UNKNOWN} if there is
-		 * none.
-		 */
 		private static Kind of(@Nullable String storedName) {
 			for (Kind kind : values()) {
 				if (kind.storedName().equals(storedName)) {

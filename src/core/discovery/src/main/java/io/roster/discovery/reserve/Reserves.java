@@ -74,17 +74,10 @@ public final class Reserves implements AutoCloseable {
 		return read.copy();
 	}
 
-	/**
-	 * Returns whether the service is not watched and the limit on watched services has
-	 * been reached.
-	 */
 	private boolean isBeyondLimit(String service) {
 		return this.reads.size() >= MAX_WATCHED_SERVICES && !this.reads.containsKey(service);
 	}
 
-	/**
-	 * Returns the mirror of the reserves, creating it and subscribing to it on first use.
-	 */
 	private synchronized Mirror getOrCreateMirror() {
 		if (this.mirror == null) {
 			this.mirror = this.coordination.mirror(ReserveFormat.ROOT, MirrorOptions.subtreesOnDemand());
@@ -133,10 +126,6 @@ public final class Reserves implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Parses and caches the reserve of a service, completes the pending read and notifies
-	 * the listeners. Does nothing if the reserve is cached and its znodes are unchanged.
-	 */
 	private void update(String service, Snapshot snapshot) {
 		List<Node> nodes = List.copyOf(snapshot.children(ReserveFormat.ROOT + "/" + service));
 		CachedReserve before = this.lists.get(service);
@@ -148,11 +137,6 @@ public final class Reserves implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Parses the instances that are stored in the znode of one data centre. Each has the
-	 * id {@code <centre>/<id>} and the service name {@code <service>@reserve}. The result
-	 * is empty if the data or any instance is invalid.
-	 */
 	private static Stream<Instance> parseInstances(String service, Node centre) {
 		return ReserveFormat.read(centre).entrySet().stream().map((each) -> {
 			InstanceData data = each.getValue();
