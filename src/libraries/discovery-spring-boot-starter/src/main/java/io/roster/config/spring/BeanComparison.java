@@ -97,10 +97,6 @@ final class BeanComparison {
 		return true;
 	}
 
-	/**
-	 * Returns whether two maps have the same keys, in any order, with deeply equal
-	 * values.
-	 */
 	private boolean haveSameEntries(Map<?, ?> live, Map<?, ?> fresh, int depth) {
 		if (live.size() != fresh.size()) {
 			return false;
@@ -114,9 +110,6 @@ final class BeanComparison {
 		return true;
 	}
 
-	/**
-	 * Returns whether two arrays have deeply equal elements in the same order.
-	 */
 	private boolean haveSameElements(Object[] live, Object[] fresh, int depth) {
 		if (live.length != fresh.length) {
 			return false;
@@ -129,11 +122,6 @@ final class BeanComparison {
 		return true;
 	}
 
-	/**
-	 * Returns whether a value is a lock, a plain {@code Object} (a monitor), an
-	 * {@link AtomicInteger} or an {@link AtomicLong}. The state of such a value is not
-	 * compared.
-	 */
 	private static boolean isLockOrCounter(Object value) {
 		return value.getClass() == Object.class || value instanceof Lock || value instanceof ReadWriteLock
 				|| value instanceof AtomicInteger || value instanceof AtomicLong;

@@ -40,9 +40,6 @@ final class BeanCopies {
 		DefaultListableBeanFactory copies = new DefaultListableBeanFactory(beans);
 		copies.addBeanPostProcessor(new BeanPostProcessor() {
 
-			/**
-			 * Throws an exception if the supposed copy is the singleton in use.
-			 */
 			@Override
 			@SuppressWarnings("ReferenceEquality")
 			public Object postProcessBeforeInitialization(Object copy, String beanName) {

@@ -51,9 +51,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private final Consumer<List<PropertyReader>> onNewReaders;
 
-	/**
-	 * The inspected beans, by bean name.
-	 */
 	private final Map<String, InspectedBean> inspectedBeans = new ConcurrentHashMap<>();
 
 	/**
@@ -239,11 +236,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return readers;
 	}
 
-	/**
-	 * Returns a predicate that matches the properties under a bean's prefix, or none if
-	 * the prefix is {@code null}. For the route bean of the WebMVC gateway, it matches
-	 * the gateway's route properties instead.
-	 */
 	private Predicate<ConfigurationPropertyName> boundPropertyFilter(String name,
 			@Nullable ConfigurationPropertyName prefix) {
 		if (name.equals(GatewayRoutes.WEBMVC_BEAN)) {
@@ -252,10 +244,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return (property) -> prefix != null && prefix.isAncestorOf(property);
 	}
 
-	/**
-	 * Returns the {@code @ConfigurationProperties} prefix of a bean's factory method or
-	 * else of its class, or {@code null} if neither is annotated.
-	 */
 	private static @Nullable ConfigurationPropertyName findPrefix(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
 		ConfigurationProperties annotation = null;
@@ -271,28 +259,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return ConfigurationPropertyName.adapt(annotation.prefix(), '.');
 	}
 
-	/**
-	 * Returns whether a bean's factory method, or its class if it has no factory method,
-	 * belongs to the application.
-	 */
 	private boolean isDefinedByApplication(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
 		Class<?> definingClass = (factory != null) ? factory.getDeclaringClass() : type;
 		return isApplicationClass(definingClass);
 	}
 
-	/**
-	 * Returns whether the application is a gateway, and the property defines its routes
-	 * or default filters.
-	 */
 	private boolean isGatewayRouteProperty(ConfigurationPropertyName property) {
 		return GatewayRoutes.areBuiltFrom(property, this.beans);
 	}
 
-	/**
-	 * Returns whether a class is within the application's auto-configuration packages.
-	 * Returns {@code false} if no such packages are registered.
-	 */
 	private boolean isApplicationClass(Class<?> type) {
 		return AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
 			.stream()
@@ -324,9 +300,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return names;
 	}
 
-	/**
-	 * Returns the keys of the changes that affect a property under the prefix.
-	 */
 	private static List<ValueAddress> changedKeysUnder(ConfigurationPropertyName prefix, List<PropertyChange> changes) {
 		return changes.stream()
 			.filter((change) -> change.names().stream().anyMatch(prefix::isAncestorOf))
@@ -481,10 +454,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return false;
 	}
 
-	/**
-	 * Returns whether a bean has a field that can hold the type, ignoring fields of type
-	 * {@code Object}.
-	 */
 	private static boolean hasFieldFor(Object bean, Class<?> type) {
 		List<Field> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(bean.getClass(), fields::add,

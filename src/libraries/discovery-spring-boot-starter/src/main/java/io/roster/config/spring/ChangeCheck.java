@@ -121,10 +121,6 @@ final class ChangeCheck {
 		return read;
 	}
 
-	/**
-	 * Returns whether a change affects one of the given properties, or a property under
-	 * it. A list element is treated as its whole list.
-	 */
 	private static boolean affectsAny(PropertyChange change, Set<ConfigurationPropertyName> failedProperties) {
 		for (ConfigurationPropertyName changed : change.names()) {
 			for (ConfigurationPropertyName property : failedProperties) {
@@ -183,10 +179,6 @@ final class ChangeCheck {
 		return false;
 	}
 
-	/**
-	 * Refuses the given changes with the given reason. The other changes of their
-	 * transactions are refused too, with a reason that names the first culprit.
-	 */
 	private void refuse(List<PropertyChange> culprits, Reason reason) {
 		Set<Long> zxids = zxidsOf(culprits);
 		String sharedMessage = "it goes with " + culprits.get(0).key().property() + ", which is refused";
@@ -205,9 +197,6 @@ final class ChangeCheck {
 		return changes.stream().map(PropertyChange::zxid).collect(Collectors.toSet());
 	}
 
-	/**
-	 * Returns the changes that are neither refused nor part of the given transactions.
-	 */
 	private List<PropertyChange> remainingChangesExcept(Set<Long> zxids) {
 		return this.changes.stream()
 			.filter((change) -> !this.refused.containsKey(change.key()) && !zxids.contains(change.zxid()))

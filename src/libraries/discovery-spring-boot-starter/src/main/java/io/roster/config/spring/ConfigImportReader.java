@@ -113,10 +113,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
-	/**
-	 * Returns whether a test slice skips the imports: all of them are optional, and the
-	 * test sets neither an address nor an import of its own.
-	 */
 	private static boolean isSkippedBySlice(TestEnvironment test, List<PendingImport> imports) {
 		return test.isSlice() && imports.stream().allMatch((pending) -> pending.resource.optional)
 				&& !test.overrides(CONNECT_STRING) && !test.overrides("spring.config.import");
@@ -189,18 +185,13 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		});
 	}
 
-	/**
-	 * Replaces the empty source of each import with the source of its values.
-	 */
 	private static void replaceSources(List<PendingImport> imports, MutablePropertySources sources,
 			ImportedConfig config) {
 		imports.forEach((pending) -> sources.replace(pending.getName(), config.values.source(pending.getName())));
 	}
 
 	/**
-	 * Decrypts a value with the {@link TextEncryptor} of the bootstrap context, and
-	 * throws if there is none. Spring Cloud's own decryption is not used, because its
-	 * first result would override all later versions of the value.
+	 * Spring Cloud's own decryption is not used, because its first result would override all later versions of the value.
 	 */
 	private String decrypt(String text) {
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
@@ -262,11 +253,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		return StoredValues.NONE;
 	}
 
-	/**
-	 * Validates the connect string, and creates and starts a client with ensemble
-	 * tracking turned off. Applies the customizer and the ensemble provider of the
-	 * bootstrap context, if present.
-	 */
 	private CuratorFramework newClient(ZookeeperProperties properties) {
 		ConnectString.requireValid(properties.getConnectString());
 		CuratorFrameworkCustomizer customizer = this.bootstrap.getOrElse(CuratorFrameworkCustomizer.class, null);
@@ -280,11 +266,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
-	/**
-	 * Registers a callback that, once the application context is prepared, exposes the
-	 * client as a bean and the imported paths as the {@link #WATCHED_PATHS_PROPERTY}
-	 * property.
-	 */
 	private void exposeToContext(CuratorFramework client, List<PendingImport> imports) {
 		List<String> paths = imports.stream().map(PendingImport::getName).toList();
 		this.bootstrap.addCloseListener((event) -> {
@@ -314,10 +295,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
-	/**
-	 * Blocks until the client is connected. Returns {@code false} if the connection
-	 * timeout expires or the thread is interrupted. The interrupt flag is preserved.
-	 */
 	private static boolean awaitConnection(CuratorFramework client, ZookeeperProperties properties) {
 		try {
 			return client.blockUntilConnected((int) properties.getConnectionTimeout().toMillis(),

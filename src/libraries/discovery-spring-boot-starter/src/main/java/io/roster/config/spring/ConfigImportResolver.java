@@ -38,10 +38,6 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 		this.logs = logs;
 	}
 
-	/**
-	 * Returns whether the location starts with {@code zookeeper:} and
-	 * spring-cloud-zookeeper-config is on the class path.
-	 */
 	@Override
 	public boolean isResolvable(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		return AVAILABLE && location.hasPrefix("zookeeper:");
@@ -55,11 +51,6 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 		return List.of();
 	}
 
-	/**
-	 * Returns the znodes to import for the location and the profiles. An invalid location
-	 * causes an {@link IllegalArgumentException} unless the properties loaded so far
-	 * disable the import, in which case the list is empty.
-	 */
 	@Override
 	public List<ZnodeConfigResource> resolveProfileSpecific(ConfigDataLocationResolverContext context,
 			ConfigDataLocation location, Profiles profiles) {
@@ -111,10 +102,6 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 				.toList();
 		}
 
-		/**
-		 * Returns the {@code host:port} of a location, or {@code null} if it has no host.
-		 * @throws IllegalArgumentException if the location has a host but no port
-		 */
 		private static @Nullable String address(@Nullable UriComponents uri) {
 			if (uri == null || !StringUtils.hasText(uri.getHost())) {
 				return null;

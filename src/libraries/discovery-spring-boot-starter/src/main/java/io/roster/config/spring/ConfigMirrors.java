@@ -149,8 +149,7 @@ public final class ConfigMirrors {
 	}
 
 	/**
-	 * Waits until each mirror is loaded or has been denied access. Polls, because a
-	 * mirror publishes no event for a denial.
+	 * Polls, because a mirror publishes no event for a denial.
 	 * @return {@code false} if the wait timed out or the client is not connected
 	 */
 	private boolean awaitMirrors() throws InterruptedException {
@@ -164,10 +163,6 @@ public final class ConfigMirrors {
 		return false;
 	}
 
-	/**
-	 * Returns whether each mirror is loaded through the current ZooKeeper handle, or has
-	 * been denied access.
-	 */
 	private boolean areLoadedOrDenied() {
 		ZooKeeper handle = this.coordination.currentHandle();
 		return this.mirrors.values()
@@ -175,10 +170,6 @@ public final class ConfigMirrors {
 			.allMatch((mirror) -> mirror.handle() == handle || mirror.refusal() != null);
 	}
 
-	/**
-	 * Returns the current snapshot of each mirror by context path, without waiting for it
-	 * to load.
-	 */
 	private Map<String, Snapshot> snapshots() {
 		Map<String, Snapshot> snapshots = new HashMap<>();
 		this.mirrors.forEach((context, mirror) -> snapshots.put(context, mirror.snapshot()));
@@ -253,19 +244,12 @@ public final class ConfigMirrors {
 		return found;
 	}
 
-	/**
-	 * Returns all znodes below a path, each followed by its own descendants. The znode at
-	 * the path itself is not included.
-	 */
 	private static Stream<Node> descendants(Snapshot snapshot, String path) {
 		return snapshot.children(path)
 			.stream()
 			.flatMap((child) -> Stream.concat(Stream.of(child), descendants(snapshot, child.path())));
 	}
 
-	/**
-	 * Returns the path of a znode relative to the root, without a leading slash.
-	 */
 	private static String relativePath(String root, Node node) {
 		return StringUtils.trimLeadingCharacter(node.path().substring(root.length()), '/');
 	}

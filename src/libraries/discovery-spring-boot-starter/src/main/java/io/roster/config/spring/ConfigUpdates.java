@@ -173,11 +173,6 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		return bean;
 	}
 
-	/**
-	 * When the application is ready, determines {@link #autoRefresh}, inspects the beans
-	 * that are not singletons, and schedules the first update. After a refresh,
-	 * re-creates the refresh-scoped beans that have scheduled methods.
-	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
@@ -208,10 +203,6 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		}
 	}
 
-	/**
-	 * Runs a task, and logs its runtime exception instead of throwing it. Once the
-	 * application context is closed, the task is skipped and nothing is logged.
-	 */
 	private void runSafely(Runnable task) {
 		try {
 			if (!this.context.isClosed()) {
@@ -225,12 +216,6 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		}
 	}
 
-	/**
-	 * Updates the values. If any have changed, publishes an
-	 * {@link EnvironmentChangeEvent}, refreshes the refresh scope and logs the changed
-	 * keys, with the advice to restart if a bean failed to rebind. With or without
-	 * changes, then publishes the watcher's pending event, if any, and the usage report.
-	 */
 	private void refresh() {
 		Object event = this.pendingWatcherEvent.getAndSet(null);
 		List<PropertyChange> changes = update();
@@ -298,19 +283,11 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		return accepted;
 	}
 
-	/**
-	 * Applies accepted changes to the rebindable beans and to the log levels.
-	 */
 	private void apply(List<PropertyChange> accepted) {
 		this.uses.rebind(accepted);
 		runSafely(() -> LogLevels.apply(accepted, this.context));
 	}
 
-	/**
-	 * Publishes the current {@link UsageReport} to ZooKeeper. With {@link #autoRefresh},
-	 * the report is for the session in which the values were last read, and otherwise for
-	 * the current session.
-	 */
 	private synchronized void publishReport() {
 		String json = new UsageReport(this.config, this.uses).toJson();
 		long session = this.autoRefresh ? this.lastReadSession : this.reportNode.session();

@@ -57,9 +57,6 @@ public final class ConnectString {
 		return new ConnectStringParser(text).getServerAddresses().stream().allMatch(ConnectString::refuses);
 	}
 
-	/**
-	 * Returns whether the host is unknown, or all of its addresses refuse connections.
-	 */
 	private static boolean refuses(InetSocketAddress server) {
 		try {
 			for (InetAddress address : InetAddress.getAllByName(server.getHostString())) {
@@ -74,9 +71,6 @@ public final class ConnectString {
 		}
 	}
 
-	/**
-	 * Opens a test connection, and returns whether it fails other than by a timeout.
-	 */
 	private static boolean refuses(InetAddress address, int port) {
 		try (Socket socket = new Socket()) {
 			socket.connect(new InetSocketAddress(address, port), PROBE_TIMEOUT_MILLIS);
@@ -87,10 +81,6 @@ public final class ConnectString {
 		}
 	}
 
-	/**
-	 * Creates the exception that reports the text as an invalid value of
-	 * {@link #PROPERTY}, for the given reason.
-	 */
 	private static InvalidConfigurationPropertyValueException invalid(String text, String reason) {
 		return new InvalidConfigurationPropertyValueException(PROPERTY, text, reason + ".");
 	}

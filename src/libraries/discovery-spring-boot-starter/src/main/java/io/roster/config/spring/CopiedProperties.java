@@ -189,10 +189,6 @@ final class CopiedProperties {
 		});
 	}
 
-	/**
-	 * Returns whether a value is a nested bean that does not use constructor binding.
-	 * Maps, collections, arrays and simple values do not count as beans.
-	 */
 	private static boolean isMutableBean(Object value) {
 		Class<?> type = value.getClass();
 		boolean isContainer = value instanceof Map || value instanceof Collection || type.isArray();
@@ -202,10 +198,6 @@ final class CopiedProperties {
 		return BindConstructorProvider.DEFAULT.getBindConstructor(type, true) == null;
 	}
 
-	/**
-	 * Returns the name of the matching bean property or instance field, ignoring case and
-	 * underscores, or {@code null} if there is none.
-	 */
 	private static @Nullable String findPropertyName(Class<?> type, String uniform) {
 		List<String> names = new ArrayList<>(
 				Stream.of(BeanUtils.getPropertyDescriptors(type)).map(PropertyDescriptor::getName).toList());
@@ -217,9 +209,6 @@ final class CopiedProperties {
 			.orElse(null);
 	}
 
-	/**
-	 * Reads a property through its getter, or from its field if it has no getter.
-	 */
 	private static @Nullable Object read(Object bean, String property) {
 		PropertyAccessor methods = PropertyAccessorFactory.forBeanPropertyAccess(bean);
 		if (methods.isReadableProperty(property)) {

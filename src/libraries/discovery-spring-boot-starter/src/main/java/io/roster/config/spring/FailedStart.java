@@ -22,10 +22,6 @@ final class FailedStart implements SpringApplicationRunListener {
 
 	private Supplier<StoredValues> stored = () -> StoredValues.NONE;
 
-	/**
-	 * Keeps access to the bootstrap context, to look up the stored values after a
-	 * failure.
-	 */
 	@Override
 	public void starting(ConfigurableBootstrapContext bootstrap) {
 		this.stored = () -> {
@@ -34,11 +30,6 @@ final class FailedStart implements SpringApplicationRunListener {
 		};
 	}
 
-	/**
-	 * Logs a warning with the revert commands for up to {@link #MAX_LOGGED_VALUES} stored
-	 * values, newest first, regardless of the cause of the failure. Logs nothing if no
-	 * values were read.
-	 */
 	@Override
 	public void failed(@Nullable ConfigurableApplicationContext context, Throwable failure) {
 		String newest = this.stored.get()
@@ -57,16 +48,12 @@ final class FailedStart implements SpringApplicationRunListener {
 		}
 	}
 
-	/** Returns a log line with the time of a change and the command that reverts it. */
 	private static String formatRevertLine(ValueAddress key, StoredValues.StoredValue value) {
 		String contextName = ZKPaths.getNodeFromPath(key.context());
 		return "%n    %s  roster config revert %s %s".formatted(value.time(), quoteForShell(contextName),
 				quoteForShell(key.property()));
 	}
 
-	/**
-	 * Quotes the text if necessary, so that a shell treats it as one argument.
-	 */
 	private static String quoteForShell(String text) {
 		if (text.matches("[\\w.,-]+")) {
 			return text;

@@ -98,10 +98,6 @@ final class HiddenLists {
 		return false;
 	}
 
-	/**
-	 * Returns the enumerable property sources in order of precedence, each with its names
-	 * grouped by list.
-	 */
 	private List<SourceLists> readSources() {
 		List<SourceLists> sources = new ArrayList<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {

@@ -129,7 +129,6 @@ public final class ImportedConfig {
 		return List.of(decryption, LogLevels.createReader(this.environment));
 	}
 
-	/** Throws an exception if a new value is still encrypted. */
 	private static void requireDecrypted(List<PropertyChange> changes) {
 		for (PropertyChange change : changes) {
 			if (change.after() != null && change.after().startsWith(CIPHER)) {

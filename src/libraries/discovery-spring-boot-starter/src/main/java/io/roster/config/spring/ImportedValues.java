@@ -137,10 +137,6 @@ final class ImportedValues {
 		this.sources.forEach((context, source) -> source.names = sortedNames(keys, context));
 	}
 
-	/**
-	 * Returns the sorted property names of one context, with list indexes in numeric
-	 * order.
-	 */
 	private static String[] sortedNames(Set<ValueAddress> keys, String context) {
 		return keys.stream()
 			.filter((key) -> key.context().equals(context))

@@ -80,10 +80,6 @@ final class Injections {
 		}
 	}
 
-	/**
-	 * Collects the {@code @Value} annotations on the parameters of a method or
-	 * constructor.
-	 */
 	private void addParameters(Executable executable) {
 		for (Parameter parameter : executable.getParameters()) {
 			Value annotation = AnnotatedElementUtils.getMergedAnnotation(parameter, Value.class);
@@ -91,10 +87,6 @@ final class Injections {
 		}
 	}
 
-	/**
-	 * Collects the annotation's value, if present, with a check that converts it to the
-	 * target type.
-	 */
 	private void add(@Nullable Value annotation, Supplier<TypeDescriptor> target) {
 		if (annotation != null) {
 			TypeDescriptor type = target.get();
@@ -103,11 +95,6 @@ final class Injections {
 		}
 	}
 
-	/**
-	 * Marks the bean as scheduled, and collects the cron expression, time zone, delays
-	 * and rate, each with a check that parses it. The fixed delay and rate must be
-	 * positive, and the disabled cron expression {@code -} is accepted.
-	 */
 	private void add(Scheduled schedule) {
 		this.schedules = true;
 		addText(schedule.cron(), (cron) -> {
@@ -121,9 +108,6 @@ final class Injections {
 		addText(schedule.fixedRateString(), Injections::requirePositiveDuration);
 	}
 
-	/**
-	 * Collects a text, with a check that is skipped if the text evaluates to nothing.
-	 */
 	private void addText(String text, Consumer<String> check) {
 		this.annotationValues.add(Map.entry(text, (resolved) -> {
 			String evaluated = Objects.toString(evaluate(resolved), "");
@@ -133,9 +117,6 @@ final class Injections {
 		}));
 	}
 
-	/**
-	 * Parses a duration in any of Spring's formats. A plain number means milliseconds.
-	 */
 	private static Duration parseDuration(String text) {
 		return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
 	}
@@ -146,9 +127,6 @@ final class Injections {
 		}
 	}
 
-	/**
-	 * Evaluates the SpEL expressions in a text, if the bean factory supports them.
-	 */
 	private @Nullable Object evaluate(@Nullable String text) {
 		BeanExpressionResolver expressions = this.beans.getBeanExpressionResolver();
 		if (expressions == null) {

@@ -108,11 +108,6 @@ final class LogLevels {
 		byLogger.forEach(context.getBean(LoggingSystem.class)::setLogLevel);
 	}
 
-	/**
-	 * Passes a level to the target, for the named logger or for each member of the named
-	 * group. A group also records the level as its configured level. For the root logger,
-	 * {@code null} is replaced with {@code INFO}.
-	 */
 	private static void assignLevel(String name, @Nullable LogLevel level, LoggerGroups groups,
 			BiConsumer<String, @Nullable LogLevel> target) {
 		LoggerGroup group = groups.get(name);

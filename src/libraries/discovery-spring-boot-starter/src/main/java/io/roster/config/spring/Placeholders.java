@@ -54,10 +54,6 @@ final class Placeholders {
 		}
 	}
 
-	/**
-	 * Records the named property as a referrer of each placeholder in the string form of
-	 * its value.
-	 */
 	private void addReferences(String name, @Nullable Object value) {
 		for (ConfigurationPropertyName target : namesIn(String.valueOf(value))) {
 			this.referrers.computeIfAbsent(target, (key) -> new HashSet<>())

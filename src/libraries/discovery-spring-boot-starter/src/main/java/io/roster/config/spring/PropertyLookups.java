@@ -28,10 +28,6 @@ final class PropertyLookups extends MapPropertySource {
 		super("rosterLookups", Map.of());
 	}
 
-	/**
-	 * Records the name, unless {@link #MAX_NAMES} is reached, and always returns
-	 * {@code null}.
-	 */
 	@Override
 	public @Nullable Object getProperty(String name) {
 		if (this.names.size() < MAX_NAMES) {

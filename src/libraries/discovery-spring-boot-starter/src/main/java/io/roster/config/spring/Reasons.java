@@ -159,9 +159,7 @@ final class Reasons {
 	}
 
 	/**
-	 * Returns the path of the invalid field. A map key can be a token or a URL from the
-	 * application's environment, so the report masks the key unless it appears in the
-	 * property name of a suspected change.
+	 * A map key can be a token or a URL from the application's environment, so the report masks the key unless it appears in the property name of a suspected change.
 	 */
 	private String fieldName(FieldError error) {
 		String path = error.getField();
@@ -206,10 +204,6 @@ final class Reasons {
 		return named.collect(Collectors.toSet());
 	}
 
-	/**
-	 * Describes a value that cannot be converted to the type, or that has an unresolved
-	 * placeholder.
-	 */
 	private String describeMismatch(@Nullable Object value, Class<?> type) {
 		if (value instanceof String text && text.contains("${")) {
 			return "a placeholder in " + quoteIfStored(text) + " has no value";
@@ -217,10 +211,6 @@ final class Reasons {
 		return quoteIfStored(value) + " is not " + describeType(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 
-	/**
-	 * Returns a stored value truncated and in quotes, and the words "its value" for any
-	 * other value.
-	 */
 	private String quoteIfStored(@Nullable Object value) {
 		if (!isStored(value)) {
 			return "its value";
@@ -255,10 +245,6 @@ final class Reasons {
 		return EXPECTED.getOrDefault(type, kind + type.getSimpleName());
 	}
 
-	/**
-	 * Cuts a text that exceeds the given length to that length, and then appends an
-	 * ellipsis.
-	 */
 	private static String truncate(String text, int maxLength) {
 		if (text.length() <= maxLength) {
 			return text;

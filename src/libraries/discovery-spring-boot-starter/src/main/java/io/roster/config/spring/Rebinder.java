@@ -90,10 +90,6 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		return false;
 	}
 
-	/**
-	 * Returns whether neither the bean's name nor its class is listed in
-	 * {@code spring.cloud.refresh.never-refreshable}.
-	 */
 	private boolean isRefreshable(String name, Class<?> type) {
 		Set<String> excluded = StringUtils
 			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
@@ -115,19 +111,11 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			.anyMatch((method) -> isDestroyMethod(method, definition));
 	}
 
-	/**
-	 * Returns whether a type is an {@link AutoCloseable}, a {@link DisposableBean}, a
-	 * {@link Lifecycle}, an {@link Executor} or a {@link Thread}.
-	 */
 	private static boolean isResourceType(Class<?> type) {
 		return Stream.of(AutoCloseable.class, DisposableBean.class, Lifecycle.class, Executor.class, Thread.class)
 			.anyMatch((resource) -> resource.isAssignableFrom(type));
 	}
 
-	/**
-	 * Returns whether a method is named {@code close} or {@code shutdown}, is the
-	 * definition's destroy method, or is annotated with {@code @PreDestroy}.
-	 */
 	private static boolean isDestroyMethod(Method method, RootBeanDefinition definition) {
 		return method.getName().matches("close|shutdown") || method.getName().equals(definition.getDestroyMethodName())
 				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy");
@@ -210,11 +198,6 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		return toBind;
 	}
 
-	/**
-	 * Creates a new instance of the named bean from its definition and the current
-	 * properties, and runs its destruction callbacks. Silently returns {@code null} if
-	 * that fails.
-	 */
 	private @Nullable Object copyIfPossible(String name) {
 		try {
 			return BeanCopies.create(this.beans, name, List.of());

@@ -77,10 +77,6 @@ final class StartCheck {
 		}
 	}
 
-	/**
-	 * Finds the values that have a history, for each context directly under the
-	 * configuration root.
-	 */
 	private void listHistory() {
 		String root = ImportedValues
 			.toContextPath(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
@@ -144,7 +140,6 @@ final class StartCheck {
 		return this.config.apply(result, Level.ERROR);
 	}
 
-	/** Returns whether a reader reads a value that is in use or has a history. */
 	private boolean readsCurrentOrFormerValue(PropertyReader reader) {
 		Map<ValueAddress, String> used = this.config.values.used();
 		if (this.config.inUse().stream().anyMatch((value) -> reader.reads(value.names()))) {
@@ -186,7 +181,6 @@ final class StartCheck {
 		return versions;
 	}
 
-	/** Returns whether any of the versions has the given text after decryption. */
 	private boolean containsText(Collection<Version> versions, String text) {
 		for (Version version : versions) {
 			if (version.text() != null && text.equals(this.config.decryptIfPossible(version.text()))) {
@@ -235,9 +229,6 @@ final class StartCheck {
 		return accepted;
 	}
 
-	/**
-	 * Returns the version that each value had after the given transaction.
-	 */
 	private static Map<ValueAddress, Version> versionsAt(long zxid,
 			Map<ValueAddress, NavigableMap<Long, Version>> versions) {
 		Map<ValueAddress, Version> values = new HashMap<>();
@@ -250,10 +241,6 @@ final class StartCheck {
 		return values;
 	}
 
-	/**
-	 * Returns the given result if all readers accept its values, and otherwise
-	 * {@code null}.
-	 */
 	private @Nullable CheckResult acceptedOrNull(CheckResult result, List<PropertyReader> readers) {
 		List<PropertyChange> values = this.config.computeChanges(Map.of(), result.values(), Map.of());
 		for (PropertyReader reader : readers) {
@@ -264,9 +251,6 @@ final class StartCheck {
 		return result;
 	}
 
-	/**
-	 * Returns whether a reader accepts the values in use.
-	 */
 	private boolean passes(PropertyReader reader) {
 		return passes(reader, this.config.inUse());
 	}

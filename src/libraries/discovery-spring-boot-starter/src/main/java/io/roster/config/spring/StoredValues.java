@@ -50,7 +50,6 @@ record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> los
 		return new StoredValues(found, missing, newMarkers, newRevision);
 	}
 
-	/** Returns whether a value is new, empty, and an ancestor of a missing value. */
 	private boolean isNewEmptyParent(ValueAddress key, StoredValue value, Set<ValueAddress> missing) {
 		if (!value.text().isEmpty() || this.values.containsKey(key)) {
 			return false;

@@ -81,10 +81,6 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.toJson();
 	}
 
-	/**
-	 * Returns up to {@link #MAX_HINTS} stored lists that hide elements of the
-	 * application's own lists.
-	 */
 	private List<HiddenList> hiddenLists() {
 		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MAX_HINTS).toList();
 	}
@@ -167,7 +163,6 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return overriding.map((source) -> new Verdict(Kind.OVERRIDDEN, OverridingSource.reason(source)));
 	}
 
-	/** Returns whether the literal lookup of a name finds this value. */
 	private boolean winsLookup(ValueAddress key, String spelling) {
 		for (PropertySource<?> source : this.config.environment.getPropertySources()) {
 			if (source.containsProperty(spelling)) {
@@ -212,10 +207,6 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 				Lanes.parse(environment.getProperty("roster.lane", "")));
 	}
 
-	/**
-	 * Returns the host and port of this instance, or its host and process id if it has no
-	 * web server.
-	 */
 	private static String describeInstance(Environment environment) {
 		String host = environment.getProperty("spring.cloud.zookeeper.discovery.instance-host",
 				environment.getProperty("spring.cloud.client.ip-address", "localhost"));
@@ -250,10 +241,6 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 		return Optional.empty();
 	}
 
-	/**
-	 * Returns a sentence that suggests a similar known name for a possibly misspelled
-	 * key, or an empty string if there is none.
-	 */
 	private static String suggestName(ValueAddress key, Set<ConfigurationPropertyName> known) {
 		String name = key.name().toString();
 		List<String> candidates = known.stream()

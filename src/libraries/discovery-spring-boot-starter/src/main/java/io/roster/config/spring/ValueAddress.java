@@ -27,9 +27,6 @@ record ValueAddress(String context, String property) {
 		return ConfigurationPropertyName.adapt(this.property, '.');
 	}
 
-	/**
-	 * Returns a description such as {@code ride.price in /config/bikesvc}.
-	 */
 	@Override
 	public String toString() {
 		return this.property + " in " + this.context;

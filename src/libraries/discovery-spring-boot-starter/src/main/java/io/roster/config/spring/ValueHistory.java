@@ -99,11 +99,6 @@ final class ValueHistory {
 		return versions;
 	}
 
-	/**
-	 * Lists the history records of a value, and reads them through the cache, skipping
-	 * unreadable records. Returns an empty list unless {@link #discoverKeys} has found
-	 * the key.
-	 */
 	private List<Version> readRecordsNewestFirst(ValueAddress key) {
 		String folder = this.folders.get(key);
 		if (folder == null) {
@@ -121,18 +116,10 @@ final class ValueHistory {
 		return versions;
 	}
 
-	/**
-	 * Returns the names of a znode's children, or an empty list if they cannot be read.
-	 */
 	private List<String> children(String path) {
 		return Objects.requireNonNullElse(callOrNull(() -> this.client.getChildren().forPath(path)), List.of());
 	}
 
-	/**
-	 * Reads the value and the transaction id from a JSON history record. The id defaults
-	 * to the one that created the record. Returns {@code null} if the record cannot be
-	 * read or parsed.
-	 */
 	private @Nullable Version readRecord(String path) {
 		return callOrNull(() -> {
 			Stat stat = new Stat();
@@ -141,10 +128,6 @@ final class ValueHistory {
 		});
 	}
 
-	/**
-	 * Runs a ZooKeeper request. Returns {@code null} if the client is disconnected or the
-	 * request fails, and logs a failure.
-	 */
 	private <T> @Nullable T callOrNull(Callable<T> request) {
 		try {
 			if (!this.client.getZookeeperClient().isConnected()) {

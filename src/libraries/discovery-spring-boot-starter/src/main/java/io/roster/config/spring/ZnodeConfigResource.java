@@ -46,26 +46,17 @@ final class ZnodeConfigResource extends ConfigDataResource {
 				&& binder.bind("spring.cloud.zookeeper.config.enabled", Boolean.class).orElseGet(() -> true);
 	}
 
-	/**
-	 * Compares the path, the profile and the address, but not {@code optional}.
-	 */
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof ZnodeConfigResource that && this.path.equals(that.path)
 				&& Objects.equals(this.profile, that.profile) && Objects.equals(this.address, that.address);
 	}
 
-	/**
-	 * Returns the hash code of the path alone.
-	 */
 	@Override
 	public int hashCode() {
 		return this.path.hashCode();
 	}
 
-	/**
-	 * Returns the word "znode", followed by the path.
-	 */
 	@Override
 	public String toString() {
 		return "znode " + this.path;

@@ -37,10 +37,6 @@ final class ConfigServerLookup implements BootstrapRegistryInitializer {
 
 	private static final String PROVIDER_CLASS_NAME = "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
 
-	/**
-	 * Registers the lookup if Spring Cloud's config client is on the class path, and
-	 * otherwise does nothing.
-	 */
 	@Override
 	public void initialize(BootstrapRegistry registry) {
 		if (ClassUtils.isPresent(PROVIDER_CLASS_NAME, getClass().getClassLoader())) {

@@ -90,16 +90,10 @@ public final class CoordinationAutoConfiguration {
 		return Coordination.over(client, options);
 	}
 
-	/**
-	 * Returns whether the znode access and the TLS settings are equal.
-	 */
 	private static boolean hasSameSecurity(Coordination coordination, CoordinationOptions options) {
 		return coordination.access().equals(options.access()) && Objects.equals(coordination.tls(), options.tls());
 	}
 
-	/**
-	 * Logs a warning if the client does not use the configured connect string.
-	 */
 	private static void warnIfConnectStringDiffers(CuratorFramework client, String configured) {
 		String actual = client.getZookeeperClient().getCurrentConnectionString();
 		if (!configured.equals(actual)) {
@@ -117,11 +111,6 @@ public final class CoordinationAutoConfiguration {
 	 */
 	static final class ReleasedBeanName implements ImportBeanDefinitionRegistrar {
 
-		/**
-		 * Renames the bean definition to {@link #RELEASED_NAME}, and makes
-		 * {@link #BEAN_NAME} an alias. Does nothing if the bean is not defined or the
-		 * released name is in use.
-		 */
 		@Override
 		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
 			if (registry.containsBeanDefinition(BEAN_NAME) && !registry.isBeanNameInUse(RELEASED_NAME)) {

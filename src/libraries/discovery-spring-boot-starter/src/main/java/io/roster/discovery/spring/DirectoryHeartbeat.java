@@ -36,10 +36,6 @@ final class DirectoryHeartbeat implements SmartLifecycle {
 		this.publisher = publisher;
 	}
 
-	/**
-	 * Creates the publishing thread and subscribes to the directory. Each change queues
-	 * an event, unless one is already pending.
-	 */
 	@Override
 	public void start() {
 		TaskThread executor = new TaskThread("roster-heartbeat");
@@ -51,19 +47,11 @@ final class DirectoryHeartbeat implements SmartLifecycle {
 		});
 	}
 
-	/**
-	 * Clears the pending flag, and publishes an event with the directory's current
-	 * revision.
-	 */
 	private void publish() {
 		this.pending.set(false);
 		this.publisher.publishEvent(new HeartbeatEvent(this, this.directory.revision()));
 	}
 
-	/**
-	 * Unsubscribes, waits up to one second for pending events, and stops the thread. Does
-	 * nothing if not running.
-	 */
 	@Override
 	public void stop() {
 		if (this.thread != null && this.subscription != null) {

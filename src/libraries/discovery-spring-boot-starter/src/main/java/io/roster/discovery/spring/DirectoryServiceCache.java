@@ -39,10 +39,6 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 
 	private @Nullable Subscription subscription;
 
-	/**
-	 * Creates a cache that is not started. Without an executor from the builder, creates
-	 * and owns a single-threaded one.
-	 */
 	private DirectoryServiceCache(Builder builder) {
 		this.service = builder.name;
 		this.lookup = builder.lookup;
@@ -99,10 +95,6 @@ public final class DirectoryServiceCache implements ServiceCache<ZookeeperInstan
 		this.listeners.removeListener(listener);
 	}
 
-	/**
-	 * Unsubscribes and removes all listeners. Shuts down the executor only if this cache
-	 * created it.
-	 */
 	@Override
 	public void close() {
 		if (this.subscription != null) {

@@ -34,11 +34,6 @@ final class DiscoveryRuntimeHints implements RuntimeHintsRegistrar {
 	/** The detail of the health indicator that is written as a JSON object. */
 	private static final String HEALTH_DETAIL = "io.roster.discovery.spring.actuate.OwnRegistration";
 
-	/**
-	 * Registers hints for the optional types that are present, the properties that the
-	 * starter binds itself, and the health detail. If WebMVC's {@code ServerRequest} is
-	 * present, also registers its JDK proxy and public methods.
-	 */
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		for (String type : OPTIONAL_TYPES) {

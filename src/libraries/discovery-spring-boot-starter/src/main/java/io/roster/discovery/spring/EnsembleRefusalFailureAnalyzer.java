@@ -31,10 +31,6 @@ final class EnsembleRefusalFailureAnalyzer extends AbstractFailureAnalyzer<Keepe
 			Code.NOAUTH, "Let an operator grant this application's user access there (setAcl), or use another znode: "
 					+ "roster.discovery.root, spring.cloud.zookeeper.config.root.");
 
-	/**
-	 * Describes rejected credentials, missing SASL authentication or denied access to a
-	 * znode, with a suggested action. Returns {@code null} for any other error code.
-	 */
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, KeeperException cause) {
 		String refusal = REFUSALS.get(cause.code());

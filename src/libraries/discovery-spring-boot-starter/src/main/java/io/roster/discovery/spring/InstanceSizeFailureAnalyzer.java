@@ -10,10 +10,6 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
  */
 final class InstanceSizeFailureAnalyzer extends AbstractFailureAnalyzer<InstanceTooLargeException> {
 
-	/**
-	 * Reports that the application cannot be registered, and advises shortening its
-	 * metadata.
-	 */
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InstanceTooLargeException cause) {
 		return new FailureAnalysis("This application cannot be registered: " + cause.getMessage() + ".",

@@ -18,10 +18,6 @@ import org.springframework.core.env.PropertySource;
 @Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
 final class PlainEnvironmentPostProcessor implements EnvironmentPostProcessor {
 
-	/**
-	 * If discovery is disabled, removes those discovery defaults that still have Roster's
-	 * value. Otherwise does nothing.
-	 */
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		PropertySource<?> defaults = environment.getPropertySources().get(DefaultPropertiesPropertySource.NAME);

@@ -53,10 +53,6 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 		this.startedAt = (instance.registrationTime() != null) ? instance.registrationTime() : instance.registeredAt();
 	}
 
-	/**
-	 * Parses a warm-up duration such as {@code 30s} or {@code PT30S}, returning zero if
-	 * the text is missing or invalid.
-	 */
 	private static Duration parseWarmUp(@Nullable String text) {
 		if (text == null) {
 			return Duration.ZERO;
@@ -134,9 +130,6 @@ public final class RosterServiceInstance extends ZookeeperServiceInstance {
 				payload, registeredAt, ServiceType.DYNAMIC, uriSpec);
 	}
 
-	/**
-	 * Formats an address as the host of a URI, enclosing an IPv6 address in brackets.
-	 */
 	private static @Nullable String toUriHost(@Nullable String address) {
 		boolean isIpv6 = address != null && address.indexOf(':') >= 0;
 		return isIpv6 ? '[' + address + ']' : address;

@@ -38,10 +38,6 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 		return list.instances;
 	}
 
-	/**
-	 * Converts the instances of the source that are UP and have a host and a port. Reuses
-	 * the converted objects of the previous list, if any, for identical source instances.
-	 */
 	private static RoutableList of(List<Instance> source, @Nullable RoutableList previous) {
 		IdentityHashMap<Instance, ServiceInstance> converted = new IdentityHashMap<>();
 		List<ServiceInstance> instances = new ArrayList<>();
@@ -56,9 +52,6 @@ record RoutableList(List<Instance> source, List<ServiceInstance> instances,
 		return new RoutableList(source, List.copyOf(instances), converted, byEndpoint);
 	}
 
-	/**
-	 * Returns the previous list's object for the instance, or creates a new one.
-	 */
 	private static ServiceInstance convert(Instance instance, @Nullable RoutableList previous) {
 		ServiceInstance existing = (previous != null) ? previous.converted.get(instance) : null;
 		if (existing != null) {

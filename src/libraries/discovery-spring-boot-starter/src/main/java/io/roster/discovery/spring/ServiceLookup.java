@@ -104,10 +104,6 @@ public final class ServiceLookup {
 		});
 	}
 
-	/**
-	 * Swallows a failure of the startup wait so that the application continues, logging a
-	 * warning if the wait timed out.
-	 */
 	private @Nullable Void handleStartupWaitFailure(Throwable failure, CuratorFramework client) {
 		if (failure instanceof TimeoutException) {
 			logger.warn("{}. The application runs and tries again: until the instances are read, it is not registered "
@@ -116,10 +112,6 @@ public final class ServiceLookup {
 		return null;
 	}
 
-	/**
-	 * Describes why the instances have not been read: access was refused, the read is
-	 * still in progress, or the ensemble is unreachable.
-	 */
 	private String explainUnread(CuratorZookeeperClient client) {
 		String refusal = this.directory.refusal();
 		if (refusal != null) {
@@ -201,19 +193,12 @@ public final class ServiceLookup {
 		});
 	}
 
-	/**
-	 * Blocks until the future completes, unless the current thread must not block.
-	 */
 	private static void await(CompletableFuture<Void> future) {
 		if (!future.isDone() && mayBlockCurrentThread()) {
 			future.join();
 		}
 	}
 
-	/**
-	 * Returns {@code false} on a non-blocking Reactor thread and on ZooKeeper's event
-	 * thread.
-	 */
 	private static boolean mayBlockCurrentThread() {
 		return !Schedulers.isInNonBlockingThread() && !Thread.currentThread().getName().endsWith(EVENT_THREAD_SUFFIX);
 	}
@@ -249,10 +234,6 @@ public final class ServiceLookup {
 		return (instances != null) ? routable(service, instances) : null;
 	}
 
-	/**
-	 * Returns the routable instances of a list, updating the service's cache entry or
-	 * evicting it if the list is empty.
-	 */
 	private List<ServiceInstance> routable(String service, List<Instance> instances) {
 		if (instances.isEmpty()) {
 			this.routable.remove(service);

@@ -11,10 +11,6 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
  */
 final class ServiceNameFailureAnalyzer extends AbstractFailureAnalyzer<InvalidServiceNameException> {
 
-	/**
-	 * Reports the invalid name, and advises changing {@code spring.application.name} or
-	 * disabling the registration.
-	 */
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidServiceNameException cause) {
 		return new FailureAnalysis("This application cannot be registered under its name: " + cause.getMessage() + ".",

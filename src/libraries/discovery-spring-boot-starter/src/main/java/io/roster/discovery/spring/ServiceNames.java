@@ -53,9 +53,7 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Adds the name of the event's service if the service has instances or they have not
-	 * been read, and otherwise removes it. Ignores updates of existing instances. Using
-	 * the current list is safe: if it is newer than the event, another event follows.
+	 * Using the current list is safe: if it is newer than the event, another event follows.
 	 */
 	private void onEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Updated) {
@@ -145,9 +143,6 @@ public final class ServiceNames {
 		return message;
 	}
 
-	/**
-	 * Returns only the letters and digits of a name, in lower case.
-	 */
 	private static String normalize(String name) {
 		return name.replaceAll("[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
 	}

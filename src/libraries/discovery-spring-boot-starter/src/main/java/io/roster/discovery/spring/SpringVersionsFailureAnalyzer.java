@@ -43,12 +43,6 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 		this.bootVersion = bootVersion;
 	}
 
-	/**
-	 * Searches the chain of causes for a {@link LinkageError} on Spring Boot 3, or for
-	 * Spring Cloud's incompatibility exception on other versions.
-	 * @return the advice to upgrade Spring Boot or to import the matching Spring Cloud
-	 * BOM, respectively, or {@code null} if there is no such cause
-	 */
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
 		boolean tooOld = UnsupportedBootWarning.isTooOld(this.bootVersion);
@@ -68,10 +62,6 @@ final class SpringVersionsFailureAnalyzer implements FailureAnalyzer {
 		return null;
 	}
 
-	/**
-	 * Returns the coordinates of the matching Spring Cloud BOM, or a pointer to Spring's
-	 * website if the release is unknown.
-	 */
 	private String describeCloudBom() {
 		String dependencies = "org.springframework.cloud:spring-cloud-dependencies";
 		String release = CLOUD_RELEASES.get(this.bootVersion.replaceAll("^(\\d+\\.\\d+).*", "$1"));

@@ -33,10 +33,6 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 			Map.entry("org.apache.zookeeper.ClientCnxnSocketNetty", LogLevel.OFF),
 			Map.entry("org.apache.curator.retry.ExponentialBackoffRetry", LogLevel.ERROR));
 
-	/**
-	 * Sets the default level of each logger for which the application has set none,
-	 * directly or through a package. Does nothing if the root logger is {@code OFF}.
-	 */
 	@Override
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
 		LoggingSystem logging = LoggingSystem.get(event.getSpringApplication().getClassLoader());
@@ -51,10 +47,6 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 		levels.forEach(logging::setLogLevel);
 	}
 
-	/**
-	 * Returns whether a level is set for the logger or one of its parent packages, not
-	 * counting the root logger.
-	 */
 	private static boolean isConfigured(LoggingSystem logging, String logger) {
 		for (String name = logger; !name.isEmpty(); name = ClassUtils.getPackageName(name)) {
 			if (configuredLevel(logging, name) != null) {
@@ -64,10 +56,6 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 		return false;
 	}
 
-	/**
-	 * Returns the level that is set directly on the logger, or {@code null} if there is
-	 * none.
-	 */
 	private static @Nullable LevelConfiguration configuredLevel(LoggingSystem logging, String logger) {
 		LoggerConfiguration configuration = logging.getLoggerConfiguration(logger);
 		return (configuration != null) ? configuration.getLevelConfiguration(ConfigurationScope.DIRECT) : null;

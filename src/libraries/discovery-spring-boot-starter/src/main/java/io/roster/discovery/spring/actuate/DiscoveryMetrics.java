@@ -38,11 +38,6 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 		this.mirrors = mirrors;
 	}
 
-	/**
-	 * Registers the meters of the lists and the connection. If there is a
-	 * {@link Registrar}, also registers a gauge of the registered instances and a counter
-	 * of re-registrations.
-	 */
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		bindLists(this.state.directory(), registry);
@@ -60,10 +55,7 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 	}
 
 	/**
-	 * Registers gauges for the number of services and for the age and staleness of the
-	 * lists. Subscribes to the mirrors and the directory to keep the publication timer
-	 * and the per-service gauges up to date. The timer measures the time from a ZooKeeper
-	 * event until all listeners have the new list.
+	 * The timer measures the time from a ZooKeeper event until all listeners have the new list.
 	 */
 	private void bindLists(Directory directory, MeterRegistry registry) {
 		Gauge.builder("roster.discovery.services", directory, (each) -> each.services().services().size())
@@ -105,10 +97,6 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 		}
 	}
 
-	/**
-	 * Registers a gauge that is 1 while connected, and counters of reconnects, lost
-	 * sessions and leader elections.
-	 */
 	private static void bindConnection(Coordination coordination, MeterRegistry registry) {
 		Gauge.builder("roster.discovery.connected", coordination, (each) -> each.status().connected() ? 1 : 0)
 			.description("1 while the application is connected to ZooKeeper, otherwise 0")
@@ -124,9 +112,6 @@ final class DiscoveryMetrics implements MeterBinder, AutoCloseable {
 			.register(registry);
 	}
 
-	/**
-	 * Closes the subscriptions and removes the per-service gauges.
-	 */
 	@Override
 	public void close() {
 		this.subscriptions.forEach(Subscription::close);

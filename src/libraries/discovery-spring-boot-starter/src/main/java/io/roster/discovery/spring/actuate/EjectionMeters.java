@@ -67,11 +67,6 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 		});
 	}
 
-	/**
-	 * Registers a gauge with the constant value 1 for an ejected instance, tagged with
-	 * the service, the instance id and the cause. Replaces any previous gauge of the
-	 * instance, and then removes the gauges of the service's unlisted instances.
-	 */
 	private synchronized void addGauge(MeterRegistry registry, ServiceInstance instance, Ejection ejection) {
 		readmitted(instance, "");
 		String id = String.valueOf(instance.getInstanceId());
@@ -92,9 +87,6 @@ final class EjectionMeters implements EjectionListener<ServiceInstance>, AutoClo
 		removeGauge(instance.getServiceId(), String.valueOf(instance.getInstanceId()));
 	}
 
-	/**
-	 * Removes the gauges of the service's instances that are no longer in the directory.
-	 */
 	private synchronized void removeUnlisted(String service) {
 		Set<String> unlisted = new HashSet<>(this.removals.getOrDefault(service, Map.of()).keySet());
 		if (!unlisted.isEmpty()) {

@@ -33,10 +33,6 @@ public record OwnRegistration(String service, @Nullable String id, InstanceStatu
 		return registrar.registrations().stream().map((each) -> of(each, stateIfRegistered)).toList();
 	}
 
-	/**
-	 * Describes a registration, using the given state if it has an id and
-	 * {@link State#REGISTERING} otherwise.
-	 */
 	private static OwnRegistration of(Registration registration, State stateIfRegistered) {
 		String id = registration.registeredAs().orElse(null);
 		State state = (id != null) ? stateIfRegistered : State.REGISTERING;

@@ -25,12 +25,6 @@ public final class RosterDiscoveryHealthIndicator extends AbstractHealthIndicato
 		this.state = state;
 	}
 
-	/**
-	 * Reports UP if the lists are loaded and not stale, and otherwise UNKNOWN. The
-	 * details give the connection state, the state, age and revision of the lists, the
-	 * number of services and the own registrations. They include the time of the last
-	 * contact if the lists are stale, and the reason if ZooKeeper has denied access.
-	 */
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		ServiceCatalog services = this.state.directory().services();

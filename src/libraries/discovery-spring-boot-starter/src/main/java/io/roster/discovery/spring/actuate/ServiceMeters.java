@@ -43,10 +43,7 @@ final class ServiceMeters implements ServiceListener {
 	}
 
 	/**
-	 * Adds or removes the gauges of the event's service, depending on whether the service
-	 * has instances. Ignores updates of existing instances, services that have not been
-	 * read, and events after closing. Using the current list is safe: if it is newer than
-	 * the event, another event follows.
+	 * Using the current list is safe: if it is newer than the event, another event follows.
 	 */
 	@Override
 	public synchronized void onEvent(ServiceEvent event) {
@@ -63,10 +60,6 @@ final class ServiceMeters implements ServiceListener {
 		}
 	}
 
-	/**
-	 * Registers one gauge per status for a service. If the service limit has been
-	 * reached, logs a one-time warning instead.
-	 */
 	private void addGauges(String service) {
 		if (this.meters.size() < MAX_SERVICES) {
 			List<Gauge> gauges = new ArrayList<>();
@@ -83,10 +76,6 @@ final class ServiceMeters implements ServiceListener {
 		}
 	}
 
-	/**
-	 * Registers a gauge that counts the service's current instances with the given status
-	 * each time it is read.
-	 */
 	private Gauge register(String service, String status) {
 		return Gauge
 			.builder("roster.discovery.instances", this.directory,

@@ -48,11 +48,6 @@ public final class CallReportConfiguration {
 				() -> identifyCaller(ownRegistrars, name, properties, environment));
 	}
 
-	/**
-	 * Identifies this application by the service and address of its first registration
-	 * or, if it has none, by the given name, the configured instance host and
-	 * {@code local.server.port}.
-	 */
 	private static ReportingApplication identifyCaller(List<Registrar> registrars, String name,
 			ZookeeperDiscoveryProperties properties, Environment environment) {
 		Registration first = registrars.stream()
@@ -68,10 +63,6 @@ public final class CallReportConfiguration {
 		return new ReportingApplication(name, formatAddress(host, port));
 	}
 
-	/**
-	 * Returns {@code host:port}, or {@code host/pid} if there is no port. An IPv6 address
-	 * is enclosed in brackets.
-	 */
 	private static String formatAddress(@Nullable String host, @Nullable Integer port) {
 		boolean needsBrackets = host != null && host.contains(":") && !host.startsWith("[");
 		String uriHost = needsBrackets ? '[' + host + ']' : host;

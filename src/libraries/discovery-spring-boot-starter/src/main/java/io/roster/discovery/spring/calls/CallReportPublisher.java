@@ -56,9 +56,6 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 		this.node = new ReportNode(coordination.client(), null);
 	}
 
-	/**
-	 * Starts publishing periodically, after an initial delay of one interval.
-	 */
 	@Override
 	public void afterSingletonsInstantiated() {
 		// Delay the first report, because the application's port is not known yet.
@@ -120,7 +117,6 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 				System.nanoTime());
 	}
 
-	/** Returns the first fault if it is an ejection, and otherwise the second. */
 	private static Fault preferEjected(Fault first, Fault second) {
 		return first.symptom().ejected() ? first : second;
 	}

@@ -90,10 +90,6 @@ public final class CalledServices {
 		}
 	}
 
-	/**
-	 * Returns the statistics of the instance's service, creating them if necessary. A
-	 * reserve shares the statistics of its service.
-	 */
 	private ServiceStatistics statisticsFor(ServiceInstance instance) {
 		String service = instance.getServiceId();
 		if (service.endsWith("@" + Lanes.RESERVE)) {
@@ -132,10 +128,6 @@ public final class CalledServices {
 		this.statisticsByService.keySet().removeIf(services);
 	}
 
-	/**
-	 * Returns whether another unknown name fits the limits on number and length. All
-	 * services with a recorded miss count towards the number, including known ones.
-	 */
 	private boolean hasRoomFor(String service) {
 		return this.missed.size() < MAX_UNKNOWN_SERVICES && service.length() <= MAX_NAME_LENGTH;
 	}
@@ -205,11 +197,6 @@ public final class CalledServices {
 
 		private @Nullable Long busyAt;
 
-		/**
-		 * Counts a request, first starting a new {@link #WINDOW} if the current one has
-		 * elapsed. At {@link #BUSY_THRESHOLD} requests, marks the service as busy and
-		 * restarts the count.
-		 */
 		private synchronized void countRequest(long now) {
 			if (this.requests == 0 || now - this.windowStart >= WINDOW) {
 				this.requests = 0;

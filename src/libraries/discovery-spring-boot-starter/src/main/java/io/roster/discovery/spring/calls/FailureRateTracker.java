@@ -59,11 +59,6 @@ final class FailureRateTracker {
 		return this.reported;
 	}
 
-	/**
-	 * Returns whether the measured rate differs from the reported rate by at least two
-	 * percentage points and at least three standard errors. The standard error is based
-	 * on the mean of the two rates.
-	 */
 	private boolean differsSignificantly(double share, long requests) {
 		double before = this.reported.percent() / 100.0;
 		double mean = (share + before) / 2;

@@ -87,9 +87,6 @@ final class RecentResults {
 		}
 	}
 
-	/**
-	 * Returns the binomial log-likelihood of the given counts at their own failure rate.
-	 */
 	private static double logLikelihood(long failures, long requests) {
 		if (failures == 0 || failures == requests) {
 			return 0;
@@ -98,9 +95,6 @@ final class RecentResults {
 		return failures * Math.log(share) + (requests - failures) * Math.log(1 - share);
 	}
 
-	/**
-	 * Discards the buckets that started at or before the given time.
-	 */
 	private void removeUntil(long time) {
 		this.buckets.removeIf((bucket) -> bucket.start - time <= 0);
 	}

@@ -84,19 +84,12 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 			return new CallSummary(service, Math.max(listed, minInstances), idle, failed, faults);
 		}
 
-		/**
-		 * Returns whether the service has instances, no faults, and a reported failure
-		 * rate of zero.
-		 */
 		private boolean isHealthy() {
 			return this.instances > 0 && this.faults.isEmpty() && this.failed.percent() == 0;
 		}
 
 		/**
-		 * Returns a key for detecting changes of the service name, the idle state, the
-		 * failure percentage, the address, ejection and cause of each fault, and whether
-		 * all instances are faulty. The key omits the number of instances, so that a new
-		 * instance does not make all callers of its service rewrite their reports.
+		 * The key omits the number of instances, so that a new instance does not make all callers of its service rewrite their reports.
 		 */
 		private Object changeKey() {
 			boolean allInstancesFaulty = this.instances == this.faults.size();
@@ -106,10 +99,6 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 			return List.of(this.service, this.idle, this.failed.percent(), allInstancesFaulty, faultKeys);
 		}
 
-		/**
-		 * Converts this summary to a report entry with at most the given number of
-		 * faults, split into ejected and failing instances.
-		 */
 		private Service toReportEntry(int maxFaults, long now) {
 			List<FaultyInstance> ejected = new ArrayList<>();
 			List<FaultyInstance> failing = new ArrayList<>();
@@ -129,19 +118,11 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 	 */
 	record Fault(String address, Symptom symptom, boolean grpc) {
 
-		/**
-		 * Returns the address, cause and reason of this fault, and its age in
-		 * milliseconds.
-		 */
 		private FaultyInstance toReportEntry(long now) {
 			return new FaultyInstance(this.address, this.symptom.cause().name(), reason(),
 					TimeUnit.NANOSECONDS.toMillis(now - this.symptom.since()));
 		}
 
-		/**
-		 * Returns "gRPC errors" for any gRPC fault. For HTTP, returns "no connection",
-		 * the status code, or "no answer" if there is no status.
-		 */
 		private String reason() {
 			if (this.grpc) {
 				return "gRPC errors";

@@ -16,10 +16,6 @@ import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
  */
 public final class ClientDisconnectHandler implements HttpHandlerDecoratorFactory {
 
-	/**
-	 * Returns a handler that adds a flag to the Reactor context of each request, and sets
-	 * the flag when the web server cancels the request.
-	 */
 	@Override
 	public HttpHandler apply(HttpHandler next) {
 		return (request, response) -> {

@@ -82,9 +82,6 @@ public final class IgnoredRetryProperties {
 		}
 	}
 
-	/**
-	 * Returns the names of all load balancer retry properties that are set.
-	 */
 	private static Set<ConfigurationPropertyName> retryProperties(Environment environment) {
 		ConfigurationPropertyName root = ConfigurationPropertyName.of("spring.cloud.loadbalancer");
 		Set<ConfigurationPropertyName> names = new HashSet<>();
@@ -97,10 +94,6 @@ public final class IgnoredRetryProperties {
 		return names;
 	}
 
-	/**
-	 * Returns the elements of a name in lower case, without dashes or other special
-	 * characters, and joined with dots.
-	 */
 	private static String withoutDashes(ConfigurationPropertyName name) {
 		StringJoiner elements = new StringJoiner(".");
 		for (int i = 0; i < name.getNumberOfElements(); i++) {

@@ -20,14 +20,8 @@ final class CallTracer extends ClientStreamTracer {
 
 	private final boolean streaming;
 
-	/**
-	 * Starts a call that the load balancer counts as in flight.
-	 */
 	private final Supplier<Call> callStarter;
 
-	/**
-	 * Starts the observed attempt for a counted call.
-	 */
 	private final Function<Call, Attempt> attemptStarter;
 
 	private @Nullable Call countedCall;
@@ -49,9 +43,6 @@ final class CallTracer extends ClientStreamTracer {
 		this.attemptStarter = attemptStarter;
 	}
 
-	/**
-	 * Starts the attempt, unless it has already started or the stream is closed.
-	 */
 	@Override
 	public synchronized void outboundHeaders() {
 		if (this.countedCall == null && !this.closed) {
@@ -85,17 +76,13 @@ final class CallTracer extends ClientStreamTracer {
 	}
 
 	/**
-	 * Reports status 200 through {@link #reportResponse}. The first message therefore
-	 * counts as a success for the instance, whatever the final status of the call is.
+	 * The first message counts as a success for the instance, whatever the final status of the call is.
 	 */
 	@Override
 	public void inboundMessage(int number) {
 		reportResponse(200);
 	}
 
-	/**
-	 * Only records that the server has ended the call.
-	 */
 	@Override
 	public synchronized void inboundTrailers(Metadata trailers) {
 		this.endedByServer = true;

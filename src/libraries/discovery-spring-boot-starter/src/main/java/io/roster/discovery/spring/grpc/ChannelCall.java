@@ -138,10 +138,6 @@ final class ChannelCall {
 			.orElse(null);
 	}
 
-	/**
-	 * Returns a factory that {@linkplain #startAttempt starts an attempt} to the instance
-	 * whenever gRPC creates a tracer.
-	 */
 	private ClientStreamTracer.Factory createTracerFactory(ServiceInstance instance) {
 		return new ClientStreamTracer.Factory() {
 
@@ -174,9 +170,6 @@ final class ChannelCall {
 				(call) -> observeAttempt(instance, call));
 	}
 
-	/**
-	 * Starts an attempt as a child of the observation in which the gRPC call was created.
-	 */
 	private Attempt observeAttempt(ServiceInstance instance, Call call) {
 		return Observation.tryScoped(this.parent, () -> Attempt.start(instance, call, this.discovery.observations()));
 	}

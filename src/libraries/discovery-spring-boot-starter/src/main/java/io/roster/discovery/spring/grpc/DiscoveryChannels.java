@@ -62,9 +62,7 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 	}
 
 	/**
-	 * Attaches a {@link ChannelCall} to the call and arranges for its final result to be
-	 * reported. The current lane is captured here, because the instance may be picked
-	 * later on another thread.
+	 * The current lane is captured here, because the instance may be picked later on another thread.
 	 */
 	@Override
 	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {

@@ -89,10 +89,6 @@ final class DiscoveryResolver extends NameResolver {
 		return this.service.replaceAll("[^A-Za-z0-9.-]", "-");
 	}
 
-	/**
-	 * Starts the first resolution, and subscribes to resolve again whenever the service's
-	 * local, lane or reserve instances change.
-	 */
 	@Override
 	public void start(Listener2 listener) {
 		this.listener = listener;
@@ -101,10 +97,6 @@ final class DiscoveryResolver extends NameResolver {
 		refresh();
 	}
 
-	/**
-	 * Starts a resolution on the offload executor. If one is already running, another
-	 * follows when it has finished. Starts nothing unless the resolver is running.
-	 */
 	@Override
 	public void refresh() {
 		this.refreshRequested = true;
@@ -119,11 +111,6 @@ final class DiscoveryResolver extends NameResolver {
 		}
 	}
 
-	/**
-	 * Passes a result to the listener. Then resolves again: immediately if a refresh was
-	 * requested in the meantime, or after one second if a DNS lookup failed and no retry
-	 * is scheduled yet. After a shutdown, the result is discarded.
-	 */
 	private void publishResult(ResolutionResult result) {
 		this.resolving = false;
 		if (this.listener != null) {
@@ -139,7 +126,6 @@ final class DiscoveryResolver extends NameResolver {
 		}
 	}
 
-	/** Returns whether a DNS lookup has failed and no retry is scheduled yet. */
 	private boolean needsDnsRetry() {
 		boolean retryPending = this.retry != null && this.retry.isPending();
 		return !retryPending && this.errors.values().stream().anyMatch(IOException.class::isInstance);
@@ -193,11 +179,6 @@ final class DiscoveryResolver extends NameResolver {
 			.build();
 	}
 
-	/**
-	 * Resolves the gRPC endpoints of the given instances. The gRPC port and the authority
-	 * come from the metadata, and default to the instance's port and host. An instance
-	 * without a usable address or port is skipped, and its error is recorded.
-	 */
 	private List<Endpoint> resolveEndpoints(List<ServiceInstance> instances) {
 		List<Endpoint> endpoints = new ArrayList<>();
 		for (ServiceInstance instance : instances) {

@@ -57,11 +57,6 @@ final class InstanceConnections extends LoadBalancer {
 		this.helper = helper;
 	}
 
-	/**
-	 * Stores the resolved instances, forgets the needed groups that no longer exist, and
-	 * updates the connections. If the result does not come from Roster's resolver, fails
-	 * the channel and returns {@code UNAVAILABLE}.
-	 */
 	@Override
 	public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
 		this.lists = resolved.getAttributes().get(ResolvedInstances.KEY);
@@ -85,10 +80,7 @@ final class InstanceConnections extends LoadBalancer {
 				new FixedResultPicker(PickResult.withError(error)));
 	}
 
-	/**
-	 * Marks a group as needed and connects to its instances. May be called from any
-	 * thread.
-	 */
+	/** May be called from any thread. */
 	private void requestGroup(String group) {
 		this.helper.getSynchronizationContext().execute(() -> {
 			if (this.neededGroups.add(group)) {
@@ -128,7 +120,6 @@ final class InstanceConnections extends LoadBalancer {
 		this.helper.updateBalancingState(aggregateState(), new InstancePicker(this.lists, groups, this.lastFailure));
 	}
 
-	/** Returns the best state of any connection: ready, connecting, or else failed. */
 	private ConnectivityState aggregateState() {
 		if (hasConnectionIn(ConnectivityState.READY)) {
 			return ConnectivityState.READY;
@@ -208,10 +199,6 @@ final class InstanceConnections extends LoadBalancer {
 			this.timer = connect();
 		}
 
-		/**
-		 * Requests a connection, and returns a timer that updates the picker when the
-		 * connect timeout expires.
-		 */
 		private SynchronizationContext.ScheduledHandle connect() {
 			Helper channel = InstanceConnections.this.helper;
 			this.subchannel.requestConnection();
@@ -220,12 +207,6 @@ final class InstanceConnections extends LoadBalancer {
 						channel.getScheduledExecutorService());
 		}
 
-		/**
-		 * Handles a state change of the subchannel, cancels the timer and updates the
-		 * picker. Reconnects if the subchannel has become idle. If it has failed, records
-		 * the failure and refreshes name resolution. Ignores {@code CONNECTING}, and any
-		 * change after closing.
-		 */
 		private void onStateChange(ConnectivityStateInfo stateInfo) {
 			ConnectivityState next = stateInfo.getState();
 			if (this.state == ConnectivityState.SHUTDOWN || next == ConnectivityState.CONNECTING) {

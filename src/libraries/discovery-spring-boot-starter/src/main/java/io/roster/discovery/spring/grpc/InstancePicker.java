@@ -73,11 +73,6 @@ final class InstancePicker extends SubchannelPicker {
 		return pickLastResort(call, offered);
 	}
 
-	/**
-	 * Returns the group of a place, or {@code null} if the place has no resolved
-	 * instances.
-	 * @param lane the name of the call's lane, used only for {@link Place#LANE}
-	 */
 	private @Nullable Group findGroup(Place place, @Nullable String lane) {
 		if (place == Place.LANE) {
 			return this.groups.get(lane);

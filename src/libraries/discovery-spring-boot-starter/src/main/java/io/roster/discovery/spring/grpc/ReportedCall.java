@@ -29,11 +29,6 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 		this.result = result;
 	}
 
-	/**
-	 * Starts the call with a listener that forwards all events, notes the arrival of
-	 * headers, and reports the result when the call closes or a stream receives its first
-	 * message.
-	 */
 	@Override
 	public void start(Listener<A> listener, Metadata requestHeaders) {
 		super.start(new SimpleForwardingClientCallListener<>(listener) {
@@ -61,13 +56,6 @@ final class ReportedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 		}, requestHeaders);
 	}
 
-	/**
-	 * Converts the status to an outcome and reports it, unless a result has already been
-	 * reported or no attempt has started. A stream that is cancelled, or that exceeds its
-	 * deadline after receiving headers, is not counted. Any other exceeded deadline is a
-	 * failure without a response, and a cancelled unary call is a cancellation. The
-	 * remaining statuses are judged by their HTTP equivalent.
-	 */
 	private void report(Status status) {
 		boolean isOpenStream = this.streaming && this.hasHeaders;
 		int httpStatus = CallTracer.httpStatus(status);

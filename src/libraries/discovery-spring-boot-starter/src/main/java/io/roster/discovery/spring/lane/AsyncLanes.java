@@ -21,10 +21,6 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
  */
 final class AsyncLanes implements BeanPostProcessor {
 
-	/**
-	 * Inserts the two advices around each {@code @Async} advisor of an existing proxy,
-	 * and returns the same bean. Frozen proxies and other beans are left unchanged.
-	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
@@ -39,26 +35,15 @@ final class AsyncLanes implements BeanPostProcessor {
 		return bean;
 	}
 
-	/**
-	 * Creates an advisor that applies the advice to the same methods as the
-	 * {@code @Async} advisor.
-	 */
 	private static Advisor advisor(AsyncAnnotationAdvisor async, MethodInterceptor advice) {
 		return new DefaultPointcutAdvisor(async.getPointcut(), advice);
 	}
 
-	/**
-	 * Stores the calling thread's lane in the invocation and proceeds.
-	 */
 	private static @Nullable Object captureLane(MethodInvocation call) throws Throwable {
 		((ProxyMethodInvocation) call).setUserAttribute(CurrentLane.KEY, CurrentLane.getThreadLane());
 		return call.proceed();
 	}
 
-	/**
-	 * Proceeds in the lane that is stored in the invocation, and then restores the
-	 * thread's previous lane.
-	 */
 	private static @Nullable Object proceedInCapturedLane(MethodInvocation call) throws Throwable {
 		String callerLane = (String) ((ProxyMethodInvocation) call).getUserAttribute(CurrentLane.KEY);
 		String previousLane = CurrentLane.enter(callerLane);

@@ -25,9 +25,7 @@ import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreakerFac
 final class BreakerLanes implements BeanPostProcessor {
 
 	/**
-	 * Wraps a circuit breaker factory in a subclass proxy, because applications inject
-	 * the factory by its class. Other beans, and factories that cannot be subclassed, are
-	 * returned unchanged.
+	 * Wraps a circuit breaker factory in a subclass proxy, because applications inject the factory by its class.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -38,11 +36,6 @@ final class BreakerLanes implements BeanPostProcessor {
 		return SubclassProxies.create(bean, BreakerLanes::wrapCreatedBreaker);
 	}
 
-	/**
-	 * Invokes a factory method, and wraps the result to propagate the lane if the
-	 * declared return type is exactly {@link CircuitBreaker} or
-	 * {@link ReactiveCircuitBreaker}.
-	 */
 	private static @Nullable Object wrapCreatedBreaker(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();
 		Class<?> type = call.getMethod().getReturnType();
@@ -60,10 +53,6 @@ final class BreakerLanes implements BeanPostProcessor {
 	 */
 	private record LaneAwareBreaker(CircuitBreaker breaker) implements CircuitBreaker {
 
-		/**
-		 * Runs the work through the delegate, in the calling thread's lane if there is
-		 * one. The fallback is passed on unchanged.
-		 */
 		@Override
 		public <T extends @Nullable Object> T run(Supplier<T> work, Function<@Nullable Throwable, T> fallback) {
 			String lane = CurrentLane.getThreadLane();

@@ -17,11 +17,6 @@ import org.springframework.web.server.ServerWebExchange;
 /** Adds the lane to the keys of the WebFlux gateway's response cache. */
 final class CacheLanes implements BeanPostProcessor {
 
-	/**
-	 * Wraps a {@link CacheKeyGenerator} so that its keys end with the request's lane. A
-	 * custom subclass gets a subclass proxy if possible, and any other generator gets a
-	 * delegating generator. Other beans are returned unchanged.
-	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (!(bean instanceof CacheKeyGenerator generator)) {
@@ -43,11 +38,6 @@ final class CacheLanes implements BeanPostProcessor {
 		};
 	}
 
-	/**
-	 * Invokes a method of the key generator. Appends the request's lane to a string
-	 * result if {@link CacheKeyGenerator} declares the method and an argument is a
-	 * request or an exchange.
-	 */
 	private static @Nullable Object addLane(MethodInvocation call) throws Throwable {
 		Object result = call.proceed();
 		if (result instanceof String key && ClassUtils.hasMethod(CacheKeyGenerator.class, call.getMethod())) {
@@ -63,10 +53,6 @@ final class CacheLanes implements BeanPostProcessor {
 		return result;
 	}
 
-	/**
-	 * Returns the key suffix for the lane in the request's baggage, or an empty string if
-	 * there is no lane.
-	 */
 	private static String laneSuffix(ServerHttpRequest request) {
 		return Lanes.registeredName("", Baggage.lane(request.getHeaders().getOrEmpty(Baggage.HEADER)));
 	}

@@ -38,11 +38,6 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 		}
 	}
 
-	/**
-	 * Wraps a {@code Mono} or {@code Flux} if the current thread is in a lane, and
-	 * otherwise returns the publisher unchanged. The wrapper itself is only a
-	 * {@link CorePublisher}.
-	 */
 	private static Publisher<Object> wrapIfInLane(Publisher<Object> chain) {
 		String lane = CurrentLane.getThreadLane();
 		if (lane != null && (chain instanceof Mono || chain instanceof Flux)) {
@@ -61,18 +56,11 @@ record ChainInLane(CorePublisher<Object> chain, String lane) implements CorePubl
 		return Scannable.from(this.chain).scanUnsafe(key);
 	}
 
-	/**
-	 * Adapts the subscriber, and delegates to {@link #subscribe(CoreSubscriber)}.
-	 */
 	@Override
 	public void subscribe(Subscriber<? super Object> subscriber) {
 		subscribe(Operators.toCoreSubscriber(subscriber));
 	}
 
-	/**
-	 * Subscribes to the wrapped chain, adding the lane to the subscriber's context unless
-	 * that already has one.
-	 */
 	@Override
 	public void subscribe(CoreSubscriber<? super Object> subscriber) {
 		Context context = subscriber.currentContext();

@@ -47,10 +47,6 @@ final class GatewayLanes implements GlobalFilter, Ordered, HttpClientCustomizer 
 		});
 	}
 
-	/**
-	 * Makes the client write the lane that {@link #filter} has stored, if any, into the
-	 * baggage header of each request. Other baggage is kept.
-	 */
 	@Override
 	public HttpClient customize(HttpClient client) {
 		return client.doOnRequest((request, connection) -> {

@@ -9,36 +9,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LaneAccessor implements ThreadLocalAccessor<String> {
 
-	/**
-	 * Returns the key of the lane in a context, which is the class name of
-	 * {@link CurrentLane}.
-	 */
 	@Override
 	public Object key() {
 		return CurrentLane.KEY;
 	}
 
-	/**
-	 * Returns the lane of the current thread, without falling back to
-	 * {@code roster.lane}.
-	 */
 	@Override
 	public @Nullable String getValue() {
 		return CurrentLane.getThreadLane();
 	}
 
-	/**
-	 * Binds the lane to the current thread, and installs Roster's global Reactor hook if
-	 * necessary.
-	 */
 	@Override
 	public void setValue(String lane) {
 		CurrentLane.enter(lane);
 	}
 
-	/**
-	 * Clears the lane of the current thread.
-	 */
 	@Override
 	public void setValue() {
 		CurrentLane.enter(null);

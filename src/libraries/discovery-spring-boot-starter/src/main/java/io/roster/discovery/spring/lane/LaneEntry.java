@@ -77,10 +77,6 @@ final class LaneEntry implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Subscribes to the mirror to keep the traffic shares up to date, and returns the
-	 * mirror.
-	 */
 	private Mirror watchShares(Mirror mirror) {
 		Subscription unused = mirror.subscribe((event) -> this.shares = Shares.fromSnapshot(mirror.snapshot()));
 		return mirror;
@@ -117,10 +113,6 @@ final class LaneEntry implements AutoCloseable {
 		return new Decision(lane, corrected);
 	}
 
-	/**
-	 * Returns the requested lane if it is allowed, otherwise the lane of this instance,
-	 * otherwise the lane that the traffic shares assign, if any.
-	 */
 	private @Nullable String chooseLane(@Nullable String requestedLane, Function<String, List<String>> headers,
 			Function<String, @Nullable String> cookies) {
 		if (requestedLane != null && isAllowed(requestedLane)) {
@@ -163,10 +155,6 @@ final class LaneEntry implements AutoCloseable {
 		return currentShares.chooseLaneForRequest(this.requests.incrementAndGet());
 	}
 
-	/**
-	 * Returns the value for a name, or {@code null} if the name or the value is missing
-	 * or blank.
-	 */
 	private static @Nullable String findValue(@Nullable String name, Function<String, @Nullable String> values) {
 		if (!StringUtils.hasText(name)) {
 			return null;

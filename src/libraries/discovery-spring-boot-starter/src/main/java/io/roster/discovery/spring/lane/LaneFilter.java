@@ -39,26 +39,16 @@ final class LaneFilter extends OncePerRequestFilter {
 		this.entry = entry;
 	}
 
-	/**
-	 * Returns {@code false}, so that an asynchronous dispatch also runs in the lane.
-	 */
 	@Override
 	protected boolean shouldNotFilterAsyncDispatch() {
 		return false;
 	}
 
-	/**
-	 * Returns {@code false}, so that an error dispatch also runs in the lane.
-	 */
 	@Override
 	protected boolean shouldNotFilterErrorDispatch() {
 		return false;
 	}
 
-	/**
-	 * Runs the chain in the request's lane, with corrected headers if necessary, and then
-	 * restores the thread's previous lane.
-	 */
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -77,11 +67,6 @@ final class LaneFilter extends OncePerRequestFilter {
 		}
 	}
 
-	/**
-	 * Returns the lane decision for a request. On the first dispatch, the decision is
-	 * made and stored as a request attribute. If it has a lane, an interceptor is also
-	 * registered to carry that lane into asynchronous processing.
-	 */
 	private LaneEntry.Decision decide(HttpServletRequest request) {
 		if (request.getAttribute(DECISION) instanceof LaneEntry.Decision stored) {
 			return stored;

@@ -34,10 +34,6 @@ record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 		};
 	}
 
-	/**
-	 * Returns the request with the given headers replaced. A header without values is
-	 * removed.
-	 */
 	private static ServerHttpRequest withHeaders(ServerHttpRequest request, Map<String, List<String>> changed) {
 		if (changed.isEmpty()) {
 			return request;

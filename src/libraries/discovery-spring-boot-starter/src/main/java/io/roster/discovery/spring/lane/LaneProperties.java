@@ -50,18 +50,11 @@ record LaneProperties(@Nullable String lane, @DefaultValue Entry lanes) {
 		}
 	}
 
-	/**
-	 * Creates the exception for a property that cannot be used while lanes are disabled.
-	 */
 	private static RuntimeException lanesDisabledException(String property, @Nullable Object value) {
 		return new InvalidConfigurationPropertyValueException(property, value,
 				"It cannot work with roster.lanes.enabled=false. Remove one of the two properties.");
 	}
 
-	/**
-	 * Validates a lane name, and returns it stripped and in lower case. Reports an
-	 * invalid or reserved name as an error in the given property.
-	 */
 	private static String requireValidLane(String property, String lane) {
 		try {
 			return Lanes.require(lane);

@@ -71,10 +71,6 @@ final class OtherLanes {
 		this.withoutRoute = missing;
 	}
 
-	/**
-	 * Returns all service names in the directory, including those of the form
-	 * {@code service@lane}.
-	 */
 	private Stream<String> registeredNames() {
 		return this.directory.services().services().stream().map(ServiceCatalog.Entry::name);
 	}

@@ -83,19 +83,10 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		return proxy.getProxy(bean.getClass().getClassLoader());
 	}
 
-	/**
-	 * Returns whether the type has a method that looks up a circuit breaker or bulkhead
-	 * by name.
-	 */
 	private static boolean hasLookup(Class<?> type) {
 		return LOOKUP_METHODS.stream().anyMatch((lookup) -> ClassUtils.hasMethod(type, lookup, String.class));
 	}
 
-	/**
-	 * Returns whether the return type of the bean's factory method, or else the type of
-	 * its definition, is an interface. Returns {@code false} for a bean without a
-	 * definition.
-	 */
 	private boolean isDeclaredAsInterface(String name) {
 		if (!this.beans.containsBeanDefinition(name)) {
 			return false;
@@ -147,10 +138,6 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		};
 	}
 
-	/**
-	 * Removes the copies of all lanes other than the given ones, and closes their thread
-	 * pools.
-	 */
 	private void retainCopiesOf(Set<String> running) throws Exception {
 		for (Key key : Set.copyOf(this.copies.keySet())) {
 			if (running.contains(key.lane())) {
@@ -163,9 +150,6 @@ final class Resilience4jLanes implements BeanPostProcessor, DisposableBean {
 		}
 	}
 
-	/**
-	 * Discards all copies, and closes their thread pools.
-	 */
 	@Override
 	public void destroy() throws Exception {
 		retainCopiesOf(Set.of());

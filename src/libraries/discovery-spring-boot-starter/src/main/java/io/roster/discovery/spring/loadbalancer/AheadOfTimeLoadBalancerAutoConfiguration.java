@@ -47,9 +47,6 @@ public final class AheadOfTimeLoadBalancerAutoConfiguration {
 		return factory;
 	}
 
-	/**
-	 * Returns the names of the services under {@code spring.cloud.loadbalancer.clients}.
-	 */
 	private static Stream<String> servicesWithProperties(Environment environment) {
 		return Binder.get(environment)
 			.bind("spring.cloud.loadbalancer.clients", Bindable.mapOf(String.class, Object.class))

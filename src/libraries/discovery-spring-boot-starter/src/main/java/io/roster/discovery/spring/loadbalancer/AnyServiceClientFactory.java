@@ -31,19 +31,13 @@ final class AnyServiceClientFactory extends LoadBalancerClientFactory {
 	}
 
 	/**
-	 * Returns a new factory with the given initializers. The generated code calls this
-	 * method with an initializer for each processed service.
+	 * The generated code calls this method with an initializer for each processed service.
 	 */
 	@Override
 	public LoadBalancerClientFactory withApplicationContextInitializers(Map<String, Object> initializers) {
 		return new AnyServiceClientFactory(this.properties, initializers);
 	}
 
-	/**
-	 * Creates and refreshes the child context of a service, using the service's
-	 * initializer or else the initializer of {@link #ANY}.
-	 * @throws NullPointerException if neither initializer exists
-	 */
 	@Override
 	@SuppressWarnings("unchecked") // the initializers are declared as Object
 	public GenericApplicationContext createContext(String name) {

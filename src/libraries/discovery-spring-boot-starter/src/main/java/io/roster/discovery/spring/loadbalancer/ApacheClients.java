@@ -81,10 +81,6 @@ final class ApacheClients {
 		});
 	}
 
-	/**
-	 * Returns the current thread's attempt if the route leads to its instance, and
-	 * otherwise {@code null}.
-	 */
 	private static @Nullable Attempt currentAttemptFor(@Nullable RouteInfo route) {
 		if (route == null) {
 			return null;
@@ -115,11 +111,6 @@ final class ApacheClients {
 				.withHttpClientCustomizer((client) -> client.setRetryStrategy(new NoRetryAfterResponseStrategy()));
 		}
 
-		/**
-		 * Applies {@link Failover#CONNECT_TIMEOUT} to load-balanced connections, unless
-		 * the application has set a connect timeout. Takes and clears the thread's
-		 * {@link #CONFIG}, and does nothing if there is none.
-		 */
 		private static void setConnectTimeout(PoolingHttpClientConnectionManagerBuilder connections) {
 			ConnectionConfig.Builder config = CONFIG.get();
 			CONFIG.remove();
@@ -178,10 +169,6 @@ final class ApacheClients {
 	 */
 	private static final class NoRetryAfterResponseStrategy extends DefaultHttpRequestRetryStrategy {
 
-		/**
-		 * Returns {@code false} for a load-balanced request, and Apache's default
-		 * decision for any other.
-		 */
 		@Override
 		public boolean retryRequest(HttpResponse response, int count, HttpContext context) {
 			return super.retryRequest(response, count, context) && !isBalanced(context);

@@ -142,9 +142,6 @@ public final class Attempt implements AutoCloseable {
 		this.result = new RequestResult();
 	}
 
-	/**
-	 * Creates a retry of the previous attempt, and resets their shared result.
-	 */
 	private Attempt(Attempt previous, @Nullable Throwable failure) {
 		this.attempts = previous.attempts;
 		this.parent = previous.parent;
@@ -325,10 +322,6 @@ public final class Attempt implements AutoCloseable {
 		return targets(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
-	/**
-	 * Returns whether an instance has been chosen and has the given host and port,
-	 * ignoring case and IPv6 brackets. The scheme only supplies the default port.
-	 */
 	private boolean targets(@Nullable String scheme, @Nullable String host, int port) {
 		ServiceInstance chosen = instance();
 		if (chosen == null || host == null) {
@@ -338,9 +331,6 @@ public final class Attempt implements AutoCloseable {
 		return sameHost && portOrDefault(chosen.getPort(), scheme) == portOrDefault(port, scheme);
 	}
 
-	/**
-	 * Removes the brackets that enclose an IPv6 address in a URI.
-	 */
 	private static String stripBrackets(String host) {
 		if (host.startsWith("[")) {
 			return host.substring(1, host.length() - 1);
@@ -356,10 +346,6 @@ public final class Attempt implements AutoCloseable {
 		return portOrDefault(port, uri.getScheme());
 	}
 
-	/**
-	 * Returns the given port or, if it is negative, 443 for {@code https} and
-	 * {@code wss}, and 80 for any other scheme.
-	 */
 	private static int portOrDefault(int port, @Nullable String scheme) {
 		if (port >= 0) {
 			return port;
@@ -428,11 +414,6 @@ public final class Attempt implements AutoCloseable {
 		return recordFailure(cause);
 	}
 
-	/**
-	 * Opens a test connection to the chosen instance, and returns whether that succeeds
-	 * within {@link #PROBE_TIMEOUT_MILLIS}. Returns {@code false} if no instance has been
-	 * chosen.
-	 */
 	private boolean acceptsConnections() {
 		ServiceInstance chosen = instance();
 		if (chosen == null) {

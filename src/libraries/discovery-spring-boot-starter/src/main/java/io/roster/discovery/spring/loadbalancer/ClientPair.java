@@ -84,9 +84,6 @@ abstract class ClientPair<C> implements DisposableBean {
 		return this.balanced;
 	}
 
-	/**
-	 * Builds a client, and replays the recorded setter and lifecycle calls on it.
-	 */
 	private C build(HttpClientSettings settings) {
 		C client = this.builder.apply(settings);
 		this.recordedCalls.forEach((method, arguments) -> ReflectionUtils.invokeMethod(method, client, arguments));
@@ -103,12 +100,6 @@ abstract class ClientPair<C> implements DisposableBean {
 		return SubclassProxies.decorate(contract, this.originalClient, contract.cast(this), this::applyToBoth);
 	}
 
-	/**
-	 * Invokes a method on the original client. Also applies it to the load-balanced
-	 * client if it returns {@code void}. For {@code stop(callback)}, first applies a
-	 * plain {@code stop()} to the load-balanced client instead, so that the callback runs
-	 * only once.
-	 */
 	private synchronized @Nullable Object applyToBoth(MethodInvocation call) throws Throwable {
 		Method method = call.getMethod();
 		boolean isStopWithCallback = this.originalClient instanceof SmartLifecycle && method.getName().equals("stop")
@@ -125,10 +116,6 @@ abstract class ClientPair<C> implements DisposableBean {
 		return result;
 	}
 
-	/**
-	 * Invokes a method on the load-balanced client, or records the call if that client
-	 * does not exist yet. Does nothing if both clients are the same object.
-	 */
 	private void applyToBalanced(Method method, @Nullable Object... arguments) throws Throwable {
 		ReflectionUtils.makeAccessible(method);
 		if (this.balanced == null) {
@@ -156,9 +143,6 @@ abstract class ClientPair<C> implements DisposableBean {
 		return Failover.CONNECT_TIMEOUT;
 	}
 
-	/**
-	 * Destroys or closes each existing client once, if it supports that.
-	 */
 	@Override
 	public synchronized void destroy() throws Exception {
 		for (Object client : Stream.of(this.originalClient, this.balanced).distinct().toList()) {

@@ -115,11 +115,7 @@ public final class ConnectionFailure {
 		return AttemptOutcome.UNKNOWN;
 	}
 
-	/**
-	 * Returns whether an exception is a socket or HTTP timeout, or one of the
-	 * {@link #READ_TIMEOUTS}. Connect timeouts may match too, so the caller must test for
-	 * them first.
-	 */
+	/** Connect timeouts may match too, so the caller must test for them first. */
 	private static boolean isReadTimeout(Throwable cause) {
 		return cause instanceof SocketTimeoutException || cause instanceof HttpTimeoutException
 				|| READ_TIMEOUTS.contains(cause.getClass().getName());
@@ -183,18 +179,11 @@ public final class ConnectionFailure {
 		return isRootCause && !isIoFailure(cause) && !(cause instanceof GeneralSecurityException);
 	}
 
-	/**
-	 * Returns whether no connection could be opened, so that nothing was sent.
-	 */
 	private static boolean isBeforeSending(Throwable cause) {
 		return isInstanceOfAny(cause, BEFORE_SENDING) || cause.getClass().getName().equals(APACHE_CONNECT_TIMEOUT)
 				|| isSocketConnectTimeout(cause);
 	}
 
-	/**
-	 * Returns whether the class or message of an exception reports an HTTP/2 stream that
-	 * the server has not processed.
-	 */
 	private static boolean isUnprocessedStream(Throwable cause) {
 		return cause.getClass().getName().equals(JETTY_RETRYABLE)
 				|| (cause.getMessage() != null && UNPROCESSED_STREAMS.contains(cause.getMessage()));
@@ -210,17 +199,10 @@ public final class ConnectionFailure {
 				&& CONNECT_TIMEOUTS.contains(cause.getMessage().toLowerCase(Locale.ROOT));
 	}
 
-	/**
-	 * Returns whether an exception is an {@link IOException}, or Reactor Netty's
-	 * exception for a closed connection.
-	 */
 	private static boolean isIoFailure(Throwable cause) {
 		return cause instanceof IOException || cause.getClass().getName().equals(REACTOR_NETTY_ABORTED);
 	}
 
-	/**
-	 * Returns whether the failure itself or any of its causes matches the predicate.
-	 */
 	private static boolean isCausedBy(@Nullable Throwable failure, Predicate<Throwable> kind) {
 		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(kind);
 	}

@@ -25,11 +25,6 @@ import org.springframework.http.client.support.HttpRequestWrapper;
  */
 record DependencyHeaders(ZookeeperDependencies dependencies) implements LoadBalancerRequestTransformer {
 
-	/**
-	 * Returns a wrapper that adds the headers of the dependency whose alias is the host
-	 * of the original URI, before load balancing. Returns the request unchanged if there
-	 * is no such dependency. The instance is not used.
-	 */
 	@Override
 	public HttpRequest transformRequest(HttpRequest request, @Nullable ServiceInstance instance) {
 		HttpRequest original = (request instanceof HttpRequestWrapper wrapper) ? wrapper.getRequest() : request;

@@ -40,10 +40,6 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 		this.lookup = lookup;
 	}
 
-	/**
-	 * Returns the shared cache, or {@code null} if there is none. Only the cache of
-	 * service instances is wrapped in an {@link InstanceCache}.
-	 */
 	@Override
 	public @Nullable Cache getCache(String name) {
 		Cache cache = this.shared.getCache(name);
@@ -58,10 +54,6 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 		return this.shared.getCacheNames();
 	}
 
-	/**
-	 * Returns whether this manager has written a cache entry for the service, and the
-	 * service is unchanged in the directory since then.
-	 */
 	private boolean isCurrent(Object service) {
 		List<ServiceInstance> version = this.versions.get(service);
 		return version != null && version == this.lookup.routable(service.toString());
@@ -84,11 +76,7 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 		}
 	}
 
-	/**
-	 * Returns whether a list contains any of Roster's instances and differs from the
-	 * directory's current list, comparing the elements by identity and position. The
-	 * service may have changed since the supplier read the directory.
-	 */
+	/** The service may have changed since the supplier read the directory. */
 	private static boolean mayBeOutdated(List<?> instances, List<ServiceInstance> current) {
 		if (instances.stream().noneMatch(RosterServiceInstance.class::isInstance)) {
 			return false;
@@ -143,27 +131,16 @@ final class DirectoryAwareCacheManager implements LoadBalancerCacheManager {
 			return this.cache.get(key, loader);
 		}
 
-		/**
-		 * Caches the list together with the directory's current list, unless it is
-		 * already outdated.
-		 */
 		@Override
 		public void put(Object service, @Nullable Object value) {
 			store(this.cache, service, value);
 		}
 
-		/**
-		 * Evicts the entry from the underlying cache, and keeps the recorded directory
-		 * list.
-		 */
 		@Override
 		public void evict(Object service) {
 			this.cache.evict(service);
 		}
 
-		/**
-		 * Clears the underlying cache, and keeps the recorded directory lists.
-		 */
 		@Override
 		public void clear() {
 			this.cache.clear();

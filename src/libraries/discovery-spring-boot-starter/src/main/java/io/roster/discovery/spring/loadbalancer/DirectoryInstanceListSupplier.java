@@ -21,10 +21,6 @@ record DirectoryInstanceListSupplier(String service, ServiceLookup lookup,
 		return this.service;
 	}
 
-	/**
-	 * Waits without blocking until the service is ready, then emits a single list and
-	 * completes. The list contains the routable instances, and any from other registries.
-	 */
 	@Override
 	public Flux<List<ServiceInstance>> get() {
 		return this.lookup.ready(this.service).thenMany(Flux.defer(() -> {

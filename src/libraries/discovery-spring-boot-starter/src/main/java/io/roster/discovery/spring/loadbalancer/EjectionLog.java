@@ -22,10 +22,6 @@ record EjectionLog(
 
 	private static final Logger log = LoggerFactory.getLogger(EjectionLog.class);
 
-	/**
-	 * Logs only the first pause of an ejection, as a warning if failed requests have
-	 * caused it, and otherwise at INFO level. Notifies the listeners of every pause.
-	 */
 	@Override
 	public void ejected(ServiceInstance instance, Ejection ejection) {
 		if (ejection.pauses() == 1) {
@@ -39,9 +35,6 @@ record EjectionLog(
 		notifyListeners((listener) -> listener.ejected(instance, ejection));
 	}
 
-	/**
-	 * Logs the readmission at INFO level and notifies the listeners.
-	 */
 	@Override
 	public void readmitted(ServiceInstance instance, String reason) {
 		log.info("{} of {} gets requests again: {}", displayName(instance), instance.getServiceId(), reason);
@@ -65,9 +58,6 @@ record EjectionLog(
 		}
 	}
 
-	/**
-	 * Returns the id of an instance, or its {@code host:port} if it has no id.
-	 */
 	private static String displayName(ServiceInstance instance) {
 		String id = instance.getInstanceId();
 		return (id != null) ? id : instance.getHost() + ':' + instance.getPort();

@@ -70,11 +70,6 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		}
 	}
 
-	/**
-	 * Runs an attempt and any retries, each bound to the current thread and closed
-	 * afterwards. Discards the responses that are retried. Returns the response, or
-	 * throws the exception, of the last attempt.
-	 */
 	private static <T> T sendWithRetries(Attempt attempt, Retry retry, BlockingFunction<Attempt, T> adapter,
 			Consumer<T> discard) throws IOException {
 		T response;
@@ -122,10 +117,6 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 				RequestResult::report);
 	}
 
-	/**
-	 * Runs an attempt and any retries, discarding the responses that are retried. Emits
-	 * the response or the error of the last attempt.
-	 */
 	private static <T> Mono<T> sendWithRetriesAsync(Attempt attempt, Retry retry, AsyncAdapter<T> adapter,
 			ContextView context) {
 		return sendOnce(attempt, adapter, context).materialize().flatMap((signal) -> {
@@ -170,10 +161,6 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 		}).contextWrite((outer) -> outer.delete(ClientDisconnectHandler.class).put(Attempt.class, attempt));
 	}
 
-	/**
-	 * Returns Spring Cloud's retry settings for a service, or the defaults if there are
-	 * none.
-	 */
 	private Retry retrySettings(@Nullable String service) {
 		if (service != null) {
 			LoadBalancerProperties settings = this.properties.apply(service);

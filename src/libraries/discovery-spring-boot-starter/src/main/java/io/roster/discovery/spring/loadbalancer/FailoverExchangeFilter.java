@@ -45,11 +45,6 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		this.lane = lane;
 	}
 
-	/**
-	 * Sends the request with failover to the service that its host names. Each attempt
-	 * carries the lane in its baggage header, and the body of a retried response is
-	 * released.
-	 */
 	@Override
 	public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
 		return this.failover.sendAsync(request.url().getHost(), request.method(), new Failover.AsyncAdapter<>() {
@@ -92,11 +87,6 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		}).build();
 	}
 
-	/**
-	 * Sends one attempt through Spring Cloud's load-balancing filter, with the attempt as
-	 * a request attribute and an {@link ObservedBody}. Reports the instance's response or
-	 * failure to the attempt.
-	 */
 	private Mono<ClientResponse> exchange(ClientRequest request, ExchangeFunction next, Attempt attempt) {
 		Map<String, Object> attributes = new LinkedHashMap<>(request.attributes());
 		attributes.put(Attempt.ATTRIBUTE, attempt);
@@ -108,10 +98,7 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		return super.filter(attemptRequest, reportingExchange);
 	}
 
-	/**
-	 * Reports a response's status to the attempt if the response comes from the instance.
-	 * A response that a filter has created has no request to the instance.
-	 */
+	/** A response that a filter has created has no request to the instance. */
 	private static void report(ClientResponse response, Attempt attempt) {
 		if (attempt.targets(response.request().getURI())) {
 			attempt.recordResponse(response.statusCode().value());
@@ -119,11 +106,8 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * Returns a {@code Mono} that reports a failure to the attempt if one of its causes
-	 * is a failed request to the instance. Later filters may fail because of calls to
-	 * other servers, or may wrap the exception of the exchange. Unless the exchange is
-	 * direct (it follows no redirects), the reporting runs on a worker thread, because it
-	 * may block to test whether the instance accepts connections.
+	 * Later filters may fail because of calls to other servers, or may wrap the exception of the exchange.
+	 * Unless the exchange is direct (it follows no redirects), the reporting runs on a worker thread, because it may block to test whether the instance accepts connections.
 	 */
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -175,9 +159,6 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 			return this.original.logPrefix();
 		}
 
-		/**
-		 * Writes a copy of this view, with the attempt's body and attributes.
-		 */
 		@Override
 		public Mono<Void> writeTo(ClientHttpRequest request, ExchangeStrategies strategies) {
 			return ClientRequest.from(this).build().writeTo(request, strategies);

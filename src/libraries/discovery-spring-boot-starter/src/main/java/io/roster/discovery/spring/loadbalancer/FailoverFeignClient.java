@@ -84,11 +84,6 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		return this.client;
 	}
 
-	/**
-	 * Sends the request with failover to the service that its host names. Adds the
-	 * current lane and the default connect timeout, unless the application has set its
-	 * own. Closes the responses that are retried.
-	 */
 	@Override
 	public Response execute(Request request, Request.Options options) throws IOException {
 		Request.Options balanced = withDefaultConnectTimeout(options);
@@ -98,10 +93,6 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 				(attempt) -> super.execute(withCurrentLane(request, this.lane), balanced), Response::close);
 	}
 
-	/**
-	 * Returns the options with {@link Failover#CONNECT_TIMEOUT}, unless the application
-	 * has set a connect timeout.
-	 */
 	private Request.Options withDefaultConnectTimeout(Request.Options options) {
 		if (hasOwnConnectTimeout(options)) {
 			return options;
@@ -128,9 +119,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * Returns whether the application has set the connect timeout, as shown by a value
-	 * other than Feign's default. The options do not reveal their origin, so the default
-	 * value also counts as set if any client's properties specify that value.
+	 * The options do not reveal their origin, so the default value also counts as set if any client's properties specify that value.
 	 */
 	private boolean hasOwnConnectTimeout(Request.Options options) {
 		if (options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS) {
@@ -256,11 +245,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
 		/**
-		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient}
-		 * or {@link RetryableFeignBlockingLoadBalancerClient}. The replacement uses the
-		 * same delegate. Returns all other beans unchanged. A subclass or an AOP proxy of
-		 * these clients would lose its overrides or its advice, so it gets a
-		 * {@link FailoverFeignAdvice} instead.
+		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient} or {@link RetryableFeignBlockingLoadBalancerClient}.
+		 * A subclass or an AOP proxy of these clients would lose its overrides or its advice, so it gets a {@link FailoverFeignAdvice} instead.
 		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
@@ -277,18 +263,13 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			return bean;
 		}
 
-		/**
-		 * Returns whether a class is, or extends, one of Spring Cloud's two
-		 * load-balancing clients.
-		 */
 		private static boolean isLoadBalancing(Class<?> type) {
 			return FeignBlockingLoadBalancerClient.class.isAssignableFrom(type)
 					|| RetryableFeignBlockingLoadBalancerClient.class.isAssignableFrom(type);
 		}
 
 		/**
-		 * Wraps a client for failover. Assumes custom TLS settings unless Spring Cloud
-		 * has defined the named bean.
+		 * Assumes custom TLS settings unless Spring Cloud has defined the named bean.
 		 */
 		private FailoverFeignClient createFailoverClient(Object original, Client client, String name) {
 			String factoryBeanName = null;

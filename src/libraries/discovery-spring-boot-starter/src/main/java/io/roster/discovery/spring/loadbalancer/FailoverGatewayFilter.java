@@ -27,19 +27,11 @@ import org.springframework.web.server.ServerWebExchange;
  */
 record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered {
 
-	/**
-	 * Returns the order just before the gateway's load balancer filter.
-	 */
 	@Override
 	public int getOrder() {
 		return ReactiveLoadBalancerClientFilter.LOAD_BALANCER_CLIENT_FILTER_ORDER - 1;
 	}
 
-	/**
-	 * Runs the rest of the chain with failover if the route is load-balanced, and
-	 * otherwise only continues the chain. For a possible WebSocket handshake, also adds a
-	 * {@link BalancedExchange} to the Reactor context.
-	 */
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
 		URI url = exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
@@ -64,9 +56,6 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		return request.getHeaders().containsHeader(HttpHeaders.UPGRADE) || request.getMethod().matches("CONNECT");
 	}
 
-	/**
-	 * Returns whether the URL's scheme, or the route's scheme prefix, is {@code lb}.
-	 */
 	private static boolean isBalanced(ServerWebExchange exchange, URI url) {
 		return "lb".equals(url.getScheme())
 				|| "lb".equals(exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR));
@@ -113,11 +102,6 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 		};
 	}
 
-	/**
-	 * Prepares the exchange for a retry by restoring the service URL. Also closes the
-	 * connection of a discarded response and removes its headers. If the previous attempt
-	 * ended with a failure, stops the gateway's observation with that error.
-	 */
 	private static void reset(ServerWebExchange exchange, URI url, @Nullable Throwable failure) {
 		// The gateway stops its observation only at the end of the exchange. By then, the
 		// next attempt's observation would have replaced this one.
@@ -144,10 +128,6 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 			return Ordered.LOWEST_PRECEDENCE - 2;
 		}
 
-		/**
-		 * Continues the chain. If the exchange has an attempt, first removes the previous
-		 * instance's response from the attributes, and afterwards reports the outcome.
-		 */
 		@Override
 		public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
 			Attempt attempt = exchange.getAttribute(Attempt.ATTRIBUTE);

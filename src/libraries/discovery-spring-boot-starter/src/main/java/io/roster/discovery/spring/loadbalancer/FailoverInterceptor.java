@@ -43,11 +43,6 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		this.lane = lane;
 	}
 
-	/**
-	 * Sends the request with failover to the service that its host names. Each attempt
-	 * gets a copy of the headers, with the current lane unless they already name one.
-	 * Retried responses are closed.
-	 */
 	@Override
 	public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
 			throws IOException {
@@ -61,9 +56,7 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * Runs the rest of the chain for one attempt, and reports the outcome. A
-	 * {@link ReportingExecution} reports the outcome by itself, and only needs the
-	 * attempt as a request attribute.
+	 * A {@link ReportingExecution} reports the outcome by itself, and only needs the attempt as a request attribute.
 	 */
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,
 			byte[] body) throws IOException {
@@ -74,27 +67,18 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 		return attempt.exchange(() -> execution.execute(request, body), FailoverInterceptor::status);
 	}
 
-	/**
-	 * Composes the chain as a {@link FirstInterceptor}.
-	 */
 	@Override
 	public ClientHttpRequestInterceptor andThen(ClientHttpRequestInterceptor next) {
 		return new FirstInterceptor(this, next);
 	}
 
-	/**
-	 * Returns a chain of this interceptor and the given execution, whose outcome is
-	 * reported to the attempt.
-	 */
 	@Override
 	public ClientHttpRequestExecution apply(ClientHttpRequestExecution execution) {
 		return new FirstInterceptor(this, null).apply(execution);
 	}
 
 	/**
-	 * Returns the request with a copy of its headers. Adds the current lane, if any, to
-	 * the baggage header unless it already names one. Each attempt needs a copy, because
-	 * later interceptors add their headers again on a retry.
+	 * Each attempt needs a copy, because later interceptors add their headers again on a retry.
 	 */
 	private HttpRequest withCopiedHeaders(HttpRequest request) {
 		HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
@@ -118,10 +102,6 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	private record FirstInterceptor(ClientHttpRequestInterceptor loadBalancer,
 			@Nullable ClientHttpRequestInterceptor laterInterceptors) implements ClientHttpRequestInterceptor {
 
-		/**
-		 * Returns a new chain with the given interceptor appended to the later
-		 * interceptors.
-		 */
 		@Override
 		public FirstInterceptor andThen(ClientHttpRequestInterceptor next) {
 			if (this.laterInterceptors == null) {
@@ -130,10 +110,6 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			return new FirstInterceptor(this.loadBalancer, this.laterInterceptors.andThen(next));
 		}
 
-		/**
-		 * Builds the complete chain: the load balancer, the later interceptors, and the
-		 * given execution, whose outcome is reported to the attempt.
-		 */
 		@Override
 		public ClientHttpRequestExecution apply(ClientHttpRequestExecution end) {
 			ClientHttpRequestExecution reportingEnd = (request, body) -> exchange(end, request, body);
@@ -151,10 +127,6 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			return this.loadBalancer.intercept(request, body, withLaterInterceptors(execution));
 		}
 
-		/**
-		 * Returns an execution that runs the later interceptors, if any, and then the
-		 * given execution.
-		 */
 		private ClientHttpRequestExecution withLaterInterceptors(ClientHttpRequestExecution end) {
 			if (this.laterInterceptors == null) {
 				return end;
@@ -162,10 +134,6 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 			return this.laterInterceptors.apply(end);
 		}
 
-		/**
-		 * Sends the request. If it addresses the instance of its attempt, binds the
-		 * attempt to the thread and reports the outcome.
-		 */
 		private static ClientHttpResponse exchange(ClientHttpRequestExecution end, HttpRequest request, byte[] body)
 				throws IOException {
 			HttpRequest resolved = new ResolvedRequest(request);

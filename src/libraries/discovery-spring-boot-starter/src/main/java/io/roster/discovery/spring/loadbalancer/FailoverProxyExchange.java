@@ -49,10 +49,6 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		return this.gateway.request(request);
 	}
 
-	/**
-	 * Sends the request with failover if it addresses the instance that the load balancer
-	 * has chosen, and otherwise only delegates.
-	 */
 	@Override
 	public ServerResponse exchange(Request request) {
 		Attempt attempt = (Attempt) request.getServerRequest().attributes().get(Attempt.ATTRIBUTE);
@@ -73,10 +69,6 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 		}
 	}
 
-	/**
-	 * Sends the first attempt to the instance that is already chosen, and a retry to a
-	 * newly chosen instance.
-	 */
 	private ServerResponse chooseAndSend(String service, Request request, Attempt attempt) throws IOException {
 		if (!attempt.repeated) {
 			return send(request, uri(request), attempt);
@@ -85,10 +77,6 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			.execute(service, new RetryRequest(request, (next) -> send(request, uri(request, next), attempt)));
 	}
 
-	/**
-	 * Closes the instance's response, which the gateway has stored in a request
-	 * attribute.
-	 */
 	private static void closeResponse(Request request) {
 		Object answer = MvcUtils.getAttribute(request.getServerRequest(), MvcUtils.CLIENT_RESPONSE_ATTR);
 		if (answer instanceof ClientHttpResponse response) {
@@ -97,9 +85,7 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	/**
-	 * Sends a copy of the request, with an observed body, to the URI. Reports the status
-	 * or failure to the attempt, and rethrows a failure. After a refused connection, may
-	 * block to test whether the instance itself is reachable.
+	 * After a refused connection, may block to test whether the instance itself is reachable.
 	 */
 	private ServerResponse send(Request request, URI uri, Attempt attempt) {
 		RequestBuilder copy = request(withObservedBody(request.getServerRequest(), attempt)).method(request.getMethod())
@@ -142,9 +128,6 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 				new Class<?>[] { ServerRequest.class }, handler);
 	}
 
-	/**
-	 * Returns the request's target URI, and throws an exception if it has none.
-	 */
 	private static URI uri(Request request) {
 		return Objects.requireNonNull(request.getUri(), "the request has no URI");
 	}
@@ -197,9 +180,6 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 			return this.request.getHeaders();
 		}
 
-		/**
-		 * Returns a new, empty map, and not the attributes of the request.
-		 */
 		@Override
 		public Map<String, Object> getAttributes() {
 			return new HashMap<>();
@@ -213,10 +193,6 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	 */
 	record Replacement(BeanFactory beans) implements BeanPostProcessor {
 
-		/**
-		 * Decorates a {@link ProxyExchange} with failover, keeping its class where
-		 * possible. Other beans are returned unchanged.
-		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
 			if (!(bean instanceof ProxyExchange exchange)) {

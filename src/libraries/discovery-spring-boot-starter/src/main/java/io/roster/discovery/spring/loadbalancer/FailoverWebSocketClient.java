@@ -42,11 +42,6 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		return this.client.getWebsocketClientSpec();
 	}
 
-	/**
-	 * Opens the WebSocket. If the URL addresses the chosen instance of a load-balanced
-	 * route, takes over the gateway's attempt, and retries a failed connection on another
-	 * instance. Otherwise only delegates.
-	 */
 	@Override
 	public Mono<Void> execute(URI url, HttpHeaders headers, WebSocketHandler handler) {
 		return Mono.deferContextual((context) -> {

@@ -40,19 +40,11 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 		super(builder::build, settings, customized);
 	}
 
-	/**
-	 * Returns {@code true} only for Jetty's connector.
-	 */
 	@Override
 	boolean readTimeoutIncludesConnect() {
 		return this.originalClient instanceof JettyClientHttpConnector;
 	}
 
-	/**
-	 * Sends the request through {@link #exchange} if the subscriber's context has an
-	 * attempt whose instance the URI addresses, and otherwise through the original
-	 * client.
-	 */
 	@Override
 	public Mono<ClientHttpResponse> connect(HttpMethod method, URI uri,
 			Function<? super ClientHttpRequest, Mono<Void>> request) {
@@ -182,9 +174,6 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			return prepareDelegate().setComplete();
 		}
 
-		/**
-		 * Invokes the callback with the headers, and returns the underlying request.
-		 */
 		private ClientHttpRequest prepareDelegate() {
 			this.headersCallback.accept(getHeaders());
 			return getDelegate();

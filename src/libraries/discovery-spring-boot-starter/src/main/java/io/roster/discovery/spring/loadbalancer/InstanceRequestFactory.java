@@ -39,20 +39,12 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		super(builder::build, settings, customized);
 	}
 
-	/**
-	 * Returns {@code true} only for the JDK's and Jetty's clients.
-	 */
 	@Override
 	boolean readTimeoutIncludesConnect() {
 		return this.originalClient instanceof JdkClientHttpRequestFactory
 				|| this.originalClient instanceof JettyClientHttpRequestFactory;
 	}
 
-	/**
-	 * Creates an {@link InstanceRequest} if the URI addresses the instance of the current
-	 * thread's attempt, or a plain request of the load-balanced client if that client is
-	 * customized. For any other URI, uses the original client.
-	 */
 	@Override
 	public ClientHttpRequest createRequest(URI uri, HttpMethod method) throws IOException {
 		Attempt attempt = Attempt.currentFor(uri);
@@ -121,10 +113,6 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			this.body = body;
 		}
 
-		/**
-		 * Returns the in-memory buffer of the body. The buffer is created on first use,
-		 * and replaces any streaming body.
-		 */
 		@Override
 		protected OutputStream getBodyInternal(HttpHeaders headers) {
 			if (this.body instanceof BufferedBody existing) {
@@ -135,10 +123,6 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			return collected.content();
 		}
 
-		/**
-		 * Sends the request as a direct exchange, reports the outcome to the attempt, and
-		 * then follows any redirects.
-		 */
 		@Override
 		protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
 			this.attempt.directExchange = true;
@@ -151,11 +135,7 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		}
 
 		/**
-		 * Follows up to {@link Redirect#MAX_REDIRECTS} redirects, closes the earlier
-		 * responses, and returns the last one. Stops if the original client would not
-		 * follow a redirect, or if the body would have to be resent but is not
-		 * repeatable. Drops the headers and the body that no longer apply. Uses the same
-		 * client as the first request, because that client may have received a cookie.
+		 * Uses the same client as the first request, because that client may have received a cookie.
 		 */
 		private ClientHttpResponse followRedirects(ClientHttpResponse first, HttpHeaders headers) throws IOException {
 			ClientHttpResponse response = first;
@@ -181,9 +161,6 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 			return response;
 		}
 
-		/**
-		 * Sends a single request with the client for load-balanced requests.
-		 */
 		private ClientHttpResponse send(HttpMethod method, URI uri, HttpHeaders headers, @Nullable Body body)
 				throws IOException {
 			ClientHttpRequest request = loadBalancedClient().createRequest(uri, method);

@@ -80,11 +80,6 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		this.lanesEnabled = lanesEnabled;
 	}
 
-	/**
-	 * Chooses an instance for the request's current attempt, or emits an empty response
-	 * if there is none. If lanes are enabled and the baggage header names a lane, first
-	 * waits without blocking for the instances in that lane.
-	 */
 	@Override
 	@SuppressWarnings("rawtypes") // the interface declares the raw type
 	public Mono<Response<ServiceInstance>> choose(Request request) {
@@ -123,10 +118,6 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return chooseWhenSupplied(request, attempts, lane);
 	}
 
-	/**
-	 * Chooses an instance once the supplier has emitted its list. If the supplier applies
-	 * preferences, also obtains the unfiltered list as a fallback.
-	 */
 	private Mono<Response<ServiceInstance>> chooseWhenSupplied(Request<?> request, Attempts attempts,
 			List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
@@ -171,10 +162,6 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		};
 	}
 
-	/**
-	 * Chooses one of the given instances, or continues with the remaining places if none
-	 * is usable.
-	 */
 	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> candidates,
 			Place place, Iterator<Place> remaining) {
 		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, candidates, place);
@@ -231,10 +218,6 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return supplier;
 	}
 
-	/**
-	 * Returns the home instances within a supplied list. The result is cached until the
-	 * list is replaced.
-	 */
 	@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 	private HomeInstances findHomeInstances(List<ServiceInstance> all) {
 		HomeInstances cached = this.home;
@@ -274,11 +257,6 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return new EmptyResponse();
 	}
 
-	/**
-	 * Returns the response for a chosen instance, and re-enables the warning about
-	 * missing instances. Notifies the supplier of the choice if it is a
-	 * {@link SelectedInstanceCallback}.
-	 */
 	private Response<ServiceInstance> onSelected(ServiceInstance chosen) {
 		this.missingLogged.set(false);
 		if (this.instances.obtain() instanceof SelectedInstanceCallback callback) {

@@ -83,9 +83,6 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 			return super.writeAndFlushWith(observe(content, getHeaders()));
 		}
 
-		/**
-		 * Marks writing as started, and completes the request without a body.
-		 */
 		@Override
 		public Mono<Void> setComplete() {
 			this.written = true;

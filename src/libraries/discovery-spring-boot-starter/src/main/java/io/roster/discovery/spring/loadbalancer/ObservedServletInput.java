@@ -31,11 +31,6 @@ final class ObservedServletInput extends ServletInputStream {
 		return observeRead(() -> this.input.read(bytes, offset, length));
 	}
 
-	/**
-	 * Performs a read. Marks the attempt as consumed, and as awaiting the body until its
-	 * end is reached. An {@link IOException} is recorded as the caller's failure, and
-	 * rethrown.
-	 */
 	private int observeRead(Attempt.BlockingCall<Integer> reading) throws IOException {
 		this.attempt.consumed = true;
 		this.attempt.awaitsBody = true;

@@ -17,11 +17,6 @@ import org.springframework.util.StringUtils;
  */
 record OwnZone(Environment environment) implements BeanPostProcessor {
 
-	/**
-	 * Adds the zone, if one is configured, to the metadata of a
-	 * {@link ZookeeperDiscoveryProperties} bean, unless the metadata already has one.
-	 * Always returns the same bean.
-	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof ZookeeperDiscoveryProperties properties) {

@@ -57,10 +57,6 @@ final class ReactorNettyClients {
 			.doOnResponse((response, connection) -> reportResponse(response));
 	}
 
-	/**
-	 * Returns a client that selects the connect timeout for each connection, or the given
-	 * client if it already has a connect timeout.
-	 */
 	private static HttpClient withConnectTimeout(HttpClient client) {
 		if (client.configuration().options().containsKey(ChannelOption.CONNECT_TIMEOUT_MILLIS)) {
 			return client;
@@ -87,30 +83,18 @@ final class ReactorNettyClients {
 		}
 	}
 
-	/**
-	 * Reports a response's status to the attempt, if the response comes from its
-	 * instance.
-	 */
 	private static void reportResponse(HttpClientResponse response) {
 		findAttempt(response, response::resourceUrl)
 			.ifPresent((attempt) -> attempt.recordResponse(response.status().code()));
 	}
 
-	/**
-	 * Returns the attempt in the subscriber's context if the URL addresses its instance.
-	 * Filters after the load balancer may call other servers in the same context.
-	 */
+	/** Filters after the load balancer may call other servers in the same context. */
 	private static Optional<Attempt> findAttempt(HttpClientInfos exchange, Supplier<@Nullable String> url) {
 		return exchange.currentContextView()
 			.<Attempt>getOrEmpty(Attempt.class)
 			.filter((attempt) -> targets(attempt, url.get()));
 	}
 
-	/**
-	 * Returns whether a URL addresses the attempt's instance, or {@code false} if the URL
-	 * or the instance is missing. Parses the URL only if a comparison of its prefix
-	 * fails.
-	 */
 	private static boolean targets(Attempt attempt, @Nullable String url) {
 		ServiceInstance chosen = attempt.instance();
 		if (url == null || chosen == null) {
@@ -145,11 +129,6 @@ final class ReactorNettyClients {
 			super.connect(handler, remote, local, promise);
 		}
 
-		/**
-		 * Returns whether an address has the host and port of the instance of the attempt
-		 * in the context, or {@code false} if there is no such instance. An instance
-		 * without a port matches any port, and an IPv6 host matches any IPv6 address.
-		 */
 		private static boolean isAttemptTarget(SocketAddress remote, @Nullable ContextView context) {
 			if (context == null) {
 				return false;

@@ -68,10 +68,6 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 		return new Redirect(HttpMethod.GET, target, false, sameServer, dropsHeadersOnMethodChange && methodChanges);
 	}
 
-	/**
-	 * Returns whether a redirect status requires a {@code GET} without a body: 303 for
-	 * any method but {@code HEAD}, and 301 or 302 for {@code POST}.
-	 */
 	private static boolean continuesWithGet(HttpMethod method, int status) {
 		if (status == 303) {
 			return !method.equals(HttpMethod.HEAD);
@@ -79,10 +75,7 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 		return status < 303 && method.equals(HttpMethod.POST);
 	}
 
-	/**
-	 * Returns whether two URIs have the same scheme, host and port. A missing port means
-	 * the scheme's default port, which many servers omit.
-	 */
+	/** A missing port means the scheme's default port, which many servers omit. */
 	private static boolean isSameServer(URI uri, URI target) {
 		return uri.getScheme().equalsIgnoreCase(target.getScheme()) && uri.getHost() != null
 				&& uri.getHost().equalsIgnoreCase(target.getHost())

@@ -125,11 +125,6 @@ public final class ServiceBalancers {
 		this.called.discard(services);
 	}
 
-	/**
-	 * Creates a load balancer for the application's zone that reports ejections to the
-	 * listener. If outlier detection is disabled, the load balancer ignores failed
-	 * requests.
-	 */
 	private LeastRequests<ServiceInstance> createBalancer() {
 		LeastRequests<ServiceInstance> balancer = new LeastRequests<>((instance) -> toCandidate(unwrap(instance)),
 				this.zone, this.listener);
@@ -139,11 +134,6 @@ public final class ServiceBalancers {
 		return balancer;
 	}
 
-	/**
-	 * Returns the load balancer's view of an instance. For an instance from another
-	 * {@code DiscoveryClient}, reads the zone and the weight from the metadata, and uses
-	 * {@code host:port} if there is no id.
-	 */
 	private static Candidate toCandidate(ServiceInstance instance) {
 		if (instance instanceof RosterServiceInstance own) {
 			return own.candidate();

@@ -143,10 +143,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 	}
 
-	/**
-	 * Returns the id that the registry has assigned to the first registered instance, or
-	 * empty if no instance is registered.
-	 */
 	@Override
 	public synchronized Optional<String> id() {
 		return registrations().flatMap((registration) -> registration.registeredAs().stream()).findFirst();
@@ -181,9 +177,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		reconcileAll();
 	}
 
-	/**
-	 * Returns whether any added instance uses the given port as its plain or TLS port.
-	 */
 	private boolean isRegisteredAt(@Nullable Integer port) {
 		return port != null && this.instances.values()
 			.stream()
@@ -284,10 +277,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		reconcileAll();
 	}
 
-	/**
-	 * Ends a pause and updates the instances, whose status again follows the
-	 * application's readiness and health.
-	 */
 	@Override
 	public synchronized void resume() {
 		this.paused = false;
@@ -362,11 +351,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		this.instances.values().forEach(this::reconcile);
 	}
 
-	/**
-	 * Registers an instance, as {@code service@lane} if the application is in a lane, or
-	 * updates its registration if its data or status has changed. Does nothing before the
-	 * application is ready and its health is known, or after it has stopped.
-	 */
 	private void reconcile(AddedInstance added) {
 		if (!this.ready || !this.healthKnown || this.stopped) {
 			return;
@@ -382,11 +366,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 	}
 
-	/**
-	 * Returns the data to register for an instance, with its current address. The status
-	 * {@code UP} becomes {@code OUT_OF_SERVICE} while the application is paused, refusing
-	 * traffic or unhealthy. Any other status is kept.
-	 */
 	private InstanceData currentData(AddedInstance added) {
 		InstanceData configured = this.ownData.of(added.instance, added.localPort, this.localPort);
 		InstanceData data = configured.withAddress(this.address.currentAddressFor(added.instance.getAddress()));
@@ -397,10 +376,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return data;
 	}
 
-	/**
-	 * Returns why the application is out of service (paused, refusing traffic or
-	 * unhealthy, in that order of precedence), or {@code null} if it is in service.
-	 */
 	private @Nullable String reasonForOutOfService() {
 		if (this.paused) {
 			return "the application is paused";
@@ -408,20 +383,12 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return this.refusingTraffic ? "the application refuses traffic" : this.unhealthyReason;
 	}
 
-	/**
-	 * Returns a copy of the data with the status {@code OUT_OF_SERVICE}, and with the
-	 * reason added to the metadata for operators.
-	 */
 	private static InstanceData outOfService(InstanceData data, String reason) {
 		Map<String, String> metadata = new LinkedHashMap<>(data.metadata());
 		metadata.put(REASON_KEY, reason);
 		return data.withStatus(InstanceStatus.OUT_OF_SERVICE).withMetadata(metadata);
 	}
 
-	/**
-	 * Returns the default registration options with the instance's id and, if it has one,
-	 * its URI specification.
-	 */
 	private static RegistrationOptions options(ServiceInstance<ZookeeperInstance> instance) {
 		RegistrationOptions options = RegistrationOptions.defaults().withInstanceId(instance.getId());
 		UriSpec uriSpec = instance.getUriSpec();
@@ -431,9 +398,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		return options.withUriSpec(toTemplate(uriSpec));
 	}
 
-	/**
-	 * Formats a URI specification as a template, with its variables in braces.
-	 */
 	private static String toTemplate(UriSpec uriSpec) {
 		StringBuilder template = new StringBuilder();
 		for (UriSpec.Part part : uriSpec.getParts()) {

@@ -128,10 +128,6 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 		return RosterServiceInstance.toCurator(this.lookup.all(name));
 	}
 
-	/**
-	 * Returns the instance from {@link #queryForInstances} that has the given id, or
-	 * {@code null} if there is none.
-	 */
 	@Override
 	public @Nullable ServiceInstance<ZookeeperInstance> queryForInstance(String name, String id) {
 		return queryForInstances(name).stream()
@@ -140,18 +136,11 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 			.orElse(null);
 	}
 
-	/**
-	 * Returns a new builder for caches that are backed by the in-memory lists.
-	 */
 	@Override
 	public ServiceCacheBuilder<ZookeeperInstance> serviceCacheBuilder() {
 		return new DirectoryServiceCache.Builder(this.lookup);
 	}
 
-	/**
-	 * Rejects the call, because Roster does not support Curator's service providers.
-	 * @throws UnsupportedOperationException always
-	 */
 	@Override
 	public ServiceProviderBuilder<ZookeeperInstance> serviceProviderBuilder() {
 		throw new UnsupportedOperationException(

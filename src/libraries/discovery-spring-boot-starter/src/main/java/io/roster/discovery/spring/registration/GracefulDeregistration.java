@@ -102,10 +102,6 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		}
 	}
 
-	/**
-	 * Marks this bean as running, and registers the application again if the serving
-	 * context is restarting after a stop.
-	 */
 	@Override
 	public void start() {
 		this.running = true;
@@ -160,10 +156,6 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		return this.deregistered;
 	}
 
-	/**
-	 * Returns a future that completes after the grace period, or without delay if no
-	 * registry has confirmed the deregistration.
-	 */
 	private CompletableFuture<Void> startGracePeriod(boolean confirmed) {
 		long delayMillis = confirmed ? this.gracePeriod.toMillis() : 0;
 		return new CompletableFuture<Void>().completeOnTimeout(null, delayMillis, TimeUnit.MILLISECONDS);

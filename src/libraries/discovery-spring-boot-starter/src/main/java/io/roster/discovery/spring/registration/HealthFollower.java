@@ -82,11 +82,6 @@ public final class HealthFollower
 		submitCheck();
 	}
 
-	/**
-	 * Runs once per interval, and does nothing unless the application accepts traffic.
-	 * Starts the next check if none is in progress. Otherwise counts a missed interval,
-	 * and on the second one reports the application as unhealthy.
-	 */
 	private synchronized void tick() {
 		if (this.checking && this.acceptingTraffic) {
 			this.missedIntervals++;
@@ -98,10 +93,6 @@ public final class HealthFollower
 		submitCheck();
 	}
 
-	/**
-	 * Submits a health check, unless one is in progress, this bean is stopped, or the
-	 * application refuses traffic.
-	 */
 	private synchronized void submitCheck() {
 		if (this.checkThread != null && this.acceptingTraffic && !this.checking) {
 			this.checkThread.execute(this::runCheck);
@@ -126,10 +117,6 @@ public final class HealthFollower
 		}
 	}
 
-	/**
-	 * Reports the result of a check if this bean is still running and the application
-	 * accepts traffic. Starts another check if one was requested in the meantime.
-	 */
 	private synchronized void onCheckCompleted(@Nullable String unhealthyReason, @Nullable Throwable failure) {
 		this.checking = false;
 		if (this.acceptingTraffic && this.checkThread != null) {
@@ -141,13 +128,6 @@ public final class HealthFollower
 		}
 	}
 
-	/**
-	 * Passes the health to the registration, and logs transitions between healthy and
-	 * unhealthy. An exception from the registration is logged and not propagated.
-	 * @param unhealthyReason the reason why the application is unhealthy, or {@code null}
-	 * if it is healthy
-	 * @param failure the exception that the check threw, if any
-	 */
 	private void report(@Nullable String unhealthyReason, @Nullable Throwable failure) {
 		boolean healthyNow = unhealthyReason == null;
 		if (this.healthy && !healthyNow) {
@@ -165,10 +145,6 @@ public final class HealthFollower
 		}
 	}
 
-	/**
-	 * Creates the timer and check threads, and schedules {@link #tick()} to run once per
-	 * interval.
-	 */
 	@Override
 	public synchronized void start() {
 		this.checking = false;

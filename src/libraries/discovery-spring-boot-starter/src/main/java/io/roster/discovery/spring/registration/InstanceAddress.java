@@ -97,11 +97,6 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		return bean;
 	}
 
-	/**
-	 * Returns {@code false} if {@code instance-host} is set. Otherwise returns the value
-	 * of {@code prefer-ip-address}, which defaults to {@code true} unless the web server
-	 * uses TLS.
-	 */
 	private boolean shouldRegisterIpAddress() {
 		if (isSet("instance-host")) {
 			return false;
@@ -200,34 +195,19 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 		return this.networks.localAddressTowardsEnsemble();
 	}
 
-	/**
-	 * Returns whether this instance is in a lane and has no preferred networks
-	 * configured.
-	 */
 	private boolean prefersTunnel() {
 		boolean inLane = !this.environment.getProperty("roster.lane", "").isBlank();
 		return inLane && this.networks.preferences().getPreferredNetworks().isEmpty();
 	}
 
-	/**
-	 * Returns whether the address is among the given addresses, with a scope other than
-	 * {@link Reach#MACHINE}.
-	 */
 	private static boolean isReachableByOthers(String address, Map<String, Reach> addresses) {
 		return addresses.getOrDefault(address, Reach.MACHINE) != Reach.MACHINE;
 	}
 
-	/**
-	 * Returns whether the environment contains the given property below
-	 * {@code spring.cloud.zookeeper.discovery}.
-	 */
 	private boolean isSet(String property) {
 		return this.environment.containsProperty(PREFIX + property);
 	}
 
-	/**
-	 * Stops polling for address changes, if polling has started.
-	 */
 	@Override
 	public synchronized void destroy() {
 		if (this.thread != null) {
@@ -291,10 +271,6 @@ public final class InstanceAddress implements BeanPostProcessor, DisposableBean 
 			return this.lastAddresses;
 		}
 
-		/**
-		 * Classifies an interface. Container and VM interfaces and those that are down
-		 * are local to the machine, and point-to-point interfaces are tunnels.
-		 */
 		private static Reach reachOf(NetworkInterface network) throws IOException {
 			if (WITHIN_THIS_MACHINE.matcher(network.getName()).lookingAt() || !network.isUp()) {
 				return Reach.MACHINE;

@@ -118,11 +118,6 @@ final class OwnInstanceData {
 		return Ssl.isEnabled(Binder.get(environment).bind(prefix, Ssl.class).orElse(null));
 	}
 
-	/**
-	 * Returns a copy of the instance's metadata with the configuration changes since
-	 * startup applied, including removals, and records them in {@link #changedKeys}. Adds
-	 * the Actuator entries and, unless it is zero, the warm-up time.
-	 */
 	private Map<String, String> buildMetadata(ServiceInstance<ZookeeperInstance> instance) {
 		ZookeeperInstance payload = instance.getPayload();
 		Map<String, String> metadata = new HashMap<>();
@@ -157,12 +152,6 @@ final class OwnInstanceData {
 		return Binder.get(this.environment).bind(METADATA, Bindable.mapOf(String.class, String.class)).orElse(Map.of());
 	}
 
-	/**
-	 * Adds the Actuator's location to the metadata: the port and scheme if it has a
-	 * separate port, the base path unless it is {@code /actuator}, and the health path if
-	 * one is configured. Existing entries are kept. Does nothing if
-	 * {@code local.management.port} is not set.
-	 */
 	private void addManagement(Map<String, String> metadata) {
 		String port = this.environment.getProperty("local.management.port");
 		if (port == null) {
@@ -195,19 +184,11 @@ final class OwnInstanceData {
 		return usesTls(this.environment, prefix);
 	}
 
-	/**
-	 * Returns the application's base path, made up of the context path, the servlet path
-	 * and the WebFlux base path.
-	 */
 	private String applicationPath() {
 		return join(propertyOrEmpty("server.servlet.context-path"), propertyOrEmpty("spring.mvc.servlet.path"),
 				propertyOrEmpty("spring.webflux.base-path"));
 	}
 
-	/**
-	 * Joins paths, each of which may begin or end with a slash. The result begins with a
-	 * slash and has no empty segments.
-	 */
 	private static String join(String... paths) {
 		String[] segments = StringUtils.tokenizeToStringArray(String.join("/", paths), "/");
 		return "/" + String.join("/", segments);

@@ -39,11 +39,6 @@ public final class RosterHealthFollowingAutoConfiguration {
 				properties.health().interval());
 	}
 
-	/**
-	 * Returns a supplier of the status of a health group, which is UNKNOWN if the
-	 * endpoint has no result. A missing readiness group is always UP.
-	 * @throws IllegalStateException if any other group does not exist
-	 */
 	private static Supplier<Status> createStatusSupplier(HealthEndpoint endpoint, HealthEndpointGroups groups,
 			String group) {
 		if (!groups.getNames().contains(group)) {

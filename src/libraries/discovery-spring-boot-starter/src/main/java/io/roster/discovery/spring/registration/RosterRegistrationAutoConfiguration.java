@@ -71,9 +71,6 @@ public final class RosterRegistrationAutoConfiguration {
 		return Registrar.byService(curator);
 	}
 
-	/**
-	 * Opens a mirror of this session's own znodes below the given root.
-	 */
 	private static Mirror mirrorOwnNodes(Coordination coordination, String root) {
 		return coordination.mirror(root, MirrorOptions.ownNodes());
 	}

@@ -48,10 +48,6 @@ final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
 		}
 	}
 
-	/**
-	 * Returns whether the factory has an {@link ApplicationRegistration} with a started
-	 * server in an active context.
-	 */
 	private static boolean hasServer(BeanFactory beans) {
 		return beans.getBeanProvider(ApplicationRegistration.class)
 			.stream()

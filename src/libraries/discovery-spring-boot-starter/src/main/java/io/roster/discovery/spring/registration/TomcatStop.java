@@ -43,9 +43,6 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 		this.deregistration = deregistration;
 	}
 
-	/**
-	 * Registers this listener with the Tomcat service, if there is one.
-	 */
 	@Override
 	public void afterPropertiesSet() {
 		if (this.service != null) {
@@ -53,10 +50,6 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 		}
 	}
 
-	/**
-	 * Deregisters the application just before the Tomcat service stops, and blocks until
-	 * the grace period has elapsed. Ignores all other events.
-	 */
 	@Override
 	public void lifecycleEvent(LifecycleEvent event) {
 		if (Lifecycle.BEFORE_STOP_EVENT.equals(event.getType())) {
