@@ -25,7 +25,7 @@ class InstanceFormatFuzzTests {
 
 	@MethodSource("seeds")
 	@FuzzTest
-	void isReadAndCanBeWritten(byte[] data) {
+	void arbitraryDataIsReadAndSurvivesARoundTrip(byte[] data) {
 		InstanceFormat.Content content = InstanceFormat.readContent(data);
 		InstanceData read = content.data();
 		assertThat(InstanceFormat.read(data)).isEqualTo(read);

@@ -66,7 +66,7 @@ class InstanceFormatTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whatCuratorWritesIsRead(boolean compatible) throws Exception {
+	void readsAnInstanceWrittenByCurator(boolean compatible) throws Exception {
 		ZookeeperInstance payload = new ZookeeperInstance();
 		payload.metadata = Map.of("instance_status", "OUT_OF_SERVICE", "zone", "b");
 		ServiceInstance<ZookeeperInstance> instance = new ServiceInstance<>("bikesvc", "some-id", "10.0.0.1", 80, null,
@@ -78,7 +78,7 @@ class InstanceFormatTests {
 	}
 
 	@Test
-	void whatIsWrittenIsReadBack() {
+	void instanceDataSurvivesARoundTrip() {
 		InstanceData data = InstanceData.at("::1", 1)
 			.withSecure(true)
 			.withStatus(InstanceStatus.DRAINING)
@@ -124,7 +124,7 @@ class InstanceFormatTests {
 			"{\"address\":\"a\"}", "{\"port\":80}", "{\"address\":\"evil/@x\",\"port\":80}",
 			"{\"address\":[],\"port\":{},\"payload\":7,\"sslPort\":false}", "{\"payload\":{\"metadata\":[]}}",
 			"{\"payload\":{\"metadata\":\"x\"}}" })
-	void anythingElseIsAMemberWithoutEndpoint(String text) {
+	void textWithoutAValidEndpointIsReadWithoutAddressAndPort(String text) {
 		InstanceData data = read(text);
 		assertThat(data.address()).isNull();
 		assertThat(data.port()).isNull();
@@ -143,7 +143,7 @@ class InstanceFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("garbage")
-	void garbageIsAMemberWithoutEndpoint(byte[] bytes) {
+	void garbageIsReadAsAnInstanceWithoutAnEndpoint(byte[] bytes) {
 		assertThat(InstanceFormat.read(bytes)).isEqualTo(InstanceData.NONE);
 		assertThat(InstanceFormat.registrationId(bytes)).isEmpty();
 	}
@@ -156,7 +156,7 @@ class InstanceFormatTests {
 	}
 
 	@Test
-	void tooMuchMetadataIsRefusedWithASentence() {
+	void oversizedMetadataIsRejectedWithAdvice() {
 		InstanceData data = InstanceData.at("a", 1).withMetadata(Map.of("k", "v".repeat(InstanceFormat.LARGEST)));
 		assertThatIllegalArgumentException().isThrownBy(() -> InstanceFormat.write("bikesvc", "x", SINCE, data))
 			.withMessageContaining("shorten its metadata");

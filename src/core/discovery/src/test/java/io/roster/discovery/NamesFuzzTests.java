@@ -21,7 +21,7 @@ class NamesFuzzTests {
 
 	@MethodSource("seeds")
 	@FuzzTest
-	void areReadOrRefused(byte[] data) {
+	void arbitraryNamesAndEndpointsAreParsedOrRejected(byte[] data) {
 		String text = new String(data, StandardCharsets.UTF_8);
 		readNode(text);
 		Endpoint.parse(text).ifPresent((endpoint) -> {

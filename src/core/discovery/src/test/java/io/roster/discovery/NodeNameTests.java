@@ -34,7 +34,7 @@ class NodeNameTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "a/b", "/", ".", "..", "a\u0000", "a\u0007", "a\ud83d\ude00", "bike-", "a\u200bb",
 			"cafe\u0301" })
-	void aNameThatCannotBeAZnodeIsRefusedWithASentence(String name) {
+	void aServiceNameThatIsInvalidForAZnodeIsRejected(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> ServiceName.requireValid(name))
 			.withMessageStartingWith("the name of a service must");
 	}

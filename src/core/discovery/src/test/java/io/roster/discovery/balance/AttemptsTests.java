@@ -66,7 +66,7 @@ class AttemptsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "5, REFUSED, 0", "5, REFUSED, 2", "5, DROPPED, 0", "50, REFUSED, 0", "50, REFUSED, 2" })
-	void aDeadZoneIsLeftForAnotherOneAtHome(int dead, AttemptOutcome death, double seconds) {
+	void requestsMoveFromADeadZoneToAnotherLocalZone(int dead, AttemptOutcome death, double seconds) {
 		play(3 * dead, (service, special) -> {
 			service.servers.subList(0, dead).forEach((server) -> server.zone = "north");
 			kill(service.servers.subList(0, dead), death, seconds);
@@ -75,7 +75,7 @@ class AttemptsTests {
 	}
 
 	@Test
-	void theLastInstanceAtHomeIsFoundAmongThoseThatRefuse() {
+	void theLastLiveLocalInstanceIsFoundAmongRefusingInstances() {
 		play(30, (service, special) -> {
 			kill(service.servers.subList(1, 30), AttemptOutcome.REFUSED, 0);
 			assertAnsweredAtHome(service.send(100, 0.3));
@@ -104,7 +104,7 @@ class AttemptsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 4 })
-	void anUploadThatAllRefuseEjectsNobody(int instances) {
+	void anUploadThatAllInstancesDropEjectsNoInstance(int instances) {
 		play(instances, (service, special) -> {
 			service.send(8, 1);
 			kill(service.servers, AttemptOutcome.UPLOAD_DROPPED, 0);
@@ -117,7 +117,7 @@ class AttemptsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "REFUSED, 2", "REFUSED, 1", "DROPPED, 2" })
-	void theFirstRequestAfterThePauseStaysAtHome(AttemptOutcome death, int back) {
+	void theFirstRequestAfterThePauseGoesToALocalInstance(AttemptOutcome death, int back) {
 		play(2, (service, special) -> {
 			kill(service.servers, death, 0);
 			assertThat(service.send(1, 5).failed).isZero();

@@ -25,7 +25,7 @@ class CombinedFaultsTests {
 
 	@Test
 	@Tag("slow")
-	void noHistoryFailsNoticeablyMoreRequestsThanWithRoundRobin() {
+	void randomFaultsDoNotFailNoticeablyMoreRequestsThanWithRoundRobin() {
 		SoftAssertions all = new SoftAssertions();
 		for (long seed = 0; seed < HISTORIES; seed++) {
 			History history = History.random(seed);

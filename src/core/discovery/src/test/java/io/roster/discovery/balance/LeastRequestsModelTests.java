@@ -110,7 +110,7 @@ class LeastRequestsModelTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(longs = { 11, 12, 13, 14 })
-	void fromTheNewestArrivalOnAllAreServedTheirShare(long seed) {
+	void requestsAreSharedByWeightAfterInstancesJoinOrLeave(long seed) {
 		Random random = new Random(seed);
 		LeastRequests<String> balancer = new LeastRequests<>(this::candidate, null, (instance, ejection) -> {
 		}, this.nanos::get, random::nextLong);

@@ -31,7 +31,7 @@ class LeastRequestsTests {
 	}, this.nanos::get, this.random::nextLong);
 
 	@Test
-	void noInstancesIsNoChoice() {
+	void anEmptyListYieldsNoInstance() {
 		assertThat(Choices.next(this.balancer, List.of())).isEmpty();
 	}
 
@@ -139,7 +139,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void oneThatRefusesIsPassedOverForAGrowingTime() {
+	void aRefusingInstanceIsEjectedForGrowingPauses() {
 		List<String> instances = List.of("dead", "alive");
 		counts(2, instances);
 		for (int seconds : new int[] { 1, 2, 4, 8, 16, 30, 30 }) {
@@ -152,7 +152,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void oneThatLetsARequestWaitForItsConnectionIsPassedOverForLonger() {
+	void aSlowConnectionFailureEjectsTheInstanceForLonger() {
 		List<String> instances = List.of("silent", "alive");
 		counts(2, instances);
 		Call waiting = this.balancer.begin("silent", Routing.BALANCED);
@@ -175,7 +175,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void anAnswerLiftsThePassingOverUnlessItsRequestIsOlderThanTheRefusal() {
+	void aResponseEndsTheEjectionUnlessItsRequestPrecedesTheRefusal() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
 		Call accepted = this.balancer.begin("a", Routing.BALANCED);
@@ -188,7 +188,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void whenAllRefuseAllAreTried() {
+	void aRetryGoesToAnotherInstanceEvenIfAllAreEjected() {
 		List<String> instances = List.of("a", "b");
 		counts(2, instances);
 		instances.forEach((instance) -> this.balancer.begin(instance, Routing.BALANCED).end(AttemptOutcome.REFUSED));
@@ -215,7 +215,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void oneThatHangsIsTriedByOneRequestAtATime() {
+	void aHangingInstanceIsProbedByOneRequestAtATime() {
 		List<String> instances = List.of("hangs", "alive");
 		counts(2, instances);
 		this.balancer.begin("alive", Routing.BALANCED);
@@ -244,7 +244,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void ofALargeListNoneThatRefusesIsChosenWhileAnotherIsThere() {
+	void theOnlyUsableInstanceOfALargeListGetsAllRequests() {
 		List<String> instances = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
 		counts(5_000, instances);
 		instances.stream()
@@ -254,7 +254,7 @@ class LeastRequestsTests {
 	}
 
 	@Test
-	void theGoneAreForgottenAndTheFilteredAreNot() {
+	void unlistedInstancesAreForgottenUnlessARequestIsInFlight() {
 		List<String> before = IntStream.range(0, 20).mapToObj((i) -> "old" + i).toList();
 		counts(20, before);
 		this.balancer.begin("old0", Routing.BALANCED);

@@ -30,7 +30,7 @@ class OutageTests {
 
 	@ParameterizedTest
 	@MethodSource("seeds")
-	void anOutageFailsNoRequestThatCouldBeAnsweredAndEndsForAllAlike(long seed) {
+	void anOutageFailsNoAnswerableRequestAndTheLoadIsEvenAfterwards(long seed) {
 		Service service = new Service(new Random(seed * 1_000_003));
 		int size = service.instances.size();
 		service.requests(3 * size);

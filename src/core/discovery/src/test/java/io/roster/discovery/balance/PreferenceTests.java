@@ -47,7 +47,7 @@ class PreferenceTests {
 			}, this.nanos::get, this.random::nextLong);
 
 	@Test
-	void theOwnZoneGetsAllRequestsWhileOneOfItIsUsable() {
+	void theOwnZoneGetsAllRequestsWhileItHasAUsableInstance() {
 		Candidate one = in("north", "one");
 		Candidate other = in("NORTH", "other");
 		Candidate far = in("south", "far");
@@ -60,7 +60,7 @@ class PreferenceTests {
 	}
 
 	@Test
-	void aZoneThatComesBackIsTriedWithOneRequestAndThenHasAllAgain() {
+	void theOwnZoneGetsAllRequestsAgainAfterASuccessfulProbe() {
 		Candidate near = in("north", "near");
 		List<Candidate> instances = List.of(near, in("south", "far"));
 		counts(10, instances);
@@ -100,7 +100,7 @@ class PreferenceTests {
 	}
 
 	@Test
-	void ofALargeListTheHeavyGetTheirShare() {
+	void requestsAreSharedByWeightInALargeList() {
 		List<Candidate> instances = IntStream.range(0, 200).mapToObj((i) -> weighing((i < 10) ? 19 : 1, i)).toList();
 		List<Candidate> fixed = List.copyOf(instances);
 		IntStream.range(0, 38_000)
@@ -122,14 +122,14 @@ class PreferenceTests {
 	}
 
 	@Test
-	void anInstanceThatStandsInAListSeveralTimesHasThatWeight() {
+	void aRepeatedInstanceIsWeightedByItsNumberOfOccurrences() {
 		Candidate heavy = weighing(3, "heavy");
 		List<Candidate> repeated = List.of(heavy, heavy, weighing(1, "light"), heavy);
 		assertThat(counts(400, repeated)).isEqualTo(Map.of("heavy", 300, "light", 100));
 	}
 
 	@Test
-	void aWeightThatChangesFloodsNobody() {
+	void aWeightChangeFloodsNoInstance() {
 		counts(1_000, List.of(weighing(1, "a"), weighing(1, "b"), weighing(0, "c")));
 		List<Candidate> after = List.of(weighing(1, "a"), weighing(8, "b"), weighing(1, "c"));
 		assertThat(counts(1_000, after)).isEqualTo(Map.of("a", 100, "b", 800, "c", 100));
@@ -219,7 +219,7 @@ class PreferenceTests {
 	}
 
 	@Test
-	void aRequestThatTriesAllThatArePassedOverTriesNoneTwice() {
+	void aRequestTriesEachInstanceOnceIfAllAreEjected() {
 		List<Candidate> instances = IntStream.range(0, 10).mapToObj(Candidate::of).toList();
 		List<Candidate> fixed = List.copyOf(instances);
 		counts(37, fixed);
@@ -239,7 +239,7 @@ class PreferenceTests {
 	}
 
 	@Test
-	void theRestOfTheTimeIsKnown() {
+	void anEjectionReportsItsRemainingTime() {
 		Candidate dead = Candidate.of("dead");
 		counts(1, List.of(dead));
 		assertThat(this.balancer.ejection(dead)).isEmpty();
@@ -252,7 +252,7 @@ class PreferenceTests {
 	}
 
 	@Test
-	void theListenerIsToldOnceForEachTimeThatOneIsPassedOver() {
+	void theListenerIsNotifiedOnceOfEachPauseAndReadmission() {
 		Candidate dead = Candidate.of("dead");
 		counts(2, List.of(dead, Candidate.of("alive")));
 		refuse(dead);

@@ -95,7 +95,7 @@ class RandomServicesTests {
 	}
 
 	@Test
-	void aRouteThatAlwaysFailsEjectsNobody() {
+	void aRouteThatAlwaysFailsEjectsNoInstance() {
 		play(300, (seed) -> {
 			Simulation service = service(seed, false);
 			int burst = (int) service.between(1, 200);

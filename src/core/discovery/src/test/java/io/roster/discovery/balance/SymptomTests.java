@@ -21,7 +21,7 @@ class SymptomTests {
 	}, () -> this.now, new Random(1)::nextLong);
 
 	@Test
-	void aSymptomStaysTheSameFromProbeToProbeUntilTheCure() {
+	void aSymptomIsUnchangedAcrossProbesUntilTheInstanceRecovers() {
 		call(BOTH, 500, 50);
 		Symptom first = this.balancer.symptom("sick").orElseThrow();
 		assertThat(first.ejected()).isTrue();
@@ -66,7 +66,7 @@ class SymptomTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void oneEventIsNoSymptomHoweverManyRequestsItEnds(AttemptOutcome outcome) {
+	void aSingleBurstOfFailuresIsNotASymptom(AttemptOutcome outcome) {
 		call(BOTH, 200, 50);
 		List<Call> calls = Stream.generate(() -> this.balancer.begin("sick", Routing.BALANCED)).limit(30).toList();
 		this.now += TimeUnit.SECONDS.toNanos(2);

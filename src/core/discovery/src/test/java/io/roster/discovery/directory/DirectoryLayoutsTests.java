@@ -70,7 +70,7 @@ class DirectoryLayoutsTests {
 	}
 
 	@Test
-	void rootsThatAreNotThereYetAreFollowedAllTheSame() throws Exception {
+	void instancesAreFoundBelowRootsThatAreCreatedLater() throws Exception {
 		Directory directory = directory("/servers", "/services");
 		assertThat(directory.services().services()).isEmpty();
 		create("/services/bikesvc/one", "10.0.0.1:80");
@@ -84,7 +84,7 @@ class DirectoryLayoutsTests {
 
 	@ParameterizedTest
 	@EnumSource(ServiceType.class)
-	void whatCuratorsOwnDiscoveryRegistersIsFound(ServiceType type) throws Exception {
+	void anInstanceRegisteredByCuratorIsFound(ServiceType type) throws Exception {
 		ZookeeperInstance payload = new ZookeeperInstance();
 		payload.metadata = java.util.Map.of("instance_status", "OUT_OF_SERVICE", "zone", "a");
 		ServiceInstance<ZookeeperInstance> instance = ServiceInstance.<ZookeeperInstance>builder()
@@ -160,7 +160,7 @@ class DirectoryLayoutsTests {
 	}
 
 	@Test
-	void foreignDataInAllItsFormsBreaksNoOther() throws Exception {
+	void znodesWithForeignDataDoNotAffectOtherInstances() throws Exception {
 		byte[] garbage = new byte[1_000];
 		new Random(1).nextBytes(garbage);
 		byte[] large = new byte[1_000_000];

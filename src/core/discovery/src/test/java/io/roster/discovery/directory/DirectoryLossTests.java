@@ -75,7 +75,7 @@ class DirectoryLossTests {
 	}
 
 	@Test
-	void aRootDeletedByHandEmptiesNoListAndDoublesNobody() throws Exception {
+	void deletingTheRootNeitherEmptiesTheListNorDuplicatesInstances() throws Exception {
 		Mirror mirror = this.others.mirror(ROOT, MirrorOptions.withData());
 		Registrar registrar = PatientRegistrar.over(mirror);
 		try (registrar) {
@@ -105,7 +105,7 @@ class DirectoryLossTests {
 	}
 
 	@Test
-	void whoIsGoneAfterAnOutageStaysAsASuspectForTheGrace() throws Exception {
+	void instancesLostAfterAnOutageStayAsSuspectsForTheGracePeriod() throws Exception {
 		create("bikesvc0000000001", "127.0.0.1:1");
 		create("bikesvc0000000002", "127.0.0.1:2");
 		create("bikesvc0000000003", "127.0.0.1:3");
@@ -141,7 +141,7 @@ class DirectoryLossTests {
 	}
 
 	@Test
-	void anOrderlyGoodByeIsBelievedAtOnce() throws Exception {
+	void aDeregisteredInstanceIsRemovedWithoutBecomingASuspect() throws Exception {
 		Mirror mirror = this.others.mirror(ROOT, MirrorOptions.withData());
 		Registrar registrar = PatientRegistrar.over(mirror);
 		try (registrar) {
@@ -153,7 +153,7 @@ class DirectoryLossTests {
 	}
 
 	@Test
-	void theTurnsOfStalenessAreToldOnceEach() {
+	void listenersAreNotifiedOnceOfEachStalenessChange() {
 		Queue<Boolean> told = new ConcurrentLinkedQueue<>();
 		this.directory.subscribeToStaleness((stale) -> {
 			throw new IllegalStateException("a listener that fails on purpose");

@@ -118,7 +118,7 @@ class DirectoryOnDemandTests {
 	}
 
 	@Test
-	void whatNobodyAsksForIsKnownByNameAlone() throws Exception {
+	void anUnrequestedServiceIsKnownOnlyByName() throws Exception {
 		assertThat(this.directory.services().services()).containsExactly(entry("bikesvc", ServiceCatalog.NOT_LOADED),
 				entry("carsvc", ServiceCatalog.NOT_LOADED), entry("shipsvc", ServiceCatalog.NOT_LOADED));
 		assertThat(this.directory.instances("bikesvc").loaded()).isFalse();
@@ -150,7 +150,7 @@ class DirectoryOnDemandTests {
 	}
 
 	@Test
-	void aSubscriberBeginsWithTheWholeListAndIsToldOfTheServiceThatComesLater() throws Exception {
+	void aSubscriberGetsASnapshotAndThenAdditionsEvenForANewService() throws Exception {
 		Queue<ServiceEvent> bikes = new ConcurrentLinkedQueue<>();
 		Queue<ServiceEvent> planes = new ConcurrentLinkedQueue<>();
 		this.directory.subscribe("bikesvc", bikes::add);
@@ -167,7 +167,7 @@ class DirectoryOnDemandTests {
 	}
 
 	@Test
-	void whoeverFollowsAllIsToldOfNamesThatComeAndGo() throws Exception {
+	void aSubscriberToAllServicesIsNotifiedOfAddedAndRemovedNames() throws Exception {
 		Queue<String> told = new ConcurrentLinkedQueue<>();
 		this.directory.subscribe((event) -> {
 			if (event instanceof ServiceEvent.Snapshot snapshot) {
@@ -304,7 +304,7 @@ class DirectoryOnDemandTests {
 
 	/** Whoever calls an application can make it ask for any name. */
 	@Test
-	void whatIsAskedForBeforeTheNamesAreKnownIsNotKept() {
+	void anUnknownServiceRequestedBeforeTheFirstReadIsNotWatched() {
 		this.directory.close();
 		this.coordination.close();
 		this.proxy.cut();

@@ -95,7 +95,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
-	void whileTheEnsembleIsAwayItStartsWithWhatWasThere() throws Exception {
+	void aDirectoryStartsFromTheSnapshotWhileTheEnsembleIsUnreachable() throws Exception {
 		this.application.registrar.register("bikesvc", InstanceData.at("::1", 80).withMetadata(Map.of("zone", "a")));
 		this.application.awaitIds("bikesvc", "bikesvc0000000000");
 		Directory before = directory();
@@ -128,7 +128,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
-	void theListsOfTheLastMomentAreWrittenToo() throws Exception {
+	void closingWritesTheLatestLists() throws Exception {
 		Directory directory = directory();
 		assertThat(directory.readFromEnsemble()).succeedsWithin(Application.BOUND);
 		await().atMost(Application.BOUND).until(() -> Files.exists(this.file));
@@ -142,7 +142,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
-	void itsAgeIsThatOfTheFile() throws Exception {
+	void aRestoredListHasTheAgeOfTheSnapshot() throws Exception {
 		InstanceVersion instance = instance("bikesvc0000000001", 80);
 		save(Instant.now().minus(Duration.ofHours(3)), instance);
 		this.proxy.cut();
@@ -153,7 +153,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
-	void whatIsGoneMeanwhileGoesWithTheFirstReadingAndNotMore() throws Exception {
+	void theFirstReadRemovesVanishedInstancesUnlessTheServiceWouldBeEmpty() throws Exception {
 		this.application.register("bikesvc", 80);
 		save(Instant.now(), instance("bikesvc0000000007", 81), instance("bikesvc0000000008", 82),
 				instance("carsvc0000000009", 83));
@@ -176,7 +176,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
-	void aSuspectStaysOneUntilItsNodeIsFound() throws Exception {
+	void aRestoredSuspectStaysASuspectUntilItsZnodeIsFound() throws Exception {
 		this.application.register("bikesvc", 80);
 		this.application.awaitIds("bikesvc", "bikesvc0000000000");
 		Node node = this.application.mirror.snapshot().node(this.root + "/bikesvc0000000000").orElseThrow();
@@ -217,7 +217,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
-	void aFileThatCannotBeWrittenIsToldOnceAndHarmsNothing() throws Exception {
+	void anUnwritableFileIsLoggedOnceAndDoesNotAffectTheLists() throws Exception {
 		Files.writeString(this.folder.resolve("below"), "a file where the folder should be");
 		java.util.concurrent.atomic.AtomicLong clock = new java.util.concurrent.atomic.AtomicLong();
 		Directory directory = Directory.over(this.coordination.mirror(this.root, MirrorOptions.withData()),

@@ -60,7 +60,7 @@ class DirectoryTests {
 	}
 
 	@Test
-	void badNodesAreMembersAndBreakNoOther() throws Exception {
+	void znodesWithInvalidDataAreListedAndDoNotAffectOtherInstances() throws Exception {
 		byte[] garbage = new byte[900_000];
 		new Random(1).nextBytes(garbage);
 		create("bikesvc0000000001", "127.0.0.1:80".getBytes(StandardCharsets.UTF_8));
@@ -93,7 +93,7 @@ class DirectoryTests {
 	}
 
 	@Test
-	void aSubscriberIsToldTheListAndThenEachChangeInOrder() throws Exception {
+	void aSubscriberReceivesTheListAndThenEachChangeInOrder() throws Exception {
 		Registration first = this.application.register("bikesvc", 1);
 		this.application.awaitIds("bikesvc", "bikesvc0000000000");
 		Queue<ServiceEvent> events = new ConcurrentLinkedQueue<>();
@@ -117,7 +117,7 @@ class DirectoryTests {
 	}
 
 	@Test
-	void aSubscriberOfAllIsToldAllAndOneThatFailsDisturbsNobody() {
+	void aSubscriberToAllServicesReceivesAllEventsEvenIfAnotherSubscriberThrows() {
 		this.application.register("bikesvc", 1);
 		this.application.awaitIds("bikesvc", "bikesvc0000000000");
 		List<ServiceEvent> events = new ArrayList<>();

@@ -29,7 +29,7 @@ class RegisteredNodesTests {
 	private ServiceIndex index = ServiceIndex.notLoaded().asLoaded(true);
 
 	@Test
-	void whoIsInBothLayoutsIsListedByItsSequentialNode() {
+	void anInstanceInBothLayoutsIsListedByItsSequentialZnode() {
 		InstanceVersion curator = Nodes.curator("bike", "uuid", 1, 8001, "uuid");
 		InstanceVersion sequential = Nodes.sequential("bike", 0, 2, 8001, "uuid");
 		put(curator);
@@ -58,7 +58,7 @@ class RegisteredNodesTests {
 	}
 
 	@Test
-	void oneEndpointIsListedTwiceIfNothingTellsWhoIsTrue() {
+	void znodesAtOneEndpointAreAllListedIfTheyShareNoRegistrationId() {
 		put(Nodes.sequential("bike", 0, 1, "127.0.0.1:8001"));
 		put(Nodes.sequential("bike", 1, 2, "127.0.0.1:8001"));
 		put(Nodes.sequential("bike", 2, 3, 8001, "one"));
@@ -99,7 +99,7 @@ class RegisteredNodesTests {
 	}
 
 	@Test
-	void whoAlsoRegistersAsAClientIsListedByTheNodeThatItKeeps() {
+	void aDirectRegistrationHidesAEurekaOrConsulRegistrationAtItsEndpoint() {
 		InstanceVersion asClient = Nodes.ofClient("bike", 0, 1, 8001, 1);
 		InstanceVersion itself = Nodes.sequential("bike", 1, 2, 8001, "uuid");
 		put(asClient);
@@ -118,7 +118,7 @@ class RegisteredNodesTests {
 	/** What comes of many changes is what comes of the nodes that are left. */
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
-	void manyChangesLeadWhereOneReadingLeads(long seed) {
+	void incrementalChangesYieldTheSameIndexAsAFullRead(long seed) {
 		Random random = new Random(seed);
 		Map<String, InstanceVersion> standing = new HashMap<>();
 		Map<String, Instance> followed = new HashMap<>();

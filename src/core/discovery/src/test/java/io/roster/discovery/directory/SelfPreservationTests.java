@@ -30,14 +30,14 @@ class SelfPreservationTests {
 	private long now = Long.MAX_VALUE - Duration.ofSeconds(20).toNanos();
 
 	@Test
-	void oneOfTwoThatIsKilledIsGoneAtOnce() {
+	void losingOneOfTwoInstancesCreatesNoSuspect() {
 		arrive(up(1, 8001), up(2, 8002));
 		leave(up(1, 8001));
 		assertThat(listed()).containsExactly("2");
 	}
 
 	@Test
-	void theLastOneStaysAsASuspectUntilTheGraceHasPassed() {
+	void theLastInstanceStaysAsASuspectForTheGracePeriod() {
 		arrive(up(1, 8001));
 		leave(up(1, 8001));
 		assertThat(listed()).containsExactly("1?");
@@ -62,7 +62,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void moreThanHalfInOneReadingIsDoubtedAndToldAsAChange() {
+	void losingMostInstancesAtOnceCreatesSuspectsAndUpdateEvents() {
 		InstanceVersion[] all = upTo(5);
 		arrive(all);
 		leave(all[0], all[1], all[2]);
@@ -75,7 +75,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void halfInOneReadingIsNotDoubted() {
+	void losingHalfOfTheInstancesAtOnceCreatesNoSuspects() {
 		InstanceVersion[] all = upTo(4);
 		arrive(all);
 		leave(all[0], all[1]);
@@ -113,7 +113,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void theMinuteAfterAnOutageEnds() {
+	void lossesAreNoLongerAddedUpAMinuteAfterAnOutage() {
 		InstanceVersion[] all = upTo(4);
 		arrive(all);
 		this.selfPreservation.recordEnsembleRecovery(this.now);
@@ -127,7 +127,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whoSaidDrainingIsNeverDoubted() {
+	void drainingInstancesDoNotBecomeSuspects() {
 		InstanceVersion[] all = upTo(3);
 		arrive(all);
 		InstanceVersion[] draining = { draining(1), draining(2), draining(3) };
@@ -137,7 +137,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whoDeregisteredIsNeverDoubted() {
+	void deregisteredInstancesDoNotBecomeSuspects() {
 		InstanceVersion[] all = upTo(3);
 		arrive(all);
 		Changes changes = new Changes();
@@ -150,7 +150,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whoCouldNotBeRoutedToIsNeitherDoubtedNorCounted() {
+	void unroutableInstancesDoNotBecomeSuspects() {
 		InstanceVersion out = Nodes.sequential("bike", 1, 1, Nodes.json(8001, null, InstanceStatus.OUT_OF_SERVICE));
 		InstanceVersion text = Nodes.sequential("bike", 2, 2, "bike");
 		arrive(out, text, up(3, 8003), up(4, 8004));
@@ -180,7 +180,7 @@ class SelfPreservationTests {
 
 	/** As with a constant {@code spring.cloud.zookeeper.discovery.instance-id}. */
 	@Test
-	void anIdThatAllApplicationsHaveEndsNoSuspectButTheirOwn() {
+	void anInstanceWithASharedIdReplacesOnlyTheSuspectAtItsEndpoint() {
 		InstanceVersion[] all = IntStream.rangeClosed(1, 3)
 			.mapToObj((i) -> Nodes.sequential("bike", i, i, 8000 + i, "same"))
 			.toArray(InstanceVersion[]::new);
@@ -191,7 +191,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void aSuspectWhoseNameSomebodyElseHasGoes() {
+	void aSuspectIsRemovedWhenAnotherInstanceTakesItsName() {
 		InstanceVersion[] all = upTo(2);
 		arrive(all);
 		leave(all);
@@ -200,7 +200,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void anEnsembleRebuiltWithoutDataDoublesNobody() {
+	void anEnsembleRebuiltWithoutDataCausesNoDuplicateInstances() {
 		InstanceVersion[] all = { Nodes.sequential("bike", 0, 100, 8000, "a"),
 				Nodes.sequential("bike", 1, 101, 8001, "b"), Nodes.sequential("bike", 2, 102, 8002, "c") };
 		arrive(all);
@@ -218,7 +218,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void aReadingThatShowsTheSameUnderNewNamesDoubtsNobody() {
+	void instancesThatAreReadUnderNewNamesLeaveNoSuspects() {
 		InstanceVersion[] before = upTo(3);
 		arrive(before);
 		Changes changes = new Changes();
@@ -233,7 +233,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whoseEndpointStandsUnderAnotherNameIsNoLoss() {
+	void anInstanceIsNotLostIfItsEndpointIsListedUnderAnotherName() {
 		InstanceVersion[] old = upTo(3);
 		arrive(old);
 		arrive(Nodes.sequential("bike", 11, 11, 8001, null), Nodes.sequential("bike", 12, 12, 8002, null));
@@ -242,7 +242,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void withoutAGracePeriodNobodyIsDoubted() {
+	void aZeroGracePeriodDisablesSuspects() {
 		SelfPreservation none = new SelfPreservation(Duration.ZERO);
 		InstanceVersion only = up(1, 8001);
 		arrive(only);
@@ -254,7 +254,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void whatWasOnlyRememberedIsDoubtedIfNothingIsLeft() {
+	void restoredInstancesBecomeSuspectsOnlyIfTheirServiceWouldBeEmpty() {
 		InstanceVersion[] all = upTo(3);
 		arrive(all);
 		arrive(Nodes.sequential("car", 1, 50, 9001, null), Nodes.sequential("car", 2, 51, 9002, null),
@@ -297,7 +297,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
-	void tenThousandDeletedByHandAreAllDoubted() {
+	void tenThousandDeletedInstancesAllBecomeSuspects() {
 		InstanceVersion[] all = upTo(10_000);
 		arrive(all);
 		for (InstanceVersion each : all) {

@@ -17,7 +17,7 @@ class ServiceIndexTests {
 	private final ServiceIndex loaded = ServiceIndex.notLoaded().asLoaded(true);
 
 	@Test
-	void oneChangeAmongTenThousandTouchesNoOther() {
+	void updatingOneOfTenThousandInstancesReusesAllOthers() {
 		IndexBuilder.Update first = new IndexBuilder.Update(this.loaded);
 		IntStream.range(0, 10_000).forEach((i) -> first.put(instance("bikesvc", i, 1, 0)));
 		IndexBuilder.Update second = new IndexBuilder.Update(first.index());
@@ -33,7 +33,7 @@ class ServiceIndexTests {
 	}
 
 	@Test
-	void theRevisionNamesTheContentWhateverTheWayToIt() {
+	void equalContentHasTheSameRevisionRegardlessOfItsHistory() {
 		IndexBuilder.Update one = new IndexBuilder.Update(this.loaded);
 		one.put(instance("a", 1, 5, 0));
 		one.put(instance("b", 2, 6, 0));
@@ -94,7 +94,7 @@ class ServiceIndexTests {
 	}
 
 	@Test
-	void oneIdInBothLayoutsIsTwoPlacesOfTheList() {
+	void theSameIdInBothLayoutsYieldsTwoListEntries() {
 		IndexBuilder.Update update = new IndexBuilder.Update(this.loaded);
 		update.put(instance("a", 1, 5, 0));
 		update.put(Nodes.instance("/services/a/a0000000001", 6, 0, ""));

@@ -26,7 +26,7 @@ class SharesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "200, 1", "1000, 1", "100000, 1", "1000, 2", "1000, 20" })
-	void fivePercentAreFourToSixAtEveryLoadAndOfEveryNthRequest(int requests, int step) {
+	void aFivePercentShareGetsFourToSixPercentOfAnyRegularSampleOfRequests(int requests, int step) {
 		new Random(1).longs(20)
 			.forEach((first) -> assertThat(LongStream.range(0, requests)
 				.filter((number) -> this.canary.chooseLaneForRequest(first + number * step) != null)
@@ -51,7 +51,7 @@ class SharesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "-1", "95.01", "101", "0.001", "1e999999999" })
-	void aShareThatCannotBeIsRefused(String percent) {
+	void anInvalidShareIsRejected(String percent) {
 		assertThatIllegalArgumentException().isThrownBy(() -> share(this.canary, "blue", percent));
 	}
 
@@ -65,7 +65,7 @@ class SharesTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "", "canary=5", "[5]", "{\"a b\":5}", "{\"a\":60,\"b\":60}", "{\"a\":\"5\"}", "{\"a\":1e999}" })
-	void aZnodeThatIsNotValidSendsNobodyIntoALane(String data) {
+	void invalidZnodeDataYieldsNoShares(String data) {
 		assertThat(Shares.parse(data.getBytes(StandardCharsets.UTF_8)).lanes()).isEmpty();
 	}
 

@@ -18,7 +18,7 @@ class OperatorOverrideTests {
 	private static final InstanceData DRAINING = UP.withStatus(InstanceStatus.DRAINING);
 
 	@Test
-	void aStatusStandsAboveTheOwnOneUntilUpIsSet() {
+	void anOperatorsStatusOverridesTheApplicationsUntilUpIsSet() {
 		OperatorOverride out = OperatorOverride.NONE.mergeExternalWrite(UP, OUT, false, UP);
 		assertThat(out.applyTo(UP)).isEqualTo(OUT);
 		assertThat(out.mergeExternalWrite(OUT, UP, false, UP)).isEqualTo(OperatorOverride.NONE);
@@ -26,7 +26,7 @@ class OperatorOverrideTests {
 	}
 
 	@Test
-	void theOwnDrainingStandsAboveAll() {
+	void theApplicationsDrainingOverridesAnOperatorsStatus() {
 		assertThat(OperatorOverride.NONE.mergeExternalWrite(UP, OUT, false, UP).applyTo(DRAINING)).isEqualTo(DRAINING);
 	}
 
@@ -36,7 +36,7 @@ class OperatorOverrideTests {
 	}
 
 	@Test
-	void metadataThatHeSetOrRemovedStaysSo() {
+	void anOperatorsMetadataChangesSurviveUpdatesByTheApplication() {
 		InstanceData said = UP.withMetadata(Map.of("weight", "0"));
 		OperatorOverride override = OperatorOverride.NONE.mergeExternalWrite(UP, said, false, UP);
 		assertThat(override.applyTo(UP)).isEqualTo(said);
@@ -46,7 +46,7 @@ class OperatorOverrideTests {
 	}
 
 	@Test
-	void metadataAloneSaysNothingAboutTheStatus() {
+	void aMetadataChangeDoesNotOverrideTheStatus() {
 		InstanceData weightless = OUT.withMetadata(Map.of("zone", "a", "weight", "0"));
 		OperatorOverride override = OperatorOverride.NONE.mergeExternalWrite(OUT, weightless, false, OUT);
 		assertThat(override.applyTo(UP).status()).isEqualTo(InstanceStatus.UP);
@@ -61,7 +61,7 @@ class OperatorOverrideTests {
 	}
 
 	@Test
-	void aWriteThatChangesNothingConfirmsTheStatusOnlyIfItSaysSo() {
+	void anUnchangedStatusBecomesAnOverrideOnlyIfMarkedAsSet() {
 		assertThat(OperatorOverride.NONE.mergeExternalWrite(OUT, OUT, true, OUT).applyTo(UP)).isEqualTo(OUT);
 		assertThat(OperatorOverride.NONE.mergeExternalWrite(OUT, OUT, false, OUT).applyTo(UP)).isEqualTo(UP);
 	}

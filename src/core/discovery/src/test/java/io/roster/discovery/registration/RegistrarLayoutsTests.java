@@ -100,7 +100,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	void curatorFindsTheInstanceUnderTheIdThatStandsInBothNodes() throws Exception {
+	void curatorFindsTheInstanceUnderTheIdStoredInBothZnodes() throws Exception {
 		Registration registration = register(
 				RegistrationOptions.defaults().withUriSpec("{scheme}://{address}:{port}/x"),
 				DATA.withMetadata(Map.of("zone", "a")).withSecure(true));
@@ -136,7 +136,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	void bothComeBackWhenTheyAreDeletedByHand() throws Exception {
+	void deletedZnodesAreRecreatedInBothLayouts() throws Exception {
 		register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		long before = this.stranger.checkExists().forPath(path("one")).getCzxid();
 		ByHand.deleteAll(this.stranger, this.services);
@@ -151,7 +151,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	void bothComeBackWithANewSessionUnderTheSameId() throws Exception {
+	void aNewSessionRecreatesBothZnodesWithTheSameId() throws Exception {
 		register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		long before = this.stranger.checkExists().forPath(path("one")).getCzxid();
 		ensemble.closeSession(this.application.session());
@@ -203,7 +203,7 @@ class RegistrarLayoutsTests {
 	 * Two replicas with one id: the second one tries for as long as the first one runs.
 	 */
 	@Test
-	void howeverOftenAnIdIsTriedTheClientKeepsOneWatcher() throws Exception {
+	void retriesForAnOccupiedIdShareOneWatcher() throws Exception {
 		this.stranger.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(path("one"));
 		List<Watcher> watchers = new CopyOnWriteArrayList<>();
 		AtomicInteger attempts = new AtomicInteger();
@@ -249,7 +249,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	void anIdIsRefusedTwiceAndIfItIsNoNameOfANode() throws Exception {
+	void aDuplicateOrInvalidInstanceIdIsRejected() throws Exception {
 		Registration registration = register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		RegistrationOptions same = RegistrationOptions.defaults().withInstanceId("one");
 		assertThatIllegalArgumentException()

@@ -115,7 +115,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
-	void severalLostCreatesAreToldApart() throws Exception {
+	void eachRegistrationFindsItsOwnZnodeAfterLostCreateReplies() throws Exception {
 		this.stranger.create().forPath(this.root, new byte[0]);
 		this.proxy.keepAnswers();
 		Registration one = register();
@@ -267,7 +267,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
-	void aLineThatStallsForLongerThanTheSessionEndsWithOneNewNode() {
+	void aConnectionThatStallsBeyondTheSessionTimeoutLeadsToOneNewZnode() {
 		Application brief = new Application(this.proxy.connectString(), this.root, BRIEF).ready();
 		try (brief) {
 			Registration registration = brief.register("bikesvc", 8790);
@@ -314,7 +314,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
-	void whatAnOperatorSetsDuringAnOutageThatTheSessionSurvivesIsKept() throws Exception {
+	void anOperatorsStatusSetDuringAnOutageIsKeptIfTheSessionSurvives() throws Exception {
 		Registration registration = this.application.register("bikesvc", 8790);
 		this.observer.awaitIds("bikesvc", FIRST);
 		this.proxy.cut();

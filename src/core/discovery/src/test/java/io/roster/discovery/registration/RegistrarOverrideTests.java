@@ -106,7 +106,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
-	void aWriteAtTheSameTimeLosesNeither() throws Exception {
+	void concurrentWritesByOperatorAndApplicationAreBothKept() throws Exception {
 		for (int i = 0; i < 20; i++) {
 			InstanceStatus status = (i % 2 == 0) ? InstanceStatus.DRAINING : InstanceStatus.UP;
 			CompletableFuture<Void> patched = CompletableFuture.runAsync(() -> patch(status));
@@ -117,7 +117,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
-	void whatIsSetInOneLayoutStandsInTheOther() throws Exception {
+	void anOverrideInOneLayoutIsCopiedToTheOther() throws Exception {
 		InstanceData drained = UP.withStatus(InstanceStatus.DRAINING).withMetadata(Map.of("weight", "0"));
 		set(drained);
 		awaitStands(curatorNode(), drained);
@@ -155,7 +155,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
-	void theOwnDrainingStandsAboveTheOperators() throws Exception {
+	void theApplicationsDrainingOverridesAnOperatorsStatus() throws Exception {
 		InstanceData out = UP.withStatus(InstanceStatus.OUT_OF_SERVICE);
 		set(out);
 		awaitSeen(out);
@@ -164,7 +164,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
-	void aWriteThatNeedsNoMendingIsNotAnswered() throws Exception {
+	void aValidExternalWriteCausesNoFurtherWrite() throws Exception {
 		set(UP.withStatus(InstanceStatus.DRAINING));
 		awaitSeen(UP.withStatus(InstanceStatus.DRAINING));
 		this.application.register("other", 1);
@@ -172,7 +172,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
-	void whatIsNoDataOfTheInstanceIsWrittenAgain() throws Exception {
+	void foreignDataInTheZnodeIsOverwritten() throws Exception {
 		for (String garbage : new String[] { "by hand", "127.0.0.1:8790", "{\"id\":\"another\"}", "" }) {
 			int version = operator.checkExists().forPath(node()).getVersion();
 			operator.setData().forPath(node(), garbage.getBytes(StandardCharsets.UTF_8));
@@ -184,7 +184,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
-	void anEndpointThatSomebodyElseChangedIsMended() throws Exception {
+	void anExternallyChangedEndpointIsRestored() throws Exception {
 		set(InstanceData.at("10.9.9.9", 1).withStatus(InstanceStatus.DRAINING));
 		awaitStands(node(), UP.withStatus(InstanceStatus.DRAINING));
 	}

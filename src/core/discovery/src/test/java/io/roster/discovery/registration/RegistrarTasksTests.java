@@ -26,7 +26,7 @@ class RegistrarTasksTests {
 	}
 
 	@Test
-	void aCallerRunsItsTaskWhileTheThreadRests() {
+	void aTaskRunsOnTheCallingThreadIfTheRegistrarIsIdle() {
 		AtomicReference<Thread> by = new AtomicReference<>();
 
 		this.tasks.runHereIfIdle(() -> by.set(Thread.currentThread()));
@@ -35,7 +35,7 @@ class RegistrarTasksTests {
 	}
 
 	@Test
-	void aTaskComesAfterThoseThatItsThreadGaveBefore() throws InterruptedException {
+	void tasksOfOneThreadRunInSubmissionOrder() throws InterruptedException {
 		this.tasks.run(() -> await(this.goOn));
 		this.tasks.run(() -> this.ran.add("first"));
 
@@ -48,7 +48,7 @@ class RegistrarTasksTests {
 	}
 
 	@Test
-	void whatATaskGivesRunsAfterIt() throws InterruptedException {
+	void aNestedTaskRunsAfterTheTaskThatSubmittedIt() throws InterruptedException {
 		this.tasks.runHereIfIdle(() -> {
 			this.tasks.runHereIfIdle(() -> this.ran.add("inner"));
 			this.ran.add("outer");
@@ -80,7 +80,7 @@ class RegistrarTasksTests {
 	}
 
 	@Test
-	void aTaskThatFailsHindersNoOther() throws InterruptedException {
+	void aFailingTaskDoesNotPreventLaterTasks() throws InterruptedException {
 		this.tasks.runHereIfIdle(() -> {
 			throw new IllegalStateException("expected by the test");
 		});
@@ -91,7 +91,7 @@ class RegistrarTasksTests {
 	}
 
 	@Test
-	void whatIsCancelledDoesNotRun() throws InterruptedException {
+	void aCancelledTaskDoesNotRun() throws InterruptedException {
 		this.tasks.run(() -> await(this.goOn));
 		this.tasks.runAfter(Duration.ZERO, () -> this.ran.add("kept"));
 		Runnable cancel = this.tasks.runAfter(Duration.ZERO, () -> this.ran.add("cancelled"));
@@ -104,7 +104,7 @@ class RegistrarTasksTests {
 	}
 
 	@Test
-	void nothingRunsAfterTheEnd() {
+	void noTaskRunsAfterClose() {
 		this.tasks.close();
 
 		this.tasks.runHereIfIdle(() -> this.ran.add("late"));

@@ -142,7 +142,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void whatAnOperatorSetsStandsAboveTheOwnStatus() throws Exception {
+	void anOperatorsStatusOverridesTheApplicationsStatus() throws Exception {
 		Registration registration = this.application.register("bikesvc", 8790);
 		String path = this.root + "/bikesvc0000000000";
 		InstanceData out = InstanceData.at("127.0.0.1", 8790).withStatus(InstanceStatus.OUT_OF_SERVICE);
@@ -171,7 +171,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void leavingIsSaidAndDoneInOneTransaction() throws Exception {
+	void deregisteringMarksAndDeletesTheZnodeInOneTransaction() throws Exception {
 		Registration registration = this.application.register("bikesvc", 8790);
 		List<WatchedEvent> events = new CopyOnWriteArrayList<>();
 		this.stranger.getZookeeperClient()
@@ -185,7 +185,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void anInstanceWhoseDataHasNoRoomForAnotherStatusLeavesAllTheSame() throws Exception {
+	void anInstanceWithDataOfTheMaximumSizeCanDeregister() throws Exception {
 		InstanceData small = InstanceData.at("127.0.0.1", 8790).withMetadata(Map.of("pad", ""));
 		int room = InstanceFormat.LARGEST - InstanceFormat.write("bikesvc", "full", Instant.now(), small).length;
 		Registration registration = this.application.registrar.register("bikesvc",
@@ -221,7 +221,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void whatCannotBeRegisteredIsRefusedAtOnce() {
+	void anInvalidNameOrOversizedDataIsRejectedImmediately() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.application.registrar.register("a/b", InstanceData.at("a", 1)));
 		InstanceData large = InstanceData.at("a", 1).withMetadata(Map.of("k", "v".repeat(100_000)));
@@ -248,7 +248,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void allComeBackWhenTheRootIsDeletedByHand() throws Exception {
+	void allInstancesRegisterAgainAfterTheRootIsDeleted() throws Exception {
 		Application other = application();
 		this.application.register("bikesvc", 1);
 		this.application.register("bikesvc", 2);
@@ -268,7 +268,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void hundredsComeBackWhenTheRootIsDeletedByHand() throws Exception {
+	void hundredsOfInstancesRegisterAgainAfterTheRootIsDeleted() throws Exception {
 		Application other = application();
 		List<Registration> all = IntStream.range(0, 200)
 			.mapToObj((i) -> ((i % 2 == 0) ? this.application : other).registrar.register("bikesvc",
@@ -365,7 +365,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void aCreateThatIsRefusedIsTriedUntilItIsThere() throws Exception {
+	void aRejectedCreateIsRetriedUntilItSucceeds() throws Exception {
 		String parent = this.root.substring(0, this.root.lastIndexOf('/'));
 		this.stranger.create().withMode(CreateMode.EPHEMERAL).forPath(parent);
 		Registration registration = this.application.registrar.register("bikesvc", InstanceData.at("127.0.0.1", 1));
@@ -376,7 +376,7 @@ class RegistrarTests {
 	}
 
 	@Test
-	void aChangeThatTheEndOvertakesFails() {
+	void aStatusChangeFailsAfterTheRegistrarIsClosed() {
 		Registration registration = this.application.register("bikesvc", 1);
 		this.application.registrar.close();
 		assertThat(registration.status(InstanceStatus.DRAINING)).failsWithin(Application.BOUND);
