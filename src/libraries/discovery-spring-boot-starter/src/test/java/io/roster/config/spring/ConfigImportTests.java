@@ -69,7 +69,7 @@ class ConfigImportTests {
 	}
 
 	@Test
-	void theAddressMayStandInTheFileOfAProfile(@TempDir Path folder) throws Exception {
+	void theConnectStringMayComeFromAProfileSpecificFile(@TempDir Path folder) throws Exception {
 		Files.writeString(folder.resolve("application.yml"), """
 				spring.config.import: "zookeeper:"
 				ride.price: 1.00

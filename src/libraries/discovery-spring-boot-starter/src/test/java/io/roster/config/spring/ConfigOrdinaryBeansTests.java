@@ -112,7 +112,7 @@ class ConfigOrdinaryBeansTests {
 
 	@ParameterizedTest(name = "{0}: {1}")
 	@MethodSource("beans")
-	void aValueIsInUseOnlyIfTheBeanBehavesByIt(String key, String state, IntSupplier behaviour) throws Exception {
+	void aValueIsReportedAsInUseOnlyIfItChangesTheBeansBehaviour(String key, String state, IntSupplier behaviour) throws Exception {
 		int before = behaviour.getAsInt();
 		operator.push(key + "=55");
 		assertThat(operator.shown(key)).startsWith(state);
@@ -186,7 +186,7 @@ class ConfigOrdinaryBeansTests {
 	}
 
 	@Test
-	void aReportThatIsTooLongStillDecidesTheNewestValues() throws Exception {
+	void aTruncatedReportStillCoversTheNewestValues() throws Exception {
 		List<String> others = IntStream.range(0, 120).mapToObj((i) -> "others.value" + i).toList();
 		operator.push(others.stream().map((key) -> key + "=1").toArray(String[]::new));
 		operator.push("tariff.label=newest", "tariff.lable=newest");

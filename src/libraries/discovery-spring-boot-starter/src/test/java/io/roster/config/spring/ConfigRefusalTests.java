@@ -170,7 +170,7 @@ class ConfigRefusalTests {
 	}
 
 	@Test
-	void aValueThatNeedsAnotherOneIsNotRefusedInPlaceOfThat() throws Exception {
+	void valuesThatRequireEachOtherAreAcceptedDespiteAnUnrelatedBadValue() throws Exception {
 		write("pair", "fare.user", "desk");
 		write("pair", "fare.day", "3");
 		write("pair", "fare.night", "-2");
@@ -194,7 +194,7 @@ class ConfigRefusalTests {
 
 	/** registry-server creates the parent, maybe after the application has started. */
 	@Test
-	void theRefusalsOfAnInstanceStandInTheEnsembleWhileItRuns() throws Exception {
+	void refusalsAreStoredInTheEnsembleWhileTheInstanceRuns() throws Exception {
 		write("published", "ride.price", "3,20");
 		try (ConfigurableApplicationContext context = run("published")) {
 			assertThat(operator.checkExists().forPath(PARENT)).isNull();

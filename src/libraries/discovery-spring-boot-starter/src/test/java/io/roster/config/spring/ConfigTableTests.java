@@ -135,7 +135,7 @@ class ConfigTableTests {
 
 	@ParameterizedTest
 	@MethodSource("ways")
-	void whileItRuns(Way way) throws Exception {
+	void aRunningApplicationAcceptsAGoodValueAndRefusesABadValue(Way way) throws Exception {
 		Map<String, String> before = all(running);
 		Map<String, String> after = new HashMap<>(before);
 		after.put(way.key(), way.live() ? way.good() : way.own());
@@ -156,7 +156,7 @@ class ConfigTableTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void atTheNextStart(boolean good) throws Exception {
+	void theNextStartUsesGoodValuesAndRefusesBadValues(boolean good) throws Exception {
 		ConfigOperator next = new ConfigOperator(ensemble, client, "next-" + good);
 		ConfigurableApplicationContext previous = next.run(ConfigBeans.class, OWN);
 		ConfigurableApplicationContext started;
@@ -192,7 +192,7 @@ class ConfigTableTests {
 	}
 
 	@Test
-	void whatCodeHasSetStaysWhenItsBeanChanges() throws Exception {
+	void valuesSetByCodeSurviveARebindingOfTheirBean() throws Exception {
 		ConfigBeans.Plain preset = running.getBean("preset", ConfigBeans.Plain.class);
 		ConfigBeans.Mutable mutable = running.getBean(ConfigBeans.Mutable.class);
 		List<String> stops = mutable.getStops();
@@ -333,7 +333,7 @@ class ConfigTableTests {
 	}
 
 	@Test
-	void theWrappersOfOthersStayWhenAValueIsRefused() throws Exception {
+	void propertySourceWrappersStayWhenAValueIsRefused() throws Exception {
 		ConfigOperator wrapped = new ConfigOperator(ensemble, client, "wrapped");
 		wrapped.write("mutable.label=ENC(plain)");
 		wrapped.write("mutable.number=2,90");

@@ -136,7 +136,7 @@ class CredentialsTests {
 	}
 
 	@Test
-	void aWrongPasswordIsToldInTheHealthAndTheApplicationStarts(CapturedOutput output) {
+	void aWrongPasswordIsReportedInTheHealthAndTheApplicationStarts(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = application().run("--spring.application.name=wrong",
 				"--roster.zookeeper.username=apps", "--roster.zookeeper.password=wrong-one")) {
 			HealthIndicator indicator = context.getBean("rosterHealthIndicator", HealthIndicator.class);

@@ -21,13 +21,13 @@ class DefaultsEnvironmentPostProcessorTests {
 	private final ConfigurableEnvironment environment = new StandardEnvironment();
 
 	@Test
-	void theDefaultsAreThere() {
+	void theSessionTimeoutDefaultsToTenSeconds() {
 		process();
 		assertThat(this.environment.getProperty(SESSION_TIMEOUT)).isEqualTo("10s");
 	}
 
 	@Test
-	void whatTheApplicationSetsWins() {
+	void applicationPropertiesOverrideTheDefaults() {
 		set("defaultProperties", SESSION_TIMEOUT, "20s");
 		process();
 		assertThat(this.environment.getProperty(SESSION_TIMEOUT)).isEqualTo("20s");

@@ -82,7 +82,7 @@ class FirstCallTests {
 	}
 
 	@Test
-	void whatThePropertiesNameIsReadBeforeTheFirstCall() {
+	void configuredServicesAreReadBeforeTheFirstCall() {
 		for (String property : List.of("roster.discovery.services=cars",
 				"spring.cloud.zookeeper.dependencies.vehicles.path=cars")) {
 			try (ConfigurableApplicationContext caller = TestApplication.startConsumer(ensemble, property)) {

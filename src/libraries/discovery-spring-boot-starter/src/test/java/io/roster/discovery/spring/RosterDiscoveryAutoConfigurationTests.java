@@ -57,7 +57,7 @@ class RosterDiscoveryAutoConfigurationTests {
 				"spring.cloud.zookeeper.block-until-connected-wait=0", "roster.discovery.startup-wait=0s");
 
 	@Test
-	void standsBehindSpringCloud() {
+	void replacesTheDiscoveryBeansOfSpringCloudZookeeper() {
 		this.runner.run((context) -> {
 			assertThat(context).hasSingleBean(Coordination.class)
 				.hasSingleBean(Directory.class)
@@ -76,7 +76,7 @@ class RosterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
-	void eachSwitchTurnsItOff() {
+	void eachSpringCloudSwitchDisablesDiscovery() {
 		for (String property : new String[] { "spring.cloud.zookeeper.enabled",
 				"spring.cloud.zookeeper.discovery.enabled", "spring.cloud.discovery.enabled" }) {
 			this.runner.withPropertyValues(property + "=false")
@@ -88,7 +88,7 @@ class RosterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
-	void itsOwnSwitchLeavesPlainSpringCloudZookeeper() {
+	void disablingRosterDiscoveryLeavesPlainSpringCloudZookeeper() {
 		this.runner.withPropertyValues("roster.discovery.enabled=false", "spring.cloud.service-registry.enabled=false")
 			.withPropertyValues("spring.cloud.service-registry.auto-registration.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(Directory.class)

@@ -87,7 +87,7 @@ class ServiceNamesTests {
 	}
 
 	@Test
-	void anInstanceIsCountedAndPassedOverUnderItsOwnName() throws Exception {
+	void anInstanceCalledByAnAliasIsEjectedUnderItsServiceName() throws Exception {
 		TestApplication.registerRefusing(caller, "dead");
 		await().until(() -> !caller.getBean(DiscoveryClient.class).getInstances("cars").isEmpty());
 		RestClient client = TestApplication.client(caller);
@@ -119,7 +119,7 @@ class ServiceNamesTests {
 	}
 
 	@Test
-	void aListenerIsToldWhenADependencyComesAndGoes() {
+	void aListenerIsNotifiedWhenADependencyConnectsAndDisconnects() {
 		Map<String, DependencyState> states = caller.getBean(States.class).last;
 		Registration watched = caller.getBean(Registrar.class).register("watched", InstanceData.at("127.0.0.1", 4711));
 		await().until(() -> states.get("/watched") == DependencyState.CONNECTED);
@@ -136,7 +136,7 @@ class ServiceNamesTests {
 	}
 
 	@Test
-	void aCommonPrefixStandsBeforeTheNamesOfAll() {
+	void thePrefixAppliesToRegistrationsAndDependencies() {
 		String prefix = "spring.cloud.zookeeper.prefix=/team-a";
 		try (ConfigurableApplicationContext registered = TestApplication.application(ensemble)
 			.run("--spring.application.name=prefixed", "--" + prefix);

@@ -117,7 +117,7 @@ class TlsTests {
 	}
 
 	@Test
-	void aWrongBundleIsToldInTheHealth() {
+	void aWrongBundleIsReportedInTheHealth() {
 		try (ConfigurableApplicationContext context = start(ensemble.connectString(),
 				Map.of("spring.ssl.bundle.pem.zk.truststore.certificate", TestCertificates.certificatesPem(client)))) {
 			HealthIndicator indicator = context.getBean("rosterHealthIndicator", HealthIndicator.class);

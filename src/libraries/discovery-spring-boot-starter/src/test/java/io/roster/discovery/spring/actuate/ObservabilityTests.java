@@ -124,7 +124,7 @@ class ObservabilityTests {
 
 	/** Nothing listens on port 1. */
 	@Test
-	void anInstanceThatRefusesIsCountedAndShownAsPassedOver() {
+	void aRefusingInstanceIsCountedAndShownAsEjected() {
 		Registration registration = registrar.register("dead", InstanceData.at("127.0.0.1", 1));
 		await(() -> assertThat(endpoint("/dead").path("instances").get(0).path("routable").asBoolean()).isTrue());
 		assertThat(endpoint("/dead").path("instances").get(0).path("passedOverForMs").isNumber()).isFalse();
@@ -195,7 +195,7 @@ class ObservabilityTests {
 
 	/** The session outlives the outage or not: a machine may be slow. */
 	@Test
-	void anOutageIsToldAsItIs() {
+	void anOutageIsShownInHealthMetricsAndEndpoint() {
 		String id = endpoint("/bikes").path("instances").get(0).path("id").asString();
 		Instant begun = Instant.now();
 		ensemble.stop(1);

@@ -75,7 +75,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void beforeTheFirstConnectionTheTruthIsTold() {
+	void healthIsUnknownAndListsAreNotLoadedBeforeTheFirstConnection() {
 		this.runner.run((context) -> {
 			Health health = context.getBean(RosterDiscoveryHealthIndicator.class).health();
 			assertThat(health.getStatus()).isEqualTo(Status.UNKNOWN);
@@ -128,7 +128,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void aReactiveApplicationHasThemToo() {
+	void aReactiveApplicationHasTheEndpointAndTheHealthIndicator() {
 		new ReactiveWebApplicationContextRunner().withUserConfiguration(Application.class)
 			.withPropertyValues("spring.cloud.zookeeper.connect-string=127.0.0.1:1",
 					"spring.cloud.service-registry.auto-registration.enabled=false",

@@ -84,7 +84,7 @@ class CallReportTests {
 	}
 
 	@Test
-	void anEjectionIsReportedUntilTheCure() throws Exception {
+	void anEjectionIsReportedUntilTheInstanceRecovers() throws Exception {
 		AtomicBoolean cured = new AtomicBoolean();
 		try (ScriptedPeer sick = new ScriptedPeer(
 				(request, answer) -> answer.send(cured.get() ? "200 OK" : "500 Error", ""));
@@ -125,7 +125,7 @@ class CallReportTests {
 	}
 
 	@Test
-	void aRegisteredApplicationWritesOnlyForNewsAndInANewSession() throws Exception {
+	void theReportIsRewrittenOnlyForARelevantChangeOrANewSession() throws Exception {
 		try (ConfigurableApplicationContext shop = TestApplication.start(ensemble, "shop");
 				Peer well = Peer.answeringAtOnce()) {
 			soon(() -> assertThat(reports("shop").get(0).json().toString()).contains("\"calls\":[]",

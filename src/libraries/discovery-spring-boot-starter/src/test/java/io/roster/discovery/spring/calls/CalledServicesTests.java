@@ -19,7 +19,7 @@ class CalledServicesTests {
 	private final CalledServices services = new CalledServices(() -> this.now);
 
 	@Test
-	void inventedNamesAreBoundedAndLapseAndHideNoRealService() {
+	void unknownNamesAreLimitedAndExpireAndHideNoRealService() {
 		send("bikes");
 		for (int i = 0; i < 10_000; i++) {
 			this.services.recordMiss("invented-" + i);
@@ -43,7 +43,7 @@ class CalledServicesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1,true", "9,true", "10,false", "105,false" })
-	void aTaskOfEachMinuteIsAlwaysIdleOrNever(int requests, boolean idle) {
+	void aServiceCalledEveryMinuteDoesNotAlternateBetweenIdleAndBusy(int requests, boolean idle) {
 		for (int second = 0; second < 1_200; second++) {
 			for (int i = 0; second % 60 == 0 && i < requests; i++) {
 				send("bikes");

@@ -22,7 +22,7 @@ class FailureRateTrackerTests {
 
 	@ParameterizedTest
 	@CsvSource({ "7,0.43", "6,0.75", "2,1", "1000,0.25" })
-	void aFailureShowsWithinTwelveSecondsAndEndsWithTheCure(int perSecond, double failing) {
+	void failuresAreReportedWithinTwelveSecondsAndUntilRecovery(int perSecond, double failing) {
 		play(120, perSecond, 0);
 		assertThat(play(12, perSecond, failing).get(3)).isGreaterThanOrEqualTo(20);
 		assertThat(play(60, perSecond, failing)).allMatch((percent) -> percent >= 20);
@@ -41,21 +41,21 @@ class FailureRateTrackerTests {
 	}
 
 	@Test
-	void oneEventIsNotReportedHoweverManyRequestsItFails() {
+	void aSingleBurstOfFailuresIsNotReported() {
 		play(60, 2, 0);
 		IntStream.range(0, 500).forEach((i) -> this.share.recordFailure("no answer", this.now));
 		assertThat(play(90, 2, 0)).containsOnly(0);
 	}
 
 	@Test
-	void oneEventDoesNotJoinTheBackgroundErrorsToAnAlarm() {
+	void aSingleBurstOnTopOfBackgroundErrorsRaisesNoAlarm() {
 		play(60, 50, 0.03);
 		IntStream.range(0, 500).forEach((i) -> this.share.recordFailure("no answer", this.now));
 		assertThat(play(90, 50, 0.03)).allMatch((percent) -> percent < 20);
 	}
 
 	@Test
-	void theFigureOfAQuietCallerLapses() {
+	void theFailureRateExpiresAfterAMinuteWithoutRequests() {
 		assertThat(play(6, 2, 1)).endsWith(100);
 		this.now += TimeUnit.MINUTES.toNanos(1);
 		assertThat(this.share.current(this.now).percent()).isZero();

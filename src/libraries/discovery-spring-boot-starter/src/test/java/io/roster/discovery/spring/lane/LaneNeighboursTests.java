@@ -175,7 +175,7 @@ class LaneNeighboursTests {
 	}
 
 	@Test
-	void anOpenBreakerStopsAnInventedLaneAndAForcedOneStopsAll() {
+	void anOpenBreakerStopsUnknownLanesAndAForcedOpenBreakerStopsAllLanes() {
 		CircuitBreaker breaker = bean("orders", CircuitBreakerRegistry.class).circuitBreaker("open");
 		breaker.transitionToOpenState();
 		assertThat(get("orders", "/guarded/open/any", "baggage", "lane=invented")).isEqualTo("fallback");
@@ -185,7 +185,7 @@ class LaneNeighboursTests {
 	}
 
 	@Test
-	void theThreadsOfALaneThatHasGoneEndWhenAnotherComes() throws Exception {
+	void theThreadPoolOfARemovedLaneClosesWhenANewLaneIsCalled() throws Exception {
 		String znode = register("bikes@carl");
 		assertThat(get("orders", "/guarded/pool/any", "baggage", "lane=carl")).isEqualTo("bikes@carl");
 		assertThat(Thread.getAllStackTraces().keySet()).anyMatch((thread) -> thread.getName().contains("pool@carl"));

@@ -265,7 +265,7 @@ class LaneTests {
 	}
 
 	@Test
-	void aLaneIsNoFallbackAndNoService() throws Exception {
+	void aLaneIsNeitherUsedAsAFallbackNorListedAsAService() throws Exception {
 		try (Peer laptop = Peer.answeringAtOnce()) {
 			register("tyres@carl", laptop);
 			assertThatIllegalStateException()

@@ -74,7 +74,7 @@ class AttemptTests {
 	}
 
 	@Test
-	void aTimeoutWhileAGatewayWaitsForItsClientDoesNot() {
+	void aTimeoutWhileAGatewayAwaitsTheRequestBodyDoesNotCountAgainstTheInstance() {
 		assertThat(isEjectedFor((attempt) -> {
 			attempt.awaitsBody = true;
 			attempt.recordFailure(new SocketTimeoutException("Read timed out"));
@@ -82,7 +82,7 @@ class AttemptTests {
 	}
 
 	@Test
-	void anAnswerThatNoExchangeHasReportedDoesNot() {
+	void aResponseThatNoExchangeHasReportedDoesNotCountAgainstTheInstance() {
 		assertThat(isEjectedFor((attempt) -> attempt.recordCompletion(500, null))).isFalse();
 	}
 

@@ -44,7 +44,7 @@ class ConnectionFailureOfClientsTests {
 	 */
 	@ParameterizedTest
 	@MethodSource("clients")
-	void aKeptConnectionThatTheServerDropsIsNoAnswer(Client client) {
+	void aPooledConnectionThatTheServerClosesCountsAsDropped(Client client) {
 		try (Peer peer = Peer.droppingAfterOne()) {
 			client.post(peer.port());
 			Throwable failure = catchThrowable(() -> client.post(peer.port()));

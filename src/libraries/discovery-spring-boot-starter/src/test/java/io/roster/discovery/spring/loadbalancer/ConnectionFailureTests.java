@@ -24,7 +24,7 @@ class ConnectionFailureTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "GET", "POST", "PATCH" })
-	void aRequestThatWasNeverSentMayGoToAnotherWhateverItIs(String method) {
+	void anUnsentRequestMayBeRetriedRegardlessOfItsMethod(String method) {
 		AttemptOutcome refused = ConnectionFailure.of(new RuntimeException(new ConnectException("refused")));
 		assertThat(refused).isEqualTo(AttemptOutcome.REFUSED);
 		assertThat(repeats(refused, HttpMethod.valueOf(method))).isTrue();

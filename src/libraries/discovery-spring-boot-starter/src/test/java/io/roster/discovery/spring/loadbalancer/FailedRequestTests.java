@@ -117,7 +117,7 @@ class FailedRequestTests {
 
 	/** The slow ones begin. */
 	@TestFactory
-	List<DynamicTest> theTableHolds() {
+	List<DynamicTest> eachFailureCausesTheExpectedRetryAndEjection() {
 		return Arrays.stream(Failure.values())
 			.sorted(Comparator.comparing(Failure::isSlow).reversed())
 			.flatMap((failure) -> GROUPS.stream().flatMap((group) -> group.tests(failure)))

@@ -270,7 +270,7 @@ class FailoverTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "WEBMVC_GATEWAY", "WEBFLUX_GATEWAY" })
-	void aGatewaySendsABodyThatNobodyHasReadToTheNext(ClientKind gateway) throws Exception {
+	void aGatewaySendsAnUnreadBodyToTheNextInstance(ClientKind gateway) throws Exception {
 		Peer alive = open(Peer.answering());
 		callers.register(this.service, Peer.refusingPort());
 		for (int i = 0; i < 4; i++) {

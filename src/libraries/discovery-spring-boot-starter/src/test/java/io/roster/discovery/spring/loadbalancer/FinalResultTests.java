@@ -130,7 +130,7 @@ class FinalResultTests {
 	}
 
 	@Test
-	void aTimeLimiterCountsAndABrowserThatLeavesLaterDoesNot() throws Exception {
+	void aTimeLimiterTimeoutCountsAsAFailureButAClientDisconnectDoesNot() throws Exception {
 		ScriptedPeer waiting = closing(new ScriptedPeer((request, answer) -> answer.awaitEnd()));
 		callers.replaceInstances(this.service, waiting, "1", List.of());
 		callers.replaceInstances("limited", waiting, "1", List.of());

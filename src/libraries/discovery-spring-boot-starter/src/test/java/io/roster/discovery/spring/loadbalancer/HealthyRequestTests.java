@@ -76,7 +76,7 @@ class HealthyRequestTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aClientWithInterceptorsSendsAndGetsTheSame(ClientKind client) {
+	void aClientWithInterceptorsBehavesTheSameWithAndWithoutFailover(ClientKind client) {
 		URI uri = ClientKind.uri(SERVICE, "bikes;v=1?colour=red");
 		for (RequestKind request : RequestKind.values()) {
 			assertThat(client.send(without, request.method(), uri, request.body())).isEqualTo(4711);
@@ -88,7 +88,7 @@ class HealthyRequestTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "WEBMVC_GATEWAY", "WEBFLUX_GATEWAY" })
-	void theFiltersOfAGatewayDoTheSame(ClientKind gateway) {
+	void gatewayFiltersBehaveTheSameWithAndWithoutFailover(ClientKind gateway) {
 		Map.of("masked", "****", "rewritten", "4711", "headers", "4711").forEach((route, body) -> {
 			for (RequestKind request : RequestKind.values()) {
 				String path = "/" + route + "/bikes";

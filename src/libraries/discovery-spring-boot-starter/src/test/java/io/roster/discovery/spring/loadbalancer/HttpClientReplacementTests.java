@@ -95,7 +95,7 @@ class HttpClientReplacementTests {
 
 	/** All wait side by side. */
 	@Test
-	void onlyALoadBalancedRequestWithoutAnOwnConnectTimeoutGetsRosters() {
+	void theDefaultConnectTimeoutAppliesOnlyToLoadBalancedRequestsWithoutTheirOwn() {
 		Map<String, CompletableFuture<Duration>> rosters = new LinkedHashMap<>();
 		Map<String, CompletableFuture<Duration>> own = new LinkedHashMap<>();
 		Map<String, CompletableFuture<Duration>> unbalanced = new LinkedHashMap<>();

@@ -49,7 +49,7 @@ class InFlightRequestsTests {
 	}
 
 	@Test
-	void oneThatRefusesIsPassedOver() {
+	void aRefusingInstanceIsEjected() {
 		ServiceInstance other = new DefaultServiceInstance("b", "bikes", "127.0.0.1", 2, false);
 		Request<Object> request = begin();
 		this.requests.onComplete(
@@ -66,7 +66,7 @@ class InFlightRequestsTests {
 	}
 
 	@Test
-	void aRequestWhoseEndIsNeverToldHasEndedWhenNobodyHoldsIt() {
+	void anAbandonedRequestEndsWhenItIsGarbageCollected() {
 		begin();
 		begin();
 		assertThat(inFlight()).isEqualTo(2);

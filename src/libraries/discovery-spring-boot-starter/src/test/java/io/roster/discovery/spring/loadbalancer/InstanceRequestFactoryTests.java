@@ -56,7 +56,7 @@ class InstanceRequestFactoryTests {
 	}
 
 	@Test
-	void aCookieOfTheInstanceIsSentToWhereItLeads() throws Exception {
+	void aCookieFromTheInstanceIsSentWithRedirectedRequests() throws Exception {
 		InstanceRequestFactory client = new InstanceRequestFactory(ClientHttpRequestFactoryBuilder.httpComponents(),
 				null, false);
 		try (ClientHttpResponse answer = get(client, "/login")) {

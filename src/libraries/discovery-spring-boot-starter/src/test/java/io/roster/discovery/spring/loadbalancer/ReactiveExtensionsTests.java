@@ -88,7 +88,7 @@ class ReactiveExtensionsTests {
 	}
 
 	@Test
-	void theExtensionsOfAWebClientSeeTheSame() {
+	void webClientExtensionsBehaveTheSameWithAndWithoutFailover() {
 		List<String> expected = callByName(without);
 		assertThat(expected).hasSize(6);
 		assertThat(callByName(with)).isEqualTo(expected);
@@ -96,7 +96,7 @@ class ReactiveExtensionsTests {
 	}
 
 	@Test
-	void theExtensionsOfAGatewaySeeTheSame() {
+	void gatewayExtensionsBehaveTheSameWithAndWithoutFailover() {
 		List<String> expected = callGateway(without);
 		assertThat(expected).hasSize(5);
 		assertThat(callGateway(with)).isEqualTo(expected);

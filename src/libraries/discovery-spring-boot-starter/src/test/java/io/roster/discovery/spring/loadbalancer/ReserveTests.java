@@ -64,7 +64,7 @@ class ReserveTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void requestsCrossWhileAllAtHomeAreDeadAndReturnByThemselves(ClientKind client) throws Exception {
+	void requestsGoToTheReserveOnlyWhileAllLocalInstancesAreDead(ClientKind client) throws Exception {
 		try (Peer home = Peer.answeringAtOnce();
 				Peer abroad = Peer.answeringAtOnce();
 				Peer back = Peer.answeringAtOnce()) {
@@ -92,7 +92,7 @@ class ReserveTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theLastInstanceAtHomeComesBeforeTheReserve(ClientKind client) throws Exception {
+	void theLastLocalInstanceComesBeforeTheReserve(ClientKind client) throws Exception {
 		try (Peer home = Peer.answeringAtOnce(); Peer abroad = Peer.answeringAtOnce()) {
 			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
 			for (int i = 0; i < 12; i++) {
@@ -105,7 +105,7 @@ class ReserveTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void anUploadThatAllAtHomeRefuseEjectsNobody(ClientKind client) throws Exception {
+	void anUploadThatAllLocalInstancesDropEjectsNoInstance(ClientKind client) throws Exception {
 		try (Peer.Dropping one = Peer.dropping();
 				Peer.Dropping other = Peer.dropping();
 				ScriptedPeer abroad = new ScriptedPeer((request, answer) -> answer.ok())) {
@@ -121,7 +121,7 @@ class ReserveTests {
 	}
 
 	@Test
-	void theCopiesForOlderCallersGetNoRequestWhileOneAtHomeIsUsable() throws Exception {
+	void reserveCopiesForOlderCallersGetNoRequestWhileALocalInstanceIsUsable() throws Exception {
 		try (Peer home = Peer.answeringAtOnce(); Peer abroad = Peer.answeringAtOnce()) {
 			InstanceData copy = InstanceData.at("127.0.0.1", abroad.port())
 				.withMetadata(Map.of(ReserveFormat.CENTRE_KEY, "west"));
@@ -161,7 +161,7 @@ class ReserveTests {
 	}
 
 	@Test
-	void aLaneWithMoreDeadInstancesThanAttemptsFallsBackAtHome() throws Exception {
+	void aLaneWithMoreDeadInstancesThanAttemptsFallsBackToLocalInstances() throws Exception {
 		try (Peer home = Peer.answeringAtOnce(); Peer abroad = Peer.answeringAtOnce()) {
 			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
 			callers.register(this.service, home.port());

@@ -78,7 +78,7 @@ class RestClientAndWebClientTests {
 	}
 
 	@Test
-	void aStreamThatNobodyHasReadGoesToTheNext() throws Exception {
+	void anUnreadStreamGoesToTheNextInstance() throws Exception {
 		Peer alive = open(Peer.answering());
 		callers.register(this.service, Peer.refusingPort());
 		for (int i = 0; i < 4; i++) {
@@ -87,7 +87,7 @@ class RestClientAndWebClientTests {
 	}
 
 	@Test
-	void aValueIsSentAgain() throws Exception {
+	void aBodyValueIsSentAgainAfterADroppedConnection() throws Exception {
 		Peer alive = open(Peer.answering());
 		open(Peer.dropping());
 		for (int i = 0; i < 4; i++) {
@@ -329,7 +329,7 @@ class RestClientAndWebClientTests {
 	}
 
 	@Test
-	void whoIsPassedOverIsCountedAndShown() throws Exception {
+	void anEjectedInstanceIsCountedAndShown() throws Exception {
 		String node = callers.register(this.service, Peer.refusingPort());
 		assertThat(catchThrowable(() -> restClient().get().uri(uri(this.service)).retrieve().toBodilessEntity()))
 			.isNotNull();

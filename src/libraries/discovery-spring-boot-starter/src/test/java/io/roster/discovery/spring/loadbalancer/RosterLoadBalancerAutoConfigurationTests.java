@@ -78,7 +78,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cloud.loadbalancer.retry.enabled=true",
 			"spring.cloud.loadbalancer.retry.enabled=false", "unset=true" })
-	void springCloudsOwnRetriesAreNotBesideIt(String property) {
+	void failoverReplacesSpringCloudsRetries(String property) {
 		this.runner.withPropertyValues(property)
 			.run(RosterLoadBalancerAutoConfigurationTests::assertThatOnlyRosterFailsOver);
 	}
@@ -99,7 +99,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
-	void theSwitchOfSpringCloudTurnsItOff() {
+	void disablingSpringCloudsLoadBalancerDisablesBalancingAndFailover() {
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(RosterDiscoveryClient.class)
@@ -121,7 +121,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	 * last word.
 	 */
 	@Test
-	void aCustomizerOfAnAutoConfigurationBehindItWorks() {
+	void aCustomizerFromALaterAutoConfigurationIsApplied() {
 		this.runner.withUserConfiguration(WithLibrary.class)
 			.withPropertyValues("spring.http.clients.imperative.factory=jdk")
 			.run((context) -> {
@@ -171,7 +171,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
-	void theZoneIsSaidOnce() {
+	void theLoadBalancerZoneAndTheMetadataZoneDefaultToEachOther() {
 		this.runner.run((context) -> assertThat(metadata(context)).isEmpty());
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.zone=north")
 			.run((context) -> assertThat(metadata(context)).containsExactly("zone=north"));

@@ -183,7 +183,7 @@ class GracefulStopTests {
 	}
 
 	@Test
-	void anotherRegistryThatFailsIsLoggedAndDoesNotKeepTheApplicationInTheNext(CapturedOutput output) {
+	void aFailingRegistryIsLoggedAndDoesNotPreventDeregistrationFromOthers(CapturedOutput output) {
 		SpringApplication application = TestApplication.application(ensemble);
 		application.addInitializers((context) -> {
 			GenericApplicationContext beans = (GenericApplicationContext) context;

@@ -183,7 +183,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
-	void anotherGroupMayCount() {
+	void theConfiguredHealthGroupIsFollowedAndMustExist() {
 		health = () -> Health.down().build();
 		try (ConfigurableApplicationContext context = start("grouped", "roster.discovery.health.group=liveness")) {
 			awaitStatus("grouped", InstanceStatus.UP);
@@ -220,7 +220,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
-	void itCanBeSwitchedOff() {
+	void healthFollowingCanBeDisabled() {
 		health = () -> Health.down().build();
 		try (ConfigurableApplicationContext context = start("unfollowed", "roster.discovery.health.enabled=false")) {
 			assertThat(context.getBeansOfType(HealthFollower.class)).isEmpty();

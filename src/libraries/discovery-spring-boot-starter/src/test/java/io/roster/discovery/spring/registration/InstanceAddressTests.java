@@ -36,7 +36,7 @@ class InstanceAddressTests {
 			"spring.cloud.zookeeper.discovery.prefer-ip-address=false, pod-1",
 			"spring.cloud.zookeeper.discovery.instance-host=bikes.example.org, bikes.example.org",
 			"spring.cloud.zookeeper.discovery.instance-ip-address=10.8.0.1, 10.8.0.1" })
-	void isTheIpAddressUnlessTheApplicationNeedsItsHostName(String property, String address) {
+	void theHostIsTheIpAddressUnlessTheApplicationNeedsItsHostName(String property, String address) {
 		new ApplicationContextRunner().withUserConfiguration(Machine.class)
 			.withPropertyValues(property)
 			.run((context) -> assertThat(context.getBean(ZookeeperDiscoveryProperties.class).getInstanceHost())
