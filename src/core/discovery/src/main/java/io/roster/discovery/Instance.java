@@ -187,7 +187,8 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	}
 
 	/**
-	 * All copies are created here, so that a new record component only needs to be added in one place.
+	 * All copies are created here, so that a new record component only needs to be added
+	 * in one place.
 	 */
 	private Instance copy(InstanceData data, boolean suspect, @Nullable String uriSpec) {
 		return new Instance(this.id, this.name, this.sequence, this.path, data.address(), data.port(), data.secure(),

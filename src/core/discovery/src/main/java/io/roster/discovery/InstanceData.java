@@ -153,7 +153,8 @@ public record InstanceData(@Nullable String address, @Nullable Integer port, boo
 	}
 
 	/**
-	 * All copies are created here, so that a new record component only needs to be added in one place.
+	 * All copies are created here, so that a new record component only needs to be added
+	 * in one place.
 	 */
 	private InstanceData copy(@Nullable String address, boolean secure, InstanceStatus status,
 			Map<String, String> metadata) {

@@ -204,8 +204,8 @@ public final class LeastRequests<T> {
 	}
 
 	/**
-	 * Groups a subset of the current list.
-	 * Omits unknown instances, and omits suspects unless the current list contains only suspects.
+	 * Groups a subset of the current list. Omits unknown instances, and omits suspects
+	 * unless the current list contains only suspects.
 	 */
 	private InstanceGroups<T> groupSubset(List<T> instances) {
 		List<Entry<T>> entries = new ArrayList<>(instances.size());

@@ -68,7 +68,8 @@ final class Rotation<T> {
 	}
 
 	/**
-	 * Consumes the turn of the instance at the given index, and returns whether the instance receives the request.
+	 * Consumes the turn of the instance at the given index, and returns whether the
+	 * instance receives the request.
 	 */
 	private boolean tryTakeTurn(int index, Predicate<Entry<T>> eligible, long now) {
 		InstanceLoad load = this.entries.get(index).load();

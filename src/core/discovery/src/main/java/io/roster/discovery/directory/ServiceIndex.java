@@ -187,7 +187,8 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 		}
 
 		/**
-		 * The argument must be the stored version: nothing is checked, so an absent or different version would corrupt the revision.
+		 * The argument must be the stored version: nothing is checked, so an absent or
+		 * different version would corrupt the revision.
 		 */
 		private Service without(InstanceVersion instance) {
 			return new Service(this.byKey.minus(instance.key()), this.revision - instance.revision(), true);

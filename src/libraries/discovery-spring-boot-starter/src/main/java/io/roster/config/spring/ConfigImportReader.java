@@ -191,7 +191,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	}
 
 	/**
-	 * Spring Cloud's own decryption is not used, because its first result would override all later versions of the value.
+	 * Spring Cloud's own decryption is not used, because its first result would override
+	 * all later versions of the value.
 	 */
 	private String decrypt(String text) {
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);

@@ -159,7 +159,8 @@ final class Reasons {
 	}
 
 	/**
-	 * A map key can be a token or a URL from the application's environment, so the report masks the key unless it appears in the property name of a suspected change.
+	 * A map key can be a token or a URL from the application's environment, so the report
+	 * masks the key unless it appears in the property name of a suspected change.
 	 */
 	private String fieldName(FieldError error) {
 		String path = error.getField();

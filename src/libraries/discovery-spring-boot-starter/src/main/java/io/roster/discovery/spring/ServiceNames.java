@@ -53,7 +53,8 @@ public final class ServiceNames {
 	}
 
 	/**
-	 * Using the current list is safe: if it is newer than the event, another event follows.
+	 * Using the current list is safe: if it is newer than the event, another event
+	 * follows.
 	 */
 	private void onEvent(ServiceEvent event) {
 		if (event instanceof ServiceEvent.Updated) {

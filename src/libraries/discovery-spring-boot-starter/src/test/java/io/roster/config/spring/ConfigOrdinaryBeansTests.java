@@ -112,7 +112,8 @@ class ConfigOrdinaryBeansTests {
 
 	@ParameterizedTest(name = "{0}: {1}")
 	@MethodSource("beans")
-	void aValueIsReportedAsInUseOnlyIfItChangesTheBeansBehaviour(String key, String state, IntSupplier behaviour) throws Exception {
+	void aValueIsReportedAsInUseOnlyIfItChangesTheBeansBehaviour(String key, String state, IntSupplier behaviour)
+			throws Exception {
 		int before = behaviour.getAsInt();
 		operator.push(key + "=55");
 		assertThat(operator.shown(key)).startsWith(state);

@@ -43,7 +43,8 @@ final class ServiceMeters implements ServiceListener {
 	}
 
 	/**
-	 * Using the current list is safe: if it is newer than the event, another event follows.
+	 * Using the current list is safe: if it is newer than the event, another event
+	 * follows.
 	 */
 	@Override
 	public synchronized void onEvent(ServiceEvent event) {

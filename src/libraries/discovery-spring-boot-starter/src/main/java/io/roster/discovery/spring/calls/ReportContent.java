@@ -89,7 +89,8 @@ record ReportContent(ReportingApplication caller, List<CallSummary> summaries, b
 		}
 
 		/**
-		 * The key omits the number of instances, so that a new instance does not make all callers of its service rewrite their reports.
+		 * The key omits the number of instances, so that a new instance does not make all
+		 * callers of its service rewrite their reports.
 		 */
 		private Object changeKey() {
 			boolean allInstancesFaulty = this.instances == this.faults.size();

@@ -76,7 +76,8 @@ final class CallTracer extends ClientStreamTracer {
 	}
 
 	/**
-	 * The first message counts as a success for the instance, whatever the final status of the call is.
+	 * The first message counts as a success for the instance, whatever the final status
+	 * of the call is.
 	 */
 	@Override
 	public void inboundMessage(int number) {

@@ -62,7 +62,8 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 	}
 
 	/**
-	 * The current lane is captured here, because the instance may be picked later on another thread.
+	 * The current lane is captured here, because the instance may be picked later on
+	 * another thread.
 	 */
 	@Override
 	public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {

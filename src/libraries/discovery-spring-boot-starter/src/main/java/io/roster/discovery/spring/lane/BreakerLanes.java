@@ -25,7 +25,8 @@ import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreakerFac
 final class BreakerLanes implements BeanPostProcessor {
 
 	/**
-	 * Wraps a circuit breaker factory in a subclass proxy, because applications inject the factory by its class.
+	 * Wraps a circuit breaker factory in a subclass proxy, because applications inject
+	 * the factory by its class.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {

@@ -31,7 +31,8 @@ final class AnyServiceClientFactory extends LoadBalancerClientFactory {
 	}
 
 	/**
-	 * The generated code calls this method with an initializer for each processed service.
+	 * The generated code calls this method with an initializer for each processed
+	 * service.
 	 */
 	@Override
 	public LoadBalancerClientFactory withApplicationContextInitializers(Map<String, Object> initializers) {

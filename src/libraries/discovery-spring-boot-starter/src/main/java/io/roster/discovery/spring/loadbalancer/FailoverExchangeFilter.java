@@ -106,8 +106,10 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 	}
 
 	/**
-	 * Later filters may fail because of calls to other servers, or may wrap the exception of the exchange.
-	 * Unless the exchange is direct (it follows no redirects), the reporting runs on a worker thread, because it may block to test whether the instance accepts connections.
+	 * Later filters may fail because of calls to other servers, or may wrap the exception
+	 * of the exchange. Unless the exchange is direct (it follows no redirects), the
+	 * reporting runs on a worker thread, because it may block to test whether the
+	 * instance accepts connections.
 	 */
 	private static Mono<Void> report(Throwable failure, Attempt attempt) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

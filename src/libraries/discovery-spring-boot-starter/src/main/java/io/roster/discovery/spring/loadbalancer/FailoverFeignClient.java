@@ -119,7 +119,8 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	}
 
 	/**
-	 * The options do not reveal their origin, so the default value also counts as set if any client's properties specify that value.
+	 * The options do not reveal their origin, so the default value also counts as set if
+	 * any client's properties specify that value.
 	 */
 	private boolean hasOwnConnectTimeout(Request.Options options) {
 		if (options.connectTimeoutMillis() != FEIGN_CONNECT_MILLIS) {
@@ -245,8 +246,10 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 	record Replacement(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
 		/**
-		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient} or {@link RetryableFeignBlockingLoadBalancerClient}.
-		 * A subclass or an AOP proxy of these clients would lose its overrides or its advice, so it gets a {@link FailoverFeignAdvice} instead.
+		 * Replaces a bean whose class is exactly {@link FeignBlockingLoadBalancerClient}
+		 * or {@link RetryableFeignBlockingLoadBalancerClient}. A subclass or an AOP proxy
+		 * of these clients would lose its overrides or its advice, so it gets a
+		 * {@link FailoverFeignAdvice} instead.
 		 */
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {

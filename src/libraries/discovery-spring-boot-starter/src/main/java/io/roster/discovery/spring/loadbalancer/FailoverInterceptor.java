@@ -56,7 +56,8 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * A {@link ReportingExecution} reports the outcome by itself, and only needs the attempt as a request attribute.
+	 * A {@link ReportingExecution} reports the outcome by itself, and only needs the
+	 * attempt as a request attribute.
 	 */
 	private static ClientHttpResponse send(Attempt attempt, ClientHttpRequestExecution execution, HttpRequest request,
 			byte[] body) throws IOException {
@@ -78,7 +79,8 @@ final class FailoverInterceptor extends LoadBalancerInterceptor {
 	}
 
 	/**
-	 * Each attempt needs a copy, because later interceptors add their headers again on a retry.
+	 * Each attempt needs a copy, because later interceptors add their headers again on a
+	 * retry.
 	 */
 	private HttpRequest withCopiedHeaders(HttpRequest request) {
 		HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());

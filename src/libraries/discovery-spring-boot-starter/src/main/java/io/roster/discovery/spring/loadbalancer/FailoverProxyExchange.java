@@ -85,7 +85,8 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	/**
-	 * After a refused connection, may block to test whether the instance itself is reachable.
+	 * After a refused connection, may block to test whether the instance itself is
+	 * reachable.
 	 */
 	private ServerResponse send(Request request, URI uri, Attempt attempt) {
 		RequestBuilder copy = request(withObservedBody(request.getServerRequest(), attempt)).method(request.getMethod())

@@ -135,7 +135,8 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 		}
 
 		/**
-		 * Uses the same client as the first request, because that client may have received a cookie.
+		 * Uses the same client as the first request, because that client may have
+		 * received a cookie.
 		 */
 		private ClientHttpResponse followRedirects(ClientHttpResponse first, HttpHeaders headers) throws IOException {
 			ClientHttpResponse response = first;
