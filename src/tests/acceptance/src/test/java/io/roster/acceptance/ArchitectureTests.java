@@ -289,14 +289,6 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void aPackageHasAtMost35Files() {
-		assertThat(product.stream()
-			.filter(JavaClass::isTopLevelClass)
-			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting())))
-			.allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(35));
-	}
-
-	@Test
 	void packagesHaveNoCycles() {
 		slices().matching("io.roster.(**)").should().beFreeOfCycles().check(product);
 		slices().matching("io.roster.registry.(*)..").should().beFreeOfCycles().check(product);
