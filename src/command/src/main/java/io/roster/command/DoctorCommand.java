@@ -38,7 +38,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		checkHostName();
-		for (URI url : roster().server.urls()) {
+		for (URI url : roster().server().urls()) {
 			if (checkConnection(url)) {
 				checkServer(url);
 			}
@@ -103,7 +103,7 @@ final class DoctorCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void checkServer(URI url) {
-		Api api = roster().server.createApi(List.of(url));
+		Api api = roster().server().createApi(List.of(url));
 		try {
 			Api.Response caller = api.read("/caller");
 			checkClock(caller.date());

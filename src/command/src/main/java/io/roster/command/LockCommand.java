@@ -110,8 +110,8 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 			throw new Failure(Failure.USAGE, "--keep cannot be longer than --ttl");
 		}
 		List<URI> urls = findLockServices();
-		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(roster().server::key);
-		TrustedCertificates trusted = roster().server.loadTrustedCertificates(urls);
+		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(roster().server()::key);
+		TrustedCertificates trusted = roster().server().loadTrustedCertificates(urls);
 		if (trusted != null) {
 			builder.sslContext(trusted::context);
 		}
@@ -156,7 +156,7 @@ final class LockCommand extends Subcommand implements Callable<Integer> {
 	 * responds.
 	 */
 	private List<URI> findLockServices() throws InterruptedException {
-		ServerOptions server = roster().server;
+		ServerOptions server = roster().server();
 		Map<String, String> environment = System.getenv();
 		String configured = this.lockService;
 		if (configured == null) {

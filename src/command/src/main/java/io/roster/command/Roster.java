@@ -33,7 +33,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 		exitCodeListHeading = "%nExit codes:%n",
 		exitCodeList = { "0:success", "1:the server has refused the call, or something is wrong",
 				"64:the command line is wrong", "69:no server answers, or none reaches ZooKeeper" })
-public final class Roster {
+public final class Roster implements RootCommand {
 
 	/**
 	 * The subcommand factories by name, in the order in which the help lists them.
@@ -146,10 +146,18 @@ public final class Roster {
 		return commandLine();
 	}
 
-	/**
-	 * Creates a parser with all subcommands.
-	 */
-	CommandLine commandLine() {
+	@Override
+	public ServerOptions server() {
+		return this.server;
+	}
+
+	@Override
+	public Terminal terminal() {
+		return this.terminal;
+	}
+
+	@Override
+	public CommandLine commandLine() {
 		return commandLine(COMMANDS.keySet());
 	}
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class for the subcommands of {@link Roster}, providing access to the server and
+ * Base class for the subcommands of {@code roster}, providing access to the server and
  * the terminal.
  */
 abstract class Subcommand {
@@ -21,20 +21,20 @@ abstract class Subcommand {
 	/**
 	 * Returns the top-level command, which holds the global options.
 	 */
-	Roster roster() {
-		return (Roster) this.spec.root().userObject();
+	RootCommand roster() {
+		return (RootCommand) this.spec.root().userObject();
 	}
 
 	/**
 	 * Creates a new API client. Each call loads the API key and the trusted certificates.
 	 */
 	Api createApi() {
-		ServerOptions server = roster().server;
+		ServerOptions server = roster().server();
 		return server.createApi(server.urls());
 	}
 
 	Terminal terminal() {
-		return roster().terminal;
+		return roster().terminal();
 	}
 
 	/**
