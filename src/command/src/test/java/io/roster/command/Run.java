@@ -18,9 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * @param out the standard output
  * @param err the standard error
  */
-record Run(int code, String out, String err) {
+public record Run(int code, String out, String err) {
 
-	static Run of(String... args) {
+	public static Run of(String... args) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int code = Roster.run(new Terminal(out, err), args);
@@ -28,18 +28,18 @@ record Run(int code, String out, String err) {
 	}
 
 	/** The lines of a run that must have succeeded. */
-	List<String> lines() {
+	public List<String> lines() {
 		assertThat(this.code).as(this.err).isZero();
 		return this.out.lines().toList();
 	}
 
 	/** The whole output of a run that must have succeeded. */
-	JsonObject json() throws JsonParserException {
+	public JsonObject json() throws JsonParserException {
 		assertThat(this.code).as(this.err).isZero();
 		return JsonParser.object().from(this.out);
 	}
 
-	void assertFailed(int expected, String... message) {
+	public void assertFailed(int expected, String... message) {
 		assertThat(this.code).as(this.err).isEqualTo(expected);
 		assertThat(this.err).startsWith("roster: ").contains(message).doesNotContain("\tat ", "not expected");
 	}

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * requests, and stops after the test. A call is written as {@code GET /services}, without
  * {@code /api/v1}.
  */
-final class StubServer implements AfterEachCallback {
+public final class StubServer implements AfterEachCallback {
 
 	private static final Answer NOT_FOUND = new Answer(404, bytes("{\"detail\":\"no answer is prepared\"}"), Map.of());
 
@@ -43,7 +43,7 @@ final class StubServer implements AfterEachCallback {
 
 	private final HttpServer server;
 
-	StubServer() {
+	public StubServer() {
 		try {
 			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
 		}
@@ -55,43 +55,43 @@ final class StubServer implements AfterEachCallback {
 	}
 
 	/** Prepares a successful answer. In the JSON, {@code '} stands for {@code "}. */
-	void answer(String call, String json) {
+	public void answer(String call, String json) {
 		answer(call, 200, json);
 	}
 
-	void answer(String call, int status, String json) {
+	public void answer(String call, int status, String json) {
 		answer(call, status, bytes(json.replace('\'', '"')), Map.of());
 	}
 
-	void answer(String call, int status, byte[] body, Map<String, String> headers) {
+	public void answer(String call, int status, byte[] body, Map<String, String> headers) {
 		this.answers.put(call, new Answer(status, body, headers));
 	}
 
 	/** Takes this call, and closes the connection without an answer. */
-	void hangUp(String call) {
+	public void hangUp(String call) {
 		answer(call, HANG_UP, "");
 	}
 
 	/** From now on, closes each connection without an answer. */
-	void hangUp() {
+	public void hangUp() {
 		this.server.removeContext("/");
 		this.server.createContext("/", HttpExchange::close);
 	}
 
 	/** Runs the command against this server. */
-	Run run(String... args) {
+	public Run run(String... args) {
 		return Run.of(Stream.concat(Stream.of("--url", url()), Stream.of(args)).toArray(String[]::new));
 	}
 
-	String url() {
+	public String url() {
 		return "http://127.0.0.1:" + this.server.getAddress().getPort();
 	}
 
-	List<String> calls() {
+	public List<String> calls() {
 		return this.requests.stream().map(Request::call).toList();
 	}
 
-	Request lastRequest() {
+	public Request lastRequest() {
 		return this.requests.get(this.requests.size() - 1);
 	}
 
@@ -121,13 +121,13 @@ final class StubServer implements AfterEachCallback {
 		this.server.stop(0);
 	}
 
-	record Request(String call, Headers headers, String body) {
+	public record Request(String call, Headers headers, String body) {
 
-		JsonObject json() throws JsonParserException {
+		public JsonObject json() throws JsonParserException {
 			return JsonParser.object().from(this.body);
 		}
 
-		List<String> header(String name) {
+		public List<String> header(String name) {
 			return Objects.requireNonNullElse(this.headers.get(name), List.of());
 		}
 

@@ -1,6 +1,6 @@
 /**
- * Shows the configuration of applications and its changes, and waits until the instances
- * use a change. Begin with {@code UsageWait}.
+ * The commands that show and change the configuration of applications, and wait until the
+ * instances use a change. Begin with {@code ConfigCommand}.
  */
 @NullMarked
 package io.roster.command.config;

@@ -1,0 +1,268 @@
+package io.roster.command.config;
+
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.subcommand.Subcommand;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Names;
+import io.roster.command.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code roster config apply} command, which imports folders of configuration files.
+ * Validates all files first, and then writes the changes in the {@link WriteOrder}.
+ */
+@Command(name = "apply", description = "Import a folder of files, named as for Spring Cloud Config Server.", footer = {
+		"",
+		"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
+				+ "orders-dev. All files are checked first, and their problems are listed. Then each application is written in one step. "
+				+ "An application that takes over a shared value and also needs another shared change is written in two. "
+				+ "An application without a file is never changed." },
+		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:success", "1:a file or a change was refused",
+				"2:with --check, the stored values differ from the files" })
+final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
+
+	/**
+	 * The exit code of {@code --check} if the stored values differ from the files.
+	 */
+	private static final int DRIFT = 2;
+
+	private static final List<Integer> BAD_FILE_STATUSES = List.of(HttpURLConnection.HTTP_BAD_REQUEST,
+			HttpURLConnection.HTTP_ENTITY_TOO_LARGE);
+
+	@Parameters(arity = "1..*", paramLabel = "FOLDER",
+			description = "A folder with .yml, .yaml or .properties files. Subfolders and hidden files are not read.")
+	private List<Path> folders = new ArrayList<>();
+
+	@Option(names = "--application-names", paramLabel = "NAME", split = ",",
+			description = "Names of applications, where the names of the files are ambiguous. The other files are read, too.")
+	private List<String> names = new ArrayList<>();
+
+	@Option(names = "--exclude", paramLabel = "FILE", split = ",",
+			description = "Names of files to ignore, such as compose.yml.")
+	private List<String> excluded = new ArrayList<>();
+
+	@Option(names = "--prune",
+			description = "Delete the stored values that an application's files lack, in all its profiles.")
+	private boolean prune;
+
+	@Option(names = "--force", description = "Let --prune delete more than half of an application's values.")
+	private boolean force;
+
+	@Option(names = "--check", description = "Only show the changes, and exit with 2 if there are any.")
+	private boolean check;
+
+	@Mixin
+	private final TextReader reader = new TextReader();
+
+	@Mixin
+	private final WriteOptions options = new WriteOptions();
+
+	/**
+	 * Prints the files, their differences from the stored values, and any warnings.
+	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and
+	 * waits for the running instances to report their use.
+	 * @return 2 if {@code --check} finds differences, 1 or 75 if {@code --require-use} is
+	 * not satisfied after a write, and otherwise 0
+	 */
+	@Override
+	public Integer call() {
+		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names);
+		printFiles(repository);
+		Api api = createApi();
+		List<ConfigDiff> diffs = compare(api, repository);
+		diffs.forEach((diff) -> diff.print(terminal(), null));
+		repository.warnings().forEach(terminal()::printError);
+		diffs.forEach((diff) -> diff.printWarnings(terminal()));
+		if (this.prune) {
+			for (ConfigDiff diff : diffs) {
+				if (diff.deletionCount() > 0) {
+					warnOfExcludedFiles(diff);
+				}
+			}
+		}
+		warnOfApplicationsWithoutFiles(api, repository);
+		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {
+			throw new Failure(Failure.REFUSED, "the files have no properties. If that is intended, add --force");
+		}
+		if (this.check) {
+			return reportDrift(diffs);
+		}
+		if (this.prune && !this.force) {
+			diffs.forEach(ConfigApplyCommand::requireMostValuesKept);
+		}
+		if (this.options.dryRun) {
+			terminal().print("This is a dry run. Nothing was changed.");
+			printJson(diffs);
+			return 0;
+		}
+		write(api, diffs);
+		return awaitUse(api, diffs);
+	}
+
+	private void printFiles(ConfigRepository repository) {
+		List<List<String>> rows = new ArrayList<>(List.of(List.of("FILE", "APPLICATION", "PROFILE")));
+		repository.entries().forEach((entry) -> rows.add(List.of(entry.name(), entry.application(), entry.profile())));
+		terminal().printTable(rows);
+		terminal().print("");
+	}
+
+	/**
+	 * Asks the server to compare each application's files with its stored values. Writes
+	 * nothing.
+	 */
+	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
+		Map<String, String> shared = Map.of();
+		List<ConfigDiff> diffs = new ArrayList<>();
+		List<String> problems = new ArrayList<>();
+		for (String application : repository.applications()) {
+			Map<String, String> files = readFiles(repository, application, problems);
+			if (files.isEmpty()) {
+				continue;
+			}
+			files.putAll(shared);
+			Api.Response response = api.call("POST", Api.path("/config/%s/files/diff", application),
+					Map.of("files", files, "prune", this.prune), Map.of());
+			response.requireFound("this server cannot import a folder. Upgrade registry-server");
+			if (BAD_FILE_STATUSES.contains(response.status())) {
+				response.errorMessage().lines().forEach((problem) -> problems.add(application + ": " + problem));
+				continue;
+			}
+			diffs.add(toDiff(application, response));
+			// Rejected shared files are left out, or each application would repeat their
+			// problems.
+			if (application.equals(ConfigRepository.SHARED)) {
+				shared = files;
+			}
+		}
+		if (!problems.isEmpty()) {
+			problems.forEach(terminal()::printError);
+			throw new Failure(Failure.REFUSED, "the check of the files failed, and nothing was changed");
+		}
+		return diffs;
+	}
+
+	private static ConfigDiff toDiff(String application, Api.Response response) {
+		try {
+			return new ConfigDiff(application, response.requireSuccess());
+		}
+		catch (Failure ex) {
+			throw new Failure(ex.exitCode(), "the check of %s failed. %s".formatted(application, ex.getMessage()));
+		}
+	}
+
+	private Map<String, String> readFiles(ConfigRepository repository, String application, List<String> problems) {
+		Map<String, String> texts = new HashMap<>();
+		for (ConfigRepository.Entry entry : repository.entries()) {
+			if (entry.application().equals(application)) {
+				try {
+					texts.put(entry.name(), this.reader.read(entry.file().toString(), terminal()));
+				}
+				catch (Failure ex) {
+					problems.add(application + ": " + ex.getMessage());
+				}
+			}
+		}
+		return texts;
+	}
+
+	/**
+	 * Warns about each excluded file whose name begins with the application's name and a
+	 * dot or a hyphen, because {@code --prune} deletes the values that only this file
+	 * defines.
+	 */
+	private void warnOfExcludedFiles(ConfigDiff diff) {
+		for (String name : this.excluded) {
+			if (name.startsWith(diff.application() + ".") || name.startsWith(diff.application() + "-")) {
+				terminal()
+					.printError("%s is excluded, so --prune deletes any stored values of %s that only this file has"
+						.formatted(name, diff.application()));
+			}
+		}
+	}
+
+	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {
+		List<String> withFiles = repository.applications();
+		List<String> others = ValueUsage.objects(api.get("/config"), "applications")
+			.stream()
+			.map((stored) -> stored.getString("name").split(",", 2)[0])
+			.distinct()
+			.filter((name) -> !withFiles.contains(name))
+			.toList();
+		if (!others.isEmpty()) {
+			terminal().printError(
+					"these applications have no file, and keep their stored values: " + Names.abbreviated(others));
+		}
+	}
+
+	private int reportDrift(List<ConfigDiff> diffs) {
+		printJson(diffs);
+		List<String> drifted = diffs.stream().filter(ConfigDiff::hasChanges).map(ConfigDiff::application).toList();
+		if (drifted.isEmpty()) {
+			return 0;
+		}
+		terminal().printError("the stored values differ from the files: " + Names.abbreviated(drifted));
+		return DRIFT;
+	}
+
+	/**
+	 * Fails if more than half of an application's stored values would be deleted. This
+	 * guards against a truncated file, and against a wrong folder that happens to contain
+	 * an {@code application.yml}.
+	 */
+	private static void requireMostValuesKept(ConfigDiff diff) {
+		if (diff.deletionCount() * 2 > diff.storedCount()) {
+			throw new Failure(Failure.REFUSED,
+					"nothing was changed, because --prune would delete %d of the %d values of %s. If the files are right, add --force"
+						.formatted(diff.deletionCount(), diff.storedCount(), diff.application()));
+		}
+	}
+
+	/**
+	 * Reports and rethrows the first failure, without rolling back earlier applications.
+	 */
+	private void write(Api api, List<ConfigDiff> diffs) {
+		for (WriteOrder.Step step : new WriteOrder(diffs).steps()) {
+			ConfigDiff diff = step.diff();
+			try {
+				diff.write(api, step.edits(), this.options.why);
+			}
+			catch (Failure ex) {
+				terminal().printError("stopped at %s. Earlier applications stay written. Run the command again."
+					.formatted(diff.application()));
+				throw ex;
+			}
+			String label = step.isLast() ? "Written: " : "Written in part: ";
+			terminal().print(label + Terminal.escape(diff.application()));
+		}
+	}
+
+	private int awaitUse(Api api, List<ConfigDiff> diffs) {
+		List<ConfigEdit> edits = diffs.stream()
+			.flatMap((diff) -> diff.edits(this.options.requireUse).stream())
+			.toList();
+		UsageWait wait = new UsageWait(terminal(), api, this.options);
+		wait.await(edits);
+		diffs.forEach((diff) -> diff.addUsage(wait, edits));
+		printJson(diffs);
+		return wait.report(edits);
+	}
+
+	private void printJson(List<ConfigDiff> diffs) {
+		JsonObject applications = new JsonObject();
+		diffs.forEach((diff) -> applications.put(diff.application(), diff.json()));
+		terminal().printJson(Map.of("dryRun", this.options.dryRun || this.check, "applications", applications));
+	}
+
+}

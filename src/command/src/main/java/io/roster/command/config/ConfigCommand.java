@@ -1,0 +1,273 @@
+package io.roster.command.config;
+
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.subcommand.Subcommand;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code roster config} command, which reads and changes the configuration of
+ * applications.
+ */
+@Command(name = "config", synopsisSubcommandLabel = "COMMAND",
+		subcommands = { ConfigImportCommand.class, ConfigApplyCommand.class, ConfigExportCommand.class },
+		description = "Show and change the configuration of applications. 'application' stands for all of them.")
+public final class ConfigCommand extends Subcommand {
+
+	static final String APPLICATION = "The name of the application. With a profile: bikesvc,dev.";
+
+	private static final String KEY = "The name of the property.";
+
+	/**
+	 * Matches values that curl and similar tools treat as a file reference. Cron macros
+	 * are excluded, because they are ordinary values.
+	 */
+	private static final Pattern FILE_REFERENCE = Pattern
+		.compile("-|@(?!(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$).+");
+
+	/**
+	 * Prints all applications, the properties of the given application, or a single
+	 * value, depending on the arguments.
+	 * @return 0, or 69 if the data is stale, except for a list in JSON
+	 * @throws Failure if the property does not exist or, without {@code --json}, if the
+	 * application has no properties to show
+	 */
+	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them.")
+	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
+			description = APPLICATION) @Nullable String application,
+			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
+		String path = (application != null) ? Api.path("/config/%s", application) : "/config";
+		Api.Response response = createApi().read(path);
+		JsonObject found = response.requireSuccess();
+		if (application != null && key != null) {
+			return printProperty(response, application, key);
+		}
+		if (terminal().isJson) {
+			terminal().printJson(found);
+		}
+		else if (application == null) {
+			ConfigTables.printApplications(found, terminal());
+		}
+		else if (found.getObject("properties").isEmpty() && ConfigTables.deletedKeysStillInUse(found).isEmpty()) {
+			throw noProperties(application, response.requireCurrent());
+		}
+		else {
+			ConfigTables.printProperties(found, terminal());
+			ValueUsage.warnIfNoInstances(found, terminal());
+		}
+		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	/**
+	 * Prints a single property. Details about its usage go to standard error, so that
+	 * scripts can read the value from standard output.
+	 */
+	private int printProperty(Api.Response response, String application, String key) {
+		JsonObject found = response.requireSuccess();
+		JsonObject property = found.getObject("properties").getObject(key);
+		if (property == null) {
+			response.requireCurrent();
+			if (ConfigTables.deletedKeysStillInUse(found).contains(key)) {
+				new ValueUsage(found.getObject("deleted").getObject(key)).details(false)
+					.forEach((line) -> terminal().printError("the deletion: " + line));
+			}
+			throw new Failure(Failure.REFUSED, "%s has no property %s in Roster".formatted(application, key));
+		}
+		terminal().printJson(property);
+		terminal().printValue(property.getString("value"));
+		ValueUsage usage = new ValueUsage(property.getObject("usage", new JsonObject()));
+		boolean showsUsage = !terminal().isJson && (terminal().isTerminal || usage.hasState(ValueUsage.REFUSED));
+		if (showsUsage) {
+			usage.details(true).forEach(terminal()::printError);
+		}
+		return exitCodeAfter(found, false);
+	}
+
+	/**
+	 * Creates the failure for an application without properties, suggesting a similar
+	 * name if the server found one.
+	 */
+	static Failure noProperties(String application, JsonObject found) {
+		String hint = "See: roster config get";
+		if (found.has("nearest")) {
+			hint = "Did you mean " + found.getString("nearest") + "?";
+		}
+		return new Failure(Failure.REFUSED, application + " has no properties in Roster. " + hint);
+	}
+
+	/**
+	 * Sets a property with {@link #write} and returns the exit code. Warns first if the
+	 * value looks like a file reference or a password in plain text, but stores it
+	 * literally all the same.
+	 */
+	@Command(description = "Write a property, and say which running instances use it.")
+	int set(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
+			@Parameters(paramLabel = "KEY", description = KEY) String key,
+			@Parameters(paramLabel = "VALUE",
+					description = "The new value. If it begins with -, put -- before the application.") String value,
+			@Mixin WriteOptions options) {
+		if (FILE_REFERENCE.matcher(value).matches()) {
+			terminal().printError("the value is the text '" + value + "' itself. For the content of a file, "
+					+ "write \"$(cat FILE)\". For a file of properties, see: roster config import");
+		}
+		PlainPasswords.warn(new ConfigEdit(application, key, null, value), terminal());
+		return write(createApi(), application, key, value, options);
+	}
+
+	/**
+	 * Deletes a property with {@link #write} and returns the exit code. A missing
+	 * property is not an error.
+	 */
+	@Command(description = "Delete a property. Applications return to the value of their own configuration.")
+	int unset(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
+			@Parameters(paramLabel = "KEY", description = KEY) String key, @Mixin WriteOptions options) {
+		return write(createApi(), application, key, null, options);
+	}
+
+	/**
+	 * Prints each version of a property with its value, time, author and reason. Returns
+	 * 0, or 69 if the data is stale and {@code --json} is not set.
+	 */
+	@Command(description = "Show the old values of a property, the latest first.")
+	int history(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
+			@Parameters(paramLabel = "KEY", description = KEY) String key) {
+		JsonObject found = readVersions(createApi(), application, key).requireSuccess();
+		terminal().printJson(found);
+		List<List<String>> rows = new ArrayList<>(List.of(List.of("VERSION", "VALUE", "SINCE", "BY", "WHY")));
+		for (JsonObject version : Api.entries(found, "versions")) {
+			String value = Objects.requireNonNullElse(version.getString("value"), "(deleted)");
+			rows.add(List.of(version.getString("version"), value, Terminal.formatTime(version.getString("at")),
+					version.getString("by", ""), version.getString("reason", "")));
+		}
+		terminal().printTable(rows);
+		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	/**
+	 * Restores the given version of a property, by default the previous one, with
+	 * {@link #write} and returns the exit code. Deletes the property if that version is a
+	 * deletion. The reason defaults to "back to version N".
+	 * @throws Failure if the version does not exist or the history is stale
+	 */
+	@Command(description = "Write an old value of a property again.")
+	int revert(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
+			@Parameters(paramLabel = "KEY", description = KEY) String key,
+			@Parameters(arity = "0..1", paramLabel = "VERSION",
+					description = "The version, as 'roster config history' shows it. By default the one before.") @Nullable String version,
+			@Mixin WriteOptions options) {
+		Api api = createApi();
+		List<JsonObject> versions = Api.entries(readVersions(api, application, key).requireCurrent(), "versions");
+		JsonObject wanted = findVersion(versions, version);
+		if (wanted == null) {
+			throw new Failure(Failure.REFUSED,
+					"there is no such version. See: roster config history %s %s".formatted(application, key));
+		}
+		if (options.why == null) {
+			options.why = "back to version " + wanted.getString("version");
+		}
+		return write(api, application, key, wanted.getString("value"), options);
+	}
+
+	/**
+	 * Returns the requested entry of a property's history, or {@code null} if there is
+	 * none.
+	 * @param history the versions, newest first
+	 * @param version the version to find, or {@code null} for the previous version
+	 */
+	private static @Nullable JsonObject findVersion(List<JsonObject> history, @Nullable String version) {
+		if (version == null) {
+			return (history.size() > 1) ? history.get(1) : null;
+		}
+		for (JsonObject entry : history) {
+			if (entry.getString("version").equals(version)) {
+				return entry;
+			}
+		}
+		return null;
+	}
+
+	private static Api.Response readVersions(Api api, String application, String key) {
+		// A 404 response does not show whether it is stale, so select the server with
+		// another request first.
+		Api.Response properties = api.read(Api.path("/config/%s", application));
+		Api.Response versions = api.read(Api.path("/config/%s/%s/versions", application, key));
+		if (versions.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+			properties.requireCurrent();
+		}
+		return versions;
+	}
+
+	/**
+	 * Prints the change to a property, writes it, and waits for the running instances to
+	 * report whether they use it, if the server supports such reports. A concurrent
+	 * modification makes the write fail.
+	 * @param value the new value, or {@code null} to delete the property
+	 */
+	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
+		JsonObject found = api.get(Api.path("/config/%s", application));
+		JsonObject stored = found.getObject("properties").getObject(key);
+		String storedValue = (stored != null) ? stored.getString("value") : null;
+		ConfigEdit edit = new ConfigEdit(application, key, storedValue, value);
+		boolean isChange = !Objects.equals(edit.before(), value);
+		JsonObject result = new JsonObject();
+		result.put("dryRun", options.dryRun);
+		if (!isChange) {
+			String state = (value != null) ? "has this value" : "does not exist";
+			terminal().printValue("%s of %s %s already.".formatted(key, application, state));
+		}
+		else {
+			edit.printDiff(terminal());
+		}
+		if (options.dryRun) {
+			ValueUsage.warnIfNoInstances(found, terminal());
+			if (isChange) {
+				result.put("before", edit.before());
+				result.put("after", value);
+			}
+			terminal().printJson(result);
+			return 0;
+		}
+		if (isChange) {
+			result.putAll(send(api, edit, stored, options.why));
+			terminal().printValue("Written.");
+		}
+		List<ConfigEdit> edits = UsageWait.isSupported(found) ? List.of(edit) : List.of();
+		UsageWait wait = new UsageWait(terminal(), api, options);
+		wait.await(edits);
+		edits.forEach((each) -> result.put("usage", wait.json(each)));
+		terminal().printJson(result);
+		return wait.report(edits);
+	}
+
+	/**
+	 * Sends a PUT or DELETE request that succeeds only if the property has not changed
+	 * since it was read.
+	 * @param stored the property as it was read, or {@code null} if it did not exist
+	 */
+	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject stored, @Nullable String why) {
+		String value = edit.value();
+		String path = Api.path("/config/%s/%s", edit.application(), edit.key());
+		Map<String, String> preconditions = Map.of("If-None-Match", "*");
+		if (stored != null) {
+			preconditions = Map.of("If-Match", "\"" + stored.getString("version") + "\"");
+		}
+		if (value == null) {
+			return api.call("DELETE", Api.withReason(path, why), null, preconditions).requireSuccess();
+		}
+		Map<String, String> body = (why != null) ? Map.of("value", value, "reason", why) : Map.of("value", value);
+		return api.call("PUT", path, body, preconditions).requireSuccess();
+	}
+
+}

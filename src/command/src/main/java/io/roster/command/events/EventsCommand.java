@@ -1,0 +1,219 @@
+package io.roster.command.events;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.api.InstanceEvent;
+import io.roster.command.services.LanesCommand;
+import io.roster.command.subcommand.Subcommand;
+import io.roster.command.terminal.DurationConverter;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code roster events} command, which lists instance events, changes by operators,
+ * lock revocations and leader elections.
+ */
+@Command(name = "events",
+		description = "Show what happened: instances that came and went, changes of operators, revoked locks, and elections.",
+		footer = "Equal events are one line, with the time of the last one. --json has each event.")
+public final class EventsCommand extends Subcommand implements Callable<Integer> {
+
+	/**
+	 * The name under which the ensemble's events are listed.
+	 */
+	private static final String ZOOKEEPER = "ZooKeeper";
+
+	private static final String SHARE_PREFIX = "share of the lane: ";
+
+	@Parameters(arity = "0..1", paramLabel = "NAME",
+			description = "Only the events of this service with its lanes, or of this application or lock.")
+	@Nullable String name;
+
+	@Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", converter = DurationConverter.class,
+			description = "How far to look back, such as 1h30m. 1h by default.")
+	Duration since = Duration.ZERO;
+
+	@Override
+	public Integer call() {
+		Api api = createApi();
+		// Event lists do not show whether they are stale, so probe the server first.
+		Api.Response config = api.read(Api.PROBE);
+		JsonObject applications = config.requireSuccess();
+		List<Event> all = (this.name != null) ? readEvents(api, this.name) : readEvents(api);
+		List<Event> events = all.stream()
+			.filter((event) -> Duration.between(event.at(), config.serverTime()).compareTo(this.since) <= 0)
+			.sorted(Comparator.comparing(Event::at))
+			.toList();
+		terminal().printJson(Map.of("events", events.stream().map(Event::json).toList()));
+		if (!events.isEmpty()) {
+			print(events);
+		}
+		else if (!config.isStale() && !terminal().isJson) {
+			if (all.isEmpty() && this.name != null) {
+				requireKnown(api, applications, this.name);
+			}
+			terminal().print("Nothing happened in the last %s.".formatted(Terminal.formatDuration(this.since)));
+		}
+		return exitCodeAfter(applications, false);
+	}
+
+	/**
+	 * For a service, includes the events of its instances in lanes, and changes to the
+	 * shares of those lanes.
+	 */
+	private List<Event> readEvents(Api api, String name) {
+		List<Event> all = readEvents(api);
+		Set<String> lanes = new HashSet<>();
+		for (JsonObject lane : LanesCommand.readLanesOf(api, name, terminal())) {
+			lanes.add(lane.getString("name"));
+		}
+		for (Event event : all) {
+			String lane = LanesCommand.laneOf(event.name(), name);
+			if (lane != null) {
+				lanes.add(lane);
+			}
+		}
+		List<Event> matching = new ArrayList<>();
+		for (Event event : all) {
+			boolean matchesName = name.equals(event.name()) || LanesCommand.laneOf(event.name(), name) != null;
+			boolean changesLaneShare = event.text().startsWith(SHARE_PREFIX) && lanes.contains(event.name());
+			if (matchesName || changesLaneShare) {
+				matching.add(event);
+			}
+		}
+		return List.copyOf(matching);
+	}
+
+	private List<Event> readEvents(Api api) {
+		List<Event> all = new ArrayList<>();
+		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
+			all.add(new Event(event.at(), event.service(), event.address() + " " + event.text()));
+		}
+		for (JsonObject change : Api.entries(api.get("/changes?limit=1000"), "changes")) {
+			all.add(toChangeEvent(change));
+		}
+		for (JsonObject election : Api.entries(api.get("/ensemble/elections"), "elections")) {
+			all.add(toElectionEvent(election));
+		}
+		try {
+			api.readPages(Api.AUDIT_TRAIL, "records", (entry) -> {
+				if (List.of("REVOKED", "FORCED").contains(entry.getString("change"))) {
+					all.add(toRevocationEvent(entry));
+				}
+			});
+		}
+		catch (Failure ex) {
+			// The other events require neither the operator role nor a lock service.
+			terminal().printError("revocations are not shown: " + ex.getMessage());
+		}
+		return all;
+	}
+
+	private static void requireKnown(Api api, JsonObject applications, String name) {
+		if (!name.equals(ZOOKEEPER) && !Api.hasNamed(applications, "applications", name)
+				&& !Api.hasNamed(api.get("/services"), "services", name)) {
+			throw new Failure(Failure.REFUSED, "no service, application or event has the name " + name);
+		}
+	}
+
+	private static Event toChangeEvent(JsonObject change) {
+		String detail = change.getString("detail", "");
+		String description = switch (change.getString("area")) {
+			case "CONFIGURATION" -> "%s: %s → %s".formatted(detail, change.getString("before", "(none)"),
+					change.getString("value", "(deleted)"));
+			case "LANE" -> SHARE_PREFIX + change.getString("before") + " → " + change.getString("value");
+			case "ZNODE" -> change.getString("action").toLowerCase(Locale.ROOT);
+			default -> {
+				String instance = change.getString("endpoint", change.getString("path"));
+				if (detail.isEmpty()) {
+					yield instance + " " + change.getString("action").toLowerCase(Locale.ROOT);
+				}
+				yield instance + " set to " + detail;
+			}
+		};
+		String reason = change.getString("reason");
+		String text = description + ", by " + change.getString("by");
+		if (reason != null) {
+			text += " (" + reason + ")";
+		}
+		return new Event(Instant.parse(change.getString("at")), change.getString("name", change.getString("path")),
+				text);
+	}
+
+	private static Event toRevocationEvent(JsonObject entry) {
+		String role = entry.getString("state", "").equals("WAITING") ? "waiter" : "holder";
+		String owner = entry.getString("owner", entry.getString("lease", entry.getString("node", "?")));
+		String action = entry.getString("change").equals("FORCED") ? "removed by force" : "revoked";
+		String text = role + " " + owner + " " + action;
+		if (entry.isString("by")) {
+			text += ", by " + entry.getString("by");
+		}
+		if (entry.isString("reason")) {
+			text += " (" + entry.getString("reason") + ")";
+		}
+		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
+	}
+
+	private static Event toElectionEvent(JsonObject election) {
+		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member %d leads, before: member %d"
+			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
+	}
+
+	/**
+	 * Repeated events share one row, which shows their count and the time of the last
+	 * occurrence.
+	 */
+	private void print(List<Event> events) {
+		Map<List<String>, List<Event>> lines = new LinkedHashMap<>();
+		for (Event event : events) {
+			List<String> key = List.of(event.name(), event.text());
+			// Remove and reinsert the entry to move its row to the end.
+			List<Event> occurrences = lines.remove(key);
+			if (occurrences == null) {
+				occurrences = new ArrayList<>();
+			}
+			occurrences.add(event);
+			lines.put(key, occurrences);
+		}
+		List<List<String>> rows = new ArrayList<>(List.of(List.of("WHEN", "NAME", "WHAT")));
+		for (List<Event> occurrences : lines.values()) {
+			Event last = occurrences.get(occurrences.size() - 1);
+			String text = last.text();
+			if (occurrences.size() > 1) {
+				text += ", %d times since %s".formatted(occurrences.size(),
+						Terminal.formatTime(occurrences.get(0).at()));
+			}
+			rows.add(List.of(Terminal.formatTime(last.at()), last.name(), text));
+		}
+		terminal().printTable(rows);
+	}
+
+	private record Event(Instant at, String name, String text) {
+
+		JsonObject json() {
+			return JsonObject.builder()
+				.value("at", this.at.toString())
+				.value("name", this.name)
+				.value("text", this.text)
+				.done();
+		}
+
+	}
+
+}

@@ -1,0 +1,98 @@
+package io.roster.command.locks;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Terminal;
+
+/**
+ * The scheduled tasks in a list of locks.
+ *
+ * @param tasks the listed tasks, the latest due time first
+ * @param count the number of all tasks, including those that a long list omits
+ */
+public record TaskReport(List<Task> tasks, int count) {
+
+	/**
+	 * Extracts the scheduled tasks from a list of locks. The count is the server's total,
+	 * or the number of listed tasks if the server sends none.
+	 */
+	public static TaskReport of(JsonObject list) {
+		List<Task> tasks = Api.entries(list, "locks")
+			.stream()
+			.filter(TaskReport::isTask)
+			.map(Task::of)
+			.sorted(Comparator.comparing(Task::due).reversed())
+			.toList();
+		return new TaskReport(tasks, list.getObject("all", new JsonObject()).getInt("tasks", tasks.size()));
+	}
+
+	/** Returns whether a lock stores the claims of a scheduled task. */
+	public static boolean isTask(JsonObject lock) {
+		return lock.has("task");
+	}
+
+	/**
+	 * Returns a header row, and a row with the name, the last due time and the lock of
+	 * each task.
+	 */
+	List<List<String>> table() {
+		List<List<String>> rows = new ArrayList<>();
+		rows.add(List.of("TASK", "LAST DUE", "STORED AS"));
+		this.tasks.forEach((task) -> rows.add(List.of(task.name(), Terminal.formatTime(task.due()), task.lock())));
+		return rows;
+	}
+
+	/**
+	 * Returns a line for each of the first tasks up to the limit, and a line that counts
+	 * the others, if there are any.
+	 */
+	public List<String> lines(int limit) {
+		List<String> lines = new ArrayList<>(this.tasks.stream().limit(limit).map(Task::line).toList());
+		if (this.count > lines.size()) {
+			lines.add("%d not shown. See: roster locks".formatted(this.count - lines.size()));
+		}
+		return lines;
+	}
+
+	/**
+	 * A scheduled task, with its last due time and the name of the lock that stores its
+	 * claims.
+	 */
+	public record Task(String name, Instant due, String lock) {
+
+		/**
+		 * Creates a task from a lock's JSON, whose field {@code task} must hold the name
+		 * and the due time.
+		 */
+		static Task of(JsonObject lock) {
+			JsonObject task = lock.getObject("task");
+			return new Task(task.getString("name"), Instant.parse(task.getString("due")), lock.getString("name"));
+		}
+
+		/**
+		 * Returns the name and the last due time, such as "billing: last due 12:00:00".
+		 */
+		String line() {
+			return "%s: last due %s".formatted(this.name, Terminal.formatTime(this.due));
+		}
+
+		/**
+		 * Returns a JSON object with the fields {@code name}, {@code due} (in ISO 8601)
+		 * and {@code lock}.
+		 */
+		public JsonObject json() {
+			return JsonObject.builder()
+				.value("name", this.name)
+				.value("due", this.due.toString())
+				.value("lock", this.lock)
+				.done();
+		}
+
+	}
+
+}

@@ -1,0 +1,8 @@
+/**
+ * The commands that list services with their callers, drain instances, and set the shares
+ * of lanes. Begin with {@code ServicesCommand}.
+ */
+@NullMarked
+package io.roster.command.services;
+
+import org.jspecify.annotations.NullMarked;

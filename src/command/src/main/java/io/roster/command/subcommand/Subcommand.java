@@ -1,0 +1,55 @@
+package io.roster.command.subcommand;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.api.ServerOptions;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * Base class for the subcommands of {@code roster}, providing access to the server and
+ * the terminal.
+ */
+public abstract class Subcommand {
+
+	@Spec
+	@SuppressWarnings("NullAway.Init")
+	private CommandSpec spec;
+
+	/**
+	 * Returns the top-level command, which holds the global options.
+	 */
+	protected RootCommand roster() {
+		return (RootCommand) this.spec.root().userObject();
+	}
+
+	/**
+	 * Creates a new API client. Each call loads the API key and the trusted certificates.
+	 */
+	public Api createApi() {
+		ServerOptions server = roster().server();
+		return server.createApi(server.urls());
+	}
+
+	public Terminal terminal() {
+		return roster().terminal();
+	}
+
+	/**
+	 * Returns the exit code for a command that has printed a response, and prints a
+	 * warning if the data is stale.
+	 * @param outputShowsStaleness whether the output includes the field {@code stale}. If
+	 * not, stale data results in {@link Failure#UNAVAILABLE} so that scripts can detect
+	 * it
+	 */
+	protected int exitCodeAfter(JsonObject response, boolean outputShowsStaleness) {
+		if (!response.getBoolean("stale")) {
+			return 0;
+		}
+		terminal().warnOfStaleData();
+		return outputShowsStaleness ? 0 : Failure.UNAVAILABLE;
+	}
+
+}

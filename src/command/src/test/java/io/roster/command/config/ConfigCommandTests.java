@@ -1,0 +1,186 @@
+package io.roster.command.config;
+
+import java.util.Map;
+
+import io.roster.command.Run;
+import io.roster.command.StubServer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ConfigCommandTests {
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		this.server.answer("GET /config/bikesvc", "{'properties':{'price':{'value':'3','version':'7','by':'ann'}}}");
+		this.server.answer("PUT /config/bikesvc/price", "{'version':'8'}");
+	}
+
+	@Test
+	void oneValueIsPrintedAlone() {
+		assertThat(this.server.run("config", "get", "bikesvc", "price").lines()).containsExactly("3");
+	}
+
+	@Test
+	void anUnknownPropertyExitsWith1() {
+		this.server.run("config", "get", "bikesvc", "prize").assertFailed(1, "no property prize");
+	}
+
+	@Test
+	void aChangeIsShownAndReplacesOnlyTheVersionThatWasRead() throws Exception {
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--why", "summer").lines())
+			.containsExactly("- price=3", "+ price=4", "Written.");
+		assertThat(this.server.lastRequest().header("If-Match")).containsExactly("\"7\"");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "4", "reason", "summer"));
+	}
+
+	@Test
+	void aNewPropertyIsWrittenOnlyIfItStillDoesNotExist() {
+		this.server.answer("GET /config/new", "{'properties':{}}");
+		this.server.answer("PUT /config/new/price", 201, "{}");
+		assertThat(this.server.run("config", "set", "new", "price", "4").lines()).containsExactly("+ price=4",
+				"Written.");
+		assertThat(this.server.lastRequest().header("If-None-Match")).containsExactly("*");
+	}
+
+	@Test
+	void aConcurrentChangeExitsWith1() {
+		this.server.answer("PUT /config/bikesvc/price", 412, "{'detail':'The version is 9.'}");
+		Run run = this.server.run("config", "set", "bikesvc", "price", "4");
+		run.assertFailed(1, "The version is 9.");
+		assertThat(run.out()).doesNotContain("Written");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "-1", "--json", "@file", "发票" })
+	void afterTwoDashesAValueIsTakenAsItIs(String value) throws Exception {
+		assertThat(this.server.run("config", "set", "--", "bikesvc", "price", value).lines()).contains("Written.");
+		assertThat(this.server.lastRequest().json()).containsEntry("value", value);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "@prices.yml, true", "-, true", "@daily, false", "a@b, false" })
+	void aValueThatLooksLikeAFileGetsAHint(String value, boolean hasHint) {
+		Run run = this.server.run("config", "set", "bikesvc", "price", value);
+		assertThat(run.lines()).contains("+ price=" + value, "Written.");
+		assertThat(run.err().contains("roster config import")).isEqualTo(hasHint);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "IN_USE, 0, In use by 1 of 1", "UNREAD, 75, not read by a: why", "REFUSED, 1, refused by a: why",
+			"RESTART, 75, taken only at a restart by a: why", "OVERRIDDEN, 75, overridden in a: why",
+			"PENDING, 75, no answer from 1 of 1", "UNKNOWN, 75, unknown for 1 of 1", "NOVEL, 75, unknown for 1 of 1" })
+	void theExitCodeReflectsTheUsageOnlyWithRequireUse(String state, int code, String text) {
+		this.server.answer("GET /config/bikesvc", """
+				{'instances':1,'properties':{'price':{'value':'3','usage':{'instances':1,
+				'states':[{'state':'%s','count':1,'examples':[{'instance':'a','reason':'why'}]}]}}}}"""
+			.formatted(state));
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "3", "--wait", "0s").code()).isZero();
+		Run run = this.server.run("config", "set", "bikesvc", "price", "3", "--wait", "0s", "--require-use");
+		assertThat(run.out()).contains(text);
+		assertThat(run.code()).isEqualTo(code);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "db.password, s3cret, true", "a.clientSecret, s3cret, true", "a.api-keys[0], s3cret, true",
+			"db.password, ${DB_PASSWORD:s3cret}, true", "db.password, ${DB_PASSWORD}, false",
+			"db.password, ${A:${B:}}, false", "db.password, {cipher}00ff, false", "db.password, '', false",
+			"a.token-uri, /token, false", "a.max-tokens, 100, false", "cors.allow-credentials, true, false",
+			"ssl.private-key, file:key.pem, false" })
+	void aPlainPasswordGetsAWarning(String key, String value, boolean hasWarning) {
+		Run run = this.server.run("config", "set", "bikesvc", key, value, "--dry-run");
+		assertThat(run.code()).isZero();
+		assertThat(run.err().contains("looks like a password")).isEqualTo(hasWarning);
+		assertThat(run.err()).doesNotContain("s3cret");
+	}
+
+	@Test
+	void requireUseFailsIfTheValueWasOverwritten() {
+		this.server.answer("GET /config/bikesvc", "{'instances':1,'properties':{'price':{'value':'3','version':'7',"
+				+ "'usage':{'instances':1,'states':[{'state':'IN_USE','count':1}]}}}}");
+		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "somebody else");
+	}
+
+	@Test
+	void anEarlierServerCannotConfirmTheUse() {
+		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "not known");
+	}
+
+	@Test
+	void aRefusedDeletionIsShown() {
+		this.server.answer("GET /config/bikesvc", "{'properties':{},'deleted':{'price':{'instances':1,"
+				+ "'states':[{'state':'REFUSED','count':1,'examples':[{'instance':'a','reason':'is needed'}]}]}}}");
+		assertThat(this.server.run("config", "get", "bikesvc").out()).contains("(deleted)",
+				"deletion refused by 1 of 1", "! price: refused by a: is needed");
+		this.server.run("config", "get", "bikesvc", "price").assertFailed(1, "is needed");
+	}
+
+	@Test
+	void aDryRunWritesNothing() throws Exception {
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--dry-run", "--json").json())
+			.isEqualTo(Map.of("before", "3", "after", "4", "dryRun", true));
+		assertThat(this.server.calls()).containsExactly("GET /config/bikesvc");
+	}
+
+	@Test
+	void unsetDeletesTheVersionThatWasRead() {
+		this.server.answer("DELETE /config/bikesvc/price?reason=not%20used", 204, "");
+		assertThat(this.server.run("config", "unset", "bikesvc", "price", "--why", "not used").lines())
+			.containsExactly("- price=3", "Written.");
+		assertThat(this.server.lastRequest().header("If-Match")).containsExactly("\"7\"");
+	}
+
+	@Test
+	void revertWritesThePreviousVersion() throws Exception {
+		this.server.answer("GET /config/bikesvc/price/versions",
+				"{'versions':[{'version':'7','value':'3'},{'version':'5','value':'2'}]}");
+		assertThat(this.server.run("config", "revert", "bikesvc", "price").lines()).contains("+ price=2");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "2", "reason", "back to version 5"));
+		this.server.run("config", "revert", "bikesvc", "price", "6").assertFailed(1, "no such version");
+	}
+
+	@Test
+	void anUnknownApplicationExitsWith1() {
+		this.server.answer("GET /config/typo", "{'properties':{}}");
+		this.server.run("config", "get", "typo").assertFailed(1, "typo has no properties");
+	}
+
+	@Test
+	void aServerWithoutConfigurationDeletesNothing() {
+		this.server.run("config", "unset", "other", "price").assertFailed(1, "no answer is prepared");
+	}
+
+	/** The JSON of a list has the field {@code stale}. */
+	@ParameterizedTest
+	@CsvSource({ "get, 69", "get bikesvc, 69", "get bikesvc price, 69", "get bikesvc price --json, 69",
+			"history bikesvc price, 69", "get --json, 0", "get bikesvc --json, 0", "history bikesvc price --json, 0" })
+	void staleDataHasAWarning(String line, int code) {
+		this.server.answer("GET /config", "{'stale':true,'applications':[]}");
+		this.server.answer("GET /config/bikesvc", "{'stale':true,'properties':{'price':{'value':'3'}}}");
+		this.server.answer("GET /config/bikesvc/price/versions", "{'stale':true,'versions':[]}");
+		this.server.run(("config " + line).split(" ")).assertFailed(code, "last known");
+	}
+
+	@Test
+	void aValueIsEscapedOnATerminalAndExactInAPipe() {
+		this.server.answer("GET /config/bikesvc", "{'properties':{'price':{'value':'a\\u001b[2J\\r\\n\\tb'}}}");
+		assertThat(this.server.run("config", "get", "bikesvc", "price").out()).startsWith("a\u001b[2J\r\n\tb");
+		System.setProperty("roster.terminal", "true");
+		try {
+			assertThat(this.server.run("config", "get", "bikesvc", "price").lines())
+				.containsExactly("a\\u001b[2J\\u000d", "\tb");
+		}
+		finally {
+			System.clearProperty("roster.terminal");
+		}
+	}
+
+}

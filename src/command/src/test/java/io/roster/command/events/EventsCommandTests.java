@@ -1,0 +1,93 @@
+package io.roster.command.events;
+
+import java.time.Instant;
+
+import io.roster.command.Run;
+import io.roster.command.StubServer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class EventsCommandTests {
+
+	private static final String AUDIT = "GET /lock-service/audit?after=0";
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		this.server.answer("GET /config", "{'applications':[{'name':'shop'}]}");
+		this.server.answer("GET /services", "{'services':[{'name':'maps'}]}");
+		this.server.answer("GET /changes?limit=1000", "{'changes':[]}");
+		this.server.answer("GET /events?limit=1000&after=0", "{'events':[]}");
+		this.server.answer("GET /ensemble/elections", "{'elections':[]}");
+		Instant at = Instant.now().minusSeconds(4_500);
+		this.server.answer(AUDIT, """
+				{'more':true,'records':[{'revision':'1','at':'%s','change':'GRANTED','lock':'a','owner':'job'},
+				{'revision':'2','at':'%s','change':'REVOKED','lock':'a','owner':'job','by':'ann','reason':'hangs'}]}"""
+			.formatted(at, at));
+		this.server.answer("GET /lock-service/audit?after=2",
+				"""
+						{'records':[{'revision':'3','at':'%s','change':'FORCED','lock':'b','node':'lock-1','state':'WAITING'}]}"""
+					.formatted(at));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2h", "1h30m", "999999999999d" })
+	void revocationsAreEvents(String since) {
+		assertThat(this.server.run("events", "--since", since).lines()).satisfiesExactly(
+				(head) -> assertThat(head).startsWith("WHEN"),
+				(revoked) -> assertThat(revoked).endsWith("a     holder job revoked, by ann (hangs)"),
+				(forced) -> assertThat(forced).endsWith("b     waiter lock-1 removed by force"));
+	}
+
+	@Test
+	void aServiceHasTheEventsOfItsLanes() {
+		String at = Instant.now().minusSeconds(60).toString();
+		this.server.answer("GET /events?limit=1000&after=0", """
+				{'events':[{'at':'AT','service':'maps@gone','instance':'a','change':'JOINED'},
+				{'at':'AT','service':'maps2@other','instance':'b','change':'JOINED'},
+				{'at':'AT','service':'canary','instance':'c','change':'JOINED'}]}""".replace("AT", at));
+		this.server.answer("GET /lanes", "{'lanes':[{'name':'canary','instances':[{'name':'maps@canary'}]}]}");
+		this.server.answer("GET /changes?limit=1000", """
+				{'changes':[{'at':'AT','area':'LANE','name':'canary','before':'5%','value':'20%','by':'ann'},
+				{'at':'AT','area':'LANE','name':'gone','before':'1%','value':'0%','by':'ann'},
+				{'at':'AT','area':'LANE','name':'other','before':'0%','value':'1%','by':'ann'}]}""".replace("AT", at));
+		assertThat(this.server.run("events", "maps").lines()).satisfiesExactly(
+				(head) -> assertThat(head).startsWith("WHEN"),
+				(line) -> assertThat(line).endsWith("maps@gone  a registered"),
+				(line) -> assertThat(line).endsWith("canary     share of the lane: 5% → 20%, by ann"),
+				(line) -> assertThat(line).endsWith("gone       share of the lane: 1% → 0%, by ann"));
+	}
+
+	@Test
+	void missingRevocationsAreNamed() {
+		this.server.answer(AUDIT, 403, "{'detail':'Needs the role operator.'}");
+		this.server.run("events").assertFailed(0, "revocations are not shown", "operator");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "shop", "maps", "a", "ZooKeeper" })
+	void aKnownNameMayHaveNoEvents(String name) {
+		assertThat(this.server.run("events", name).lines()).containsExactly("Nothing happened in the last 1h.");
+	}
+
+	@Test
+	void anUnknownNameExitsWith1() {
+		this.server.run("events", "typo").assertFailed(1, "typo");
+	}
+
+	@Test
+	void aServerThatIsCutOffDoesNotReportThatNothingHappened() {
+		this.server.answer("GET /config", "{'stale':true,'applications':[]}");
+		Run run = this.server.run("events");
+		run.assertFailed(69, "last known");
+		assertThat(run.out()).isEmpty();
+	}
+
+}

@@ -1,0 +1,158 @@
+package io.roster.command.services;
+
+import java.util.List;
+import java.util.Map;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.StubServer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The commands {@code services}, {@code drain} and {@code undrain}. */
+class ServiceCommandsTests {
+
+	private static final String CALLS = """
+			{'calls':[{'caller':'shop\\u001b','service':'bikesvc','instances':2,'state':'EJECTED'},
+			{'caller':'bikesvc','service':'maps','instances':1,'state':'NO_INSTANCE'}],
+			'ejections':[{'service':'bikesvc','address':'10.0.0.1:80','ejectedBy':2,'callers':2,
+			'applications':['shop\\u001b'],'reason':'500','since':'2026-01-01T12:00:00Z','sick':true}]}""";
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':3,'up':2},{'name':'unread'}]}");
+		this.server.answer("GET /services/bikesvc", """
+				{'instances':[{'id':'a','address':'10.0.0.1','port':80,'status':'UP'},
+				{'id':'b','address':'10.0.0.1','port':81,'status':'UP','suspect':true},
+				{'id':'c','address':'fd00::1','port':80,'status':'DRAINING','statusSetting':{'by':'ann'}}]}""");
+	}
+
+	@Test
+	void servicesAreATable() {
+		assertThat(this.server.run("services").lines()).containsExactly("SERVICE  INSTANCES  UP",
+				"bikesvc  3          2", "unread   ?          ?");
+	}
+
+	@Test
+	void instancesAreATable() {
+		assertThat(this.server.run("services", "bikesvc").lines()).containsExactly(
+				"ADDRESS       STATUS           SINCE  ID", "10.0.0.1:80   UP                      a",
+				"10.0.0.1:81   SUSPECT                 b", "[fd00::1]:80  DRAINING by ann         c", "",
+				"Called by: unknown (the server has an older version)");
+	}
+
+	@Test
+	void aServiceHasItsCallersAndItsLanes() throws Exception {
+		this.server.answer("GET /calls?service=bikesvc", CALLS);
+		this.server.answer("GET /lanes",
+				"""
+						{'lanes':[{'name':'bob','percent':0,'instances':[{'name':'bikesvc2@bob'}]},{'name':'canary','percent':20,
+						'instances':[{'name':'maps@canary'},{'name':'bikesvc@canary','address':'d','port':80,'status':'UP'}]}]}""");
+		List<String> lines = this.server.run("services", "bikesvc").lines();
+		assertThat(lines.get(1)).contains("status 500 since", "ejected by 2 of 2 callers");
+		assertThat(lines.get(2)).endsWith("not ejected");
+		assertThat(lines).endsWith("Called by: shop\\u001b (2 instances, ejects an instance of this service)",
+				"Calls: maps (no instance)", "Lane canary, with a share of 20%: d:80 UP");
+		JsonObject json = this.server.run("services", "bikesvc", "--json").json();
+		assertThat(json.getArray("instances")).hasSize(3);
+		assertThat(json.getArray("lanes")).hasSize(1);
+		assertThat(json.getObject("reports").getArray("ejections")).hasSize(1);
+	}
+
+	@Test
+	void aFailingServiceShowsItsFailureRateAndALineForEachCaller() {
+		this.server.answer("GET /calls?service=bikesvc", """
+				{'calls':[{'caller':'shop','service':'bikesvc','instances':2,'state':'FAILING','failedPercent':75},
+				{'caller':'recommendations','service':'bikesvc','instances':1,'state':'FAILING'}],'truncated':true,
+				'failures':[{'service':'bikesvc','failedPercent':75,'applications':['shop'],'reason':''}]}""");
+		assertThat(this.server.run("services", "bikesvc").lines())
+			.anyMatch((line) -> line.startsWith("! About 75% of the requests to bikesvc fail: errors since"))
+			.endsWith("Called by:", "  shop (2 instances, about 75% of calls fail)",
+					"  recommendations (1 instance, calls fail)", "Note: the list is incomplete");
+	}
+
+	@Test
+	void aMissingServiceHasItsCallers() {
+		this.server.answer("GET /services/maps", "{'instances':[]}");
+		this.server.answer("GET /events?limit=1&service=maps", "{'events':[]}");
+		this.server.answer("GET /calls?service=maps", CALLS);
+		this.server.run("services", "maps").assertFailed(1, "no service maps. Called by: bikesvc (1 instance)");
+	}
+
+	@Test
+	void theDrainOfTheLastInstanceNamesItsCallers() {
+		this.server.answer("GET /calls?service=bikesvc", CALLS);
+		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'DRAINING'}");
+		assertThat(this.server.run("drain", "bikesvc", "a").lines()).containsExactly("bikesvc 10.0.0.1:80 is DRAINING.",
+				"It was the last instance that was up. Called by: shop\\u001b (2 instances)");
+	}
+
+	@Test
+	void jsonIsTheAnswerOfTheServer() throws Exception {
+		assertThat(this.server.run("--json", "services").json().getArray("services").getObject(0))
+			.isEqualTo(Map.of("name", "bikesvc", "instances", 3, "up", 2));
+	}
+
+	@Test
+	void aStaleListHasAWarning() {
+		this.server.answer("GET /services", "{'services':[],'stale':true}");
+		this.server.run("services").assertFailed(69, "last known");
+		this.server.run("services", "--json").assertFailed(0, "last known");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "c", "[FD00::1]:80", "fd00::1" })
+	void anInstanceIsDrainedByItsIdOrAddress(String instance) throws Exception {
+		this.server.answer("PATCH /services/bikesvc/instances/c", "{'status':'DRAINING'}");
+		assertThat(this.server.run("drain", "bikesvc", instance, "--why", "new disk").lines())
+			.containsExactly("bikesvc [fd00::1]:80 is DRAINING.");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("status", "DRAINING", "reason", "new disk"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "undrain bikesvc a, UP", "drain bikesvc a --out-of-service, OUT_OF_SERVICE" })
+	void theCommandChoosesTheStatus(String line, String status) throws Exception {
+		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'" + status + "'}");
+		assertThat(this.server.run(("--json " + line).split(" ")).json()).containsEntry("status", status);
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("status", status));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10.0.0.1, several", "10.0.0.9, none" })
+	void nothingIsDrainedUnlessExactlyOneInstanceMatches(String instance, String message) {
+		this.server.run("drain", "bikesvc", instance).assertFailed(1, message, "10.0.0.1:80, 10.0.0.1:81");
+		assertThat(this.server.calls()).containsExactly("GET /services/bikesvc");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "typo, [], 1", "unread, [], 0", "stopped, [{}], 0" })
+	void aServiceWithoutInstancesMustBeKnown(String service, String history, int code) throws Exception {
+		this.server.answer("GET /services/" + service, "{'instances':[]}");
+		this.server.answer("GET /events?limit=1&service=" + service, "{'events':" + history + "}");
+		assertThat(this.server.run("services", service).code()).isEqualTo(code);
+		assertThat(this.server.run("services", service, "--json").json().getArray("instances")).isEmpty();
+	}
+
+	@Test
+	void anInstanceThatStaysOutOfServiceExitsWith1() {
+		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'OUT_OF_SERVICE'}");
+		this.server.run("undrain", "bikesvc", "a").assertFailed(1, "is OUT_OF_SERVICE", "health check");
+	}
+
+	@Test
+	void controlCharactersInAnAddressAreEscaped() {
+		this.server.answer("GET /services/bikesvc", "{'instances':[{'id':'a','address':'\\u001bc','port':80}]}");
+		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'DRAINING'}");
+		assertThat(this.server.run("drain", "bikesvc", "a").lines())
+			.containsExactly("bikesvc \\u001bc:80 is DRAINING.");
+	}
+
+}

@@ -1,0 +1,232 @@
+package io.roster.command.status;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import com.grack.nanojson.JsonObject;
+import com.grack.nanojson.JsonParser;
+import io.roster.command.Run;
+import io.roster.command.StubServer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The exit codes that monitoring reads. */
+class StatusCommandTests {
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@RegisterExtension
+	final StubServer other = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':2,'up':2}]}");
+		this.server.answer("GET /ensemble", "{'quorum':true,'members':[{'address':'zk1','role':'leader'}]}");
+		this.server.answer("GET /events?limit=1000&after=0", "{'events':[]}");
+		this.server.answer("GET /lock-service/locks", "{'locks':[{'name':'a','holders':1,'waiters':3}]}");
+		this.server.answer("GET /lock-service/deadlocks", "{'deadlocks':[]}");
+		this.server.answer("GET /config", "{'applications':[]}");
+		this.server.answer("GET /ensemble/limits", "{'near':[],'unknown':[]}");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "200, connections", "404, the server has an older version", "500, broken" })
+	void aLimitThatIsNotKnownIsNamed(int status, String text) {
+		this.server.answer("GET /ensemble/limits", status, "{'near':[],'unknown':['connections'],'detail':'broken'}");
+		assertThat(this.server.run("status").lines())
+			.anyMatch((line) -> line.startsWith("Limits     unknown: ") && line.contains(text));
+	}
+
+	@Test
+	void aHealthyInstallationExitsWith0() {
+		assertThat(this.server.run("status").lines()).containsExactly("ZooKeeper  1 of 1 members answer, zk1 leads",
+				"Services   1 service, 2 instances, 2 up", "Calls      unknown (the server has an older version)",
+				"Locks      1 held, 3 waiting", "All is well.");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'}]}
+					1 | fill 83%. See | /ensemble/limits | {'near':['The names fill 83%.'],'unknown':[]}
+					1 | zk2 runs, but reports no role | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable','answers':true}]}
+					1 | zk2 runs alone | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'standalone'}]}
+					2 | no quorum | /ensemble | {'quorum':false,'members':[]}
+					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}
+					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'},{'address':'zk3','role':'unreachable'}]}
+					2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
+					1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
+					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
+					1 | lane canary has a share of 5%, and no instance | /lanes | {'lanes':[{'name':'canary','percent':5,'instances':[]}]}
+					1 | The reserve in west is stale since | /reserves | {'centres':[{'name':'west','staleSince':'2026-01-01T12:00:00Z','services':[]}]}
+					1 | import of invoices from http://b fails: it answers 401 | /reserves | {'centres':[],'failingImports':[{'url':'http://b','service':'invoices','reason':'it answers 401'}]}
+					1 | bikesvc a:80 is UP, but fails: status 500 since | /calls | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':2,'callers':3,'applications':['shop','gateway'],'reason':'500','since':'2026-01-01T12:00:00Z','sick':true}]}
+					2 | Deadlock: ann, bob | /lock-service/deadlocks | {'deadlocks':[{'owners':['ann','bob'],'locks':['a']}]}
+					""")
+	void aFindingSetsTheExitCode(int code, String finding, String path, String answer) throws Exception {
+		this.server.answer("GET " + path, answer);
+		Run text = this.server.run("status");
+		assertThat(text.code()).isEqualTo(code);
+		assertThat(text.out()).contains(finding).doesNotContain("All is well");
+		Run json = this.server.run("status", "--json");
+		assertThat(json.code()).isEqualTo(code);
+		JsonObject first = JsonParser.object().from(json.out()).getArray("findings").getObject(0);
+		assertThat(first.getString("level")).isEqualTo((code == 2) ? "CRITICAL" : "WARNING");
+		assertThat(first.getString("text")).contains(finding);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "EXPIRED, 2", "CLOSED, 0" })
+	void theEndOfTheLastInstanceIsCriticalUnlessItStoppedNormally(String cause, int code) {
+		this.server.answer("GET /events?limit=1000&after=0", """
+				{'events':[{'revision':'1','at':'%s','service':'billing','instance':'a','change':'LEFT','cause':'%s'}]}
+				""".formatted(Instant.now().minusSeconds(600), cause));
+		Run run = this.server.run("status");
+		assertThat(run.code()).as(run.out()).isEqualTo(code);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					"invoice" is called, but has no instance | 200 | {'calls':[{'caller':'billing','service':'invoice','state':'NO_INSTANCE'}]}
+					Requests to maps fail | 200 | {'calls':[{'caller':'shop','service':'maps','state':'FAILING'}]}
+					billing b:80 is cut off | 200 | {'cutOff':[{'application':'billing','instance':'b:80'}]}
+					Ejected by 1 of 3 callers: shop | 200 | {'ejections':[{'service':'bikesvc','address':'a:80','ejectedBy':1,'callers':3,'applications':['shop']}]}
+					ejected an instance is unknown | 503 | {'detail':'not loaded'}
+					""")
+	void minorProblemsOfCallersAreNoticesAndExitWith0(String notice, int status, String answer) throws Exception {
+		this.server.answer("GET /calls", status, answer);
+		assertThat(this.server.run("status").lines()).anyMatch((line) -> line.contains(notice))
+			.doesNotContain("All is well.");
+		JsonObject json = this.server.run("status", "--json").json();
+		assertThat(json.getArray("findings")).isEmpty();
+		assertThat(json.getArray("notices")).singleElement().asString().contains(notice);
+	}
+
+	@Test
+	void aFailingServiceIsCriticalAndComesFirstInShortLines() throws Exception {
+		String service = "s".repeat(40);
+		List<String> callers = IntStream.range(10, 30).mapToObj((i) -> "'" + "c".repeat(38) + i + "'").toList();
+		this.server.answer("GET /calls", """
+				{'calls':[{'caller':'shop','service':'%1$s','state':'FAILING'}],
+				'ejections':[{'service':'%1$s','address':'10.100.100.100:8080','ejectedBy':40,'callers':40,
+				'applications':%2$s,'reason':'no answer','since':'2026-01-01T12:00:00Z','sick':true}],
+				'failures':[{'service':'%1$s','failedPercent':75,'applications':%2$s,'reason':'500',
+				'since':'2026-01-01T12:00:00Z'}]}""".formatted(service, callers));
+		Run run = this.server.run("status");
+		assertThat(run.code()).isEqualTo(2);
+		assertThat(run.out()).containsSubsequence("! About 75% of the requests to " + service + " fail: status 500",
+				"  Affected callers: ccc", "10 and at least 19 more.", "is UP, but fails: no answer",
+				"  Ejected by 40");
+		assertThat(run.out().lines()).allMatch((line) -> line.length() <= 120);
+		JsonObject json = JsonParser.object().from(this.server.run("status", "--json").out());
+		assertThat(json.getArray("findings").getObject(0).getString("text")).contains("75%", "Affected callers");
+		assertThat(json.getArray("notices")).isEmpty();
+	}
+
+	@Test
+	void unknownCallersAndTroubleInLanesAreNoFindings() {
+		this.server.answer("GET /calls", """
+				{'unknown':4,'truncated':true,'calls':[{'caller':'shop@bob','service':'new','state':'NO_INSTANCE'}],
+				'ejections':[{'service':'bikes@bob'}],'cutOff':[{'application':'shop@bob'}]}""");
+		assertThat(this.server.run("status").out())
+			.contains("1 caller of 1 service; the calls of 4 instances are unknown", "incomplete", "All is well");
+	}
+
+	@Test
+	void lostInstancesInALaneCauseNoFinding() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikes@bob','instances':1,'up':0}]}");
+		this.server.answer("GET /lanes", "{'lanes':[{'name':'bob','percent':0,'instances':[]}]}");
+		this.server.answer("GET /events?limit=1000&after=0",
+				"""
+						{'events':[{'revision':'1','at':'%s','service':'bikes@anna','instance':'a','change':'LEFT','cause':'EXPIRED'}]}
+						"""
+					.formatted(Instant.now().minusSeconds(600)));
+		assertThat(this.server.run("status").out()).contains("All is well");
+	}
+
+	@Test
+	void aReserveInUseCausesAWarningOnlyIfLocalInstancesWereLost() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikes','instances':1,'up':1}]}");
+		this.server.answer("GET /reserves",
+				"{'centres':[{'name':'west','services':[{'name':'bikes','inUse':true},{'name':'maps','inUse':true}]}]}");
+		assertThat(this.server.run("status").out()).contains("Reserve    west: 2 services, in use for bikes, maps",
+				"All is well");
+		this.server.answer("GET /events?limit=1000&after=0",
+				"""
+						{'events':[{'revision':'1','at':'%s','service':'bikes','instance':'a','change':'LEFT','cause':'EXPIRED'}]}
+						"""
+					.formatted(Instant.now().minusSeconds(600)));
+		Run run = this.server.run("status");
+		assertThat(run.out()).contains("! bikes lives on its reserve in west").doesNotContain("! maps");
+		assertThat(run.code()).isOne();
+	}
+
+	@Test
+	void aServerThatHasNeverReachedZooKeeperListsEveryMember() throws Exception {
+		this.server.answer("GET /services", 503, "{'type':'urn:roster:problem:not-read-yet','detail':'Ask again.'}");
+		this.server.answer("GET /ensemble",
+				"""
+						{'quorum':null,'members':[{'address':'zk1','role':'unreachable','answers':true,'state':'waiting'},
+						{'address':'zk2','role':'unreachable','state':'down'},{'address':'zk10','role':'unreachable','state':'unknown'}],
+						'findings':[{'severity':'warning','detail':'zk1 does not serve.','action':'Make room.\\u001b'}]}""");
+		Run run = this.server.run("status");
+		assertThat(run.out().lines()).containsExactly("ZooKeeper  1 of 3 members answer (1 not serving), 1 unknown",
+				"           zk1   waiting", "           zk2   down", "           zk10  unknown", "Services   unknown",
+				"Locks      unknown",
+				"! The server has not read its data from ZooKeeper yet. Services and locks are unknown.",
+				"! zk1 does not serve. Make room.\\u001b");
+		assertThat(run.code()).isEqualTo(2);
+		JsonObject json = JsonParser.object().from(this.server.run("status", "--json").out());
+		assertThat(json).containsEntry("quorum", null);
+		assertThat(json.getArray("members")).hasSize(3);
+		this.server.run("services").assertFailed(69, "See: roster status");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "notice, 0", "warning, 1", "critical, 2" })
+	void theServerDecidesHowBadAProblemOfZooKeeperIs(String severity, int code) {
+		this.server.answer("GET /ensemble", """
+				{'quorum':true,'members':[{'address':'zk1','role':'follower','state':'serving'}],
+				'findings':[{'severity':'%s','detail':'The cause.','action':'The remedy.'}]}""".formatted(severity));
+		Run run = this.server.run("status");
+		assertThat(run.out()).contains("zk1  follower", "! The cause. The remedy.");
+		assertThat(run.code()).isEqualTo(code);
+	}
+
+	@Test
+	void noAnswerExitsWith2() {
+		this.server.hangUp();
+		this.server.run("status").assertFailed(2, "does not answer");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "401", "403", "404" })
+	void aRefusalExitsWith2(int status) {
+		this.server.answer("GET /services", status, "{'detail':'a\\u001bc'}");
+		this.server.run("status").assertFailed(2, "a\\u001bc");
+	}
+
+	@Test
+	void aFailureOfALaterCallExitsWith2() {
+		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':2,'up':1}]}");
+		this.server.hangUp("GET /services/bikesvc");
+		this.server.run("status").assertFailed(2, "does not answer");
+	}
+
+	@Test
+	void aServerThatIsCutOffIsNamedIfAnotherOneAnswers() {
+		this.other.answer("GET /services", "{'services':[],'stale':true}");
+		Run run = Run.of("status", "--url", this.other.url() + "," + this.server.url());
+		assertThat(run.out()).contains("2 up", "! " + this.other.url());
+		assertThat(run.code()).isEqualTo(1);
+	}
+
+}
