@@ -2,30 +2,14 @@ package io.roster.command.api;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.StringJoiner;
-
 import java.util.function.Consumer;
-import javax.net.ssl.SSLHandshakeException;
 
 import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
@@ -40,10 +24,6 @@ import org.jspecify.annotations.Nullable;
  * because a failed request may still have taken effect.
  */
 public final class Api {
-
-	private static final int CONNECT_TIMEOUT_MS = 3_000;
-
-	private static final int READ_TIMEOUT_MS = 30_000;
 
 	/**
 	 * The read timeout for transfers, which is long because the server reads all znodes
@@ -63,21 +43,16 @@ public final class Api {
 	 */
 	public static final String AUDIT_TRAIL = "/lock-service/audit?after=%s";
 
-	/**
-	 * The server URLs, beginning with the server whose response was used last.
-	 */
-	private final List<URI> urls;
+	private final ServerFailover servers;
 
-	private final Set<URI> impaired = new LinkedHashSet<>();
+	private final UrlConnectionClient client;
 
-	private final @Nullable String key;
-
-	private final @Nullable TrustedCertificates trusted;
+	private final PatchClient patchClient;
 
 	Api(List<URI> urls, @Nullable String key, @Nullable TrustedCertificates trusted) {
-		this.urls = new ArrayList<>(urls);
-		this.key = key;
-		this.trusted = trusted;
+		this.servers = new ServerFailover(urls);
+		this.client = new UrlConnectionClient(key, trusted);
+		this.patchClient = new PatchClient(key, trusted);
 	}
 
 	/**
@@ -124,7 +99,8 @@ public final class Api {
 	 * @throws Failure if a server rejects the request, or no server has current data
 	 */
 	public JsonObject get(String path) {
-		return executeWithFailover((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
+		return this.servers
+			.executeWithFailover((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
 	}
 
 	/**
@@ -155,25 +131,7 @@ public final class Api {
 	 * @throws Failure if no Roster server responds
 	 */
 	public Response read(String path) {
-		Map<URI, Response> rejected = new LinkedHashMap<>();
-		try {
-			return executeWithFailover((url) -> {
-				Response response = exchange(open(url, "GET", path, Map.of()), null);
-				if (response.isImpaired()) {
-					rejected.put(url, response);
-					throw new Failure(Failure.UNAVAILABLE, "no current answer");
-				}
-				return response;
-			});
-		}
-		catch (Failure ex) {
-			Map.Entry<URI, Response> best = rejected.entrySet()
-				.stream()
-				.min(Comparator.comparingLong((each) -> each.getValue().ageMs()))
-				.orElseThrow(() -> ex);
-			prefer(best.getKey());
-			return best.getValue();
-		}
+		return this.servers.readBest((url) -> exchange(open(url, "GET", path, Map.of()), null));
 	}
 
 	/**
@@ -181,7 +139,7 @@ public final class Api {
 	 * error.
 	 */
 	public List<URI> impairedServers() {
-		return List.copyOf(this.impaired);
+		return this.servers.impaired();
 	}
 
 	/**
@@ -200,7 +158,7 @@ public final class Api {
 	 */
 	public Response call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
 		if (method.equals("PATCH")) {
-			return executeOnce((url) -> patch(apiUrl(url, path), body, headers));
+			return executeOnce((url) -> this.patchClient.send(apiUrl(url, path), body, headers));
 		}
 		return executeOnce((url) -> exchange(open(url, method, path, headers), body));
 	}
@@ -218,106 +176,26 @@ public final class Api {
 			return transfer.execute(connection);
 		};
 		if (method.equals("GET")) {
-			return executeWithFailover(attempt);
+			return this.servers.executeWithFailover(attempt);
 		}
 		return executeOnce(attempt);
 	}
 
-	/**
-	 * Tries each server in turn and returns the first result. The successful server is
-	 * tried first from then on. A server whose attempt fails with
-	 * {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error
-	 * is only skipped.
-	 */
-	private <T> T executeWithFailover(Attempt<URI, T> attempt) {
-		StringJoiner failures = new StringJoiner("; ");
-		for (URI url : List.copyOf(this.urls)) {
-			try {
-				T result = attempt.execute(url);
-				prefer(url);
-				return result;
-			}
-			catch (IOException ex) {
-				failures.add(url + describeFailure(ex));
-			}
-			catch (Failure ex) {
-				if (ex.exitCode() != Failure.UNAVAILABLE) {
-					throw ex;
-				}
-				this.impaired.add(url);
-				failures.add(url + ": " + String.valueOf(ex.getMessage()).replaceFirst("\\.$", ""));
-			}
-		}
-		throw new Failure(Failure.UNAVAILABLE, failures + ". For another address, use --url or $ROSTER_URL");
-	}
-
-	/** Sends a change to one server without retrying. */
 	private <T> T executeOnce(Attempt<URI, T> change) {
-		if (this.urls.size() > 1) {
+		if (this.servers.hasSeveral()) {
 			// The probe moves a server that is connected to ZooKeeper to the front.
 			read(PROBE);
 		}
-		URI url = this.urls.get(0);
-		try {
-			return change.execute(url);
-		}
-		catch (IOException ex) {
-			boolean isUnsent = ex instanceof ConnectException || ex instanceof UnknownHostException
-					|| ex instanceof SSLHandshakeException;
-			String message = url + describeFailure(ex);
-			if (isUnsent) {
-				throw new Failure(Failure.UNAVAILABLE, message + ". Nothing was changed");
-			}
-			throw new Failure(Failure.UNAVAILABLE,
-					message + ". Whether the change was made is not known: look before you repeat the command");
-		}
-	}
-
-	private void prefer(URI url) {
-		this.urls.remove(url);
-		this.urls.add(0, url);
+		return this.servers.executeOnPreferred(change);
 	}
 
 	private static URI apiUrl(URI server, String path) {
 		return URI.create(server + "/api/v1" + path);
 	}
 
-	private static String describeFailure(IOException failure) {
-		Throwable innermost = failure;
-		boolean isCertificateError = false;
-		while (innermost.getCause() != null) {
-			innermost = innermost.getCause();
-			isCertificateError |= innermost instanceof CertificateException;
-		}
-		if (isCertificateError) {
-			return " has a certificate that is not trusted (" + innermost.getMessage()
-					+ "). It must name this host, and its issuer must be in the PEM file of --cacert or $ROSTER_CACERT";
-		}
-		return " does not answer: " + describeCause(failure);
-	}
-
-	private static String describeCause(IOException failure) {
-		if (failure instanceof UnknownHostException) {
-			return "its name is unknown";
-		}
-		return (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
-	}
-
 	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
 			throws IOException {
-		HttpURLConnection connection = (HttpURLConnection) apiUrl(url, path).toURL().openConnection();
-		if (this.trusted != null) {
-			this.trusted.applyTo(connection);
-		}
-		connection.setRequestMethod(method);
-		connection.setInstanceFollowRedirects(false);
-		connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-		connection.setReadTimeout(READ_TIMEOUT_MS);
-		headers.forEach(connection::setRequestProperty);
-		if (this.key != null) {
-			connection.setRequestProperty("Authorization", "Bearer " + this.key);
-		}
-		return connection;
+		return this.client.open(apiUrl(url, path), method, headers);
 	}
 
 	/**
@@ -325,48 +203,7 @@ public final class Api {
 	 * the response regardless of its status.
 	 */
 	public static Response exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
-		if (!connection.getRequestMethod().equals("GET")) {
-			String json = (body != null) ? JsonWriter.string(body) : "";
-			byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-			connection.setRequestProperty("Content-Type", "application/json");
-			connection.setDoOutput(true);
-			// Streaming mode prevents Java from resending the request if the connection
-			// breaks.
-			connection.setFixedLengthStreamingMode(bytes.length);
-			try (OutputStream out = connection.getOutputStream()) {
-				out.write(bytes);
-			}
-		}
-		return Response.read(connection);
-	}
-
-	/**
-	 * Sends a PATCH request with a new {@link HttpClient}, because
-	 * {@link HttpURLConnection} does not support this method.
-	 */
-	private Response patch(URI url, @Nullable Map<String, ?> body, Map<String, String> headers) throws IOException {
-		HttpRequest.Builder request = HttpRequest.newBuilder(url)
-			.timeout(Duration.ofMillis(READ_TIMEOUT_MS))
-			.header("Content-Type", "application/json")
-			.method("PATCH", HttpRequest.BodyPublishers.ofString(JsonWriter.string(body)));
-		headers.forEach(request::header);
-		if (this.key != null) {
-			request.header("Authorization", "Bearer " + this.key);
-		}
-		HttpClient.Builder client = HttpClient.newBuilder()
-			.version(HttpClient.Version.HTTP_1_1)
-			.connectTimeout(Duration.ofMillis(CONNECT_TIMEOUT_MS));
-		if (this.trusted != null) {
-			client.sslContext(this.trusted.context());
-		}
-		try {
-			HttpResponse<String> response = client.build().send(request.build(), HttpResponse.BodyHandlers.ofString());
-			return new Response(url, response.statusCode(), response.body(), 0);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new IOException("interrupted", ex);
-		}
+		return UrlConnectionClient.exchange(connection, body);
 	}
 
 	/**
@@ -510,7 +347,7 @@ public final class Api {
 		 * {@link Long#MAX_VALUE} for a response that is not stale, so that server errors
 		 * rank last.
 		 */
-		private long ageMs() {
+		long ageMs() {
 			return isStale() ? parseBody().getLong("ageMs") : Long.MAX_VALUE;
 		}
 

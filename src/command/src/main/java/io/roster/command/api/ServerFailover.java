@@ -1,0 +1,146 @@
+package io.roster.command.api;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+
+import javax.net.ssl.SSLHandshakeException;
+
+import io.roster.command.api.Api.Attempt;
+import io.roster.command.api.Api.Response;
+import io.roster.command.terminal.Failure;
+
+/**
+ * Selects the server for a request, and describes the failures of the servers.
+ */
+final class ServerFailover {
+
+	/**
+	 * The server URLs, beginning with the server whose response was used last.
+	 */
+	private final List<URI> urls;
+
+	private final Set<URI> impaired = new LinkedHashSet<>();
+
+	ServerFailover(List<URI> urls) {
+		this.urls = new ArrayList<>(urls);
+	}
+
+	boolean hasSeveral() {
+		return this.urls.size() > 1;
+	}
+
+	List<URI> impaired() {
+		return List.copyOf(this.impaired);
+	}
+
+	/**
+	 * Tries each server in turn and returns the first result. The successful server is
+	 * tried first from then on. A server whose attempt fails with
+	 * {@link Failure#UNAVAILABLE} is recorded as impaired, whereas one with an I/O error
+	 * is only skipped.
+	 */
+	<T> T executeWithFailover(Attempt<URI, T> attempt) {
+		StringJoiner failures = new StringJoiner("; ");
+		for (URI url : List.copyOf(this.urls)) {
+			try {
+				T result = attempt.execute(url);
+				prefer(url);
+				return result;
+			}
+			catch (IOException ex) {
+				failures.add(url + describeFailure(ex));
+			}
+			catch (Failure ex) {
+				if (ex.exitCode() != Failure.UNAVAILABLE) {
+					throw ex;
+				}
+				this.impaired.add(url);
+				failures.add(url + ": " + String.valueOf(ex.getMessage()).replaceFirst("\\.$", ""));
+			}
+		}
+		throw new Failure(Failure.UNAVAILABLE, failures + ". For another address, use --url or $ROSTER_URL");
+	}
+
+	/**
+	 * Returns the best available response, as {@link Api#read} defines it.
+	 */
+	Response readBest(Attempt<URI, Response> read) {
+		Map<URI, Response> rejected = new LinkedHashMap<>();
+		try {
+			return executeWithFailover((url) -> {
+				Response response = read.execute(url);
+				if (response.isImpaired()) {
+					rejected.put(url, response);
+					throw new Failure(Failure.UNAVAILABLE, "no current answer");
+				}
+				return response;
+			});
+		}
+		catch (Failure ex) {
+			Map.Entry<URI, Response> best = rejected.entrySet()
+				.stream()
+				.min(Comparator.comparingLong((each) -> each.getValue().ageMs()))
+				.orElseThrow(() -> ex);
+			prefer(best.getKey());
+			return best.getValue();
+		}
+	}
+
+	/**
+	 * Sends a change to the first server, without retrying.
+	 */
+	<T> T executeOnPreferred(Attempt<URI, T> change) {
+		URI url = this.urls.get(0);
+		try {
+			return change.execute(url);
+		}
+		catch (IOException ex) {
+			boolean isUnsent = ex instanceof ConnectException || ex instanceof UnknownHostException
+					|| ex instanceof SSLHandshakeException;
+			String message = url + describeFailure(ex);
+			if (isUnsent) {
+				throw new Failure(Failure.UNAVAILABLE, message + ". Nothing was changed");
+			}
+			throw new Failure(Failure.UNAVAILABLE,
+					message + ". Whether the change was made is not known: look before you repeat the command");
+		}
+	}
+
+	private void prefer(URI url) {
+		this.urls.remove(url);
+		this.urls.add(0, url);
+	}
+
+	private static String describeFailure(IOException failure) {
+		Throwable innermost = failure;
+		boolean isCertificateError = false;
+		while (innermost.getCause() != null) {
+			innermost = innermost.getCause();
+			isCertificateError |= innermost instanceof CertificateException;
+		}
+		if (isCertificateError) {
+			return " has a certificate that is not trusted (" + innermost.getMessage()
+					+ "). It must name this host, and its issuer must be in the PEM file of --cacert or $ROSTER_CACERT";
+		}
+		return " does not answer: " + describeCause(failure);
+	}
+
+	private static String describeCause(IOException failure) {
+		if (failure instanceof UnknownHostException) {
+			return "its name is unknown";
+		}
+		return (failure.getMessage() != null) ? failure.getMessage() : failure.toString();
+	}
+
+}
