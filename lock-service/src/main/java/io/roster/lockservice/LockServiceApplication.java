@@ -1,8 +1,11 @@
 package io.roster.lockservice;
 
+import io.roster.http.health.EventThreadHealthIndicator;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.context.annotation.Import;
 
 /**
  * Main class of the lock service, which offers locks with leases and fencing tokens over
@@ -10,6 +13,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan
+@Import(EventThreadHealthIndicator.class)
 public class LockServiceApplication {
 
 	/**

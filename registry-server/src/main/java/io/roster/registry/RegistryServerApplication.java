@@ -1,11 +1,13 @@
 package io.roster.registry;
 
+import io.roster.http.health.EventThreadHealthIndicator;
 import io.swagger.v3.oas.annotations.OpenAPIDefinition;
 import io.swagger.v3.oas.annotations.info.Info;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
@@ -14,6 +16,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan
+@Import(EventThreadHealthIndicator.class)
 @EnableScheduling
 @OpenAPIDefinition(info = @Info(title = "Roster registry", version = "v1",
 		description = "Services and their instances, the ZooKeeper ensemble, and the configuration of applications. "

@@ -34,7 +34,7 @@ public class RosterServer {
 	 * process can have only one of each and the registry server provides its own.
 	 */
 	static final String ONCE_PER_PROCESS = "io\\.roster\\.lockservice\\."
-			+ "(LockServiceApplication|EventThreadHealthIndicator|problem\\..*|api\\.OpenApiDescription)";
+			+ "(LockServiceApplication|problem\\..*|api\\.OpenApiDescription)";
 
 	/**
 	 * Starts the server, or runs a command such as {@code status} if the first argument

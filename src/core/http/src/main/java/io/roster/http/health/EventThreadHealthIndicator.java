@@ -1,7 +1,6 @@
-package io.roster.registry.instances.catalog;
+package io.roster.http.health;
 
 import io.roster.coordination.Coordination;
-import lombok.RequiredArgsConstructor;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -13,10 +12,13 @@ import org.springframework.stereotype.Component;
  * blocks this thread.
  */
 @Component("eventThread")
-@RequiredArgsConstructor
-class EventThreadHealthIndicator implements HealthIndicator {
+public class EventThreadHealthIndicator implements HealthIndicator {
 
 	private final Coordination coordination;
+
+	EventThreadHealthIndicator(Coordination coordination) {
+		this.coordination = coordination;
+	}
 
 	/**
 	 * Returns {@code DOWN} if the event thread has been blocked for two minutes, and logs
