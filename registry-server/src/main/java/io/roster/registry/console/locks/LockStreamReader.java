@@ -1,13 +1,12 @@
 package io.roster.registry.console.locks;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.roster.http.client.EventStreamParser;
 import lombok.RequiredArgsConstructor;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -22,7 +21,8 @@ final class LockStreamReader {
 
 	/**
 	 * The maximum number of bytes to keep per line. This is enough for the lock name,
-	 * which comes first in the data of an event.
+	 * which comes first in the data of an event. The snapshot of all locks is a single
+	 * line of many megabytes.
 	 */
 	private static final int MAX_LINE_BYTES = 64 * 1024;
 
@@ -46,8 +46,8 @@ final class LockStreamReader {
 		if (this.closed || !this.stream.isDone()) {
 			return false;
 		}
-		ByteArrayOutputStream line = new ByteArrayOutputStream();
-		this.stream = this.open.apply((chunk) -> processChunk(chunk, line));
+		EventStreamParser parser = new EventStreamParser((name, data) -> handleEvent(data));
+		this.stream = this.open.apply((chunk) -> parser.parseChunk(chunk, MAX_LINE_BYTES));
 		return true;
 	}
 
@@ -96,32 +96,9 @@ final class LockStreamReader {
 	}
 
 	/**
-	 * Appends a chunk to the line buffer and processes each completed line. Only the
-	 * beginning of a line is kept, because the snapshot of all locks is a single line of
-	 * many megabytes.
+	 * Parses only the lock name, because the data may be truncated.
 	 */
-	private void processChunk(byte[] chunk, ByteArrayOutputStream line) {
-		for (byte next : chunk) {
-			if (next == '\n') {
-				processLine(line.toString(StandardCharsets.UTF_8));
-				line.reset();
-			}
-			else if (line.size() < MAX_LINE_BYTES) {
-				line.write(next);
-			}
-		}
-	}
-
-	/**
-	 * Marks a lock as changed if the line is a {@code data} line whose first JSON field
-	 * is {@code lock}, and ignores other lines. Only the name is parsed, because the line
-	 * may be truncated. A name that cannot be parsed closes the stream.
-	 */
-	private void processLine(String line) {
-		if (!line.startsWith("data:")) {
-			return;
-		}
-		String data = line.substring("data:".length()).strip();
+	private void handleEvent(String data) {
 		if (!data.startsWith("{\"lock\"")) {
 			return;
 		}

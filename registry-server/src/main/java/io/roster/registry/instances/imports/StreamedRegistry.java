@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.InstanceData;
 import io.roster.http.client.BundleHttpClient;
+import io.roster.http.client.EventStreamParser;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +173,8 @@ final class StreamedRegistry implements RemoteRegistry {
 
 		private @Nullable CompletableFuture<?> responseFuture;
 
-		private String eventName = "";
+		private final EventStreamParser parser = new EventStreamParser(
+				(name, data) -> handleEvent(name, JSON.readTree(data)));
 
 		private static long computeIdleTimeout(long heartbeatMs) {
 			return TimeUnit.MILLISECONDS.toNanos(MAX_MISSED_HEARTBEATS * Math.max(heartbeatMs, 1_000));
@@ -224,20 +226,11 @@ final class StreamedRegistry implements RemoteRegistry {
 			subscription.request(Long.MAX_VALUE);
 		}
 
-		/**
-		 * A data line is handled immediately, because Roster writes the data of an event
-		 * on a single line.
-		 */
 		@Override
 		public void onNext(String line) {
 			this.lastReceivedNanos = System.nanoTime();
 			try {
-				if (line.startsWith("event:")) {
-					this.eventName = line.substring("event:".length()).strip();
-				}
-				else if (line.startsWith("data:")) {
-					handleEvent(JSON.readTree(line.substring("data:".length())));
-				}
+				this.parser.parseLine(line);
 			}
 			catch (RuntimeException ex) {
 				fail(this, ex.toString());
@@ -250,9 +243,9 @@ final class StreamedRegistry implements RemoteRegistry {
 		 * says so or, from an older server, if it is the second in a row that is not
 		 * stale. Ignores overflow events and the events of a closed connection.
 		 */
-		private void handleEvent(JsonNode data) {
+		private void handleEvent(String eventName, JsonNode data) {
 			synchronized (StreamedRegistry.this) {
-				if (!equals(StreamedRegistry.this.connection) || this.eventName.equals("overflow")) {
+				if (!equals(StreamedRegistry.this.connection) || eventName.equals("overflow")) {
 					return;
 				}
 				boolean stale = data.path("stale").asBoolean(true);
@@ -260,7 +253,7 @@ final class StreamedRegistry implements RemoteRegistry {
 					String reason = stale ? "it has lost its ZooKeeper" : null;
 					setStale(reason);
 				}
-				if (this.eventName.equals("heartbeat")) {
+				if (eventName.equals("heartbeat")) {
 					this.currentHeartbeats = stale ? 0 : this.currentHeartbeats + 1;
 					// Servers up to 0.1.0-preview.3 lack the field. They send one
 					// heartbeat before the snapshots, and others only while idle.
@@ -268,20 +261,20 @@ final class StreamedRegistry implements RemoteRegistry {
 				}
 				String service = data.path("name").asString("");
 				if (!service.isEmpty() && StreamedRegistry.this.registry.importsService(service)) {
-					updateInstances(service, data);
+					updateInstances(eventName, service, data);
 				}
 			}
 		}
 
-		private void updateInstances(String service, JsonNode data) {
+		private void updateInstances(String eventName, String service, JsonNode data) {
 			Map<String, InstanceData> list = new HashMap<>();
-			if (this.eventName.equals("snapshot")) {
+			if (eventName.equals("snapshot")) {
 				data.path("instances").forEach((instance) -> RemoteRegistry.addIfImportable(instance, list));
 			}
 			else {
 				list.putAll(this.lists.getOrDefault(service, Map.of()));
 				list.remove(data.path("id").asString());
-				if (!this.eventName.equals("removed")) {
+				if (!eventName.equals("removed")) {
 					RemoteRegistry.addIfImportable(data, list);
 				}
 			}

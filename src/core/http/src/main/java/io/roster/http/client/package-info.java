@@ -1,6 +1,6 @@
 /**
  * Calls other servers, such as the issuer of tokens, with the certificates of an SSL
- * bundle. Begin with {@code BundleHttpClient}.
+ * bundle, and parses their event streams. Begin with {@code BundleHttpClient}.
  */
 @NullMarked
 package io.roster.http.client;
