@@ -168,6 +168,8 @@ class TlsTests {
 			new AclKeeper(service, plan).converge().get(30, TimeUnit.SECONDS);
 			application.client().setData().forPath("/apps/instance", new byte[] { 2 });
 			service.client().setData().forPath("/apps/instance", new byte[] { 3 });
+			assertThat(application.client().getACL().forPath("/apps/instance")).containsExactlyInAnyOrder(
+					new ACL(Perms.ALL, new Id("x509", "CN=client")), new ACL(Perms.ALL, new Id("x509", "CN=server")));
 		}
 	}
 
