@@ -4,3 +4,6 @@ spring:
   cloud:
     zookeeper:
       connect-string: zk-1:2181,zk-2:2181,zk-3:2181
+    loadbalancer:
+      cache:
+        enabled: false # Roster already keeps the instances in memory
