@@ -51,11 +51,16 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <!-- A test's process ends before the second compiler has paid, and takes both processors meanwhile.
-         Large pages save work in the kernel, and a limit for many classes saves collections. The servers' tests fill the small code cache.
-         Mockito, which Spring's tests bring, attaches to its own process, and would start another one for that.
-         On two processors, a future of JDK 17 leaves the common pool alone, as it does on no larger machine. -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djdk.attach.allowAttachSelf=true</test.jvm>
+    <!-- Test JVMs are short-lived, so the optimizing compiler would cost more time than it saves.
+         Large pages save kernel time, and a large metaspace saves garbage collections. The servers' tests need the larger code cache.
+         A test provokes a failed thread start. The JVM's log of it would corrupt Surefire's channel, and only repeats the exception.
+         Spring's tests load Mockito, which attaches an agent. The last three options let it do so without a second process or a JVM warning.
+         The parallelism makes CompletableFuture of JDK 17 use the common pool on two processors, as it does on larger machines. -->
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -Xshare:off</test.jvm>
+    <!-- Surefire and Failsafe write the output of tests to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Modules that contain only tests set this to true. -->
+    <jar.skipIfEmpty>false</jar.skipIfEmpty>
     <!-- Modules whose test classes can run side by side in one process set this to "concurrent". -->
     <test.classes>same_thread</test.classes>
     <!-- Those of them that start applications set this to "none". Otherwise each start resets the logging of the others. -->
@@ -191,6 +196,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
+            <skipIfEmpty>${jar.skipIfEmpty}</skipIfEmpty>
             <archive>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
@@ -689,6 +695,7 @@
         <fuzz.jvm/>
         <!-- Jazzer fuzzes one test in a process. -->
         <fuzz.reuseForks>false</fuzz.reuseForks>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
       <build>
         <defaultGoal>test</defaultGoal>
@@ -748,6 +755,8 @@
         <skipTests>true</skipTests>
         <acceptance.skip>false</acceptance.skip>
         <acceptance.groups>${suite}</acceptance.groups>
+        <!-- The suites print their seeds, progress and figures. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
   </profiles>

@@ -38,11 +38,11 @@ jobs:
           java-version: |
             25
             17
-      # For clients of Eureka and Consul in Node.js.
+      # For ESLint, and for clients of Eureka and Consul in Node.js.
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      # For MySQL, Consul and Gradle.
+      # For ShellCheck, MySQL, Consul and Gradle.
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory "$PWD"
       - uses: actions/cache@v4
@@ -59,4 +59,7 @@ jobs:
         if: failure()
         with:
           name: test-reports
-          path: "**/target/*-reports/*.txt"
+          path: |
+            **/target/*-reports/
+            **/target/**/*.log
+            target/second-jdk-logs.tar

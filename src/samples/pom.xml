@@ -115,6 +115,7 @@
             <!-- Everything else comes from the user's own repository. -->
             <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
             <other-versions.skip>${other-versions.skip}</other-versions.skip>
+            <maven.test.redirectTestOutputToFile>${maven.test.redirectTestOutputToFile}</maven.test.redirectTestOutputToFile>
             <argLine>${test.jvm}</argLine>
             <spring-boot.aot.jvmArguments>${test.jvm}</spring-boot.aot.jvmArguments>
           </properties>

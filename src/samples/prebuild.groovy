@@ -64,7 +64,7 @@ if (otherVersions) {
 copy('first-caller', 'plain') { pom ->
     pom.replaceFirst(/io\.roster(<.groupId>\s*<artifactId>)roster-discovery-spring-boot-starter/,
             'org.springframework.cloud$1spring-cloud-starter-zookeeper-discovery')
-        .replaceFirst('<dependencyManagement>', '<properties><maven.test.skip>true</maven.test.skip></properties><dependencyManagement>')
+        .replaceFirst('<properties>', '<properties><maven.test.skip>true</maven.test.skip>')
 }
 
 // Names what every release of roster-bom managed: see released-pom.

@@ -14,6 +14,12 @@
   <artifactId>first-service</artifactId>
   <version>1.0.0</version>
 
+  <properties>
+    <!-- The tests log to target/surefire-reports. The JVM options avoid warnings about the agent of Mockito. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <argLine>-XX:+EnableDynamicAgentLoading -Xshare:off</argLine>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -31,6 +31,9 @@
     <acceptance.forks>1</acceptance.forks>
     <!-- How long the attack lasts in its own command. An hour: -Dsiege.seconds=3600. -->
     <siege.seconds>300</siege.seconds>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+    <!-- Lets Maven install the test jar without a main jar. -->
+    <allowIncompleteProjects>true</allowIncompleteProjects>
   </properties>
 
   <dependencyManagement>
@@ -496,7 +499,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <skipTests>${acceptance.skip}</skipTests>
+          <skipITs>${acceptance.skip}</skipITs>
           <groups>${acceptance.groups}</groups>
           <!-- A mistyped tag must not look like a success. -->
           <failIfNoTests>true</failIfNoTests>
@@ -559,7 +562,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <skipTests>false</skipTests>
+                  <skipITs>false</skipITs>
                   <groups>console</groups>
                   <!-- They wait more than they work. -->
                   <forkCount>4</forkCount>

@@ -39,6 +39,8 @@
     <benchmark.call.turn>1s</benchmark.call.turn>
     <!-- For the part "console". -->
     <console.browser>/usr/bin/chromium</console.browser>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>

@@ -16,6 +16,8 @@
 
   <properties>
     <release.skip>true</release.skip>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>

@@ -18,6 +18,8 @@
     <release.skip>true</release.skip>
     <!-- The version of the newest Spring Boot. -->
     <newest-hibernate.version>7.4.15.Final</newest-hibernate.version>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>

@@ -13,6 +13,11 @@
   <name>Roster :: Footprint :: Comparison</name>
   <description>Adds Roster to the ordinary application, and compares the differences with the manual</description>
 
+  <properties>
+    <jar.skipIfEmpty>true</jar.skipIfEmpty>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.roster</groupId>

@@ -76,7 +76,8 @@ class GoneClientTests {
 		Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
 				"-genkeypair", "-keyalg", "EC", "-alias", "test", "-dname", "CN=localhost", "-storetype", "PKCS12",
 				"-keystore", store.toString(), "-storepass", "for-this-test")
-			.inheritIO()
+			.redirectErrorStream(true)
+			.redirectOutput(Path.of("target", "keytool.log").toFile())
 			.start();
 		assertThat(keytool.waitFor(60, TimeUnit.SECONDS)).isTrue();
 		assertThat(keytool.exitValue()).isZero();

@@ -41,7 +41,9 @@ class ClassArchiveTests {
 	private static int java(String... arguments) throws IOException, InterruptedException {
 		List<String> command = new ArrayList<>(JavaCommand.java("64m"));
 		command.addAll(List.of(arguments));
-		return new ProcessBuilder(command).inheritIO().start().waitFor();
+		Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+		process.getInputStream().transferTo(System.out);
+		return process.waitFor();
 	}
 
 }

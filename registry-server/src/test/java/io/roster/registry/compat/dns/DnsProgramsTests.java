@@ -233,7 +233,8 @@ class DnsProgramsTests {
 	private static Process start(String program, String... arguments) throws IOException {
 		List<String> command = new ArrayList<>(List.of(program));
 		command.addAll(List.of(arguments));
-		return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+		Path log = Path.of("target", "dns-programs.log");
+		return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
 	}
 
 	private static Optional<String> program(String name) {

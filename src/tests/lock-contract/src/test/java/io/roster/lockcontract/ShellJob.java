@@ -26,7 +26,8 @@ record ShellJob(Process roster, Path pidFile) implements Contender {
 		environment.put("ROSTER_CACHE", folder.toString());
 		environment.put("ROSTER_URL", settings.lockService().toString());
 		environment.put("ROSTER_LOCKS_URL", settings.lockService().toString());
-		builder.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+		Path log = Path.of("target", "shell-jobs.log");
+		builder.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
 		return new ShellJob(builder.start(), folder.resolve("pid"));
 	}
 

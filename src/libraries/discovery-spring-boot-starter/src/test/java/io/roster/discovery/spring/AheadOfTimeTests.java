@@ -61,7 +61,7 @@ class AheadOfTimeTests {
 						"-cp", System.getProperty("java.class.path"), SpringApplicationAotProcessor.class.getName()));
 		command.addAll(List.of(arguments));
 		Process process = new ProcessBuilder(command).redirectErrorStream(true)
-			.redirectOutput(Redirect.INHERIT)
+			.redirectOutput(Redirect.appendTo(Path.of("target", "ahead-of-time.log").toFile()))
 			.start();
 		try {
 			assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
