@@ -30,8 +30,8 @@
     <connection>scm:git:https://github.com/example/roster.git</connection>
   </scm>
 
-  <!-- The libraries for users. The profile "applications" has all other modules. Maven builds what is ready in this order.
-       The longest chain, from src/core/ensemble to src/tests/acceptance, must not wait. -->
+  <!-- The libraries for users. The profile "applications" has all other modules. Maven starts ready modules in this order, which favors the
+       longest chain: from src/core/ensemble to src/tests/acceptance. -->
   <modules>
     <module>src/libraries/bom</module>
     <module>src/core/ensemble</module>
@@ -63,13 +63,13 @@
     <jar.skipIfEmpty>false</jar.skipIfEmpty>
     <!-- Modules whose test classes can run side by side in one process set this to "concurrent". -->
     <test.classes>same_thread</test.classes>
-    <!-- Those of them that start applications set this to "none". Otherwise each start resets the logging of the others. -->
+    <!-- Concurrent modules whose tests start applications set this to "none". Otherwise each start resets the logging of other tests. -->
     <test.logging/>
     <!-- The JUnit tags that are left out: see the profile "slow". -->
     <test.excluded>jazzer,slow</test.excluded>
-    <!-- The processes of a module whose test classes cannot share one. -->
+    <!-- The number of forks for modules whose test classes cannot run concurrently in one JVM. -->
     <test.forks>2</test.forks>
-    <!-- When a module packs the test classes that other modules use. -->
+    <!-- The phase in which a module packages test classes for other modules. -->
     <test.jar.phase>package</test.jar.phase>
 
     <!-- The oldest Spring Boot that Roster supports, and its Spring Cloud: users' libraries are compiled and tested with them.
@@ -82,8 +82,7 @@
 
     <!-- The tests of src/tests/acceptance with real processes: a tag selects them, as in ./mvnw -Dsuite=faults. -->
     <acceptance.skip>true</acceptance.skip>
-    <!-- Whether the tests with other versions and libraries than the usual ones are left out: Spring Boot, the order of the BOMs,
-         ShedLock, HTTP clients. -->
+    <!-- Whether to skip the tests with other versions of Spring Boot and ShedLock, other BOM orders, and other HTTP clients. -->
     <other-versions.skip>true</other-versions.skip>
 
     <!-- ./mvnw -Pchecks compiles the benchmarks, and only ./mvnw -Pbenchmark runs them. -->
@@ -107,7 +106,7 @@
     <!-- The Javadoc on the site: ./mvnw -Pdocs. The modules that users add to an application set this to false. -->
     <docs.javadoc.skip>true</docs.javadoc.skip>
 
-    <!-- Also that of Failsafe. -->
+    <!-- Also the version of Failsafe. -->
     <surefire.version>3.6.1</surefire.version>
   </properties>
 
@@ -128,7 +127,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- What users get: Roster's libraries, ZooKeeper, Curator, ShedLock. -->
+      <!-- The versions for users: Roster's libraries, ZooKeeper, Curator and ShedLock. -->
       <dependency>
         <groupId>io.roster</groupId>
         <artifactId>roster-bom</artifactId>
@@ -229,7 +228,7 @@
                 <argLine>${test.jvm}</argLine>
                 <excludedGroups>${test.excluded}</excludedGroups>
                 <properties>
-                  <!-- The tests wait more than they work. -->
+                  <!-- The tests mostly wait, so there are more threads than processors. -->
                   <configurationParameters>
                     junit.jupiter.execution.parallel.enabled=true
                     junit.jupiter.execution.parallel.mode.classes.default=${test.classes}
@@ -241,7 +240,7 @@
               </configuration>
             </execution>
             <execution>
-              <!-- In a process of their own, because Jazzer instruments it: the seeds alone, and with -Pfuzz what it finds. -->
+              <!-- Fuzz tests need a separate JVM, because Jazzer instruments it. They run only their seeds, unless -Pfuzz is active. -->
               <id>fuzz</id>
               <phase>${fuzz.phase}</phase>
               <goals>
@@ -315,14 +314,14 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
         <configuration>
-          <!-- Reports what a module declares and does not use. A starter is declared for what it brings, and that is not declared again. -->
+          <!-- Reports unused dependencies. Starters are exempt, and their transitive dependencies need no declaration. -->
           <failOnWarning>true</failOnWarning>
           <ignoreNonCompile>true</ignoreNonCompile>
           <ignoredUnusedDeclaredDependencies>
             <dependency>*:*-starter*</dependency>
             <dependency>org.projectlombok:lombok</dependency>
             <dependency>org.springframework.boot:spring-boot-configuration-processor</dependency>
-            <!-- What a test of another module, that runs here too, needs. -->
+            <!-- Needed by shared tests from another module. -->
             <dependency>io.swagger.parser.v3:swagger-parser-v3</dependency>
             <dependency>com.networknt:json-schema-validator</dependency>
           </ignoredUnusedDeclaredDependencies>
@@ -348,7 +347,7 @@
 
   <profiles>
     <profile>
-      <!-- Every build but one with -Dlibraries. -->
+      <!-- Active unless -Dlibraries is set. -->
       <id>applications</id>
       <activation>
         <property>
@@ -453,7 +452,7 @@
       </modules>
       <properties>
         <test.excluded>jazzer</test.excluded>
-        <!-- These tests wait more than they work. -->
+        <!-- These tests mostly wait, so more forks save time. -->
         <test.forks>4</test.forks>
         <fuzz.phase>test</fuzz.phase>
       </properties>
@@ -587,7 +586,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Prelease deploy -DaltDeploymentRepository=… makes all that a release consists of: src/docs/how-to/release.md. -->
+      <!-- ./mvnw -Prelease deploy -DaltDeploymentRepository=… builds all release artifacts. See src/docs/how-to/release.md. -->
       <id>release</id>
       <modules>
         <module>src/release</module>
@@ -691,7 +690,7 @@
       <properties>
         <fuzz.looking>true</fuzz.looking>
         <fuzz.phase>test</fuzz.phase>
-        <!-- The second compiler pays there. -->
+        <!-- Fuzzing runs long enough to benefit from the optimizing compiler. -->
         <fuzz.jvm/>
         <!-- Jazzer fuzzes one test in a process. -->
         <fuzz.reuseForks>false</fuzz.reuseForks>
@@ -711,14 +710,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Ppackages package: what is installed on a machine. See src/server. -->
+      <!-- ./mvnw -Ppackages package: installation packages for virtual machines. See src/server. -->
       <id>packages</id>
       <properties>
         <skipTests>true</skipTests>
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Pnight: the demo with trouble, until Ctrl-C. -->
+      <!-- ./mvnw -Pnight: runs the demo with injected faults, until Ctrl-C. -->
       <id>night</id>
       <properties>
         <skipTests>true</skipTests>

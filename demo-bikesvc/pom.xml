@@ -16,7 +16,7 @@
 
   <properties>
     <release.skip>true</release.skip>
-    <!-- It has an image: ./mvnw -Pimages package. -->
+    <!-- ./mvnw -Pimages package builds an image of this module. -->
     <jib.skip>false</jib.skip>
     <images.built-first>roster-command</images.built-first>
     <images.warm-up>/bikes</images.warm-up>
@@ -32,17 +32,17 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-lock-client</artifactId>
     </dependency>
-    <!-- The database refuses the writes of those who held a bike's lock before. -->
+    <!-- Rejects writes from former holders of a bike's lock. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-fencing-guard</artifactId>
     </dependency>
-    <!-- The price of a ride comes from /config, and follows it. -->
+    <!-- Imports the price of a ride from /config, and refreshes it. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-zookeeper-config</artifactId>
     </dependency>
-    <!-- It writes the errors, and keeps pages of other sites out. Nobody is asked for credentials here. -->
+    <!-- Error responses and protection against cross-site requests. The demo requires no credentials. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>
@@ -57,7 +57,7 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
-    <!-- Bikes and rentals stand in a database, here one inside the process. -->
+    <!-- Bikes and rentals are stored in an embedded database. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>

@@ -16,7 +16,7 @@
 
   <properties>
     <release.skip>true</release.skip>
-    <!-- It has an image: ./mvnw -Pimages package. -->
+    <!-- ./mvnw -Pimages package builds an image of this module. -->
     <jib.skip>false</jib.skip>
     <images.built-first>roster-command</images.built-first>
     <images.warm-up>/servers</images.warm-up>
@@ -37,7 +37,7 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
     </dependency>
-    <!-- It writes the errors, and keeps pages of other sites out. Nobody is asked for credentials here. -->
+    <!-- Error responses and protection against cross-site requests. The demo requires no credentials. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>

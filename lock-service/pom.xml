@@ -19,7 +19,7 @@
     <fuzz.skip>false</fuzz.skip>
     <test.classes>concurrent</test.classes>
     <test.logging>none</test.logging>
-    <!-- It has an image: ./mvnw -Pimages package. -->
+    <!-- ./mvnw -Pimages package builds an image of this module. -->
     <jib.skip>false</jib.skip>
     <images.built-first>roster-command</images.built-first>
     <library.phase>package</library.phase>
@@ -54,19 +54,19 @@
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-websocket</artifactId>
       <exclusions>
-        <!-- As below. -->
+        <!-- jakarta.annotation-api has the same classes. -->
         <exclusion>
           <groupId>org.apache.tomcat</groupId>
           <artifactId>tomcat-annotations-api</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Its connections are watched, so that a call ends when its client has gone. -->
+    <!-- The service monitors Tomcat's connections, so that a call ends when its client disconnects. -->
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
       <exclusions>
-        <!-- jakarta.annotation-api has the same classes; Boot's starter leaves it out likewise. -->
+        <!-- jakarta.annotation-api has the same classes. Spring Boot's starter also excludes this artifact. -->
         <exclusion>
           <groupId>org.apache.tomcat</groupId>
           <artifactId>tomcat-annotations-api</artifactId>
@@ -108,7 +108,7 @@
       <artifactId>roster-ensemble</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A proxy before a replica. -->
+    <!-- A TCP proxy in front of a replica. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
@@ -124,7 +124,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- The contract that every implementation of locks keeps. -->
+    <!-- The contract tests for lock implementations. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-lock-engine</artifactId>
@@ -143,7 +143,7 @@
       <artifactId>shedlock-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- InterProcessMutex stands in the same queues. -->
+    <!-- Tests that Curator's InterProcessMutex can share a queue with Roster. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>
@@ -155,20 +155,20 @@
       <artifactId>swagger-parser-v3</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Validates answers against the OpenAPI document. -->
+    <!-- Validates responses against the OpenAPI document. -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Keys and tokens, and the calls of all endpoints with them. -->
+    <!-- Test keys and tokens, and access checks for all endpoints. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Fuzz tests of what reads the data of others. -->
+    <!-- Fuzz tests for the parsers of external data. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>

@@ -19,7 +19,7 @@
     <fuzz.skip>false</fuzz.skip>
     <test.classes>concurrent</test.classes>
     <test.logging>none</test.logging>
-    <!-- It has an image: ./mvnw -Pimages package. -->
+    <!-- ./mvnw -Pimages package builds an image of this module. -->
     <jib.skip>false</jib.skip>
     <images.built-first>roster-command</images.built-first>
     <library.phase>package</library.phase>
@@ -44,7 +44,7 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
     </dependency>
-    <!-- A restore follows its rules for the floor of the tokens, and for the kinds of locks. -->
+    <!-- A restore uses this module's rules for the token floor and for the kinds of locks. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-lock-engine</artifactId>
@@ -71,7 +71,7 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
-    <!-- People sign in to the console at an issuer. -->
+    <!-- Sign-in to the console with OpenID Connect. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-security-oauth2-client</artifactId>
@@ -94,7 +94,7 @@
       <version>3.3.0</version>
       <scope>runtime</scope>
       <exclusions>
-        <!-- Types for a compiler. -->
+        <!-- Contains only TypeScript types. -->
         <exclusion>
           <groupId>org.webjars.npm</groupId>
           <artifactId>types__trusted-types</artifactId>
@@ -107,7 +107,7 @@
       <artifactId>webjars-locator-lite</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- The messages of DNS: parsing what strangers send is no code of ours. -->
+    <!-- Parses DNS messages, so that Roster needs no parser of its own for this untrusted input. -->
     <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
@@ -117,7 +117,7 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
-    <!-- Certificates from a shared secret: the JDK reads certificates, and cannot make any. -->
+    <!-- Creates certificates from a shared secret. The JDK can only read certificates. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
@@ -155,7 +155,7 @@
       <artifactId>spring-boot-starter-webmvc-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- An application with pushed values runs through the disasters. -->
+    <!-- The disaster recovery tests run an application with pushed configuration. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-zookeeper-config</artifactId>
@@ -172,19 +172,19 @@
       <artifactId>swagger-parser-v3</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Validates answers against the OpenAPI document. -->
+    <!-- Validates responses against the OpenAPI document. -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Fuzz tests of what reads the data of others. -->
+    <!-- Fuzz tests for the parsers of external data. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Keys and tokens, and the calls of all endpoints with them. -->
+    <!-- Test keys and tokens, and access checks for all endpoints. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>

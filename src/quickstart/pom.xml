@@ -23,12 +23,12 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
     </dependency>
-    <!-- Its mirror of /servers shows who joins and leaves. -->
+    <!-- Mirrors /servers to show which instances join and leave. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
     </dependency>
-    <!-- Reads what the applications answer. -->
+    <!-- Parses the responses of the applications. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -85,7 +85,7 @@
     <profile>
       <id>demo</id>
       <dependencies>
-        <!-- They are on no class path, they are built before: the demo starts their executable jars. -->
+        <!-- These dependencies only set the build order. The demo starts their executable jars. -->
         <dependency>
           <groupId>io.roster</groupId>
           <artifactId>registry-server</artifactId>
@@ -138,7 +138,7 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- The first steps call it while the demo runs. -->
+        <!-- The tutorial uses the command while the demo runs. -->
         <dependency>
           <groupId>io.roster</groupId>
           <artifactId>roster-command</artifactId>
@@ -163,7 +163,7 @@
                 <id>demo</id>
                 <phase>package</phase>
                 <goals>
-                  <!-- In Maven's own process, so that it ends when the demo has stopped everything, and not before. -->
+                  <!-- Runs in Maven's JVM, so that Maven exits only after the demo has stopped all processes. -->
                   <goal>java</goal>
                 </goals>
                 <configuration>

@@ -16,15 +16,15 @@
   <description>Builds and tests the samples as their users would, with the artifacts of this build</description>
 
   <properties>
-    <!-- Each sample takes a Maven of its own. They are built with -Dother-versions.skip=false, and with -Pslow. -->
+    <!-- The samples need a separate Maven process. They are built with -Dother-versions.skip=false, and with -Pslow. -->
     <samples.skip>${other-versions.skip}</samples.skip>
-    <!-- Whether the libraries of this build are not installed for the samples. -->
+    <!-- Whether to skip installing the libraries of this build for the samples. -->
     <samples.installation.skip>${samples.skip}</samples.installation.skip>
     <release.skip>true</release.skip>
   </properties>
 
   <dependencies>
-    <!-- What the samples use. Each of them stands in the BOM. -->
+    <!-- The libraries that the samples use. The BOM manages all of them. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-bom</artifactId>
@@ -77,7 +77,7 @@
                 <include>*/target/**</include>
               </includes>
               <excludes>
-                <!-- It keeps the libraries of four releases of Spring Boot. -->
+                <!-- Caches the libraries of four Spring Boot releases. -->
                 <exclude>target/repository/**</exclude>
               </excludes>
             </fileset>
@@ -85,7 +85,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- Maven packages a sample anew only where its sources have changed, and not where Roster has. -->
+            <!-- Without cleaning, Maven would not repackage a sample when only Roster has changed. -->
             <id>samples</id>
             <phase>pre-integration-test</phase>
             <goals>
@@ -161,7 +161,7 @@
         </property>
       </activation>
       <dependencies>
-        <!-- The registry of the application on Spring Boot 3 is started from its executable jar: only the order of the build is wanted here. -->
+        <!-- Only sets the build order. The Spring Boot 3 sample starts the registry from its executable jar. -->
         <dependency>
           <groupId>io.roster</groupId>
           <artifactId>roster-server</artifactId>

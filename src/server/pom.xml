@@ -13,7 +13,7 @@
   <artifactId>roster-server</artifactId>
   <name>Roster :: Server</name>
   <description>The registry server, the lock service and a ZooKeeper member in one process</description>
-  <!-- The Debian package would show the parent's as its home page. -->
+  <!-- Otherwise the Debian package would show the parent's URL as its home page. -->
   <url/>
 
   <properties>
@@ -51,7 +51,7 @@
       <artifactId>spring-boot-starter-webmvc-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Tokens, and the calls of all endpoints with them. -->
+    <!-- Test tokens, and access checks for all endpoints. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-http</artifactId>
@@ -83,7 +83,8 @@
     <profile>
       <id>demo</id>
       <dependencies>
-        <!-- The demo runs until Ctrl-C, and needs nothing of this module: what is built after it is never built. -->
+        <!-- The demo does not need this module. This dependency orders it after the demo, which runs until Ctrl-C, so Maven never builds
+             it. -->
         <dependency>
           <groupId>io.roster</groupId>
           <artifactId>roster-quickstart</artifactId>
@@ -119,7 +120,7 @@
                   <commandlineArgs>"${java.home}/bin/java" target/roster.jar target/classes.txt</commandlineArgs>
                 </configuration>
               </execution>
-              <!-- What the command says of itself, for man and for bash. -->
+              <!-- Generates the command's man pages and bash completion. -->
               <execution>
                 <id>manual</id>
                 <phase>package</phase>

@@ -32,18 +32,18 @@
     <!-- Images: ./mvnw -Pimages package. The modules that have one set jib.skip to false. -->
     <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
     <jib.skip>true</jib.skip>
-    <!-- A version, and not only "25-jre": a build of the same sources has the same Java. -->
+    <!-- An exact version instead of "25-jre", so that builds are reproducible. -->
     <images.base>docker.io/library/eclipse-temurin:25.0.3_9-jre</images.base>
-    <!-- What stands before the images' names. Where it is given the images are pushed: see the profile "push". -->
+    <!-- The prefix of the image names. If it is set, the images are pushed: see the profile "push". -->
     <images.registry/>
     <images.goal>buildTar</images.goal>
-    <!-- The modules with an image name roster-command. This parent cannot: the tests of the command need roster-http. -->
+    <!-- Modules with an image set this to roster-command. Setting it here would create a cycle: the command's tests need roster-http. -->
     <images.built-first>roster</images.built-first>
     <!-- The JRE that writes the class archive. The profiles images-jre and images-aot set the phases. -->
     <images.jre>${project.build.directory}/base-image.tar</images.jre>
     <images.jre-phase>none</images.jre-phase>
     <images.archive-phase>none</images.archive-phase>
-    <!-- What an application is asked while its class archive is made. -->
+    <!-- The requests that an application receives while its class archive is recorded. -->
     <images.warm-up>/actuator/health/readiness</images.warm-up>
   </properties>
 
@@ -70,7 +70,7 @@
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
-      <!-- The messages of DNS, which registry-server can answer. -->
+      <!-- Parses and writes messages for the DNS server of registry-server. -->
       <dependency>
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
@@ -86,13 +86,13 @@
         <artifactId>springdoc-openapi-starter-common</artifactId>
         <version>${springdoc.version}</version>
       </dependency>
-      <!-- Reads the services' OpenAPI documents in the tests as generators of clients do. -->
+      <!-- Parses the OpenAPI documents in tests, as client generators do. -->
       <dependency>
         <groupId>io.swagger.parser.v3</groupId>
         <artifactId>swagger-parser-v3</artifactId>
         <version>${swagger-parser.version}</version>
       </dependency>
-      <!-- Validates answers against the OpenAPI document. -->
+      <!-- Validates responses against the OpenAPI document. -->
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
@@ -103,7 +103,7 @@
         <artifactId>playwright</artifactId>
         <version>${playwright.version}</version>
       </dependency>
-      <!-- Brings the Node.js that Playwright drives browsers with, and no browser. -->
+      <!-- Contains Playwright's Node.js, but no browser. -->
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>driver</artifactId>
@@ -119,7 +119,7 @@
         <artifactId>commons-compress</artifactId>
         <version>1.28.0</version>
       </dependency>
-      <!-- It needs a newer one than ZooKeeper brings. -->
+      <!-- Commons Compress needs a newer version than ZooKeeper depends on. -->
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
@@ -293,16 +293,16 @@
                 <image>${images.registry}roster/${project.artifactId}:${project.version}</image>
               </to>
               <container>
-                <!-- By number, so that Kubernetes sees that it is not root. -->
+                <!-- A numeric ID lets Kubernetes verify that the user is not root. -->
                 <user>1000:1000</user>
                 <jvmFlags>
-                  <!-- A process without memory answers nobody, and says that it is there. -->
+                  <!-- After an OutOfMemoryError, a process could appear alive without serving requests. -->
                   <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
                   <jvmFlag>-XX:SharedArchiveFile=/app/classes.jsa</jvmFlag>
                   <!-- Jib starts the main class, so no manifest applies. The class archive is written with this flag too. -->
                   <jvmFlag>--enable-native-access=ALL-UNNAMED</jvmFlag>
                 </jvmFlags>
-                <!-- The class path in Maven's order, and not in that of a directory. -->
+                <!-- Keeps Maven's class path order instead of the directory order. -->
                 <expandClasspathDependencies>true</expandClasspathDependencies>
               </container>
               <containerizingMode>packaged</containerizingMode>
@@ -357,7 +357,7 @@
               <artifactId>jib-maven-plugin</artifactId>
               <configuration>
                 <from>
-                  <!-- Only a registry can keep one image for several processors. -->
+                  <!-- Only a registry can store a multi-architecture image. -->
                   <platforms>
                     <platform>
                       <os>linux</os>

@@ -16,7 +16,8 @@
 
   <properties>
     <docs.javadoc.skip>false</docs.javadoc.skip>
-    <!-- Many tests look at the log and the threads of their process. They wait more than they work, and all others wait for this module. -->
+    <!-- Many tests inspect the log and the threads of their JVM. More forks help, because the tests mostly wait and other modules depend on
+         this one. -->
     <forkCount>${test.forks}</forkCount>
   </properties>
 
@@ -49,7 +50,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- ZooKeeper's client needs the two for TLS. From 3.10 on, it does not bring them. -->
+    <!-- ZooKeeper's client needs these two libraries for TLS. Since 3.10, they are not transitive dependencies. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
@@ -59,7 +60,7 @@
       <artifactId>netty-transport-classes-epoll</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Persistent maps: a snapshot of 10,000 nodes costs the same after one change as one of 10. -->
+    <!-- Persistent maps: a change does not copy the whole snapshot. -->
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
@@ -72,12 +73,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Follows SSL bundles, in an application with Spring Boot. -->
+    <!-- Applies updated SSL bundles in Spring Boot applications. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ssl</artifactId>
     </dependency>
-    <!-- All of Spring is optional, for the properties of the credentials: an application that has it gets them. -->
+    <!-- Spring is optional. It binds the credential properties if the application uses Spring. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
@@ -88,7 +89,7 @@
       <artifactId>spring-cloud-zookeeper-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Masks the passwords in its endpoints. -->
+    <!-- For masking passwords in the actuator's endpoints. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
@@ -99,7 +100,7 @@
       <artifactId>roster-ensemble</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- CuratorCache, the peer of the benchmark. -->
+    <!-- The benchmark compares Roster with CuratorCache. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>
@@ -130,7 +131,7 @@
       <artifactId>logback-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A proxy before a member. -->
+    <!-- A TCP proxy in front of a member. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>

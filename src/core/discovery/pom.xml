@@ -25,12 +25,12 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
     </dependency>
-    <!-- Reads and writes the data of instances; Curator 5 and Spring Cloud ZooKeeper use the same generation of it. -->
+    <!-- Reads and writes instance data. Curator 5 and Spring Cloud ZooKeeper use the same major version. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Persistent maps: the index of 10,000 instances costs the same after one change as one of 10. -->
+    <!-- Persistent maps: a change does not copy the whole index. -->
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
@@ -48,7 +48,7 @@
       <artifactId>roster-ensemble</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Its JSON form of an instance is the wire format. -->
+    <!-- Defines the JSON format in which instances are stored. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-x-discovery</artifactId>
@@ -74,19 +74,19 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Its appender keeps what was logged, for the tests that count warnings. -->
+    <!-- Captures log events for the tests that count warnings. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Fuzz tests of what reads the data of others. -->
+    <!-- Fuzz tests for the parsers of external data. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A proxy before a member. -->
+    <!-- A TCP proxy in front of a member. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>

@@ -24,7 +24,7 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
-    <!-- Provided scope in ZooKeeper; without the two an embedded server hangs silently in start(). -->
+    <!-- ZooKeeper declares these two libraries as provided. Without them, an embedded server hangs silently in start(). -->
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
@@ -79,7 +79,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A proxy before a member, and certificates, for the tests of other modules. -->
+            <!-- A TCP proxy and certificates, for the tests of other modules. -->
             <id>proxy</id>
             <phase>${test.jar.phase}</phase>
             <goals>

@@ -19,12 +19,12 @@
   </properties>
 
   <dependencies>
-    <!-- All replicas learn of a sign-out. -->
+    <!-- Shares sign-outs between replicas. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
     </dependency>
-    <!-- Spring Security, with JSON Web Tokens: whoever checks tokens by himself gets them wrong. -->
+    <!-- Validates JSON Web Tokens, which is too error-prone to implement here. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-security-oauth2-resource-server</artifactId>
@@ -33,12 +33,12 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
-    <!-- Follows SSL bundles. -->
+    <!-- Applies updated SSL bundles. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ssl</artifactId>
     </dependency>
-    <!-- Its health is open to everybody, wherever its paths are put. -->
+    <!-- For allowing anonymous access to the health endpoint, at any configured path. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
@@ -48,7 +48,7 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
-    <!-- What the documents of both services have alike; a service that has a document brings it. -->
+    <!-- For the shared parts of the OpenAPI documents. Each service declares this dependency itself. -->
     <dependency>
       <groupId>org.springdoc</groupId>
       <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
@@ -63,19 +63,19 @@
       <artifactId>spring-boot-starter-webmvc-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- An issuer of tokens that is not ours. -->
+    <!-- An independent token issuer for the tests. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-security-oauth2-authorization-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What lints the OpenAPI documents of the services, in their tests. -->
+    <!-- Lints the OpenAPI documents in the tests of the services. -->
     <dependency>
       <groupId>io.swagger.parser.v3</groupId>
       <artifactId>swagger-parser-v3</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Validates answers against the OpenAPI document. -->
+    <!-- Validates responses against the OpenAPI document. -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
@@ -95,8 +95,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Keys and tokens for the tests of the services, the calls of all their endpoints with them, a reader of streams,
-                 and what checks their pages in src/docs/reference and what src/release promises. -->
+            <!-- Test support for the services: keys, tokens, access checks, an event stream reader, and checks against src/docs/reference
+                 and src/release. -->
             <id>credentials</id>
             <goals>
               <goal>test-jar</goal>

@@ -44,12 +44,12 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The data of a lease's node; the applications use the same Jackson 3. -->
+    <!-- Reads and writes the data of a lease's znode. The applications also use Jackson 3. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- The queues are immutable, so that whoever looks holds nobody up. -->
+    <!-- The queues are immutable, so that readers never block writers. -->
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
@@ -75,13 +75,13 @@
       <artifactId>roster-ensemble</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Curator's InterProcessMutex stands in the same queue. -->
+    <!-- Tests that Curator's InterProcessMutex can share a queue with Roster. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- And so does Spring Integration's ZookeeperLockRegistry. -->
+    <!-- Tests that Spring Integration's ZookeeperLockRegistry can share a queue with Roster. -->
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-zookeeper</artifactId>
@@ -112,7 +112,7 @@
       <artifactId>logback-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Fuzz tests of what reads the data of others. -->
+    <!-- Fuzz tests for the parsers of external data. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
@@ -127,7 +127,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The contract that every implementation keeps; the lock service keeps it over HTTP. -->
+            <!-- The contract tests for lock implementations. The lock service runs them over HTTP. -->
             <id>contract</id>
             <phase>${test.jar.phase}</phase>
             <goals>

@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- No parent: an application that imports this BOM gets what stands here, and nothing of Roster's own build. -->
+  <!-- This BOM has no parent, so that applications import nothing from Roster's own build. -->
   <groupId>io.roster</groupId>
   <artifactId>roster-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -33,14 +33,14 @@
   <properties>
     <zookeeper.version>3.9.7</zookeeper.version>
     <curator.version>5.9.0</curator.version>
-    <!-- ShedLock 7 no longer has some lock providers, whose versions poms of 0.1.0 take from here. -->
+    <!-- ShedLock 7 has dropped some lock providers. Applications written for Roster 0.1.0 get their versions from this BOM. -->
     <shedlock.version>6.10.0</shedlock.version>
   </properties>
 
   <build>
     <pluginManagement>
       <plugins>
-        <!-- So that "./mvnw spring-javaformat:apply" is known here too; there is nothing to format. -->
+        <!-- Lets Maven resolve "spring-javaformat:apply" in this module, which has nothing to format. -->
         <plugin>
           <groupId>io.spring.javaformat</groupId>
           <artifactId>spring-javaformat-maven-plugin</artifactId>
@@ -52,7 +52,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- What applications add. -->
+      <!-- Libraries for applications. -->
       <dependency>
         <groupId>io.roster</groupId>
         <artifactId>roster-discovery-spring-boot-starter</artifactId>
@@ -68,13 +68,13 @@
         <artifactId>roster-fencing-guard</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- What their tests add. -->
+      <!-- Libraries for the tests of applications. -->
       <dependency>
         <groupId>io.roster</groupId>
         <artifactId>roster-test</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- What comes with them. -->
+      <!-- Transitive dependencies. -->
       <dependency>
         <groupId>io.roster</groupId>
         <artifactId>roster-coordination</artifactId>
@@ -106,7 +106,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- Curator asks for an older ZooKeeper. 3.10 brings no Netty, which an application may use. -->
+      <!-- Curator depends on an older ZooKeeper. Version 3.10 would remove the transitive Netty, which applications may rely on. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
         <artifactId>zookeeper</artifactId>
@@ -160,7 +160,7 @@
         <artifactId>spring-cloud-zookeeper-config</artifactId>
         <version>5.0.1</version>
         <exclusions>
-          <!-- It asks for an older one, which refuses Spring Boot 4.1. The starter brings the right one. -->
+          <!-- The transitive version is older and rejects Spring Boot 4.1. The starter provides a compatible version. -->
           <exclusion>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-commons</artifactId>
@@ -378,7 +378,7 @@
 
   <profiles>
     <profile>
-      <!-- As in the root pom, which is not this one's parent. -->
+      <!-- Repeats the root pom, which is not the parent of this BOM. -->
       <id>release</id>
       <properties>
         <maven.install.skip>true</maven.install.skip>

@@ -16,7 +16,7 @@
 
   <properties>
     <docs.javadoc.skip>false</docs.javadoc.skip>
-    <!-- Others wait for this module, and some of its tests wait for seconds. Each process takes 8 seconds to warm up. -->
+    <!-- Other modules wait for this one, and some of its tests wait for seconds. Each fork takes 8 seconds to warm up. -->
     <forkCount>${test.forks}</forkCount>
   </properties>
 
@@ -29,7 +29,7 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
     </dependency>
-    <!-- Properties, DiscoveryClient and load balancer of Spring Cloud; Roster replaces what stands behind them. -->
+    <!-- Spring Cloud's properties, DiscoveryClient and load balancer. Roster replaces their implementation. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-zookeeper-discovery</artifactId>
@@ -41,8 +41,8 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Modules of ZooKeeper's starter ask for older ones, which refuse the application's Spring Boot. Maven takes the nearest:
-         these stand here for applications that import no release train. -->
+    <!-- ZooKeeper's starter depends on older versions, which reject the application's Spring Boot. Maven selects the nearest declaration,
+         so these apply if an application imports no release train. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter</artifactId>
@@ -98,12 +98,12 @@
       <artifactId>spring-cloud-config-client</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Spring Cloud's registration needs its classes also where there is no web server. -->
+    <!-- Spring Cloud's registration needs these classes even without a web server. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-web-server</artifactId>
     </dependency>
-    <!-- The load balancer's own interfaces are written in it; it comes with the starter above. -->
+    <!-- The load balancer's API uses Reactor. The starter above also depends on it. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
@@ -123,7 +123,7 @@
       <artifactId>spring-web</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- For applications with the gRPC starters of Spring Boot 4.1 or newer, whose versions these are. -->
+    <!-- For applications with the gRPC starters of Spring Boot 4.1 or newer. The versions match those starters. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>
@@ -189,19 +189,19 @@
       <artifactId>spring-webflux</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Its default HTTP client, likewise. -->
+    <!-- Optional: the default HTTP client of WebClient. -->
     <dependency>
       <groupId>io.projectreactor.netty</groupId>
       <artifactId>reactor-netty-http</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The HTTP client of RestClient that Spring Boot prefers, likewise. -->
+    <!-- Optional: the HTTP client that Spring Boot prefers for RestClient. -->
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The other clients that fail over, likewise: both gateways and OpenFeign. -->
+    <!-- Optional: failover for both gateways and OpenFeign. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-gateway-server-webmvc</artifactId>
@@ -230,7 +230,7 @@
       <artifactId>roster-ensemble</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A proxy before a member, and certificates. -->
+    <!-- A TCP proxy and test certificates. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
@@ -260,13 +260,13 @@
       <artifactId>spring-boot-reactor-netty</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- spring.config.import=zookeeper: connects before there are beans, and that connection must stay the only one. -->
+    <!-- spring.config.import=zookeeper: connects before any bean exists. Roster must not open a second connection. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-zookeeper-config</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The clients of HTTP, with the HTTP interface clients of Spring Boot, whose failures are told apart. -->
+    <!-- HTTP clients, including Spring Boot's HTTP interface clients, for the tests that classify failures. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-restclient</artifactId>
@@ -314,7 +314,7 @@
       <version>13.6</version>
       <scope>test</scope>
     </dependency>
-    <!-- Where it is there, Spring Cloud brings retries of its own. -->
+    <!-- Spring Cloud enables its own retries if this library is on the class path. -->
     <dependency>
       <groupId>org.springframework.retry</groupId>
       <artifactId>spring-retry</artifactId>
@@ -326,7 +326,7 @@
       <artifactId>spring-cloud-starter-circuitbreaker-reactor-resilience4j</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- Resilience4j does not use it, and Spring would in all tests. -->
+        <!-- Resilience4j does not need this library, and Spring would activate it in all tests. -->
         <exclusion>
           <groupId>org.jetbrains.kotlin</groupId>
           <artifactId>*</artifactId>
@@ -349,7 +349,7 @@
       <artifactId>caffeine</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Its context travels beside the lane. -->
+    <!-- Tests that the security context is propagated together with the lane. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-core</artifactId>
@@ -380,7 +380,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- Java derives the same name from the files of releases without this entry. -->
+              <!-- Matches the module name that Java derives from the jar names of releases without this entry. -->
               <Automatic-Module-Name>roster.discovery.spring.boot.starter</Automatic-Module-Name>
             </manifestEntries>
           </archive>
@@ -391,7 +391,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- On the class path for the tests that turn it on: it refuses to start in a servlet application. -->
+            <!-- Only some tests enable the reactive gateway, because it cannot start in a servlet application. -->
             <spring.cloud.gateway.server.webflux.enabled>false</spring.cloud.gateway.server.webflux.enabled>
           </systemPropertyVariables>
           <!-- Most applications have no gRPC. src/tests/grpc-tests has it. -->

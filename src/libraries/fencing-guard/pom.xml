@@ -23,7 +23,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Where an application has them, JPA cannot write an old token back. -->
+    <!-- Optional: prevents JPA from writing an old token back. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-orm</artifactId>
@@ -44,7 +44,7 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A database inside the test, of the two that the statements are written for. -->
+    <!-- An embedded database for the tests. -->
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
@@ -60,7 +60,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- Java derives the same name from the files of releases without this entry. -->
+              <!-- Matches the module name that Java derives from the jar names of releases without this entry. -->
               <Automatic-Module-Name>roster.fencing.guard</Automatic-Module-Name>
             </manifestEntries>
           </archive>

@@ -24,7 +24,7 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-locks</artifactId>
       <exclusions>
-        <!-- A client over HTTP leaves the checks of names to the service, and needs no ZooKeeper. -->
+        <!-- The HTTP client needs no ZooKeeper, because the service validates lock names. -->
         <exclusion>
           <groupId>io.roster</groupId>
           <artifactId>roster-coordination</artifactId>
@@ -39,12 +39,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Follows SSL bundles, in an application with Spring Boot. -->
+    <!-- Applies updated SSL bundles in Spring Boot applications. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ssl</artifactId>
     </dependency>
-    <!-- All of Spring is optional: an application that has it gets the auto-configuration, another one gets a client. -->
+    <!-- Spring is optional. Only the Spring integration needs it, and the plain client does not. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
@@ -175,7 +175,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- Java derives the same name from the files of releases without this entry. -->
+              <!-- Matches the module name that Java derives from the jar names of releases without this entry. -->
               <Automatic-Module-Name>roster.lock.client</Automatic-Module-Name>
             </manifestEntries>
           </archive>

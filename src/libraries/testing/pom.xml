@@ -23,15 +23,15 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
       <exclusions>
-        <!-- Netty's BOM manages its scope, so that an application with the lock client alone would be packaged with 6 MB of it.
-             Nothing else may be excluded here: Maven takes it out of an application that has ZooKeeper without Roster. -->
+        <!-- Netty's BOM manages the scope of this artifact, which would add 6 MB to an application that uses only the lock client. Exclude
+             nothing else here: Maven would also remove it from applications that use ZooKeeper without Roster. -->
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>netty-tcnative-boringssl-static</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Locks are real ones too. An application with the lock client alone has neither of these two. -->
+    <!-- Tests use real locks. The lock client alone does not depend on these two modules. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-coordination</artifactId>
@@ -56,7 +56,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- An application that finds services has them. -->
+    <!-- Applications that use discovery already have these dependencies. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-discovery-spring-boot-starter</artifactId>
@@ -72,7 +72,7 @@
       <artifactId>roster-lock-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The contract that every implementation of locks keeps. -->
+    <!-- The contract tests for lock implementations. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-lock-engine</artifactId>
@@ -120,7 +120,8 @@
     <profile>
       <id>demo</id>
       <dependencies>
-        <!-- The demo runs until Ctrl-C, and needs nothing of this module: what is built after it is never built. -->
+        <!-- The demo does not need this module. This dependency orders it after the demo, which runs until Ctrl-C, so Maven never builds
+             it. -->
         <dependency>
           <groupId>io.roster</groupId>
           <artifactId>roster-quickstart</artifactId>

@@ -24,12 +24,12 @@
     <commons-cli.version>1.5.0</commons-cli.version>
     <axe-core.version>4.10.2</axe-core.version>
     <zookeeper.old.version>3.8.6</zookeeper.old.version>
-    <!-- How long the faults of the locks last, and whether members and replicas run on hosts of their own: there are partitions then. -->
+    <!-- The duration of the lock fault tests, and whether members and replicas get separate hosts, which enables network partitions. -->
     <lock-faults.seconds>20</lock-faults.seconds>
     <lock-faults.hosts>false</lock-faults.hosts>
-    <!-- How many classes of tests with real processes run side by side: four at most. -->
+    <!-- The number of integration test classes that run in parallel, at most four. -->
     <acceptance.forks>1</acceptance.forks>
-    <!-- How long the attack lasts in its own command. An hour: -Dsiege.seconds=3600. -->
+    <!-- The duration of -Dsuite=siege. For an hour: -Dsiege.seconds=3600. -->
     <siege.seconds>300</siege.seconds>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <!-- Lets Maven install the test jar without a main jar. -->
@@ -38,7 +38,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Before Spring Cloud's release train, which manages an older one. -->
+      <!-- Must precede Spring Cloud's release train, which manages an older version. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client-bom</artifactId>
@@ -65,7 +65,7 @@
       <artifactId>roster-lock-engine</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The product's own client and guard, under the faults of the locks. -->
+    <!-- The lock fault tests use Roster's lock client and fencing guard. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-lock-client</artifactId>
@@ -81,20 +81,20 @@
       <artifactId>roster-discovery</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Spring Cloud's load balancer with Roster behind it, as an application has it, for the benchmarks; without
-         Roster's own classes the same class path is that of plain Spring Cloud ZooKeeper, the peer. -->
+    <!-- Spring Cloud's load balancer with Roster, for the benchmarks. They measure plain Spring Cloud ZooKeeper on the same class path
+         without Roster's classes. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-discovery-spring-boot-starter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Spring Cloud's registration does not start where there is no web server's class. -->
+    <!-- Spring Cloud's registration needs these classes even without a web server. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The applications are started from their executable jars: only the order of the build is wanted here. -->
+    <!-- These dependencies only set the build order. The tests start the executable jars. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>registry-server</artifactId>
@@ -264,7 +264,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- It installs the libraries for the programs of the releases. -->
+    <!-- Installs the libraries against which the programs of earlier releases are built. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-samples</artifactId>
@@ -291,13 +291,13 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Curator's cache, mutex and service cache are the peers of the benchmarks. -->
+    <!-- The benchmarks compare Roster with Curator's cache, mutex and service cache. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The test application knows Spring Cloud alone. It runs in processes of its own, on demo-consumer's libraries. -->
+    <!-- The test application uses only Spring Cloud's API. It runs in separate processes, with demo-consumer's libraries. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-zookeeper-discovery</artifactId>
@@ -308,7 +308,7 @@
       <artifactId>spring-boot-starter-restclient</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The load balancer's own interfaces are written in it: the benchmarks choose by them. -->
+    <!-- The load balancer's API, which the benchmarks call, uses Reactor. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
@@ -332,13 +332,13 @@
       <version>${helm-java.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Looks into the cluster that the chart is installed on: pods, evictions, what a program in a pod says. -->
+    <!-- Inspects pods, evicts them and runs commands in them, in the cluster tests of the chart. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- The JDK's HTTP client does, and brings no other Netty. -->
+        <!-- The JDK's HTTP client is sufficient, and avoids a second version of Netty. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>
@@ -369,14 +369,13 @@
       <version>${commons-cli.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Reads the answers of the processes under test. -->
+    <!-- Parses the responses of the processes under test. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The console in a real browser: Playwright drives the Chromium of the system, axe-core looks for what people who
-         read with a screen reader or see badly would stumble over. -->
+    <!-- Browser tests of the console. Playwright drives the system's Chromium, and axe-core checks accessibility. -->
     <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
@@ -434,13 +433,13 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Curator's service cache, the peer of the propagation benchmark. -->
+    <!-- The propagation benchmark compares Roster with Curator's service cache. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-x-discovery</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A proxy before a member. -->
+    <!-- A TCP proxy in front of a member. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-ensemble</artifactId>
@@ -457,7 +456,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A server of the oldest version that Roster works with, for a process of its own. -->
+            <!-- The oldest supported ZooKeeper server, which the tests run in a separate process. -->
             <id>zookeeper-old</id>
             <phase>process-test-resources</phase>
             <goals>
@@ -504,17 +503,17 @@
           <!-- A mistyped tag must not look like a success. -->
           <failIfNoTests>true</failIfNoTests>
           <forkCount>${acceptance.forks}</forkCount>
-          <!-- The longest are not the last then. -->
+          <!-- With this order, the longest tests do not start last. -->
           <runOrder>reversealphabetical</runOrder>
-          <!-- A property whose whole value is the number of the fork would be empty. -->
+          <!-- In systemPropertyVariables, a value that consists only of the fork number would be empty. -->
           <argLine>${test.jvm} -Dacceptance.fork=${surefire.forkNumber}</argLine>
           <systemPropertyVariables>
             <lock-faults.seconds>${lock-faults.seconds}</lock-faults.seconds>
             <lock-faults.hosts>${lock-faults.hosts}</lock-faults.hosts>
             <acceptance.repository>${settings.localRepository}</acceptance.repository>
-            <!-- Members in this JVM accept a znode of a megabyte, also when a client was made before them. -->
+            <!-- Lets members in this JVM accept a znode of one megabyte, even if a client was created first. -->
             <jute.maxbuffer>4194304</jute.maxbuffer>
-            <!-- They enforce quotas, also when a test has read a transaction log before them: ZooKeeper reads this property once. -->
+            <!-- ZooKeeper reads this property once. Members must enforce quotas even if a test has read a transaction log first. -->
             <zookeeper.enforceQuota>true</zookeeper.enforceQuota>
             <siege.seconds>${siege.seconds}</siege.seconds>
           </systemPropertyVariables>
@@ -564,7 +563,7 @@
                 <configuration>
                   <skipITs>false</skipITs>
                   <groups>console</groups>
-                  <!-- They wait more than they work. -->
+                  <!-- These tests mostly wait, so more forks save time. -->
                   <forkCount>4</forkCount>
                 </configuration>
               </execution>
@@ -648,7 +647,7 @@
       </activation>
       <properties>
         <openapi-generator.version>7.17.0</openapi-generator.version>
-        <!-- What the pom that the generator writes beside the client asks for. -->
+        <!-- The version that the generated client's pom requires. -->
         <generated-client.jackson.version>2.19.2</generated-client.jackson.version>
       </properties>
       <build>
@@ -658,7 +657,7 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <!-- The generator runs in a process of its own: its libraries are on no class path of ours. -->
+                <!-- The generator runs in a separate process, which keeps its libraries off the test class path. -->
                 <id>generated-client</id>
                 <phase>process-test-resources</phase>
                 <goals>

@@ -18,7 +18,7 @@
     <release.skip>true</release.skip>
     <!-- The module has no tests. -->
     <skipTests>true</skipTests>
-    <!-- -Dbenchmark.only=mutex, or another part or some of them (class Benchmarks), measures that alone. -->
+    <!-- Selects the parts to measure, for example -Dbenchmark.only=mutex. The class Benchmarks lists them. -->
     <benchmark.only>all</benchmark.only>
     <!-- Sizes of the ensemble. -->
     <benchmark.members>1,3</benchmark.members>
@@ -75,8 +75,8 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Spring Cloud's load balancer with Roster behind it, as an application has it. Without Roster's own classes, the same
-         class path is that of plain Spring Cloud ZooKeeper, the peer. -->
+    <!-- Spring Cloud's load balancer with Roster, for the benchmarks. They measure plain Spring Cloud ZooKeeper on the same class path
+         without Roster's classes. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-discovery-spring-boot-starter</artifactId>
@@ -150,7 +150,7 @@
       <artifactId>spring-cloud-zookeeper-config</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Curator's cache, mutex and service cache are peers. -->
+    <!-- The benchmarks compare Roster with Curator's cache, mutex and service cache. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>

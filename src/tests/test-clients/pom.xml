@@ -25,7 +25,7 @@
 
   <properties>
     <release.skip>true</release.skip>
-    <!-- Their libraries are those that every application with such a starter has. -->
+    <!-- These modules keep the dependency versions that their starters give to any application. -->
     <enforcer.skip>true</enforcer.skip>
     <start-class>com.example.client.ClientApplication</start-class>
   </properties>
@@ -62,7 +62,8 @@
     <profile>
       <id>demo</id>
       <dependencies>
-        <!-- The demo runs until Ctrl-C, and needs nothing of these modules: what is built after it is never built. -->
+        <!-- The demo does not need these modules. This dependency orders them after the demo, which runs until Ctrl-C, so Maven never
+             builds them. -->
         <dependency>
           <groupId>io.roster</groupId>
           <artifactId>roster-quickstart</artifactId>
