@@ -1,6 +1,8 @@
 /**
- * The client-independent parts of the failover: the headers and the final result of a
- * request, and the check of the retry properties. Begin with {@code RequestResult}.
+ * The parts of the failover that need neither a client nor an attempt: the headers and
+ * the final result of a request, addresses, connection probes, and the check of the retry
+ * properties. Begin with {@code RequestResult}. The retry loop is in the package {@code
+ * loadbalancer}. This package is internal.
  */
 @NullMarked
 package io.roster.discovery.spring.failover;

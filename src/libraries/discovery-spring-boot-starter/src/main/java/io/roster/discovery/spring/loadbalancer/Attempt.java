@@ -1,8 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -10,10 +8,12 @@ import java.util.function.BooleanSupplier;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Call;
-import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.failover.Addresses;
+import io.roster.discovery.spring.failover.ConnectionProbe;
 import io.roster.discovery.spring.failover.RequestResult;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +40,6 @@ public final class Attempt implements AutoCloseable {
 	 * arrive.
 	 */
 	public static final String OBSERVATION = "roster.discovery.attempts";
-
-	private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
 	/**
 	 * The size above which a body counts as an upload. A smaller body fits into the
@@ -324,34 +322,7 @@ public final class Attempt implements AutoCloseable {
 
 	private boolean targets(@Nullable String scheme, @Nullable String host, int port) {
 		ServiceInstance chosen = instance();
-		if (chosen == null || host == null) {
-			return false;
-		}
-		boolean sameHost = stripBrackets(chosen.getHost()).equalsIgnoreCase(stripBrackets(host));
-		return sameHost && portOrDefault(chosen.getPort(), scheme) == portOrDefault(port, scheme);
-	}
-
-	private static String stripBrackets(String host) {
-		if (host.startsWith("[")) {
-			return host.substring(1, host.length() - 1);
-		}
-		return host;
-	}
-
-	/**
-	 * Returns the given port or, if it is negative, the default port of the URI's scheme.
-	 * Both URIs and instances may lack a port.
-	 */
-	static int portOrDefault(int port, URI uri) {
-		return portOrDefault(port, uri.getScheme());
-	}
-
-	private static int portOrDefault(int port, @Nullable String scheme) {
-		if (port >= 0) {
-			return port;
-		}
-		boolean secure = "https".equalsIgnoreCase(scheme) || "wss".equalsIgnoreCase(scheme);
-		return secure ? 443 : 80;
+		return chosen != null && host != null && Addresses.matches(chosen, scheme, host, port);
 	}
 
 	/**
@@ -405,31 +376,14 @@ public final class Attempt implements AutoCloseable {
 	 */
 	AttemptOutcome recordFailureOfUnknownOrigin(Throwable cause) {
 		AttemptOutcome failureOutcome = ConnectionFailure.of(cause);
-		if (!this.directExchange && failureOutcome == AttemptOutcome.REFUSED && acceptsConnections()) {
+		if (!this.directExchange && failureOutcome == AttemptOutcome.REFUSED
+				&& ConnectionProbe.canConnect(instance())) {
 			return recordOutcome(AttemptOutcome.UNKNOWN, cause);
 		}
 		if (!this.directExchange && failureOutcome == AttemptOutcome.NOT_PROCESSED) {
 			return recordOutcome(AttemptOutcome.DROPPED, cause);
 		}
 		return recordFailure(cause);
-	}
-
-	private boolean acceptsConnections() {
-		ServiceInstance chosen = instance();
-		if (chosen == null) {
-			return false;
-		}
-		try (Socket socket = new Socket()) {
-			int port = chosen.getPort();
-			if (port < 0) {
-				port = portOrDefault(port, chosen.getUri());
-			}
-			socket.connect(new InetSocketAddress(stripBrackets(chosen.getHost()), port), PROBE_TIMEOUT_MILLIS);
-			return true;
-		}
-		catch (IOException ex) {
-			return false;
-		}
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.loadbalancer;
 import java.net.URI;
 import java.util.List;
 
+import io.roster.discovery.spring.failover.Addresses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
@@ -79,7 +80,7 @@ record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sameServer
 	private static boolean isSameServer(URI uri, URI target) {
 		return uri.getScheme().equalsIgnoreCase(target.getScheme()) && uri.getHost() != null
 				&& uri.getHost().equalsIgnoreCase(target.getHost())
-				&& Attempt.portOrDefault(uri.getPort(), uri) == Attempt.portOrDefault(target.getPort(), target);
+				&& Addresses.portOrDefault(uri.getPort(), uri) == Addresses.portOrDefault(target.getPort(), target);
 	}
 
 	/**
