@@ -55,7 +55,7 @@ final class ApacheClients {
 					if (attempt == null) {
 						return chain.proceed(request, scope);
 					}
-					attempt.directExchange = true;
+					attempt.markDirectExchange();
 					ClassicHttpResponse response = chain.proceed(request, scope);
 					attempt.recordResponse(response.getCode());
 					return response;

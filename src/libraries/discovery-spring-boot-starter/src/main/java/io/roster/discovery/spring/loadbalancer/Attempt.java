@@ -57,20 +57,11 @@ public final class Attempt implements AutoCloseable {
 	 */
 	private final @Nullable Attempts attempts;
 
-	/**
-	 * Whether this attempt is a retry.
-	 */
-	final boolean repeated;
+	private final boolean repeated;
 
-	/**
-	 * The exception of the previous attempt, if any.
-	 */
-	final @Nullable Throwable previousFailure;
+	private final @Nullable Throwable previousFailure;
 
-	/**
-	 * The final result, which all attempts of the request share.
-	 */
-	final RequestResult result;
+	private final RequestResult result;
 
 	private long startNanos;
 
@@ -84,34 +75,15 @@ public final class Attempt implements AutoCloseable {
 
 	private @Nullable AttemptOutcome outcome;
 
-	/**
-	 * Whether the client follows no redirects within the exchange, so that a failure
-	 * cannot come from another server.
-	 */
-	volatile boolean directExchange;
+	private volatile boolean directExchange;
 
-	/**
-	 * Whether the adapter cannot observe the exchange, so that the load balancer's
-	 * completion callback reports it.
-	 */
-	volatile boolean reportedOnCompletion;
+	private volatile boolean reportedOnCompletion;
 
-	/**
-	 * Whether a gateway is waiting for the request body from its own caller. A timeout in
-	 * this state does not count against the instance.
-	 */
-	volatile boolean awaitsBody;
+	private volatile boolean awaitsBody;
 
-	/**
-	 * Whether part of a stream has been forwarded, so that the request cannot be retried.
-	 */
-	volatile boolean consumed;
+	private volatile boolean consumed;
 
-	/**
-	 * Tests whether the caller of the WebFlux gateway that makes this attempt has
-	 * disconnected.
-	 */
-	volatile BooleanSupplier clientDisconnected = () -> false;
+	private volatile BooleanSupplier clientDisconnected = () -> false;
 
 	private volatile boolean upload;
 
@@ -197,7 +169,7 @@ public final class Attempt implements AutoCloseable {
 	 * idempotent request, and only as often as the given settings permit. A connection
 	 * failure allows one if the request is idempotent or has certainly not been
 	 * processed. There is no retry if no outcome was recorded, or if the attempt is
-	 * {@link #consumed}. A retry resets the shared result.
+	 * {@linkplain #markBodyConsumed consumed}. A retry resets the shared result.
 	 * @param failure the client's exception, or {@code null} if it returned a response
 	 * @param retry the retry settings of the called service
 	 * @return the next attempt, or {@code null} if this attempt is the last
@@ -313,6 +285,72 @@ public final class Attempt implements AutoCloseable {
 		return this.instance;
 	}
 
+	boolean isRetry() {
+		return this.repeated;
+	}
+
+	/**
+	 * Returns the exception of the previous attempt, if any.
+	 */
+	@Nullable Throwable previousFailure() {
+		return this.previousFailure;
+	}
+
+	/**
+	 * Returns the final result, which all attempts of the request share.
+	 */
+	RequestResult result() {
+		return this.result;
+	}
+
+	/**
+	 * Records that the client follows no redirects within the exchange, so that a failure
+	 * cannot come from another server.
+	 */
+	void markDirectExchange() {
+		this.directExchange = true;
+	}
+
+	boolean isDirectExchange() {
+		return this.directExchange;
+	}
+
+	/**
+	 * Leaves the report to the load balancer's completion callback, for an adapter that
+	 * cannot observe the exchange.
+	 */
+	void reportOnCompletion() {
+		this.reportedOnCompletion = true;
+	}
+
+	/**
+	 * Records whether a gateway is waiting for the request body from its own caller. A
+	 * timeout in this state does not count against the instance.
+	 */
+	void recordAwaitingBody(boolean awaiting) {
+		this.awaitsBody = awaiting;
+	}
+
+	/**
+	 * Records that part of a stream has been forwarded, so that the request cannot be
+	 * retried.
+	 */
+	void markBodyConsumed() {
+		this.consumed = true;
+	}
+
+	/**
+	 * Sets the test of whether the caller of the WebFlux gateway that makes this attempt
+	 * has disconnected.
+	 */
+	void detectDisconnectWith(BooleanSupplier test) {
+		this.clientDisconnected = test;
+	}
+
+	BooleanSupplier clientDisconnected() {
+		return this.clientDisconnected;
+	}
+
 	/**
 	 * Returns whether a URI has the host and port of the chosen instance.
 	 */
@@ -371,7 +409,8 @@ public final class Attempt implements AutoCloseable {
 	 * instance accepts connections, and records an unknown outcome if it does. A request
 	 * that was refused as unprocessed counts as dropped, because the instance may have
 	 * processed it before redirecting. Other failures, and all failures of a
-	 * {@link #directExchange}, are passed to {@link #recordFailure}.
+	 * {@linkplain #markDirectExchange direct exchange}, are passed to
+	 * {@link #recordFailure}.
 	 * @return the outcome that determines whether the request is retried
 	 */
 	AttemptOutcome recordFailureOfUnknownOrigin(Throwable cause) {
@@ -436,8 +475,8 @@ public final class Attempt implements AutoCloseable {
 	/**
 	 * Records a failed exchange and ends the attempt. An interceptor may send the request
 	 * more than once, so the attempt keeps the outcome in which the instance has most
-	 * likely processed the request. While a gateway {@linkplain #awaitsBody awaits the
-	 * body}, only a connection failure counts against the instance.
+	 * likely processed the request. While a gateway {@linkplain #recordAwaitingBody
+	 * awaits the body}, only a connection failure counts against the instance.
 	 * @return the outcome that is kept
 	 */
 	private AttemptOutcome recordOutcome(AttemptOutcome failureOutcome, Throwable cause) {
@@ -456,8 +495,8 @@ public final class Attempt implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the attempt when the client's call completes. Without an adapter, or if
-	 * {@link #reportedOnCompletion}, records the failure or else the status for the
+	 * Ends the attempt when the client's call completes. Without an adapter, or after
+	 * {@link #reportOnCompletion}, records the failure or else the status for the
 	 * instance.
 	 * <p>
 	 * The outcome is unknown instead with any other adapter, or if the cause is an

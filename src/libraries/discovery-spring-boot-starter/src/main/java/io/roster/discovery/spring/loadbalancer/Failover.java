@@ -66,7 +66,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 			return sendWithRetries(first, retrySettings(service), adapter, discard);
 		}
 		finally {
-			first.result.report();
+			first.result().report();
 		}
 	}
 
@@ -112,7 +112,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * disconnected
 	 */
 	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, AsyncAdapter<T> adapter, ContextView context) {
-		return Mono.using(() -> first.result,
+		return Mono.using(() -> first.result(),
 				(result) -> sendWithRetriesAsync(first, retrySettings(service), adapter, context),
 				RequestResult::report);
 	}
@@ -149,13 +149,13 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	private static <T> Mono<T> sendOnce(Attempt attempt, AsyncAdapter<T> adapter, ContextView context) {
 		Attempt enclosing = context.getOrDefault(Attempt.class, null);
 		if (enclosing != null) {
-			attempt.clientDisconnected = enclosing.clientDisconnected;
+			attempt.detectDisconnectWith(enclosing.clientDisconnected());
 		}
 		else {
-			attempt.clientDisconnected = ClientDisconnectHandler.disconnected(context);
+			attempt.detectDisconnectWith(ClientDisconnectHandler.disconnected(context));
 		}
 		return Mono.using(() -> attempt, adapter::send).doOnCancel(() -> {
-			if (attempt.clientDisconnected.getAsBoolean()) {
+			if (attempt.clientDisconnected().getAsBoolean()) {
 				attempt.end(AttemptOutcome.UNKNOWN);
 			}
 		}).contextWrite((outer) -> outer.delete(ClientDisconnectHandler.class).put(Attempt.class, attempt));

@@ -115,7 +115,7 @@ final class FailoverExchangeFilter extends ReactorLoadBalancerExchangeFilterFunc
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof WebClientRequestException request && attempt.targets(request.getUri())) {
 				Mono<Void> report = Mono.fromRunnable(() -> attempt.recordFailureOfUnknownOrigin(failure));
-				if (attempt.directExchange) {
+				if (attempt.isDirectExchange()) {
 					return report;
 				}
 				return report.subscribeOn(Schedulers.boundedElastic());

@@ -82,7 +82,7 @@ record FailoverFeignAdvice(Failover failover, CurrentLane lane) implements Metho
 	}
 
 	private static Response send(Attempt attempt, MethodInvocation call) throws IOException {
-		attempt.reportedOnCompletion = true;
+		attempt.reportOnCompletion();
 		try {
 			return (Response) Objects.requireNonNull(call.proceed());
 		}

@@ -164,7 +164,7 @@ final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		boolean needsOwnTls = ownTls && "https".equals(uri.getScheme());
 		boolean useEmptyPostClient = emptyPost && usesUrlConnection && !needsOwnTls;
 		Client sender = useEmptyPostClient ? new EmptyPostClient() : client;
-		attempt.directExchange = true;
+		attempt.markDirectExchange();
 		Response response = attempt.exchange(() -> sender.execute(instanceRequest, withoutRedirects(options)),
 				Response::status);
 		if (response.status() / 100 != 3) {

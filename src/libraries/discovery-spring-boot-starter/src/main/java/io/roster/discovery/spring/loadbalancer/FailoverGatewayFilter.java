@@ -68,14 +68,14 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 	 * does not count against the instance.
 	 */
 	private static Mono<Void> send(ServerWebExchange exchange, URI url, GatewayFilterChain chain, Attempt attempt) {
-		if (attempt.repeated) {
-			reset(exchange, url, attempt.previousFailure);
+		if (attempt.isRetry()) {
+			reset(exchange, url, attempt.previousFailure());
 		}
 		exchange.getAttributes().put(Attempt.ATTRIBUTE, attempt);
 		return chain.filter(exchange.mutate().request(withObservedBody(exchange.getRequest(), attempt)).build())
 			.doOnEach((signal) -> {
 				if (exchange.getResponse().isCommitted()) {
-					attempt.consumed = true;
+					attempt.markBodyConsumed();
 					if (signal.getThrowable() != null) {
 						attempt.recordCallerFailure(signal.getThrowable());
 					}
@@ -93,9 +93,9 @@ record FailoverGatewayFilter(Failover failover) implements GlobalFilter, Ordered
 
 			@Override
 			public Flux<DataBuffer> getBody() {
-				return super.getBody().doOnSubscribe((subscription) -> attempt.awaitsBody = true)
-					.doOnNext((buffer) -> attempt.consumed = true)
-					.doOnComplete(() -> attempt.awaitsBody = false)
+				return super.getBody().doOnSubscribe((subscription) -> attempt.recordAwaitingBody(true))
+					.doOnNext((buffer) -> attempt.markBodyConsumed())
+					.doOnComplete(() -> attempt.recordAwaitingBody(false))
 					.doOnError(attempt::recordCallerFailure);
 			}
 

@@ -70,7 +70,7 @@ record FailoverProxyExchange(ProxyExchange gateway, Supplier<Failover> failover,
 	}
 
 	private ServerResponse chooseAndSend(String service, Request request, Attempt attempt) throws IOException {
-		if (!attempt.repeated) {
+		if (!attempt.isRetry()) {
 			return send(request, uri(request), attempt);
 		}
 		return this.loadBalancer.getObject()

@@ -51,7 +51,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 				return this.client.execute(url, headers, handler);
 			}
 			Failover.AsyncAdapter<Void> adapter = (current) -> {
-				if (!current.repeated) {
+				if (!current.isRetry()) {
 					return connect(url, headers, handler, current);
 				}
 				return chooseInstance(balanced, current,
@@ -123,7 +123,7 @@ final class FailoverWebSocketClient extends ReactorNettyWebSocketClient {
 		@Override
 		public Mono<Void> handle(WebSocketSession session) {
 			this.attempt.recordResponse(HttpStatus.SWITCHING_PROTOCOLS.value());
-			this.attempt.result.report();
+			this.attempt.result().report();
 			return this.handler.handle(session);
 		}
 

@@ -92,7 +92,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 				attempt.recordBodyLength(bodyLength);
 			}
 			Call call = this.balancers.begin(instance, routing(attempt, data, instance), false);
-			attempt.result.attemptStarted(instance, this.balancers::recordResult);
+			attempt.result().attemptStarted(instance, this.balancers::recordResult);
 			attempt.begin(instance, call, this.observations);
 			Attempt previous = this.attempts.put(new WeakIdentityKey(request, this.abandoned), attempt);
 			if (previous != null) {
@@ -107,7 +107,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 	 * any cookie whose value is the instance id counts.
 	 */
 	private static Routing routing(Attempt attempt, @Nullable RequestData request, ServiceInstance instance) {
-		if (attempt.repeated) {
+		if (attempt.isRetry()) {
 			return Routing.REPEATED;
 		}
 		String id = instance.getInstanceId();
@@ -137,7 +137,7 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 		}
 		if (!attempt.hasAdapter()) {
 			attempt.end(AttemptOutcome.UNKNOWN);
-			attempt.result.report();
+			attempt.result().report();
 		}
 		attempt.close();
 	}

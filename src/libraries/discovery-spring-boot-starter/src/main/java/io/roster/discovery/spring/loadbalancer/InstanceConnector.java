@@ -70,7 +70,7 @@ final class InstanceConnector extends ClientPair<ClientHttpConnector> implements
 			return loadBalancedClient().connect(method, uri, request)
 				.doOnNext((response) -> attempt.recordResponse(response.getStatusCode().value()));
 		}
-		attempt.directExchange = true;
+		attempt.markDirectExchange();
 		HttpHeaders headers = new HttpHeaders();
 		return loadBalancedClient()
 			.connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))

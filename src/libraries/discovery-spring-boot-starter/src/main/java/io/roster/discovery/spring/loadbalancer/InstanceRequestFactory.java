@@ -125,7 +125,7 @@ final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFactory> 
 
 		@Override
 		protected ClientHttpResponse executeInternal(HttpHeaders headers) throws IOException {
-			this.attempt.directExchange = true;
+			this.attempt.markDirectExchange();
 			ClientHttpResponse response = this.attempt.exchange(() -> send(this.method, this.uri, headers, this.body),
 					FailoverInterceptor::status);
 			if (response.getStatusCode().is3xxRedirection()) {

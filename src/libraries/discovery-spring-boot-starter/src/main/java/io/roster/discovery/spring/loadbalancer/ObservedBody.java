@@ -55,7 +55,7 @@ record ObservedBody(BodyInserter<?, ? super ClientHttpRequest> body,
 			return value.doOnError(this.attempt::recordCallerFailure);
 		}
 		return Flux.from(content)
-			.doOnSubscribe((subscription) -> this.attempt.consumed = true)
+			.doOnSubscribe((subscription) -> this.attempt.markBodyConsumed())
 			.doOnError(this.attempt::recordCallerFailure);
 	}
 

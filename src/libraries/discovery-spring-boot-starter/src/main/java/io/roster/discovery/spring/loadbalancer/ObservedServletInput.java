@@ -32,11 +32,11 @@ final class ObservedServletInput extends ServletInputStream {
 	}
 
 	private int observeRead(Attempt.BlockingCall<Integer> reading) throws IOException {
-		this.attempt.consumed = true;
-		this.attempt.awaitsBody = true;
+		this.attempt.markBodyConsumed();
+		this.attempt.recordAwaitingBody(true);
 		try {
 			int result = reading.call();
-			this.attempt.awaitsBody = result >= 0 && !isFinished();
+			this.attempt.recordAwaitingBody(result >= 0 && !isFinished());
 			return result;
 		}
 		catch (IOException ex) {

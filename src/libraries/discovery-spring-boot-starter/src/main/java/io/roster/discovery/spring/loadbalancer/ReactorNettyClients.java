@@ -50,7 +50,7 @@ final class ReactorNettyClients {
 	static HttpClient instrument(HttpClient client) {
 		return withConnectTimeout(client)
 			.doOnRequestError((request, failure) -> findAttempt(request, request::uri).ifPresent((attempt) -> {
-				attempt.directExchange = true;
+				attempt.markDirectExchange();
 				reportFailure(failure, attempt);
 			}))
 			.doOnRedirect((response, connection) -> reportResponse(response))

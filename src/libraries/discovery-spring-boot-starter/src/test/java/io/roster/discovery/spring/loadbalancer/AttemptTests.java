@@ -76,7 +76,7 @@ class AttemptTests {
 	@Test
 	void aTimeoutWhileAGatewayAwaitsTheRequestBodyDoesNotCountAgainstTheInstance() {
 		assertThat(isEjectedFor((attempt) -> {
-			attempt.awaitsBody = true;
+			attempt.recordAwaitingBody(true);
 			attempt.recordFailure(new SocketTimeoutException("Read timed out"));
 		})).isFalse();
 	}
