@@ -35,7 +35,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Bean post-processor that records how each bean reads properties, before the bean first
  * reads them. The resulting {@link PropertyReader readers} are used to check changed
- * values, to rebind beans, and to report whether a value is in effect.
+ * values, and to report whether a value is in effect.
  */
 final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
@@ -43,7 +43,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final ImportedConfig config;
 
-	private final Rebinder rebinder;
+	private final RebindableBeans rebindable;
 
 	/**
 	 * Callback that receives the readers of a newly inspected bean. It may change the
@@ -52,22 +52,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private final Consumer<List<PropertyReader>> onNewReaders;
 
 	private final Map<String, InspectedBean> inspectedBeans = new ConcurrentHashMap<>();
-
-	/**
-	 * The property prefixes of the singletons that can be rebound, by bean name.
-	 */
-	private final Map<String, ConfigurationPropertyName> rebindablePrefixes = new ConcurrentHashMap<>();
-
-	/**
-	 * The values whose rebinding has failed, by bean name.
-	 */
-	private final Map<String, Set<ValueAddress>> failedValues = new ConcurrentHashMap<>();
-
-	/**
-	 * The beans that may differ from a newly created bean, each with the values that have
-	 * changed since the two last matched.
-	 */
-	private final Map<String, Set<ValueAddress>> uncertainBeans = new ConcurrentHashMap<>();
 
 	final PropertyLookups lookups = new PropertyLookups();
 
@@ -81,11 +65,11 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private volatile Map<ValueAddress, String> conditionValues = Map.of();
 
-	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, Rebinder rebinder,
+	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, RebindableBeans rebindable,
 			Consumer<List<PropertyReader>> onNewReaders) {
 		this.beans = beans;
 		this.config = config;
-		this.rebinder = rebinder;
+		this.rebindable = rebindable;
 		this.onNewReaders = onNewReaders;
 	}
 
@@ -214,14 +198,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					(changes) -> BeanCopies.create(this.beans, name, changeableBeans())));
 		}
 		else if (prefix != null) {
-			if (this.rebinder.canRebind(name, type, definition, prefix)) {
-				this.rebindablePrefixes.put(name, prefix);
+			if (this.rebindable.register(name, type, definition, prefix)) {
 				kind = isApplicationClass(type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
 			}
 			else {
-				// An earlier inspection may have found the declared type rebindable,
-				// although the actual class is not.
-				this.rebindablePrefixes.remove(name);
 				if (!isDefinedByApplication(type, definition)) {
 					kind = PropertyReader.Kind.LIBRARY;
 				}
@@ -289,7 +269,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private List<String> changeableBeans() {
 		List<String> names = new ArrayList<>();
 		this.inspectedBeans.forEach((name, bean) -> {
-			ConfigurationPropertyName prefix = this.rebindablePrefixes.get(name);
+			ConfigurationPropertyName prefix = this.rebindable.prefixOf(name);
 			boolean recreatedOnChange = bean.readers()
 				.stream()
 				.anyMatch((reader) -> reader.kind() == PropertyReader.Kind.REFRESHED);
@@ -298,48 +278,6 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			}
 		});
 		return names;
-	}
-
-	private static List<ValueAddress> changedKeysUnder(ConfigurationPropertyName prefix, List<PropertyChange> changes) {
-		return changes.stream()
-			.filter((change) -> change.names().stream().anyMatch(prefix::isAncestorOf))
-			.map(PropertyChange::key)
-			.toList();
-	}
-
-	/**
-	 * Binds accepted changes to the rebindable beans that they affect. Records which
-	 * values have failed for each bean, and which beans may now differ from a newly
-	 * created bean. A later success clears these records.
-	 */
-	void rebind(List<PropertyChange> changes) {
-		this.rebindablePrefixes.forEach((name, prefix) -> {
-			List<ValueAddress> keys = changedKeysUnder(prefix, changes);
-			if (keys.isEmpty()) {
-				return;
-			}
-			Set<ValueAddress> failedKeys = this.failedValues.computeIfAbsent(name,
-					(absent) -> ConcurrentHashMap.newKeySet());
-			failedKeys.addAll(keys);
-			Rebinder.RebindResult outcome = this.rebinder.rebind(name, prefix, changes);
-			if (outcome != Rebinder.RebindResult.FAILED) {
-				keys.forEach(failedKeys::remove);
-			}
-			if (outcome == Rebinder.RebindResult.SAME_AS_NEW_BEAN) {
-				this.uncertainBeans.remove(name);
-			}
-			else {
-				this.uncertainBeans.computeIfAbsent(name, (absent) -> ConcurrentHashMap.newKeySet()).addAll(keys);
-			}
-		});
-	}
-
-	/**
-	 * Returns whether the most recent rebinding of the changed value has failed for any
-	 * bean.
-	 */
-	boolean hasFailedToRebind(PropertyChange change) {
-		return this.failedValues.values().stream().anyMatch((keys) -> keys.contains(change.key()));
 	}
 
 	/**
@@ -354,8 +292,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	/**
 	 * Returns the keys of the values that were in use when each inspected bean was
-	 * created, and of those in {@link #uncertainBeans}, which a rebound bean may have
-	 * retained, including values that have since been deleted.
+	 * created, and of those that a rebound bean may have retained, including values that
+	 * have since been deleted.
 	 */
 	Stream<ValueAddress> heldValues() {
 		Stream<ValueAddress> initialKeys = this.inspectedBeans.values()
@@ -363,7 +301,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.map(InspectedBean::values)
 			.distinct()
 			.flatMap((values) -> values.keySet().stream());
-		return Stream.concat(initialKeys, this.uncertainBeans.values().stream().flatMap(Set::stream));
+		return Stream.concat(initialKeys, this.rebindable.uncertainValues());
 	}
 
 	/**
@@ -406,7 +344,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private Verdict verdict(ValueAddress key, String name, InspectedBean bean, PropertyReader reader) {
 		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
-		if (this.failedValues.getOrDefault(name, Set.of()).contains(key)) {
+		if (this.rebindable.hasFailedToRebind(name, key)) {
 			return new Verdict(Kind.RESTART, reader.description() + " failed to take it" + Reasons.SEE_LOG);
 		}
 		if (changed && reader.kind() == PropertyReader.Kind.RESTART) {
@@ -415,10 +353,10 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		if (this.config.inconclusive.contains(reader)) {
 			return new Verdict(Kind.UNKNOWN, "it could not be checked with " + reader.description() + Reasons.SEE_LOG);
 		}
-		if (reader.kind() == PropertyReader.Kind.LIVE && this.uncertainBeans.containsKey(name)) {
+		if (reader.kind() == PropertyReader.Kind.LIVE && this.rebindable.mayDifferFromNewBean(name)) {
 			return new Verdict(Kind.UNKNOWN, reader.description() + " may have other values than after a restart");
 		}
-		if (!changed || (this.rebindablePrefixes.containsKey(name) && isGatewayRouteProperty(key.name()))) {
+		if (!changed || (this.rebindable.contains(name) && isGatewayRouteProperty(key.name()))) {
 			return Verdict.USED;
 		}
 		if (reader.kind() == PropertyReader.Kind.LIBRARY) {

@@ -50,6 +50,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final BeanUses uses;
 
+	private final RebindableBeans rebindable;
+
 	private final ReportNode reportNode;
 
 	/**
@@ -94,7 +96,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		this.mirrors = mirrors;
 		this.check = check;
 		Rebinder rebinder = new Rebinder(beans, config);
-		this.uses = new BeanUses(beans, config, rebinder, this::checkNewReaders);
+		this.rebindable = new RebindableBeans(rebinder);
+		this.uses = new BeanUses(beans, config, this.rebindable, this::checkNewReaders);
 		this.reportNode = new ReportNode(mirrors.coordination().client(), PeerReports.FALLBACK_PARENT);
 		config.enableLogging();
 		this.executor.allowCoreThreadTimeOut(true);
@@ -227,7 +230,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			// beans.
 			runSafely(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
 			runSafely(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
-			if (changes.stream().anyMatch(this.uses::hasFailedToRebind)) {
+			if (changes.stream().anyMatch(this.rebindable::hasFailedToRebind)) {
 				log.warn("A bean has failed. Restart the application to be sure of the changes of {}", keys);
 			}
 			else {
@@ -284,7 +287,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private void apply(List<PropertyChange> accepted) {
-		this.uses.rebind(accepted);
+		this.rebindable.rebind(accepted);
 		runSafely(() -> LogLevels.apply(accepted, this.context));
 	}
 

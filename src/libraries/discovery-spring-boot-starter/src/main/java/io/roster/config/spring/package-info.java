@@ -17,8 +17,8 @@
  * together. A reader that also fails without the changes causes no refusal: see
  * {@code InconclusiveTrials}.</li>
  * <li>The accepted changes become visible in the environment. {@code Rebinder} sets the
- * changed properties of mutable beans, and Spring Cloud's refresh scope re-creates its
- * beans.</li>
+ * changed properties of the {@code RebindableBeans}, and Spring Cloud's refresh scope
+ * re-creates its beans.</li>
  * <li>{@code ReportNode} writes the {@code UsageReport} for registry-server.</li>
  * </ol>
  */
