@@ -15,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.roster.config.spring.UsageReport.Verdict;
 import io.roster.discovery.report.ReportOnConfig.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final DefaultListableBeanFactory beans;
 
-	private final ImportedConfig config;
+	private final ConfigState config;
 
 	private final RebindableBeans rebindable;
 
@@ -53,7 +52,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final Map<String, InspectedBean> inspectedBeans = new ConcurrentHashMap<>();
 
-	final PropertyLookups lookups = new PropertyLookups();
+	private final PropertyLookups lookups = new PropertyLookups();
 
 	/**
 	 * The properties that were looked up while the bean definitions were loaded.
@@ -65,12 +64,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	private volatile Map<ValueAddress, String> conditionValues = Map.of();
 
-	BeanUses(DefaultListableBeanFactory beans, ImportedConfig config, RebindableBeans rebindable,
+	BeanUses(DefaultListableBeanFactory beans, ConfigState config, RebindableBeans rebindable,
 			Consumer<List<PropertyReader>> onNewReaders) {
 		this.beans = beans;
 		this.config = config;
 		this.rebindable = rebindable;
 		this.onNewReaders = onNewReaders;
+	}
+
+	PropertyLookups lookups() {
+		return this.lookups;
 	}
 
 	/**
@@ -101,7 +104,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	void recordConditionLookups() {
 		this.conditionNames = this.lookups.names();
-		this.conditionValues = this.config.values.used();
+		this.conditionValues = this.config.values().used();
 	}
 
 	/**
@@ -139,8 +142,8 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	/**
 	 * Finds and records the readers of a bean, and passes them, if any, to
 	 * {@link #onNewReaders}. Also records the values in use, and adds the properties in
-	 * the bean's placeholders to {@link ImportedConfig#requestedNames}. A bean's verdict
-	 * is reported only for the names in that set.
+	 * the bean's placeholders to {@link ConfigState#requestedNames}. A bean's verdict is
+	 * reported only for the names in that set.
 	 * <p>
 	 * A bean is inspected again only if the given class is more specific than the
 	 * recorded class. A bean without a definition is skipped.
@@ -156,16 +159,16 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			return;
 		}
 		Injections injections = new Injections(this.beans, type, definition.getResolvedFactoryMethod());
-		injections.referencedNames().forEach(this.config.requestedNames::add);
+		injections.referencedNames().forEach(this.config.requestedNames()::add);
 		List<PropertyReader> readers = createReaders(name, type, definition, injections);
 		boolean needsRescheduling = isRefreshScoped(definition) && injections.hasSchedules();
-		this.inspectedBeans.put(name, new InspectedBean(type, readers, needsRescheduling, this.config.values.used()));
+		this.inspectedBeans.put(name, new InspectedBean(type, readers, needsRescheduling, this.config.values().used()));
 		if (!readers.isEmpty()) {
 			this.onNewReaders.accept(readers);
 
 			// The callback may have changed the values in use.
 			this.inspectedBeans.put(name,
-					new InspectedBean(type, readers, needsRescheduling, this.config.values.used()));
+					new InspectedBean(type, readers, needsRescheduling, this.config.values().used()));
 		}
 	}
 
@@ -179,7 +182,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * {@code @ConfigurationProperties}. For a properties bean outside the refresh scope,
 	 * the trial also checks any gateway routes in the copy. This method records whether
 	 * such a bean can be rebound, and adds its properties to
-	 * {@link ImportedConfig#requestedNames} if it cannot.
+	 * {@link ConfigState#requestedNames} if it cannot.
 	 */
 	private List<PropertyReader> createReaders(String name, Class<?> type, RootBeanDefinition definition,
 			Injections injections) {
@@ -206,7 +209,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					kind = PropertyReader.Kind.LIBRARY;
 				}
 				for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
-					this.config.requestedNames
+					this.config.requestedNames()
 						.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.'));
 				}
 			}
@@ -323,7 +326,7 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		});
 		boolean readByCondition = names.stream()
 			.anyMatch((name) -> this.conditionNames.contains(name) && !isGatewayRouteProperty(name));
-		if (readByCondition && !Objects.equals(this.config.values.used().get(key), this.conditionValues.get(key))) {
+		if (readByCondition && !Objects.equals(this.config.values().used().get(key), this.conditionValues.get(key))) {
 			verdicts.add(new Verdict(Kind.UNKNOWN, "a condition has read another value at the start"));
 		}
 		return verdicts.stream().min(Comparator.comparing(Verdict::kind));
@@ -343,14 +346,14 @@ final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * </ol>
 	 */
 	private Verdict verdict(ValueAddress key, String name, InspectedBean bean, PropertyReader reader) {
-		boolean changed = !Objects.equals(this.config.values.used().get(key), bean.values().get(key));
+		boolean changed = !Objects.equals(this.config.values().used().get(key), bean.values().get(key));
 		if (this.rebindable.hasFailedToRebind(name, key)) {
 			return new Verdict(Kind.RESTART, reader.description() + " failed to take it" + Reasons.SEE_LOG);
 		}
 		if (changed && reader.kind() == PropertyReader.Kind.RESTART) {
 			return new Verdict(Kind.RESTART, reader.description() + " is known to read it only at the start");
 		}
-		if (this.config.inconclusive.contains(reader)) {
+		if (this.config.inconclusive().contains(reader)) {
 			return new Verdict(Kind.UNKNOWN, "it could not be checked with " + reader.description() + Reasons.SEE_LOG);
 		}
 		if (reader.kind() == PropertyReader.Kind.LIVE && this.rebindable.mayDifferFromNewBean(name)) {

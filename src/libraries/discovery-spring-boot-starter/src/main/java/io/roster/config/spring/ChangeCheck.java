@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-import io.roster.config.spring.ImportedConfig.CheckResult;
-import io.roster.config.spring.ImportedConfig.Refusal;
+import io.roster.config.spring.ConfigState.CheckResult;
+import io.roster.config.spring.ConfigState.Refusal;
 import io.roster.config.spring.Reasons.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -124,26 +124,13 @@ final class ChangeCheck {
 	private static boolean affectsAny(PropertyChange change, Set<ConfigurationPropertyName> failedProperties) {
 		for (ConfigurationPropertyName changed : change.names()) {
 			for (ConfigurationPropertyName property : failedProperties) {
-				ConfigurationPropertyName failed = enclosingList(property);
+				ConfigurationPropertyName failed = PropertyNames.enclosingList(property);
 				if (failed.equals(changed) || failed.isAncestorOf(changed)) {
 					return true;
 				}
 			}
 		}
 		return false;
-	}
-
-	/**
-	 * Returns the name of the outermost list that contains a property, or the given name
-	 * if it has no list index.
-	 */
-	static ConfigurationPropertyName enclosingList(ConfigurationPropertyName name) {
-		for (int i = 0; i < name.getNumberOfElements(); i++) {
-			if (name.isNumericIndex(i)) {
-				return name.chop(i);
-			}
-		}
-		return name;
 	}
 
 	/**

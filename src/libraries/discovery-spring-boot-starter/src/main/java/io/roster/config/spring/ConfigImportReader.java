@@ -93,9 +93,9 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		if (imports.isEmpty()) {
 			return;
 		}
-		if (this.bootstrap.isRegistered(ImportedConfig.class)) {
+		if (this.bootstrap.isRegistered(ConfigState.class)) {
 			Objects.requireNonNull(this.bootstrap.get(ConfigUpdates.class)).onSpringCloudRefresh();
-			replaceSources(imports, sources, Objects.requireNonNull(this.bootstrap.get(ImportedConfig.class)));
+			replaceSources(imports, sources, Objects.requireNonNull(this.bootstrap.get(ConfigState.class)));
 		}
 		else if (!ZnodeConfigResource.isEnabled(Binder.get(environment))) {
 			remove(imports, sources);
@@ -158,15 +158,15 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			client = newClient(properties);
 			this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(client));
 		}
-		ImportedConfig config = new ImportedConfig(imports.stream().map(PendingImport::getName).toList(), environment,
+		ConfigState config = new ConfigState(imports.stream().map(PendingImport::getName).toList(), environment,
 				this::decrypt);
-		this.bootstrap.register(ImportedConfig.class, InstanceSupplier.of(config));
+		this.bootstrap.register(ConfigState.class, InstanceSupplier.of(config));
 		replaceSources(imports, environment.getPropertySources(), config);
 		ZnodeAccess access = Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null),
 				ZnodeAccess::open);
 		ClientTls tls = this.bootstrap.getOrElse(ClientTls.class, null);
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
-		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values.contexts());
+		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values().contexts());
 		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
 		StartCheck check = new StartCheck(config, new ValueHistory(client),
 				new FallbackRule(config, new PeerReports(client)));
@@ -186,8 +186,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	}
 
 	private static void replaceSources(List<PendingImport> imports, MutablePropertySources sources,
-			ImportedConfig config) {
-		imports.forEach((pending) -> sources.replace(pending.getName(), config.values.source(pending.getName())));
+			ConfigState config) {
+		imports.forEach((pending) -> sources.replace(pending.getName(), config.values().source(pending.getName())));
 	}
 
 	/**

@@ -42,7 +42,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final ConfigurableApplicationContext context;
 
-	private final ImportedConfig config;
+	private final ConfigState config;
 
 	private final ConfigMirrors mirrors;
 
@@ -87,10 +87,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * records lookups, enables the logging of refusals, and subscribes to the mirrors so
 	 * that each change schedules an update.
 	 */
-	ConfigUpdates(ConfigurableApplicationContext context, ImportedConfig config, ConfigMirrors mirrors,
-			StartCheck check) {
+	ConfigUpdates(ConfigurableApplicationContext context, ConfigState config, ConfigMirrors mirrors, StartCheck check) {
 		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
-		config.environment = context.getEnvironment();
+		config.useEnvironment(context.getEnvironment());
 		this.context = context;
 		this.config = config;
 		this.mirrors = mirrors;
@@ -104,9 +103,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		beans.registerSingleton("rosterRebinder", rebinder);
 		beans.addBeanPostProcessors(List.of(this.uses, this));
 		context.addApplicationListener(this);
-		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups);
+		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups());
 		context.addBeanFactoryPostProcessor((defined) -> this.uses.recordConditionLookups());
-		beans.registerSingleton("rosterImportedConfig", config);
+		beans.registerSingleton("rosterImportedConfig", new ImportedConfig(config));
 		beans.registerSingleton("rosterConfigMirrors", mirrors);
 		beans.registerDisposableBean("rosterConfigMirrors", mirrors.coordination()::close);
 		beans.registerSingleton("rosterStepCheck",
@@ -171,7 +170,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			};
 		}
 		else if (bean.getClass() == LoggingRebinder.class) {
-			return LogLevels.rebinderThatIgnoresPushes(this.config.environment);
+			return LogLevels.rebinderThatIgnoresPushes(this.config.environment());
 		}
 		return bean;
 	}
@@ -228,7 +227,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		if (!keys.isEmpty()) {
 			// If the context were the event's source, Spring Cloud would rebind all
 			// beans.
-			runSafely(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment, keys)));
+			runSafely(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment(), keys)));
 			runSafely(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
 			if (changes.stream().anyMatch(this.rebindable::hasFailedToRebind)) {
 				log.warn("A bean has failed. Restart the application to be sure of the changes of {}", keys);

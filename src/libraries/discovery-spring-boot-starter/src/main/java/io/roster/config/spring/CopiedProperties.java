@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -109,10 +108,10 @@ final class CopiedProperties {
 	 */
 	private static Map<?, ?> withEntry(Map<?, ?> old, Map<?, ?> copy, ConfigurationPropertyName name) {
 		Set<String> spellings = IntStream.rangeClosed(1, name.getNumberOfElements())
-			.mapToObj((size) -> toUniformName(name.chop(size)))
+			.mapToObj((size) -> PropertyNames.toUniformName(name.chop(size)))
 			.collect(Collectors.toSet());
 		List<?> matchingKeys = Stream.concat(old.keySet().stream(), copy.keySet().stream())
-			.filter((key) -> spellings.contains(toUniformName(key)))
+			.filter((key) -> spellings.contains(PropertyNames.toUniformName(key)))
 			.toList();
 		Map<Object, Object> merged = emptyLike(old);
 		// Keep the order of the copy, which is the order after the next start.
@@ -142,14 +141,6 @@ final class CopiedProperties {
 			return CollectionFactory.createMap(map.getClass(), map.size());
 		}
 		return CollectionFactory.createApproximateMap(map, map.size());
-	}
-
-	/**
-	 * Returns the letters and digits of a name in lower case. All spellings of a name
-	 * share this form.
-	 */
-	static String toUniformName(Object name) {
-		return name.toString().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
 	}
 
 	/**

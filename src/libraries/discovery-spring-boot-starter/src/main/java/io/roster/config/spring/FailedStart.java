@@ -25,7 +25,7 @@ final class FailedStart implements SpringApplicationRunListener {
 	@Override
 	public void starting(ConfigurableBootstrapContext bootstrap) {
 		this.stored = () -> {
-			ImportedConfig config = bootstrap.getOrElse(ImportedConfig.class, null);
+			ConfigState config = bootstrap.getOrElse(ConfigState.class, null);
 			return (config != null) ? config.stored() : StoredValues.NONE;
 		};
 	}

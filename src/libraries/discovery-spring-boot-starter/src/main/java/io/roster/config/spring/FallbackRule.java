@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.roster.config.spring.ImportedConfig.CheckResult;
-import io.roster.config.spring.ImportedConfig.Refusal;
+import io.roster.config.spring.ConfigState.CheckResult;
+import io.roster.config.spring.ConfigState.Refusal;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.ReportOnConfig;
 
@@ -22,13 +22,13 @@ final class FallbackRule {
 
 	private static final int MAX_NAMED_VALUES = 5;
 
-	private final ImportedConfig config;
+	private final ConfigState config;
 
 	private final PeerReports peers;
 
 	private final long startRevision;
 
-	FallbackRule(ImportedConfig config, PeerReports peers) {
+	FallbackRule(ConfigState config, PeerReports peers) {
 		this.config = config;
 		this.peers = peers;
 		this.startRevision = config.stored().revision();
@@ -66,7 +66,7 @@ final class FallbackRule {
 
 	/** The instances without a lane serve the requests of a lane that is empty. */
 	private List<ReportOnConfig> readPeerReports() {
-		String application = UsageReport.applicationName(this.config.environment);
+		String application = UsageReport.applicationName(this.config.environment());
 		List<ReportOnConfig> reports = this.peers.read(application);
 		if (reports.isEmpty() && Lanes.laneOf(application) != null) {
 			return this.peers.read(Lanes.serviceOf(application));

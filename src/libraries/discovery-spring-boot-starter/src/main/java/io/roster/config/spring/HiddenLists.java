@@ -76,7 +76,7 @@ final class HiddenLists {
 	 */
 	boolean mayBeHidden(ValueAddress key) {
 		ConfigurationPropertyName name = key.name();
-		ConfigurationPropertyName list = ChangeCheck.enclosingList(name);
+		ConfigurationPropertyName list = PropertyNames.enclosingList(name);
 		ConfigurationPropertyName first = list.append("[0]");
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			if (!(source.getUnderlyingSource() instanceof PropertySource<?> underlying)
@@ -104,7 +104,7 @@ final class HiddenLists {
 			if (source instanceof IterableConfigurationPropertySource iterable
 					&& source.getUnderlyingSource() instanceof PropertySource<?> underlying) {
 				sources.add(new SourceLists(ImportedValues.toContextPath(underlying.getName()), iterable,
-						iterable.stream().collect(Collectors.groupingBy(ChangeCheck::enclosingList))));
+						iterable.stream().collect(Collectors.groupingBy(PropertyNames::enclosingList))));
 			}
 		}
 		return sources;

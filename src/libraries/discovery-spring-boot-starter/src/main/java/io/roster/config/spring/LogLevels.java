@@ -78,7 +78,7 @@ final class LogLevels {
 		Set<String> changed = changes.stream()
 			.flatMap((change) -> change.names().stream())
 			.filter(PREFIX.getParent()::isAncestorOf)
-			.map((name) -> CopiedProperties.toUniformName(ChangeCheck.enclosingList(name)))
+			.map((name) -> PropertyNames.toUniformName(PropertyNames.enclosingList(name)))
 			.collect(Collectors.toSet());
 		if (changed.isEmpty()) {
 			return;
@@ -98,8 +98,8 @@ final class LogLevels {
 		configuredGroups.forEach((name, members) -> groups.putAll(Map.of(name, List.of(members))));
 		Map<String, LogLevel> levels = bindLevels(context.getEnvironment());
 		levels.forEach((name, level) -> {
-			if (changed.contains(CopiedProperties.toUniformName(PREFIX + name))
-					|| changed.contains(CopiedProperties.toUniformName(GROUPS + name))) {
+			if (changed.contains(PropertyNames.toUniformName(PREFIX + name))
+					|| changed.contains(PropertyNames.toUniformName(GROUPS + name))) {
 				assignLevel(name, level, groups, byLogger::put);
 			}
 		});

@@ -105,7 +105,7 @@ final class Reasons {
 			}
 			if (cause instanceof UnboundConfigurationPropertiesException) {
 				boolean hasListElement = failedProperties(cause).stream()
-					.anyMatch((name) -> !ChangeCheck.enclosingList(name).equals(name));
+					.anyMatch((name) -> !PropertyNames.enclosingList(name).equals(name));
 				if (hasListElement) {
 					return "a list must be written as a whole, from [0] on and without a gap";
 				}

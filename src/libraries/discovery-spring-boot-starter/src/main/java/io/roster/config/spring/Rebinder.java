@@ -51,9 +51,9 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private final DefaultListableBeanFactory beans;
 
-	private final ImportedConfig config;
+	private final ConfigState config;
 
-	Rebinder(DefaultListableBeanFactory beans, ImportedConfig config) {
+	Rebinder(DefaultListableBeanFactory beans, ConfigState config) {
 		this.beans = beans;
 		this.config = config;
 	}
@@ -82,7 +82,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 		if (hasDefaultConstructor) {
 			return true;
 		}
-		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment())) {
 			if (source.containsDescendantOf(prefix) == ConfigurationPropertyState.PRESENT) {
 				return true;
 			}
@@ -92,7 +92,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private boolean isRefreshable(String name, Class<?> type) {
 		Set<String> excluded = StringUtils
-			.commaDelimitedListToSet(this.config.environment.getProperty("spring.cloud.refresh.never-refreshable"));
+			.commaDelimitedListToSet(this.config.environment().getProperty("spring.cloud.refresh.never-refreshable"));
 		return !excluded.contains(name) && !excluded.contains(type.getName());
 	}
 
@@ -175,7 +175,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 	 */
 	private Set<ConfigurationPropertyName> transferFromCopy(Object bean, @Nullable Object copy,
 			ConfigurationPropertyName prefix, List<PropertyChange> changes) {
-		Binder binder = Binder.get(this.config.environment);
+		Binder binder = Binder.get(this.config.environment());
 		Set<ConfigurationPropertyName> toBind = new HashSet<>();
 		for (PropertyChange change : changes) {
 			for (ConfigurationPropertyName property : change.names()) {
@@ -183,7 +183,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 					continue;
 				}
 				if (copy == null) {
-					toBind.add(ChangeCheck.enclosingList(property));
+					toBind.add(PropertyNames.enclosingList(property));
 					continue;
 				}
 				Supplier<@Nullable String> text = () -> binder.bind(property, Bindable.of(String.class))
@@ -210,10 +210,10 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	/**
 	 * Returns a handler that adds each property name that the binder asks for to
-	 * {@link ImportedConfig#requestedNames}, to track which properties the application
-	 * uses. During a rebinding, the handler also skips the final validation and all
-	 * properties that are unrelated to the changes. Clears {@link #NAMES_TO_BIND}, so
-	 * that only one binding is restricted.
+	 * {@link ConfigState#requestedNames}, to track which properties the application uses.
+	 * During a rebinding, the handler also skips the final validation and all properties
+	 * that are unrelated to the changes. Clears {@link #NAMES_TO_BIND}, so that only one
+	 * binding is restricted.
 	 */
 	@Override
 	public BindHandler apply(BindHandler handler) {
@@ -224,7 +224,7 @@ final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor {
 			@Override
 			public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 					BindContext context) {
-				Rebinder.this.config.requestedNames.add(name);
+				Rebinder.this.config.requestedNames().add(name);
 				boolean binds = names == null || names.stream()
 					.anyMatch((each) -> each.equals(name) || each.isAncestorOf(name) || name.isAncestorOf(each));
 				if (!binds) {

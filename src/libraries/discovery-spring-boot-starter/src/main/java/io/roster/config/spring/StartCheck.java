@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.roster.config.spring.ImportedConfig.CheckResult;
+import io.roster.config.spring.ConfigState.CheckResult;
 import io.roster.config.spring.ValueHistory.Version;
 import org.apache.curator.utils.ZKPaths;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class StartCheck {
 	 */
 	private static final int MAX_REPLAYED_TRANSACTIONS = 500;
 
-	private final ImportedConfig config;
+	private final ConfigState config;
 
 	private final ValueHistory history;
 
@@ -55,7 +55,7 @@ final class StartCheck {
 	 * Creates a check, and immediately asks ZooKeeper which values have a history, as
 	 * described for {@link #listHistory()}.
 	 */
-	StartCheck(ImportedConfig config, ValueHistory history, FallbackRule rule) {
+	StartCheck(ConfigState config, ValueHistory history, FallbackRule rule) {
 		this.config = config;
 		this.history = history;
 		this.rule = rule;
@@ -79,8 +79,8 @@ final class StartCheck {
 
 	private void listHistory() {
 		String root = ImportedValues
-			.toContextPath(this.config.environment.getProperty("spring.cloud.zookeeper.config.root", "config"));
-		for (String context : this.config.values.contexts()) {
+			.toContextPath(this.config.environment().getProperty("spring.cloud.zookeeper.config.root", "config"));
+		for (String context : this.config.values().contexts()) {
 			if (ZKPaths.getPathAndNode(context).getPath().equals(root)) {
 				this.history.discoverKeys(context);
 			}
@@ -113,7 +113,7 @@ final class StartCheck {
 		if (!readsCurrentOrFormerValue(reader)) {
 			return List.of();
 		}
-		RuntimeException failure = this.config.values.runTrial(Map.of(), this.config.inUse(), reader);
+		RuntimeException failure = this.config.values().runTrial(Map.of(), this.config.inUse(), reader);
 		throwIfStartFailed();
 		if (failure == null) {
 			this.passedReaders.add(reader);
@@ -133,7 +133,7 @@ final class StartCheck {
 		}
 		throwIfStartFailed();
 		if (result == null || violation != null) {
-			this.config.inconclusive.record(reader, Reasons.of("", this.config.inUse(), failure));
+			this.config.inconclusive().record(reader, Reasons.of("", this.config.inUse(), failure));
 			return List.of();
 		}
 		this.passedReaders.add(reader);
@@ -141,7 +141,7 @@ final class StartCheck {
 	}
 
 	private boolean readsCurrentOrFormerValue(PropertyReader reader) {
-		Map<ValueAddress, String> used = this.config.values.used();
+		Map<ValueAddress, String> used = this.config.values().used();
 		if (this.config.inUse().stream().anyMatch((value) -> reader.reads(value.names()))) {
 			return true;
 		}
@@ -163,12 +163,12 @@ final class StartCheck {
 		StoredValues stored = this.config.stored();
 		Set<ValueAddress> keys = new LinkedHashSet<>(stored.values().keySet());
 		keys.addAll(this.history.keys());
-		keys.addAll(this.config.values.used().keySet());
+		keys.addAll(this.config.values().used().keySet());
 		for (ValueAddress key : keys) {
 			versions.computeIfAbsent(key, (absent) -> this.history.read(key, stored));
 		}
 		versions.forEach((key, versionsByZxid) -> {
-			String used = this.config.values.used().get(key);
+			String used = this.config.values().used().get(key);
 			if (used != null && !containsText(versionsByZxid.values(), used)) {
 				// The check of a lazy bean must not discard a last good value that has no
 				// history record.
@@ -259,7 +259,7 @@ final class StartCheck {
 	 * Returns whether a reader accepts the given values as the only imported values.
 	 */
 	private boolean passes(PropertyReader reader, List<PropertyChange> values) {
-		return this.config.values.runTrial(Map.of(), values, reader) == null;
+		return this.config.values().runTrial(Map.of(), values, reader) == null;
 	}
 
 }

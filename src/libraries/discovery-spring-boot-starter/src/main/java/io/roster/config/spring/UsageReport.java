@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.roster.config.spring.ImportedConfig.Refusal;
+import io.roster.config.spring.ConfigState.Refusal;
 import io.roster.coordination.NearestName;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.HiddenList;
@@ -32,7 +32,7 @@ import org.springframework.core.env.PropertySource;
  * Builds the {@link ReportOnConfig}, which states for each imported value whether this
  * instance uses it, and why not.
  */
-record UsageReport(ImportedConfig config, BeanUses uses) {
+record UsageReport(ConfigState config, BeanUses uses) {
 
 	/**
 	 * The maximum number of refusals, and of notes. A single type error may affect a long
@@ -74,15 +74,19 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.limit(MAX_ENTRIES)
 			.map((each) -> toNote(each.getKey(), each.getValue()))
 			.toList();
-		return new ReportOnConfig(applicationName(this.config.environment), describeInstance(this.config.environment),
-				this.config.stored().revision(), List.copyOf(this.config.values.contexts()),
+		return new ReportOnConfig(applicationName(this.config.environment()),
+				describeInstance(this.config.environment()), this.config.stored().revision(),
+				List.copyOf(this.config.values().contexts()),
 				refused.stream().limit(MAX_ENTRIES).map(UsageReport::toRefusedEntry).toList(), notes, hiddenLists(),
 				!truncated)
 			.toJson();
 	}
 
 	private List<HiddenList> hiddenLists() {
-		return new HiddenLists(this.config.environment, this.config.values).find().stream().limit(MAX_HINTS).toList();
+		return new HiddenLists(this.config.environment(), this.config.values()).find()
+			.stream()
+			.limit(MAX_HINTS)
+			.toList();
 	}
 
 	/**
@@ -107,9 +111,9 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * its data always gets {@code RESTART}.
 	 */
 	private Map<ValueAddress, Verdict> verdicts() {
-		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups.names();
+		Set<ConfigurationPropertyName> lookedUp = this.uses.lookups().names();
 		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>();
-		Map<ConfigurationPropertyName, List<String>> spellings = this.uses.lookups.literalSpellings();
+		Map<ConfigurationPropertyName, List<String>> spellings = this.uses.lookups().literalSpellings();
 		for (PropertyChange value : this.config.inUse()) {
 			ValueAddress key = value.key();
 			List<String> literalSpellings = spellings.getOrDefault(key.name(), List.of());
@@ -157,14 +161,14 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			return Optional
 				.of(new Verdict(Kind.UNKNOWN, "its name has several spellings, and a reader sees only one of them"));
 		}
-		if (winsBinding && new HiddenLists(this.config.environment, this.config.values).mayBeHidden(key)) {
+		if (winsBinding && new HiddenLists(this.config.environment(), this.config.values()).mayBeHidden(key)) {
 			return Optional.of(new Verdict(Kind.UNKNOWN, "another value may replace its whole list"));
 		}
 		return overriding.map((source) -> new Verdict(Kind.OVERRIDDEN, OverridingSource.reason(source)));
 	}
 
 	private boolean winsLookup(ValueAddress key, String spelling) {
-		for (PropertySource<?> source : this.config.environment.getPropertySources()) {
+		for (PropertySource<?> source : this.config.environment().getPropertySources()) {
 			if (source.containsProperty(spelling)) {
 				return spelling.equals(key.property())
 						&& ImportedValues.toContextPath(source.getName()).equals(key.context());
@@ -182,7 +186,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	private Optional<Verdict> verdictFromReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
 			Set<ConfigurationPropertyName> lookedUp) {
 		Set<ConfigurationPropertyName> bound = names.stream()
-			.filter(this.config.requestedNames::contains)
+			.filter(this.config.requestedNames()::contains)
 			.collect(Collectors.toSet());
 		Optional<Verdict> beanVerdict = this.uses.verdict(key, bound);
 		if (beanVerdict.isPresent()) {
@@ -223,7 +227,7 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 	 * empty if the value is not overridden.
 	 */
 	private Optional<String> findOverride(ValueAddress key) {
-		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment)) {
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.config.environment())) {
 			if (source.getUnderlyingSource() instanceof PropertyLookups) {
 				continue;
 			}
@@ -250,15 +254,6 @@ record UsageReport(ImportedConfig config, BeanUses uses) {
 			.toList();
 		String nearest = NearestName.of(name, candidates);
 		return (nearest != null) ? ". Is it " + nearest + "?" : "";
-	}
-
-	/**
-	 * The effect of an accepted value on this instance, with an explanation.
-	 */
-	record Verdict(Kind kind, String reason) {
-
-		static final Verdict USED = new Verdict(Kind.USED, "");
-
 	}
 
 }

@@ -9,7 +9,7 @@
  * {@code PropertyReader} of a bean. If a reader fails, {@code StartCheck} finds the last
  * good values in the {@code ValueHistory}, if the {@code FallbackRule} allows that.</li>
  * <li>When a znode changes, {@code ConfigUpdates} reads the {@code StoredValues} from
- * {@code ConfigMirrors}. {@code ImportedConfig} creates a {@code PropertyChange} for each
+ * {@code ConfigMirrors}. {@code ConfigState} creates a {@code PropertyChange} for each
  * value that differs from the value in use.</li>
  * <li>A {@code ChangeCheck} tries the changes with each affected reader, using
  * {@code BeanCopies} or the annotation values in {@code Injections}. Only the checking
