@@ -43,7 +43,7 @@ import org.springframework.http.HttpRequest;
 		afterName = { "org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration",
 				"org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration" })
 @ConditionalOnBean({ ServiceLookup.class, ReactiveLoadBalancer.Factory.class })
-@Import({ FailoverConfiguration.class, CallReportConfiguration.class, OwnZone.class })
+@Import({ FailoverImportSelector.class, CallReportConfiguration.class, OwnZone.class })
 @LoadBalancerClients(defaultConfiguration = RosterLoadBalancerClientConfiguration.class)
 public final class RosterLoadBalancerAutoConfiguration {
 
