@@ -33,7 +33,7 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
  */
 public final class Attempt implements AutoCloseable {
 
-	static final String ATTRIBUTE = Attempt.class.getName();
+	public static final String ATTRIBUTE = Attempt.class.getName();
 
 	/**
 	 * The name of the metric and span that cover an attempt until the response headers
@@ -197,7 +197,7 @@ public final class Attempt implements AutoCloseable {
 	 * observation and the reporting of the final result. Ending this attempt, or
 	 * reporting its result, then has no effect.
 	 */
-	synchronized Attempt takeOver() {
+	public synchronized Attempt takeOver() {
 		Attempt successor = new Attempt(this.attempts, this.parent);
 		this.result.moveTo(successor.result);
 		successor.startNanos = this.startNanos;
@@ -215,7 +215,7 @@ public final class Attempt implements AutoCloseable {
 	 * @return the attempt, or {@code null} if there is none or the request goes to
 	 * another server, as an interceptor's own calls do
 	 */
-	static @Nullable Attempt currentFor(URI uri) {
+	public static @Nullable Attempt currentFor(URI uri) {
 		return currentFor(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
@@ -223,7 +223,7 @@ public final class Attempt implements AutoCloseable {
 	 * Returns the current thread's attempt if its instance has the given host and port,
 	 * and otherwise {@code null}.
 	 */
-	static @Nullable Attempt currentFor(@Nullable String scheme, @Nullable String host, int port) {
+	public static @Nullable Attempt currentFor(@Nullable String scheme, @Nullable String host, int port) {
 		Attempt current = CURRENT.get();
 		return (current != null && current.targets(scheme, host, port)) ? current : null;
 	}
@@ -233,7 +233,7 @@ public final class Attempt implements AutoCloseable {
 	 * client's components can find it through {@link #currentFor}. Then restores the
 	 * previous binding.
 	 */
-	<T> T runAsCurrent(BlockingCall<T> request) throws IOException {
+	public <T> T runAsCurrent(BlockingCall<T> request) throws IOException {
 		Attempt outer = CURRENT.get();
 		CURRENT.set(this);
 		try {
@@ -261,7 +261,7 @@ public final class Attempt implements AutoCloseable {
 	 * Records the chosen instance and starts the observation. If the request was
 	 * cancelled while the instance was being chosen, only ends the call.
 	 */
-	synchronized void begin(ServiceInstance chosen, Call inFlightCall, ObservationRegistry registry) {
+	public synchronized void begin(ServiceInstance chosen, Call inFlightCall, ObservationRegistry registry) {
 		if (this.ended) {
 			inFlightCall.end(AttemptOutcome.UNKNOWN);
 			return;
@@ -281,25 +281,25 @@ public final class Attempt implements AutoCloseable {
 		this.observation.start();
 	}
 
-	@Nullable ServiceInstance instance() {
+	public @Nullable ServiceInstance instance() {
 		return this.instance;
 	}
 
-	boolean isRetry() {
+	public boolean isRetry() {
 		return this.repeated;
 	}
 
 	/**
 	 * Returns the exception of the previous attempt, if any.
 	 */
-	@Nullable Throwable previousFailure() {
+	public @Nullable Throwable previousFailure() {
 		return this.previousFailure;
 	}
 
 	/**
 	 * Returns the final result, which all attempts of the request share.
 	 */
-	RequestResult result() {
+	public RequestResult result() {
 		return this.result;
 	}
 
@@ -307,11 +307,11 @@ public final class Attempt implements AutoCloseable {
 	 * Records that the client follows no redirects within the exchange, so that a failure
 	 * cannot come from another server.
 	 */
-	void markDirectExchange() {
+	public void markDirectExchange() {
 		this.directExchange = true;
 	}
 
-	boolean isDirectExchange() {
+	public boolean isDirectExchange() {
 		return this.directExchange;
 	}
 
@@ -319,7 +319,7 @@ public final class Attempt implements AutoCloseable {
 	 * Leaves the report to the load balancer's completion callback, for an adapter that
 	 * cannot observe the exchange.
 	 */
-	void reportOnCompletion() {
+	public void reportOnCompletion() {
 		this.reportedOnCompletion = true;
 	}
 
@@ -327,7 +327,7 @@ public final class Attempt implements AutoCloseable {
 	 * Records whether a gateway is waiting for the request body from its own caller. A
 	 * timeout in this state does not count against the instance.
 	 */
-	void recordAwaitingBody(boolean awaiting) {
+	public void recordAwaitingBody(boolean awaiting) {
 		this.awaitsBody = awaiting;
 	}
 
@@ -335,7 +335,7 @@ public final class Attempt implements AutoCloseable {
 	 * Records that part of a stream has been forwarded, so that the request cannot be
 	 * retried.
 	 */
-	void markBodyConsumed() {
+	public void markBodyConsumed() {
 		this.consumed = true;
 	}
 
@@ -354,7 +354,7 @@ public final class Attempt implements AutoCloseable {
 	/**
 	 * Returns whether a URI has the host and port of the chosen instance.
 	 */
-	boolean targets(URI uri) {
+	public boolean targets(URI uri) {
 		return targets(uri.getScheme(), uri.getHost(), uri.getPort());
 	}
 
@@ -367,7 +367,7 @@ public final class Attempt implements AutoCloseable {
 	 * Records whether the request is an upload, which is a large or streamed body.
 	 * @param bytes the length of the body, or a negative number for a stream
 	 */
-	void recordBodyLength(long bytes) {
+	public void recordBodyLength(long bytes) {
 		this.upload = bytes < 0 || bytes > UPLOAD_BYTES;
 	}
 
@@ -377,7 +377,7 @@ public final class Attempt implements AutoCloseable {
 	 * unchecked exception that {@link ConnectionFailure} does not recognize is rethrown
 	 * without being recorded.
 	 */
-	<T> T exchange(BlockingCall<T> exchange, Failover.BlockingFunction<T, Integer> status) throws IOException {
+	public <T> T exchange(BlockingCall<T> exchange, Failover.BlockingFunction<T, Integer> status) throws IOException {
 		try {
 			T response = exchange.call();
 			recordResponse(status.apply(response));
@@ -413,7 +413,7 @@ public final class Attempt implements AutoCloseable {
 	 * {@link #recordFailure}.
 	 * @return the outcome that determines whether the request is retried
 	 */
-	AttemptOutcome recordFailureOfUnknownOrigin(Throwable cause) {
+	public AttemptOutcome recordFailureOfUnknownOrigin(Throwable cause) {
 		AttemptOutcome failureOutcome = ConnectionFailure.of(cause);
 		if (!this.directExchange && failureOutcome == AttemptOutcome.REFUSED
 				&& ConnectionProbe.canConnect(instance())) {
@@ -452,7 +452,7 @@ public final class Attempt implements AutoCloseable {
 	 * origin, such as a redirect, and does not replace the response's outcome.
 	 * @return the outcome that determines whether the request is retried
 	 */
-	AttemptOutcome recordFailure(Throwable cause) {
+	public AttemptOutcome recordFailure(Throwable cause) {
 		AttemptOutcome failureOutcome = ConnectionFailure.of(cause);
 		if (failureOutcome == AttemptOutcome.UNKNOWN && this.attempts != null
 				&& ConnectionFailure.isMalformedResponse(cause)) {
@@ -468,7 +468,7 @@ public final class Attempt implements AutoCloseable {
 	 * Ends the attempt with a failure that does not count against the instance, because
 	 * it comes from the source of the body or from the caller of a gateway.
 	 */
-	void recordCallerFailure(Throwable cause) {
+	public void recordCallerFailure(Throwable cause) {
 		recordOutcome(AttemptOutcome.UNKNOWN, cause);
 	}
 
@@ -572,7 +572,7 @@ public final class Attempt implements AutoCloseable {
 	 *
 	 * @param <T> the result type
 	 */
-	interface BlockingCall<T> {
+	public interface BlockingCall<T> {
 
 		T call() throws IOException;
 

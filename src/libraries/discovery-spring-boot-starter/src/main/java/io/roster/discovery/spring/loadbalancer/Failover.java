@@ -28,14 +28,14 @@ import org.springframework.http.HttpMethod;
  * @param maxAttempts the maximum number of instances to which a request is sent
  * @param properties returns Spring Cloud's settings for a service
  */
-record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperties> properties) {
+public record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperties> properties) {
 
 	/**
 	 * The connect timeout that applies if the application sets none. TCP retransmits a
 	 * lost SYN after 1 s, and again after 3 s (RFC 6298), so a single lost packet does
 	 * not fail the request.
 	 */
-	static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+	public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
 	 * The idempotent HTTP methods (RFC 9110, section 9.2.2).
@@ -48,7 +48,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param parent the client's own observation, or {@code null} to use the current
 	 * thread's observation
 	 */
-	Attempt firstAttempt(HttpMethod method, @Nullable Observation parent) {
+	public Attempt firstAttempt(HttpMethod method, @Nullable Observation parent) {
 		return new Attempt(new Attempts(this.maxAttempts, IDEMPOTENT.contains(method.name())), parent);
 	}
 
@@ -60,8 +60,8 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param discard releases the connection of a response that is not returned to the
 	 * caller
 	 */
-	<T> T send(@Nullable String service, Attempt first, BlockingFunction<Attempt, T> adapter, Consumer<T> discard)
-			throws IOException {
+	public <T> T send(@Nullable String service, Attempt first, BlockingFunction<Attempt, T> adapter,
+			Consumer<T> discard) throws IOException {
 		try {
 			return sendWithRetries(first, retrySettings(service), adapter, discard);
 		}
@@ -96,7 +96,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * does. Creates the first attempt on subscription, with the client's observation from
 	 * the subscriber's context as its parent.
 	 */
-	<T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, AsyncAdapter<T> adapter) {
+	public <T> Mono<T> sendAsync(@Nullable String service, HttpMethod method, AsyncAdapter<T> adapter) {
 		return Mono.deferContextual((context) -> {
 			Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 			return sendAsync(service, firstAttempt(method, parent), adapter, context);
@@ -111,7 +111,8 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param context the subscriber's context, used to detect that a gateway's caller has
 	 * disconnected
 	 */
-	<T> Mono<T> sendAsync(@Nullable String service, Attempt first, AsyncAdapter<T> adapter, ContextView context) {
+	public <T> Mono<T> sendAsync(@Nullable String service, Attempt first, AsyncAdapter<T> adapter,
+			ContextView context) {
 		return Mono.using(() -> first.result(),
 				(result) -> sendWithRetriesAsync(first, retrySettings(service), adapter, context),
 				RequestResult::report);
@@ -176,7 +177,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 *
 	 * @param <T> the response type
 	 */
-	interface AsyncAdapter<T> {
+	public interface AsyncAdapter<T> {
 
 		Mono<T> send(Attempt attempt);
 
@@ -196,7 +197,7 @@ record Failover(int maxAttempts, Function<String, @Nullable LoadBalancerProperti
 	 * @param <A> the argument type
 	 * @param <T> the result type
 	 */
-	interface BlockingFunction<A, T> {
+	public interface BlockingFunction<A, T> {
 
 		T apply(A argument) throws IOException;
 

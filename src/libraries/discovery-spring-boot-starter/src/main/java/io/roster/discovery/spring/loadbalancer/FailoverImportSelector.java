@@ -11,7 +11,7 @@ final class FailoverImportSelector implements ImportSelector {
 
 	@Override
 	public String[] selectImports(AnnotationMetadata importingClass) {
-		return new String[] { "io.roster.discovery.spring.loadbalancer.FailoverConfiguration" };
+		return new String[] { "io.roster.discovery.spring.loadbalancer.clients.FailoverConfiguration" };
 	}
 
 }

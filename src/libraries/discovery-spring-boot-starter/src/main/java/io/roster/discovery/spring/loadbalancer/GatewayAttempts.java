@@ -6,7 +6,7 @@ import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 
 /**
  * Creates the first attempt when Spring Cloud Gateway on WebMVC starts to load-balance a
- * request, and stores it in a request attribute for {@link FailoverProxyExchange}. This
+ * request, and stores it in a request attribute for {@code FailoverProxyExchange}. This
  * works because the gateway's load balancer filter passes on the attributes of the
  * incoming request.
  * <p>
@@ -14,7 +14,7 @@ import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
  * clients: Spring Cloud looks up each one for every request, and copies Feign's response
  * for it.
  */
-record GatewayAttempts(Failover failover) {
+public record GatewayAttempts(Failover failover) {
 
 	/**
 	 * Stores a new first attempt in the request's attributes if these contain the

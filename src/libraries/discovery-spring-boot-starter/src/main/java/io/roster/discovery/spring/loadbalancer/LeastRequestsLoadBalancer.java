@@ -12,6 +12,7 @@ import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.loadbalancer.instances.DirectoryInstanceListSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,6 +6,9 @@ import java.util.Objects;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.loadbalancer.instances.DirectoryAwareCacheManager;
+import io.roster.discovery.spring.loadbalancer.instances.DirectoryInstanceListSupplier;
+import io.roster.discovery.spring.loadbalancer.instances.OtherRegistries;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,6 +1,9 @@
 /**
  * Chooses an instance for each request, and retries the request on another instance if
- * the connection fails. Start reading at {@code Failover}.
+ * the connection fails. Start reading at {@code Failover}. This package is internal.
+ * <p>
+ * The adapters are in {@code blocking}, {@code reactive}, {@code feign} and
+ * {@code gateway}, and {@code clients} installs them.
  * <ol>
  * <li>The adapter of an HTTP client, such as {@code FailoverInterceptor}, passes its
  * request to the retry loop in {@code Failover}.</li>

@@ -13,6 +13,8 @@ import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.loadbalancer.blocking.FailoverInterceptor;
+import io.roster.discovery.spring.loadbalancer.gateway.FailoverProxyExchange;
 import io.roster.ensemble.LocalEnsemble;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;

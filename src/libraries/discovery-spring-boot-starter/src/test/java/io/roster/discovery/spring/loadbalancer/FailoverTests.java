@@ -26,7 +26,6 @@ import io.roster.discovery.spring.Peer;
 import io.roster.discovery.spring.PeerProcess;
 import io.roster.discovery.spring.ScriptedPeer;
 import io.roster.ensemble.LocalEnsemble;
-import org.apache.curator.framework.CuratorFramework;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

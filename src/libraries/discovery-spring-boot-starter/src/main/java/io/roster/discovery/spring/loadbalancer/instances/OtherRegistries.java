@@ -1,0 +1,201 @@
+package io.roster.discovery.spring.loadbalancer.instances;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.roster.discovery.Instance;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+
+/**
+ * Provides the instances of one service from the application's other discovery clients,
+ * for example instances that are still registered with Eureka. This allows a service to
+ * migrate between registries.
+ * <p>
+ * Such a client may send a request for each lookup, so it is queried at most once a
+ * second, on a separate thread. If a query fails, the last result remains in use.
+ */
+public final class OtherRegistries {
+
+	private static final Logger logger = LoggerFactory.getLogger(OtherRegistries.class);
+
+	private static final Duration CACHE_DURATION = Duration.ofSeconds(1);
+
+	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+
+	private static final long MAX_RESULT_AGE_NANOS = Duration.ofSeconds(30).toNanos();
+
+	/**
+	 * The time for which other registries' entries for an instance are ignored after it
+	 * has left the directory. Eureka clients refresh their lists every 30 s, so they
+	 * continue to list an instance that has stopped.
+	 */
+	private static final long OUTDATED_NANOS = Duration.ofSeconds(90).toNanos();
+
+	private final String service;
+
+	private final List<DiscoveryClient> clients;
+
+	private final Mono<List<ServiceInstance>> instances;
+
+	private volatile List<ServiceInstance> lastResult = List.of();
+
+	private volatile long lastResultNanos = System.nanoTime();
+
+	private volatile boolean failing;
+
+	/**
+	 * The {@link System#nanoTime()} at which each endpoint was last seen in the
+	 * directory.
+	 */
+	private final Map<String, Long> lastRegistered = new ConcurrentHashMap<>();
+
+	private volatile @Nullable Merged merged;
+
+	/**
+	 * Prepares the cached query of the given clients without running it. A query that
+	 * fails or times out yields the last result, and only the first of consecutive
+	 * failures is logged.
+	 */
+	public OtherRegistries(String service, List<DiscoveryClient> clients) {
+		this.service = service;
+		this.clients = clients;
+		this.instances = Mono
+			.fromCallable(() -> clients.stream().flatMap((client) -> client.getInstances(service).stream()).toList())
+			.subscribeOn(Schedulers.boundedElastic())
+			.timeout(QUERY_TIMEOUT)
+			.doOnNext((answer) -> {
+				this.lastResult = answer;
+				this.lastResultNanos = System.nanoTime();
+				this.failing = false;
+			})
+			.onErrorResume((failure) -> {
+				if (!this.failing) {
+					logger.warn("Another registry does not answer for {}: its last known instances are used", service,
+							failure);
+				}
+				this.failing = true;
+				return Mono.just(this.lastResult);
+			})
+			.cache(CACHE_DURATION);
+	}
+
+	/**
+	 * Returns whether the directory is the only possible source of instances. Spring
+	 * Cloud always adds a {@link SimpleDiscoveryClient}, which counts only if its
+	 * properties currently list an instance.
+	 */
+	boolean isEmpty() {
+		for (DiscoveryClient client : this.clients) {
+			if (!(client instanceof SimpleDiscoveryClient) || !client.getInstances(this.service).isEmpty()) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Adds the instances that only other registries list. For an instance in the
+	 * directory, the directory's state takes precedence, even if the instance is
+	 * draining.
+	 * @param routable the directory's instances that may receive requests. If there are
+	 * none, the result waits for a response from the other registries. Otherwise, it uses
+	 * {@link #getLastAndRefresh()}
+	 * @param all all instances in the directory
+	 * @return the combined list, which is the same object for one second if nothing
+	 * changes
+	 */
+	Mono<List<ServiceInstance>> addTo(List<ServiceInstance> routable, List<Instance> all) {
+		if (routable.isEmpty()) {
+			return this.instances.map((others) -> merge(routable, all, others));
+		}
+		return Mono.just(merge(routable, all, getLastAndRefresh()));
+	}
+
+	/**
+	 * Combines the routable instances with the other instances whose host and port are
+	 * not in the directory, caches the result for a second, and updates
+	 * {@link #lastRegistered}. Instances that have recently left the directory are
+	 * included only if the list would otherwise be empty. Without other instances, only
+	 * returns the routable list.
+	 */
+	private List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all,
+			List<ServiceInstance> others) {
+		if (others.isEmpty()) {
+			return routable;
+		}
+		long now = System.nanoTime();
+		Merged cached = this.merged;
+		if (cached != null && cached.hasInputs(routable, all, others)
+				&& now - cached.createdNanos < CACHE_DURATION.toNanos()) {
+			return cached.instances;
+		}
+		Set<String> registered = all.stream()
+			.map((each) -> each.address() + ':' + each.port())
+			.collect(Collectors.toSet());
+		registered.forEach((endpoint) -> this.lastRegistered.put(endpoint, now));
+		this.lastRegistered.values().removeIf((last) -> now - last > OUTDATED_NANOS);
+		List<ServiceInstance> unregistered = others.stream()
+			.filter((each) -> !registered.contains(endpoint(each)))
+			.toList();
+		List<ServiceInstance> onlyInOthers = unregistered.stream()
+			.filter((each) -> !this.lastRegistered.containsKey(endpoint(each)))
+			.toList();
+		List<ServiceInstance> instances;
+		if (routable.isEmpty() && onlyInOthers.isEmpty()) {
+			// The only instance may have moved back to the other registry.
+			instances = List.copyOf(unregistered);
+		}
+		else {
+			instances = Stream.concat(routable.stream(), onlyInOthers.stream())
+				.collect(Collectors.toUnmodifiableList());
+		}
+		this.merged = new Merged(routable, all, others, now, instances);
+		return instances;
+	}
+
+	private static String endpoint(ServiceInstance instance) {
+		return instance.getHost() + ':' + instance.getPort();
+	}
+
+	/**
+	 * Returns the last result without waiting, and triggers a refresh in the background.
+	 * Returns an empty list if the result is older than 30 seconds because there were no
+	 * recent queries, since other programs may use these addresses by now. While queries
+	 * are failing, the result is returned regardless of its age.
+	 */
+	private List<ServiceInstance> getLastAndRefresh() {
+		boolean old = !this.failing && System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
+		Disposable unused = this.instances.subscribe();
+		return old ? List.of() : this.lastResult;
+	}
+
+	/**
+	 * A cached result of a merge, with its three input lists and its creation time.
+	 */
+	private record Merged(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others,
+			long createdNanos, List<ServiceInstance> instances) {
+
+		/**
+		 * Returns whether this result was merged from the very same list objects.
+		 */
+		boolean hasInputs(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
+			return this.routable == routable && this.all == all && this.others == others;
+		}
+
+	}
+
+}

@@ -1,0 +1,187 @@
+package io.roster.discovery.spring.loadbalancer.reactive;
+
+import java.net.URI;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.roster.discovery.spring.loadbalancer.Attempt;
+import io.roster.discovery.spring.loadbalancer.redirect.ClientPair;
+import io.roster.discovery.spring.loadbalancer.redirect.Redirect;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.http.client.HttpClientSettings;
+import org.springframework.boot.http.client.HttpRedirects;
+import org.springframework.boot.http.client.reactive.ClientHttpConnectorBuilder;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.client.reactive.ClientHttpConnector;
+import org.springframework.http.client.reactive.ClientHttpRequest;
+import org.springframework.http.client.reactive.ClientHttpRequestDecorator;
+import org.springframework.http.client.reactive.ClientHttpResponse;
+import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
+import org.springframework.http.client.reactive.JdkClientHttpConnector;
+import org.springframework.http.client.reactive.JettyClientHttpConnector;
+
+/**
+ * The {@code WebClient} counterpart of {@code InstanceRequestFactory}. Sends a
+ * load-balanced request with a separate client, and follows redirects only after
+ * reporting the instance's response to the {@link Attempt} in the subscriber's context.
+ * All other requests use the original client.
+ */
+public final class InstanceConnector extends ClientPair<ClientHttpConnector> implements ClientHttpConnector {
+
+	/**
+	 * Builds only the original client. The client for load-balanced requests is built on
+	 * first use.
+	 */
+	public InstanceConnector(ClientHttpConnectorBuilder<?> builder, @Nullable HttpClientSettings settings,
+			boolean customized) {
+		super(builder::build, settings, customized);
+	}
+
+	@Override
+	protected boolean readTimeoutIncludesConnect() {
+		return this.originalClient instanceof JettyClientHttpConnector;
+	}
+
+	@Override
+	public Mono<ClientHttpResponse> connect(HttpMethod method, URI uri,
+			Function<? super ClientHttpRequest, Mono<Void>> request) {
+		return Mono.deferContextual((context) -> {
+			Attempt attempt = context.getOrDefault(Attempt.class, null);
+			if (attempt != null && attempt.targets(uri)) {
+				return exchange(attempt, method, uri, request);
+			}
+			return this.originalClient.connect(method, uri, request);
+		});
+	}
+
+	/**
+	 * Sends a request to the instance, reports the response or failure to the attempt,
+	 * and then follows redirects. Marks the attempt as a direct exchange, which means
+	 * that a failure cannot come from the target of a redirect. A client that the
+	 * application has customized instead follows redirects by itself, and only its final
+	 * response is reported here, not a failure.
+	 */
+	private Mono<ClientHttpResponse> exchange(Attempt attempt, HttpMethod method, URI uri,
+			Function<? super ClientHttpRequest, Mono<Void>> request) {
+		if (this.customized) {
+			return loadBalancedClient().connect(method, uri, request)
+				.doOnNext((response) -> attempt.recordResponse(response.getStatusCode().value()));
+		}
+		attempt.markDirectExchange();
+		HttpHeaders headers = new HttpHeaders();
+		return loadBalancedClient()
+			.connect(method, uri, (sent) -> request.apply(new AdaptedRequest(sent, true, headers::putAll)))
+			.doOnError(attempt::recordFailure)
+			.flatMap((response) -> {
+				attempt.recordResponse(response.getStatusCode().value());
+				return followRedirects(response, method, uri, headers, request, Redirect.MAX_REDIRECTS);
+			});
+	}
+
+	/**
+	 * Follows permitted redirects up to the given limit, and emits the last response,
+	 * which may itself be a redirect. Releases the bodies of the earlier responses. A
+	 * redirected request omits the headers and the body that no longer apply, and its
+	 * cookies if it goes to another server. Uses the same client as the first request,
+	 * because that client may have received a cookie.
+	 * @param headers the headers of the previous request, used only to check for
+	 * credentials; those that no longer apply are removed
+	 * @param request the callback that writes the request, invoked again for each
+	 * redirect
+	 */
+	private Mono<ClientHttpResponse> followRedirects(ClientHttpResponse response, HttpMethod method, URI uri,
+			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int remainingRedirects) {
+		Redirect redirect = Redirect.of(method, uri, response.getStatusCode().value(),
+				response.getHeaders().getFirst(HttpHeaders.LOCATION), isApache());
+		if (redirect == null || remainingRedirects == 0 || !shouldFollow(redirect, uri, headers)) {
+			return Mono.just(response);
+		}
+		redirect.removeInapplicableHeaders(headers);
+		Function<ClientHttpRequest, Mono<Void>> next = (sent) -> {
+			Consumer<HttpHeaders> adaptHeaders = (nextHeaders) -> {
+				redirect.removeInapplicableHeaders(nextHeaders);
+				if (!redirect.sameServer()) {
+					sent.getCookies().clear();
+				}
+			};
+			return request.apply(new AdaptedRequest(sent, redirect.sameBody(), adaptHeaders));
+		};
+		return response.getBody()
+			.doOnNext(DataBufferUtils.releaseConsumer())
+			.then(Mono.defer(() -> loadBalancedClient().connect(redirect.method(), redirect.uri(), next)))
+			.flatMap((nextResponse) -> followRedirects(nextResponse, redirect.method(), redirect.uri(), headers, next,
+					remainingRedirects - 1));
+	}
+
+	private boolean isApache() {
+		return this.originalClient instanceof HttpComponentsClientHttpConnector;
+	}
+
+	/**
+	 * Returns whether the original client would follow the redirect. No client does if
+	 * the settings disable redirects. Apache's client does not take credentials to
+	 * another server, and the JDK's client does not go from HTTPS to HTTP.
+	 */
+	private boolean shouldFollow(Redirect redirect, URI from, HttpHeaders headers) {
+		if (isApache() && redirect.exposesCredentials(headers)) {
+			return false;
+		}
+		if (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) {
+			return false;
+		}
+		boolean refusesDowngrade = redirect.leavesTls(from) && this.originalClient instanceof JdkClientHttpConnector;
+		return !refusesDowngrade;
+	}
+
+	/**
+	 * Request decorator that passes the headers to a callback just before they are sent.
+	 * If {@code withBody} is {@code false}, a write ignores the body and only completes
+	 * the request.
+	 */
+	private static final class AdaptedRequest extends ClientHttpRequestDecorator {
+
+		private final boolean withBody;
+
+		private final Consumer<HttpHeaders> headersCallback;
+
+		AdaptedRequest(ClientHttpRequest request, boolean withBody, Consumer<HttpHeaders> headersCallback) {
+			super(request);
+			this.withBody = withBody;
+			this.headersCallback = headersCallback;
+		}
+
+		@Override
+		public Mono<Void> writeWith(Publisher<? extends DataBuffer> body) {
+			if (!this.withBody) {
+				return setComplete();
+			}
+			return prepareDelegate().writeWith(body);
+		}
+
+		@Override
+		public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
+			if (!this.withBody) {
+				return setComplete();
+			}
+			return prepareDelegate().writeAndFlushWith(body);
+		}
+
+		@Override
+		public Mono<Void> setComplete() {
+			return prepareDelegate().setComplete();
+		}
+
+		private ClientHttpRequest prepareDelegate() {
+			this.headersCallback.accept(getHeaders());
+			return getDelegate();
+		}
+
+	}
+
+}

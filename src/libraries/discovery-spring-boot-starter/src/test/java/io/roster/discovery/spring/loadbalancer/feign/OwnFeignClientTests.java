@@ -1,0 +1,301 @@
+package io.roster.discovery.spring.loadbalancer.feign;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.sun.net.httpserver.HttpServer;
+import feign.Client;
+import feign.Request;
+import feign.Response;
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.registration.Registrar;
+import io.roster.discovery.spring.ServiceLookup;
+import io.roster.ensemble.LocalEnsemble;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.blocking.retry.BlockingLoadBalancedRetryFactory;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
+import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
+import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+/** A Feign client of the application keeps its code, and gets failover and lanes. */
+@NullMarked
+@SuppressWarnings("NullAway.Init") // the application starts once for all tests
+class OwnFeignClientTests {
+
+	private static LocalEnsemble ensemble;
+
+	private static ConfigurableApplicationContext context;
+
+	private final String service = "s" + UUID.randomUUID();
+
+	private final List<String> receivedBaggage = new CopyOnWriteArrayList<>();
+
+	private final AtomicInteger ownCalls = new AtomicInteger();
+
+	private final AtomicInteger exchanges = new AtomicInteger();
+
+	private final LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);
+
+	private final LoadBalancerClientFactory factory = context.getBean(LoadBalancerClientFactory.class);
+
+	private final Socket refusing = new Socket();
+
+	private HttpServer server;
+
+	@BeforeAll
+	static void start() {
+		ensemble = LocalEnsemble.start(1);
+		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.run("--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(), "--roster.lane=anna");
+	}
+
+	@AfterAll
+	static void stop() {
+		context.close();
+		ensemble.close();
+	}
+
+	@BeforeEach
+	void startInstances() throws IOException {
+		this.refusing.bind(new InetSocketAddress("127.0.0.1", 0));
+		this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		this.server.createContext("/", (exchange) -> {
+			this.receivedBaggage.add(exchange.getRequestHeaders().getFirst("baggage"));
+			exchange.getRequestBody().readAllBytes();
+			if (!exchange.getRequestURI().getPath().equals("/drop")) {
+				exchange.sendResponseHeaders(200, -1);
+			}
+			exchange.close();
+		});
+		this.server.start();
+		for (int port : List.of(this.refusing.getLocalPort(), this.server.getAddress().getPort())) {
+			context.getBean(Registrar.class).register(this.service, InstanceData.at("127.0.0.1", port));
+		}
+		await().until(() -> context.getBean(ServiceLookup.class).routable(this.service).size() == 2);
+	}
+
+	@AfterEach
+	void stopInstances() throws IOException {
+		this.server.stop(0);
+		this.refusing.close();
+	}
+
+	@Test
+	void aSubclassRunsForEachAttemptAndKeepsItsClass() throws IOException {
+		Client client = asBean(new CountingClient());
+		assertFailover(client);
+		assertThat(client).isInstanceOf(CountingClient.class);
+		assertThat(this.ownCalls).hasValue(this.exchanges.get());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void adviceRunsOnceForEachRequest(boolean proxyTargetClass) throws IOException {
+		ProxyFactory proxy = new ProxyFactory(
+				new FeignBlockingLoadBalancerClient(this::exchange, this.balancer, this.factory, List.of()));
+		proxy.setProxyTargetClass(proxyTargetClass);
+		proxy.addAdvice((MethodBeforeAdvice) (method, arguments, target) -> this.ownCalls.incrementAndGet());
+		assertFailover(asBean(proxy.getProxy()));
+		assertThat(this.ownCalls).hasValue(this.receivedBaggage.size());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aTransformerThatIsNoBeanRunsForEachAttempt(boolean retrying) throws IOException {
+		List<LoadBalancerFeignRequestTransformer> transformers = List.of((request, instance) -> {
+			this.ownCalls.incrementAndGet();
+			return request;
+		});
+		Client client = new FeignBlockingLoadBalancerClient(this::exchange, this.balancer, this.factory, transformers);
+		if (retrying) {
+			client = new RetryableFeignBlockingLoadBalancerClient(this::exchange, this.balancer,
+					new BlockingLoadBalancedRetryFactory(this.factory), this.factory, transformers);
+		}
+		assertFailover(asBean(client));
+		assertThat(this.ownCalls).hasValue(this.exchanges.get());
+	}
+
+	@Test
+	void aPostThatTheClientsOwnRetryHasDeliveredIsNotRepeated() {
+		Client client = asBean(new CountingClient() {
+			@Override
+			public Response execute(Request request, Request.Options options) throws IOException {
+				try {
+					return super.execute(request, options);
+				}
+				catch (ConnectException ex) {
+					return super.execute(request, options);
+				}
+			}
+		});
+		for (int sent = 1; sent <= 20; sent++) {
+			this.receivedBaggage.clear();
+			assertThatIOException().isThrownBy(() -> post(client, "/drop"));
+			assertThat(this.receivedBaggage).hasSize(1);
+		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aFinalSubclassIsKeptWithAWarning(CapturedOutput log) {
+		final class FinalClient extends CountingClient {
+
+		}
+		Client client = new FinalClient();
+		assertThat(asBean(client)).isSameAs(client);
+		assertThat(log).contains("The Feign client 'own'", "no failover");
+	}
+
+	@Test
+	void aVisibleFieldOfASubclassKeepsItsValue() {
+		class WithField extends CountingClient {
+
+			String token = "a";
+
+		}
+		assertThat(((WithField) asBean(new WithField())).token).isEqualTo("a");
+	}
+
+	@Test
+	void aFinalMethodOfASubclassReadsInitializedFields() {
+		class WithFinalMethod extends CountingClient {
+
+			private final List<String> tokens = List.of("a");
+
+			final List<String> tokens() {
+				return this.tokens;
+			}
+
+		}
+		assertThat(((WithFinalMethod) asBean(new WithFinalMethod())).tokens()).containsExactly("a");
+	}
+
+	@Test
+	void aSubclassWithAPrivateListenerIsKept() {
+		Client client = new CountingClient() {
+			@EventListener(ContextClosedEvent.class)
+			@SuppressWarnings("UnusedMethod") // Spring calls listeners
+			private void reset() {
+				OwnFeignClientTests.this.ownCalls.set(0);
+			}
+		};
+		assertThat(asBean(client)).isSameAs(client);
+	}
+
+	@Test
+	void eachTransformerBeanRunsOnceIfTheClientHasOneOfTheSameClass() throws IOException {
+		CountingTransformer first = context.getBean("first", CountingTransformer.class);
+		CountingTransformer second = context.getBean("second", CountingTransformer.class);
+		first.calls().set(0);
+		second.calls().set(0);
+		post(asBean(new FeignBlockingLoadBalancerClient(this::exchange, this.balancer, this.factory, List.of(first))),
+				"/");
+		assertThat(first.calls()).hasValue(this.exchanges.get());
+		assertThat(second.calls()).hasValue(this.exchanges.get());
+	}
+
+	private void assertFailover(Client client) throws IOException {
+		int requests = 0;
+		while (requests < 200 && this.exchanges.get() == requests) {
+			assertThat(post(client, "/")).isEqualTo(200);
+			requests++;
+		}
+		assertThat(this.exchanges).hasValue(requests + 1);
+		assertThat(this.receivedBaggage).hasSize(requests).containsOnly("lane=anna");
+	}
+
+	private int post(Client client, String path) throws IOException {
+		Request request = Request.create(Request.HttpMethod.POST, "http://" + this.service + path, Map.of(),
+				new byte[1], StandardCharsets.UTF_8, null);
+		try (Response response = client.execute(request, new Request.Options())) {
+			return response.status();
+		}
+	}
+
+	private Response exchange(Request request, Request.Options options) throws IOException {
+		this.exchanges.incrementAndGet();
+		return ((FeignBlockingLoadBalancerClient) context.getBean(Client.class)).getDelegate()
+			.execute(request, options);
+	}
+
+	private static Client asBean(Object client) {
+		return (Client) context.getAutowireCapableBeanFactory().initializeBean(client, "own");
+	}
+
+	class CountingClient extends RetryableFeignBlockingLoadBalancerClient {
+
+		CountingClient() {
+			super(OwnFeignClientTests.this::exchange, OwnFeignClientTests.this.balancer,
+					new BlockingLoadBalancedRetryFactory(OwnFeignClientTests.this.factory),
+					OwnFeignClientTests.this.factory, List.of());
+		}
+
+		@Override
+		public Response execute(Request request, Request.Options options) throws IOException {
+			OwnFeignClientTests.this.ownCalls.incrementAndGet();
+			return super.execute(request, options);
+		}
+
+	}
+
+	record CountingTransformer(AtomicInteger calls) implements LoadBalancerFeignRequestTransformer {
+
+		@Override
+		public Request transformRequest(Request request, ServiceInstance instance) {
+			this.calls.incrementAndGet();
+			return request;
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Application {
+
+		@Bean
+		CountingTransformer first() {
+			return new CountingTransformer(new AtomicInteger());
+		}
+
+		@Bean
+		CountingTransformer second() {
+			return new CountingTransformer(new AtomicInteger());
+		}
+
+	}
+
+}
