@@ -7,6 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.ConfigImportLoader.PendingImport;
+import io.roster.config.spring.report.PeerReports;
+import io.roster.config.spring.startup.FallbackRule;
+import io.roster.config.spring.startup.StartCheck;
+import io.roster.config.spring.trial.ConfigState;
+import io.roster.config.spring.values.ImportedValues;
+import io.roster.config.spring.values.StoredValues;
+import io.roster.config.spring.values.ValueHistory;
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.ConnectionProblem;
 import io.roster.coordination.Coordination;

@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-import io.roster.config.spring.StoredValues.StoredValue;
+import io.roster.config.spring.values.StoredValues;
+import io.roster.config.spring.values.StoredValues.StoredValue;
+import io.roster.config.spring.values.ValueAddress;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;

@@ -10,6 +10,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.roster.config.spring.beans.BeanUses;
+import io.roster.config.spring.beans.RebindableBeans;
+import io.roster.config.spring.beans.Rebinder;
+import io.roster.config.spring.report.PeerReports;
+import io.roster.config.spring.report.UsageReport;
+import io.roster.config.spring.startup.StartCheck;
+import io.roster.config.spring.trial.ConfigState;
+import io.roster.config.spring.trial.LogLevels;
+import io.roster.config.spring.values.PropertyChange;
+import io.roster.config.spring.values.PropertyReader;
+import io.roster.config.spring.values.StoredValues;
 import io.roster.coordination.thread.DaemonThreads;
 import io.roster.discovery.ReportNode;
 import org.jspecify.annotations.Nullable;

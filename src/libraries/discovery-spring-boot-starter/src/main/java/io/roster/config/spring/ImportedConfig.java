@@ -2,6 +2,9 @@ package io.roster.config.spring;
 
 import java.util.Optional;
 
+import io.roster.config.spring.trial.ConfigState;
+import io.roster.config.spring.values.ValueAddress;
+
 /**
  * The view of an application's imported configuration that other modules get as a bean.
  */

@@ -1,6 +1,10 @@
 /**
  * Support for {@code spring.config.import=zookeeper:}. The values are read after all
  * configuration files, so any of these files can contain the address of the ensemble.
+ * This package is internal.
+ * <p>
+ * It imports the values, and passes each update to the packages {@code trial},
+ * {@code beans} and {@code report}.
  * <p>
  * <b>A pushed value reaches a bean.</b>
  * <ol>

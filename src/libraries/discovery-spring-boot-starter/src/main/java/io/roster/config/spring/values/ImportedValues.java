@@ -1,0 +1,185 @@
+package io.roster.config.spring.values;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.apache.curator.utils.ZKPaths;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * Exposes the imported values in use as property sources. The source objects are never
+ * replaced, so that wrappers installed by other libraries stay in place.
+ */
+public final class ImportedValues {
+
+	private static final Pattern INDEX = Pattern.compile("(?<=\\[)\\d{1,10}(?=])");
+
+	/**
+	 * The property sources, by context path.
+	 */
+	private final Map<String, Source> sources = new LinkedHashMap<>();
+
+	/**
+	 * The values that the current thread sees during a trial, instead of the values in
+	 * use.
+	 */
+	private final ThreadLocal<@Nullable Map<ValueAddress, String>> trialValues = ThreadLocal.withInitial(() -> null);
+
+	private volatile Map<ValueAddress, String> used = Map.of();
+
+	/**
+	 * Creates an empty property source for each import path, named after that path.
+	 */
+	public ImportedValues(List<String> paths) {
+		paths.forEach((path) -> this.sources.put(toContextPath(path), new Source(path)));
+	}
+
+	/**
+	 * Normalizes an import path to an absolute znode path. As in Spring Cloud, the
+	 * leading slash is optional.
+	 */
+	public static String toContextPath(String path) {
+		return ZKPaths.makePath(path, "");
+	}
+
+	public Set<String> contexts() {
+		return this.sources.keySet();
+	}
+
+	/**
+	 * Returns the property source of an import. An import that was added after startup
+	 * gets a source that stays empty.
+	 */
+	public PropertySource<?> source(String path) {
+		return Objects.requireNonNullElseGet(this.sources.get(toContextPath(path)), () -> new Source(path));
+	}
+
+	/**
+	 * Returns the values in use, as a snapshot that is never modified.
+	 */
+	public Map<ValueAddress, String> used() {
+		return this.used;
+	}
+
+	/**
+	 * Applies the changes to the values in use, for all threads, and updates the property
+	 * names of the sources.
+	 */
+	public synchronized void apply(List<PropertyChange> changes) {
+		this.used = withChanges(this.used, changes);
+		updatePropertyNames(this.used.keySet());
+	}
+
+	/**
+	 * Runs a reader's check while the current thread sees the given values with the
+	 * changes applied. Other threads see only the names of these values, because Spring
+	 * Boot caches one list of names for all threads. Afterwards the thread sees its
+	 * previous values again, which may be those of an enclosing trial.
+	 * @return the reader's exception, or {@code null} if the check succeeds
+	 */
+	public @Nullable RuntimeException runTrial(Map<ValueAddress, String> before, List<PropertyChange> changes,
+			PropertyReader reader) {
+		Map<ValueAddress, String> outer = this.trialValues.get();
+		Map<ValueAddress, String> inner = withChanges(before, changes);
+		try {
+			Map<ValueAddress, String> override = inner.equals(this.used) ? null : inner;
+			setTrialValues(override);
+			reader.check().accept(changes);
+			return null;
+		}
+		catch (RuntimeException ex) {
+			return ex;
+		}
+		finally {
+			setTrialValues(outer);
+		}
+	}
+
+	/**
+	 * Sets the values that the current thread sees, and updates the property names of the
+	 * sources to match. Does nothing if the thread already has equal trial values.
+	 * @param values the trial values, or {@code null} for the values in use
+	 */
+	private synchronized void setTrialValues(@Nullable Map<ValueAddress, String> values) {
+		if (!Objects.equals(values, this.trialValues.get())) {
+			this.trialValues.set(values);
+			updatePropertyNames(Objects.requireNonNullElse(values, this.used).keySet());
+		}
+	}
+
+	/**
+	 * Returns a copy of the values with the changes applied.
+	 */
+	public static Map<ValueAddress, String> withChanges(Map<ValueAddress, String> values,
+			List<PropertyChange> changes) {
+		Map<ValueAddress, String> all = new LinkedHashMap<>(values);
+		for (PropertyChange change : changes) {
+			if (change.after() != null) {
+				all.put(change.key(), change.after());
+			}
+			else {
+				all.remove(change.key());
+			}
+		}
+		return all;
+	}
+
+	/**
+	 * Sets the property names of each source from the given keys. The names are sorted,
+	 * so that the order of a bound map does not depend on when an instance started.
+	 */
+	private void updatePropertyNames(Set<ValueAddress> keys) {
+		this.sources.forEach((context, source) -> source.names = sortedNames(keys, context));
+	}
+
+	private static String[] sortedNames(Set<ValueAddress> keys, String context) {
+		return keys.stream()
+			.filter((key) -> key.context().equals(context))
+			.map(ValueAddress::property)
+			.map((name) -> Map.entry(withPaddedIndexes(name), name))
+			.sorted(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry::getValue))
+			.map(Map.Entry::getValue)
+			.toArray(String[]::new);
+	}
+
+	/**
+	 * Pads the list indexes in a name with zeros, so that {@code [2]} sorts before
+	 * {@code [10]}.
+	 */
+	private static String withPaddedIndexes(String name) {
+		return INDEX.matcher(name).replaceAll((index) -> "0".repeat(10 - index.group().length()) + index.group());
+	}
+
+	/**
+	 * The property source of one context. Returns the current thread's trial values
+	 * during a trial, and otherwise the values in use.
+	 */
+	private final class Source extends EnumerablePropertySource<String> {
+
+		private volatile String[] names = {};
+
+		Source(String path) {
+			super(path, toContextPath(path));
+		}
+
+		@Override
+		public String[] getPropertyNames() {
+			return this.names;
+		}
+
+		@Override
+		public @Nullable Object getProperty(String name) {
+			return Objects.requireNonNullElse(ImportedValues.this.trialValues.get(), used())
+				.get(new ValueAddress(getSource(), name));
+		}
+
+	}
+
+}

@@ -1,0 +1,76 @@
+package io.roster.config.spring.values;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.roster.config.spring.values.ValueHistory.Version;
+
+/**
+ * A snapshot of the values in ZooKeeper.
+ * <p>
+ * A value counts as deleted only if it is missing from the same data tree that contained
+ * it. If the ensemble loses its data, the value is therefore retained until a restore has
+ * written it again.
+ *
+ * @param values the values, by key
+ * @param lost the keys of the values that are retained from an earlier data tree
+ * @param treeMarkers markers that identify the data tree: the session, and the creation
+ * of the contexts and of their top-level znodes. No marker survives a loss of all data
+ * @param revision the id of the last transaction that changed a value
+ */
+public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> lost, Set<String> treeMarkers,
+		long revision) {
+
+	public static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0);
+
+	/**
+	 * Creates the next snapshot from newly read values. A missing value is retained and
+	 * marked as lost if it was already lost, or if the old and new data trees share no
+	 * marker. A new, empty parent of a lost value is ignored, because it belongs to a
+	 * restore in progress.
+	 * @param found the values that were read. The map is modified, and becomes part of
+	 * the result
+	 * @param newMarkers the markers of the data tree that was read
+	 * @param newRevision the revision of the new snapshot
+	 */
+	public StoredValues next(Map<ValueAddress, StoredValue> found, Set<String> newMarkers, long newRevision) {
+		boolean treeReplaced = Collections.disjoint(this.treeMarkers, newMarkers);
+		Set<ValueAddress> possiblyLost = treeReplaced ? this.values.keySet() : this.lost;
+		Set<ValueAddress> missing = new HashSet<>(possiblyLost);
+		missing.removeAll(found.keySet());
+		// A restore creates a parent znode before its children, so the parent briefly
+		// looks like an empty value.
+		found.entrySet().removeIf((entry) -> isNewEmptyParent(entry.getKey(), entry.getValue(), missing));
+		missing.forEach((key) -> found.put(key, Objects.requireNonNull(this.values.get(key))));
+		return new StoredValues(found, missing, newMarkers, newRevision);
+	}
+
+	private boolean isNewEmptyParent(ValueAddress key, StoredValue value, Set<ValueAddress> missing) {
+		if (!value.text().isEmpty() || this.values.containsKey(key)) {
+			return false;
+		}
+		return missing.stream().anyMatch((missingKey) -> key.name().isAncestorOf(missingKey.name()));
+	}
+
+	/**
+	 * Returns a new, mutable map with the current version of each value, including the
+	 * lost ones. A version consists of the text and the zxid.
+	 */
+	public Map<ValueAddress, Version> versions() {
+		Map<ValueAddress, Version> versions = new HashMap<>();
+		this.values.forEach((key, value) -> versions.put(key, new Version(value.text(), value.zxid())));
+		return versions;
+	}
+
+	/**
+	 * A value, with the id and time of the transaction that wrote it.
+	 */
+	public record StoredValue(String text, long zxid, Instant time) {
+	}
+
+}
