@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("programs")
 class FencingTokensIT {
 
-	private static final String PAGE = "how-to/other-languages.md";
+	private static final String PAGE = "how-to/fencing.md";
 
 	@TempDir
 	Path folder;
