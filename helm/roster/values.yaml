@@ -151,7 +151,7 @@ tls:
   mode: none
 
   # Current step in renewing the generated certificates. A renewal takes three upgrades: with "prepare", with "switch",
-  # and with an empty value again. See "Renew the certificates" in src/docs/how-to/kubernetes.md.
+  # and with an empty value again. See "Renew the certificates" in src/docs/how-to/kubernetes-tls.md.
   renewal: ""
 
   # Names of existing Secrets with your own certificates. Each Secret has the keys ca.crt, tls.crt and tls.key, as
@@ -213,7 +213,7 @@ zookeeper:
   heapMiB: 512
 
   # Persistent volume for each member's snapshots. "helm uninstall" keeps this volume and the log volume. To change
-  # either one later, see "Change the volumes" in src/docs/how-to/kubernetes.md.
+  # either one later, see "Change the volumes" in src/docs/how-to/kubernetes-volumes.md.
   storage:
     # Size of the volume.
     size: 4Gi

@@ -35,7 +35,7 @@ final class PageSettings {
 
 	/** The arguments for each of three machines, but for the list of members. */
 	List<String> ofThreeMachines() {
-		return ARGUMENT.matcher(PageCommands.read("virtual-machines.md").block("Three machines", "--members"))
+		return ARGUMENT.matcher(PageCommands.read("three-machines.md").block("Without the package", "--members"))
 			.results()
 			.map((argument) -> argument.group(1))
 			.toList();

@@ -85,7 +85,7 @@ class MutualTlsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "operate.md, k get secret roster-access roster-", "kubernetes.md, k delete secret roster-access" })
+	@CsvSource({ "backup.md, k get secret roster-access roster-", "kubernetes.md, k delete secret roster-access" })
 	void theBackupAndTheRemovalNameEachCertificate(String page, String command) throws IOException {
 		List<String> kinds = this.manifests.names("Secret")
 			.stream()

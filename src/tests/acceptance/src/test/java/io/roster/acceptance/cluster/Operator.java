@@ -18,7 +18,7 @@ final class Operator {
 	private static final Path FOLDER = Path.of("target/operator");
 
 	/** The function that the page defines for upgrades. */
-	private static final String UP = PageCommands.read("kubernetes.md").block("Install Roster on Kubernetes", "up()");
+	private static final String UP = PageCommands.read("kubernetes.md").block("Define `k` and `up`", "up()");
 
 	private final Settings settings;
 

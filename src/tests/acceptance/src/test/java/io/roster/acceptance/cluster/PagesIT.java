@@ -42,13 +42,23 @@ class PagesIT {
 
 	private static final PageCommands KUBERNETES = PageCommands.read("kubernetes.md");
 
+	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
+
+	private static final PageCommands VOLUMES = PageCommands.read("kubernetes-volumes.md");
+
+	private static final PageCommands PASSWORDS = PageCommands.read("kubernetes-passwords.md");
+
 	private static final PageCommands OPERATE = PageCommands.read("operate.md");
 
-	private static final String UPGRADE = KUBERNETES.block("Upgrade and roll back", "up");
+	private static final PageCommands BACKUP = PageCommands.read("backup.md");
+
+	private static final PageCommands RECOVER = PageCommands.read("recover.md");
+
+	private static final String UPGRADE = UPGRADES.block("Upgrade and roll back", "up");
 
 	private static final String TEST = KUBERNETES.block("Install", "helm test").replaceAll("(?s).*(?=helm test)", "");
 
-	private static final String RESTART = KUBERNETES.block("Replace keys and passwords", "restart()");
+	private static final String RESTART = PASSWORDS.block("Replace keys and passwords on Kubernetes", "restart()");
 
 	/** registry-server changes all znodes soon after its start. */
 	private static final Duration ACLS_CHANGE = Duration.ofMinutes(2);
@@ -129,16 +139,16 @@ class PagesIT {
 	@Test
 	@Order(3)
 	void theVolumesAreChangedOneMemberAfterTheOther() {
-		String change = KUBERNETES.block("Change the volumes", "--cascade=orphan");
+		String change = VOLUMES.block("Change the volumes", "--cascade=orphan");
 		assertThatThrownBy(() -> this.operator.run(change.replaceAll("(?m)^k delete.*$", "")))
 			.hasMessageContaining("delete statefulset zookeeper --cascade=orphan");
 		this.operator.run(change);
-		this.operator.run(KUBERNETES.block("Replace a member", "k delete pvc"));
+		this.operator.run(VOLUMES.block("Replace a member", "k delete pvc"));
 		this.cluster.awaitReady();
 		assertThat(size("data-zookeeper-2")).isEqualTo("8Gi");
 		assertThat(size("data-zookeeper-1")).isNotEqualTo("8Gi");
 		if (isExpandable("data-zookeeper-1")) {
-			this.operator.run(KUBERNETES.block("Change the volumes", "k patch pvc"));
+			this.operator.run(VOLUMES.block("Change the volumes", "k patch pvc"));
 			assertThat(size("data-zookeeper-1")).isEqualTo("8Gi");
 		}
 	}
@@ -170,7 +180,7 @@ class PagesIT {
 	@Order(4)
 	void anApiKeyIsReplaced() {
 		String old = Access.of(this.cluster).key("client");
-		String make = KUBERNETES.block("An API key", "openssl");
+		String make = PASSWORDS.block("An API key", "openssl");
 		String key = this.operator.run(RESTART, make, "echo $key").lines().reduce((first, last) -> last).orElseThrow();
 		// An old pod still answers while it stops.
 		this.cluster.awaitReady();
@@ -178,7 +188,7 @@ class PagesIT {
 		assertThat(both.acquire(old)).isEqualTo(200);
 		assertThat(both.acquire(key)).isEqualTo(200);
 		this.operator.run(RESTART, "key=" + key + "; hash=$(printf %s \"$key\" | sha256sum | cut -c 1-64)",
-				KUBERNETES.block("An API key", "additional-hash: null"));
+				PASSWORDS.block("An API key", "additional-hash: null"));
 		this.cluster.awaitReady();
 		Access one = Access.of(this.cluster);
 		assertThat(one.key("client")).isEqualTo(key);
@@ -190,11 +200,11 @@ class PagesIT {
 	@Order(5)
 	void aRollbackKeepsAReplacedPassword() {
 		Map<String, Map<String, String>> old = this.cluster.secrets();
-		this.operator.run(RESTART, KUBERNETES.block("Roster's ZooKeeper password", "$new"));
+		this.operator.run(RESTART, PASSWORDS.block("Roster's ZooKeeper password", "$new"));
 		Map<String, Map<String, String>> replaced = this.cluster.secrets();
 		assertThat(replaced).isNotEqualTo(old);
 		this.operator.run(UPGRADE.strip() + " --set zookeeper.heapMiB=504");
-		this.operator.run(KUBERNETES.block("Upgrade and roll back", "helm rollback"));
+		this.operator.run(UPGRADES.block("Upgrade and roll back", "helm rollback"));
 		this.cluster.awaitReady();
 		assertThat(heap()).isEqualTo("512");
 		assertThat(this.cluster.secrets()).isEqualTo(replaced);
@@ -206,15 +216,14 @@ class PagesIT {
 	void thePasswordOfTheApplicationsIsReplaced() {
 		String heading = "The applications' ZooKeeper password";
 		String old = Access.of(this.cluster).clientLogin();
-		this.operator.run(RESTART, KUBERNETES.block(heading, "old="),
-				KUBERNETES.block(heading, "client-password: $new"));
+		this.operator.run(RESTART, PASSWORDS.block(heading, "old="), PASSWORDS.block(heading, "client-password: $new"));
 		String replaced = Access.of(this.cluster).clientLogin();
 		assertThat(replaced).isNotEqualTo(old);
 		Awaitility.await("both passwords")
 			.atMost(ACLS_CHANGE)
 			.untilAsserted(() -> assertThat(List.of(zkCli(old, "ls /servers"), zkCli(replaced, "ls /servers")))
 				.noneMatch(PagesIT::isRefused));
-		this.operator.run(RESTART, KUBERNETES.block(heading, "null"));
+		this.operator.run(RESTART, PASSWORDS.block(heading, "null"));
 		Awaitility.await("the end of the old password")
 			.atMost(ACLS_CHANGE)
 			.until(() -> isRefused(zkCli(old, "ls /servers")));
@@ -241,11 +250,11 @@ class PagesIT {
 	void aLostMajorityIsRestoredFromABackup() {
 		String begin = "cd " + Operator.file("") + "\n" + OPERATE.block("Look first", "ROSTER_KEY");
 		this.operator.run(begin, "roster config set cluster-test kept before",
-				OPERATE.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot",
+				BACKUP.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot",
 				"roster config set cluster-test kept after");
-		this.operator.run(OPERATE.block("All data is lost", "k delete pvc"),
+		this.operator.run(RECOVER.block("On Kubernetes", "k delete pvc"),
 				"k replace --force -f " + Operator.file("roster-secrets.yaml"));
-		this.operator.run(begin, OPERATE.block("Restore", "--yes"), OPERATE.block("All data is lost", "--replicas=2"));
+		this.operator.run(begin, BACKUP.block("Restore", "--yes"), RECOVER.block("On Kubernetes", "--replicas=2"));
 		this.cluster.awaitReady();
 		assertThat(this.operator.run(begin, "roster config get cluster-test kept")).contains("before");
 	}
@@ -264,8 +273,8 @@ class PagesIT {
 	void theEnsembleGrowsAndShrinks() {
 		assertThatThrownBy(() -> this.operator.run(UPGRADE.strip() + " --set zookeeper.members=5"))
 			.hasMessageContaining("two majorities");
-		KUBERNETES.block("Scale", "zookeeper.members=5").lines().forEach(this::scale);
-		this.operator.run(KUBERNETES.block("Observers", "zookeeper.observers=2"));
+		UPGRADES.block("Scale", "zookeeper.members=5").lines().forEach(this::scale);
+		this.operator.run(UPGRADES.block("Observers", "zookeeper.observers=2"));
 		assertThat(this.cluster.pods(Cluster.ENSEMBLE)).hasSize(5);
 		assertThat(this.operator.run("helm get notes roster -n roster")).contains("observer-1.observer");
 		scale(UPGRADE.strip() + " --set zookeeper.members=4 --set zookeeper.observers=0");
@@ -282,7 +291,7 @@ class PagesIT {
 				Awaitility.await().atMost(Duration.ofMinutes(3)).until(scaled::isDone);
 			}
 			catch (ConditionTimeoutException ex) {
-				this.operator.run(KUBERNETES.block("The upgrade hangs", "k delete pod"));
+				this.operator.run(UPGRADES.block("The upgrade hangs", "k delete pod"));
 			}
 		}
 		scaled.join();

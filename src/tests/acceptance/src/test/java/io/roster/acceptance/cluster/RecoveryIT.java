@@ -22,7 +22,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("cluster")
 class RecoveryIT {
 
-	private static final PageCommands KUBERNETES = PageCommands.read("kubernetes.md");
+	private static final PageCommands TLS = PageCommands.read("kubernetes-tls.md");
+
+	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
 
 	private static final String NO_PODS = " --set nodeSelector.node=none";
 
@@ -129,7 +131,7 @@ class RecoveryIT {
 		install(NO_PODS + " --set tls.mode=required");
 		assertThatThrownBy(() -> up("--set tls.renewal=switch")).hasMessageContaining("tls.renewal=prepare");
 		Certificate first = certificate();
-		for (String step : KUBERNETES.block("Renew the certificates", "prepare").lines().toList()) {
+		for (String step : TLS.block("Renew the certificates", "prepare").lines().toList()) {
 			Certificate before = certificate();
 			run(step.replaceFirst("up", "up --wait=false"));
 			assertThat(trusts(certificate(), before)).as(step).isTrue();
@@ -157,7 +159,7 @@ class RecoveryIT {
 			.until(() -> run("k get pods").split("CrashLoopBackOff|Error", -1).length > 3);
 		for (String values : List.of("zookeeper.env.SERVER_JVMFLAGS=", "zookeeper.members=4")) {
 			up("--set " + values);
-			run(KUBERNETES.block("The upgrade hangs", "k delete pod").strip() + " --timeout=10m");
+			run(UPGRADES.block("The upgrade hangs", "k delete pod").strip() + " --timeout=10m");
 			assertThat(this.cluster.leader()).isPresent();
 		}
 		assertThat(this.cluster.pods(Cluster.ENSEMBLE)).hasSize(4);

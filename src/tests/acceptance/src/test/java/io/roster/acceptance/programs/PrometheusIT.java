@@ -44,7 +44,7 @@ class PrometheusIT {
 			register(registry, "small", backends.ports().subList(0, 1));
 			register(registry, "medium", backends.ports().subList(1, 11));
 			register(registry, "large", backends.ports().subList(11, 71));
-			Example job = Example.of("how-to/operate.md", "job_name")
+			Example job = Example.of("how-to/daily-work.md", "job_name")
 				.with("http://registry-server:8760", registry.uri("").toString())
 				.with("rk_…", this.viewerKey);
 			Files.writeString(this.folder.resolve("prometheus.yml"), job.text());
