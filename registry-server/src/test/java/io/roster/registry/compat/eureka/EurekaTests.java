@@ -116,7 +116,7 @@ class EurekaTests extends AbstractServerTests {
 		assertThat(this.api.get("/eureka/apps/NOBODY", JSON).statusCode()).isEqualTo(404);
 	}
 
-	/** As src/docs/how-to/many-applications.md says. */
+	/** As src/docs/reference/capacity.md says. */
 	@Test
 	void theDefaultLimitsHaveRoomForTenThousandClientsWithOneKey(@Autowired RegistrationProperties limits)
 			throws Exception {

@@ -50,9 +50,9 @@ final class PageSettings {
 			.toList();
 	}
 
-	/** TLS for ZooKeeper in secure.md, with the files in a folder. */
+	/** TLS for ZooKeeper in tls.md, with the files in a folder. */
 	List<String> ofTls(Path folder) {
-		return PageCommands.read("secure.md")
+		return PageCommands.read("tls.md")
 			.block("TLS for ZooKeeper", "ssl.bundle")
 			.replace("/etc/roster", folder.toString())
 			.lines()

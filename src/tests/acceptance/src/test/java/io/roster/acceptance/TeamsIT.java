@@ -59,7 +59,7 @@ class TeamsIT {
 
 	private static final List<String> TEAMS = List.of("red", "blue");
 
-	private static final String PAGE = "src/docs/how-to/teams.md";
+	private static final String PAGE = "src/docs/reference/teams.md";
 
 	private static final Map<String, String> PATHS = Map.of("red", "/red", "blue", "/teams/blue");
 

@@ -8,7 +8,7 @@ import static java.util.Map.entry;
 
 /**
  * What the endpoints of the services do, in the words of the table of roles in
- * src/docs/how-to/secure.md. {@link EndpointCalls} compares them with the table.
+ * src/docs/reference/security.md. {@link EndpointCalls} compares them with the table.
  */
 public final class EndpointDeeds {
 

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class RoleTable {
 
-	private static final String PAGE = "src/docs/how-to/secure.md";
+	private static final String PAGE = "src/docs/reference/security.md";
 
 	private static final String HEAD = "| thing | everybody | `viewer` | `client` | `operator` |";
 
