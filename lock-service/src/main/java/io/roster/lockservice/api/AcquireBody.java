@@ -39,7 +39,7 @@ record AcquireBody(
 				example = "WAIT") @Nullable String onDeadlock,
 		@Schema(description = "The fencing token of the lease. Set it to extend the TTL of a held lease. The "
 				+ "call then renews the lease and never joins the queue again. The answer is 410 if the lease "
-				+ "has ended.", example = "4294967311") @Nullable String fencingToken,
+				+ "has ended.", example = "134639120126312459") @Nullable String fencingToken,
 		@Schema(description = "Strings that are shown in the queue. The service does not interpret them.",
 				example = "{\"invoice\":\"42\"}") @Nullable Map<String, String> metadata){
 

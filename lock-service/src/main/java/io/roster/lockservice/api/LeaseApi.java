@@ -70,7 +70,7 @@ interface LeaseApi {
 	 */
 	String HELD = """
 			{"lock":"invoice-42","lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1",\
-			"mode":"EXCLUSIVE","state":"HELD","position":0,"fencingToken":"4294967311","ttl":"30s",\
+			"mode":"EXCLUSIVE","state":"HELD","position":0,"fencingToken":"134639120126312459","ttl":"30s",\
 			"expiresInMs":29990}""";
 
 	/**
@@ -88,7 +88,7 @@ interface LeaseApi {
 			"detail":"The lock was not free and the request did not ask to wait. The request left nothing in the queue. \
 			Try again later, or set a wait time.","holders":[{"lock":"invoice-42",\
 			"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","mode":"EXCLUSIVE","state":"HELD",\
-			"position":0,"fencingToken":"4294967311","ttl":"30s","expiresInMs":21000,\
+			"position":0,"fencingToken":"134639120126312459","ttl":"30s","expiresInMs":21000,\
 			"node":"_c_5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11-lock-0000000007","client":"rest","sinceMs":9000}],\
 			"holderCount":1}""";
 

@@ -49,7 +49,7 @@ class LockController {
 	private static final String QUEUE = """
 			{"name":"invoice-42","kind":"MUTEX","permits":1,"revision":"4294967330","holders":[{"lock":"invoice-42",\
 			"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","mode":"EXCLUSIVE","state":"HELD",\
-			"position":0,"fencingToken":"4294967311","ttl":"30s","expiresInMs":21000,\
+			"position":0,"fencingToken":"134639120126312459","ttl":"30s","expiresInMs":21000,\
 			"node":"_c_5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11-lock-0000000007","client":"rest","sinceMs":9000}],\
 			"waiters":[{"lock":"invoice-42","mode":"EXCLUSIVE","state":"WAITING","position":1,\
 			"node":"_c_9d3d7c11-7d0c-4a53-9c0e-6a2f6f1f3f12-lock-0000000008","client":"curator","sinceMs":3000}]}""";

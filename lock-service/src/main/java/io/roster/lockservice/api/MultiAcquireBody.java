@@ -39,7 +39,7 @@ record MultiAcquireBody(
 						"WAIT", "REFUSE" },
 				example = "WAIT") @Nullable String onDeadlock,
 		@Schema(description = "The fencing token of the lease. Set it to extend the TTL of a held lease.",
-				example = "4294967311") @Nullable String fencingToken,
+				example = "134639120126312459") @Nullable String fencingToken,
 		@Schema(description = "Strings that are shown in the queues. The service does not interpret them.",
 				example = "{\"transfer\":\"42\"}") @Nullable Map<String, String> metadata){
 

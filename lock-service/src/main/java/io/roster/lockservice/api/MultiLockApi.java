@@ -28,7 +28,7 @@ interface MultiLockApi {
 	 */
 	String HELD = """
 			{"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","locks":["account-1","account-2"],\
-			"state":"HELD","fencingToken":"4294967311","ttl":"30s","expiresInMs":29990}""";
+			"state":"HELD","fencingToken":"134639120126312459","ttl":"30s","expiresInMs":29990}""";
 
 	/**
 	 * Example response for a lease that is still waiting.

@@ -38,7 +38,7 @@ class OperatorController {
 
 	private static final String PAGE = """
 			{"records":[{"revision":"4294967311","at":"2026-11-22T03:00:00Z","change":"GRANTED","lock":"invoice-42",\
-			"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","fencingToken":"4294967311"},\
+			"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","fencingToken":"134639120126312459"},\
 			{"revision":"4294967340","at":"2026-11-22T03:10:00Z","change":"FORCED","lock":"invoice-42",\
 			"node":"_c_5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11-lock-0000000007",\
 			"lease":"5f0c7c2e-8f3b-4a53-9c0e-6a2f6f1f3f11","owner":"billing-1","reason":"billing-1 hangs","by":"ann",\

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "Renew", description = "The body is optional.", example = "{}")
 record RenewBody(
 		@Schema(description = "The fencing token of the lease. With the token, the answer is HELD as long as the "
-				+ "lease is valid, at any replica.", example = "4294967311") @Nullable String fencingToken,
+				+ "lease is valid, at any replica.", example = "134639120126312459") @Nullable String fencingToken,
 		@Schema(description = "The time after which the lease ends, from 0s to 24h. Set it in the last renewal, to "
 				+ "keep others out after the work. The lease ends then, even if the client has stopped. It cannot be "
 				+ "renewed again, but released.", example = "10s") @Nullable String endAfter) {
