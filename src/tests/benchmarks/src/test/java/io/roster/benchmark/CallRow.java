@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,7 +66,7 @@ final class CallRow {
 	}
 
 	private String ratioTo(List<CallCost> peer) {
-		List<CallCost> roster = this.costs.get(CallSetup.ROSTER);
+		List<CallCost> roster = Objects.requireNonNull(this.costs.get(CallSetup.ROSTER));
 		List<Double> ratios = IntStream.range(0, this.rounds)
 			.mapToObj((round) -> roster.get(round).micros() / peer.get(round).micros())
 			.toList();
