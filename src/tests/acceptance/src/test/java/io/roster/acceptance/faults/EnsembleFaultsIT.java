@@ -128,9 +128,7 @@ class EnsembleFaultsIT {
 		Scene.assertNoneFails(this.name, this.consumer, () -> {
 			long session = this.consumer.session();
 			this.ensemble.closeSession(session);
-			Awaitility.await("another session")
-				.atMost(Consumer.BOUND)
-				.untilAsserted(() -> assertThat(this.consumer.session()).isNotIn(session, 0L));
+			awaitAnotherConsumerSession(session);
 		});
 	}
 
@@ -156,9 +154,11 @@ class EnsembleFaultsIT {
 	@Test
 	void theEnsembleIsRestartedWithoutItsData() throws Exception {
 		Scene.assertNoneFails(this.name, this.consumer, () -> {
+			long session = this.consumer.session();
 			stopAll();
 			startAll(true);
 			allCameBack();
+			awaitAnotherConsumerSession(session);
 		});
 	}
 
@@ -248,6 +248,12 @@ class EnsembleFaultsIT {
 			pass(Duration.ofSeconds(30));
 			this.consumer.resume();
 		});
+	}
+
+	private void awaitAnotherConsumerSession(long before) {
+		Awaitility.await("another session")
+			.atMost(Consumer.BOUND)
+			.untilAsserted(() -> assertThat(this.consumer.session()).isNotIn(before, 0L));
 	}
 
 	private void expireSession(Provider provider) {
