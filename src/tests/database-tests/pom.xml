@@ -17,7 +17,7 @@
   <properties>
     <release.skip>true</release.skip>
     <!-- The version of the newest Spring Boot. -->
-    <newest-hibernate.version>7.4.15.Final</newest-hibernate.version>
+    <newest-hibernate.version>7.4.18.Final</newest-hibernate.version>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
   </properties>
