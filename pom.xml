@@ -100,7 +100,7 @@
     <!-- How long each fuzz test looks for new inputs. -->
     <fuzz.seconds>60</fuzz.seconds>
 
-    <!-- Whether tests write the generated sections of src/docs/reference, and do not check them: ./mvnw -Preference. -->
+    <!-- Whether tests write the generated parts of the manual, and do not check them: ./mvnw -Preference. -->
     <reference.write>false</reference.write>
 
     <!-- The Javadoc on the site: ./mvnw -Pdocs. The modules that users add to an application set this to false. -->
@@ -543,7 +543,7 @@
       <!-- ./mvnw -Preference writes the generated sections of src/docs/reference. The same tests check them in each build. -->
       <id>reference</id>
       <properties>
-        <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PropertiesPageTests,ReferencePageTests</test>
+        <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PropertiesPageTests,ReferencePageTests,ResultsChartTests</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.excluded>jazzer</test.excluded>
         <reference.write>true</reference.write>
