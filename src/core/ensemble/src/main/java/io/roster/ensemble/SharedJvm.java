@@ -31,6 +31,8 @@ final class SharedJvm {
 
 	private static final String QUOTA_PROPERTY = "zookeeper.enforceQuota";
 
+	private static final String CONNECTION_LIMIT_PROPERTY = "zookeeper.maxCnxns";
+
 	private static final String AUTOCREATE_PROPERTY = "zookeeper.db.autocreate";
 
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
@@ -45,6 +47,8 @@ final class SharedJvm {
 		system.putIfAbsent(UNUSED_CONTAINERS_PROPERTY, "0");
 		// By default, ZooKeeper accepts a write that exceeds a hard limit.
 		system.putIfAbsent(QUOTA_PROPERTY, "true");
+		// The default of 0 is unlimited, too, but ZooKeeper warns about it.
+		system.putIfAbsent(CONNECTION_LIMIT_PROPERTY, String.valueOf(Integer.MAX_VALUE));
 		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
 	}
 
