@@ -243,7 +243,7 @@ public final class Terminal {
 		this.err.println(escape(question) + " Type yes:");
 		Scanner input = new Scanner(keyboard, StandardCharsets.UTF_8);
 		if (!input.hasNextLine() || !input.nextLine().strip().equalsIgnoreCase("yes")) {
-			throw new Failure(Failure.REFUSED, "nothing was changed. Without a question: --yes");
+			throw new Failure(Failure.REFUSED, "nothing was changed. To skip the question, add --yes");
 		}
 	}
 

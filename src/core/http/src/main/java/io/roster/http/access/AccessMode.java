@@ -76,8 +76,8 @@ public final class AccessMode {
 	void onReady() {
 		if (isOpen()) {
 			log.warn("No credentials are configured: everybody on this machine may do everything here. "
-					+ "roster.access.api-keys, or an issuer of tokens, closes it, and is needed before server.address "
-					+ "opens it to a network.");
+					+ "Configure roster.access.api-keys or an issuer of tokens before you open this server "
+					+ "to a network with server.address.");
 		}
 	}
 
