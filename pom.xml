@@ -540,7 +540,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Preference writes the generated sections of src/docs/reference. The same tests check them in each build. -->
+      <!-- ./mvnw -Preference writes the generated parts of the manual. The same tests check them in each build. -->
       <id>reference</id>
       <properties>
         <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PropertiesPageTests,ReferencePageTests,ResultsChartTests</test>
