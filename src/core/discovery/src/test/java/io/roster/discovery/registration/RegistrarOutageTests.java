@@ -326,11 +326,9 @@ class RegistrarOutageTests {
 		this.stranger.setData().forPath(path, InstanceFormat.write("bikesvc", id, Instant.now(), out));
 		this.proxy.mend();
 		changed.get(30, TimeUnit.SECONDS);
-		Optional<String> now = registration.registeredAs();
-		if (now.equals(Optional.of(FIRST))) {
-			assertThat(InstanceFormat.read(this.stranger.getData().forPath(path)))
-				.isEqualTo(out.withMetadata(Map.of("zone", "a")));
-		}
+		assertThat(registration.registeredAs()).contains(FIRST);
+		assertThat(InstanceFormat.read(this.stranger.getData().forPath(path)))
+			.isEqualTo(out.withMetadata(Map.of("zone", "a")));
 	}
 
 	@Test
