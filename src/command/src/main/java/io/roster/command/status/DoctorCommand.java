@@ -122,8 +122,9 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
 			checkAccess(api);
 		}
 		catch (Failure ex) {
-			reportFailure(String.valueOf(ex.getMessage()),
-					"An operator can make a key: see 'Secure Roster' in the documentation.");
+			String advice = (ex.exitCode() == Failure.UNAVAILABLE) ? "Read the log of the server."
+					: "An operator can make a key: see 'Secure Roster' in the documentation.";
+			reportFailure(String.valueOf(ex.getMessage()), advice);
 		}
 	}
 

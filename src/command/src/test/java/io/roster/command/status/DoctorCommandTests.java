@@ -73,6 +73,17 @@ class DoctorCommandTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "401, make a key, log of the server", "403, make a key, log of the server",
+			"500, log of the server, make a key" })
+	void aKeyIsAdvisedOnlyIfTheServerRefusesTheRequest(int status, String right, String wrong) {
+		this.server.answer("GET /config", "{}");
+		this.server.answer("GET /ensemble", status, "{}");
+		Run run = this.server.run("doctor");
+		assertThat(run.out()).contains(right).doesNotContain(wrong);
+		assertThat(run.code()).isEqualTo(1);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "403, key of an operator", "404, Upgrade", "500, log of the server" })
 	void accessIsReportedAsUncheckedAfterAnErrorResponse(int status, String advice) {
 		this.server.answer("GET /access", status, "{}");
