@@ -44,12 +44,8 @@ class Tally {
 		return new TreeMap<>(this.failed);
 	}
 
-	/**
-	 * Once the map is full, increments the count of {@code "others"} instead, even if the
-	 * instance is already in the map.
-	 */
 	private static void increment(ConcurrentMap<String, Long> counts, String instance) {
-		String name = (counts.size() < MAX_NAMES) ? instance : "others";
+		String name = (counts.size() < MAX_NAMES || counts.containsKey(instance)) ? instance : "others";
 		counts.merge(name, 1L, Long::sum);
 	}
 
