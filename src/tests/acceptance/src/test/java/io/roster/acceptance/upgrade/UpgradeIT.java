@@ -97,12 +97,25 @@ class UpgradeIT {
 			this.members.start(releaseOfMember(id), id);
 		}
 		this.members.awaitAll();
-		this.servers = replicas("src/server", this.released);
+		startServers();
 		this.bikes = replicas("demo-bikesvc", this.builds, "roster.locks.client.urls="
 				+ String.join(",", this.servers.urls().stream().map(URI::toString).toList()));
 		this.consumers = this.builds.stream().map(this::consumer).toList();
 		this.consumers.forEach(RunningApplication::awaitReady);
 		awaitBikes((present) -> true);
+	}
+
+	/**
+	 * The oldest server uses the locks before the others start, as in a real upgrade. A
+	 * newer server would otherwise take the installation for a new one, and store a floor
+	 * for the fencing tokens, which the first release ignores.
+	 */
+	private void startServers() {
+		this.servers = replicas("src/server", this.released.subList(0, 1));
+		assertThat(this.servers
+			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
+			.status()).isEqualTo(200);
+		this.servers.start(this.released.subList(1, this.released.size()));
 	}
 
 	/** The first member has the last release. */
@@ -146,9 +159,6 @@ class UpgradeIT {
 
 	@Test
 	void noCallFailsDuringARollingUpgradeAndRollback() throws Exception {
-		assertThat(this.servers
-			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
-			.status()).isEqualTo(200);
 		raiseTokensIfAllReleasesCope();
 		List<LockUser> lockUsers = new ArrayList<>();
 		Duration pause = LOCK_PAUSE.multipliedBy(this.builds.size());
