@@ -44,10 +44,10 @@ class UpgradeIT {
 	/** The answers and locks that each client gets between two restarts. */
 	private static final int BETWEEN = 10;
 
-	/** The starts need the processor more than the clients do. */
-	private static final Duration PAUSE = Duration.ofMillis(100);
-
 	/** Multiplied by the number of builds, to leave processor time for the restarts. */
+	private static final Duration CALL_PAUSE = Duration.ofMillis(50);
+
+	/** Also multiplied by the number of builds. */
 	private static final Duration LOCK_PAUSE = Duration.ofMillis(250);
 
 	private final List<AutoCloseable> open = new ArrayList<>();
@@ -198,11 +198,12 @@ class UpgradeIT {
 
 	private List<Load> loads() {
 		String heartbeat = register() + "/heartbeat";
+		Duration pause = CALL_PAUSE.multipliedBy(this.builds.size());
 		List<Load> loads = new ArrayList<>();
 		this.consumers
-			.forEach((consumer) -> loads.add(open(Load.on(() -> Http.get(consumer.uri("/rides")), 1, PAUSE))));
-		loads.add(open(Load.on(() -> this.servers.call("/api/v1/services/bikesvc", Http::get), 1, PAUSE)));
-		loads.add(open(Load.on(() -> this.servers.call(heartbeat, (uri) -> Http.put(uri, "{}")), 1, PAUSE)));
+			.forEach((consumer) -> loads.add(open(Load.on(() -> Http.get(consumer.uri("/rides")), 1, pause))));
+		loads.add(open(Load.on(() -> this.servers.call("/api/v1/services/bikesvc", Http::get), 1, pause)));
+		loads.add(open(Load.on(() -> this.servers.call(heartbeat, (uri) -> Http.put(uri, "{}")), 1, pause)));
 		return loads;
 	}
 
