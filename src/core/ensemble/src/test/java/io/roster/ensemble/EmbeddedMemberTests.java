@@ -91,13 +91,18 @@ class EmbeddedMemberTests {
 		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
 		String address = "127.0.0.1:" + config.client().port();
 		Path old = this.data.resolve("version-2/snapshot.0");
-		try (EmbeddedMember member = new EmbeddedMember(config)) {
+		// A purge runs beside the start, and might already count the fourth snapshot.
+		MemberConfig withoutPurges = new MemberConfig(config.id(), config.client(),
+				new MemberStorage(this.data, this.data, 3, 0), config.timing(), config.servers(), config.other());
+		try (EmbeddedMember member = new EmbeddedMember(withoutPurges)) {
 			for (int i = 0; i < 4; i++) {
 				member.start();
 				Clients.write(address, "/start-" + i, new byte[0]);
 				member.stop();
 			}
-			assertThat(old).exists();
+		}
+		assertThat(old).exists();
+		try (EmbeddedMember member = new EmbeddedMember(config)) {
 			member.start();
 			await().atMost(Duration.ofSeconds(30)).until(() -> !Files.exists(old));
 			Files.write(old, new byte[0]);
