@@ -57,7 +57,8 @@ extraVolumes: []
 # Additional volume mounts for the containers.
 extraVolumeMounts: []
 
-# Settings for using an existing ZooKeeper ensemble, version 3.8 or newer.
+# Settings for using an existing ZooKeeper ensemble, version 3.8 or newer. If other products use it, give Roster a
+# chroot. See src/docs/how-to/existing-zookeeper.md.
 externalEnsemble:
   # Connect string of the ensemble: "host:port,host:port", with an optional chroot. If set, the chart does not install
   # ZooKeeper. It then ignores the values under "zookeeper", except for the image, which "helm test" uses.

@@ -2,7 +2,7 @@
 {{ include "roster.callers" $ }}
 {{ include "roster.signIn" $ }}
 {{ include "roster.ensembleService" $ }}
-{{- if and .Values.ensembleAccess.enabled (not .Values.externalEnsemble.connectString) }}
+{{- if not .Values.externalEnsemble.connectString }}
 - name: ROSTER_ZOOKEEPER_OWNENSEMBLE
   value: "true"
 {{- end }}

@@ -26,6 +26,7 @@ addMessages({
     'backup.created': 'Missing, and created: {count}',
     'backup.changed': 'Changed. What was written since is lost: {count}',
     'backup.refused': 'Cannot be restored: {count}',
+    'backup.leftOut': 'Trees of other programs, which stay as they are: {count}',
     'backup.partial': 'Save without them',
     'backup.same': 'No znode needs to be written.',
     'backup.done': 'The backup was restored.',
@@ -47,6 +48,7 @@ addMessages({
     'backup.created': '缺失，将创建：{count}',
     'backup.changed': '有更改，之后写入的内容将丢失：{count}',
     'backup.refused': '无法恢复：{count}',
+    'backup.leftOut': '其他程序的子树，保持不变：{count}',
     'backup.partial': '不含这些 znode 下载',
     'backup.same': '没有需要写入的 znode。',
     'backup.done': '备份已恢复。',
@@ -126,6 +128,8 @@ function renderRestorePlan(plan, isSame) {
   const pathLists = ['changed', 'created', 'refused'].map((outcome) =>
     renderPaths(outcome, plan[outcome], plan.reasons),
   );
+  const leftOut = plan.leftOut ?? [];
+  pathLists.push(renderPaths('leftOut', { count: leftOut.length, paths: leftOut }));
   return html`<p>
       ${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })}
       ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}

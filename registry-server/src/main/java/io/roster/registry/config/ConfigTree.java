@@ -83,9 +83,10 @@ public class ConfigTree {
 				return;
 			}
 			String prefix = root() + "/";
+			OwnValues own = OwnValues.of(event.snapshot(), root());
 			for (var change : event.changes()) {
 				String path = change.node().path();
-				if (path.startsWith(prefix)) {
+				if (path.startsWith(prefix) && !own.belongsToKafka(path)) {
 					String application = path.substring(prefix.length()).split("/", -1)[0];
 					if (notifiedApplications.add(application)) {
 						listener.accept(application);
@@ -160,7 +161,7 @@ public class ConfigTree {
 	public List<ConfigChange> changesSince(Instant since) {
 		Map<PropertyKey, PropertyNodes> all = new HashMap<>();
 		Set<PropertyKey> changed = new HashSet<>();
-		Snapshot valueSnapshot = this.values.snapshot();
+		Snapshot valueSnapshot = values();
 		for (Node application : valueSnapshot.children(root())) {
 			PropertyNodes.findBelow(valueSnapshot, application.path()).forEach((key, nodes) -> {
 				PropertyKey property = new PropertyKey(application.name(), key);
@@ -258,8 +259,8 @@ public class ConfigTree {
 	/**
 	 * Returns a snapshot of the values, which may not be loaded yet.
 	 */
-	Snapshot values() {
-		return this.values.snapshot();
+	OwnValues values() {
+		return OwnValues.of(this.values.snapshot(), root());
 	}
 
 	/**
@@ -273,8 +274,8 @@ public class ConfigTree {
 	 * Returns a snapshot of the values. Throws an exception if the values or the history
 	 * records have not been loaded yet.
 	 */
-	Snapshot requireLoadedValues() {
-		Snapshot snapshot = values();
+	OwnValues requireLoadedValues() {
+		OwnValues snapshot = values();
 		Problem.requireLoaded(snapshot.loaded() && records().loaded(), this.values::refusal);
 		return snapshot;
 	}

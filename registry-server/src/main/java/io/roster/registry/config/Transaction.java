@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
+import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.problem.Problem;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.CreateMode;
@@ -50,7 +50,7 @@ final class Transaction {
 
 	private final Author author;
 
-	private final Snapshot snapshot;
+	private final OwnValues snapshot;
 
 	private final ValueOperations values;
 
@@ -83,6 +83,11 @@ final class Transaction {
 	private void add(Edit edit) {
 		PropertyKey key = edit.key();
 		String context = this.tree.pathOf(key.application());
+		if (this.snapshot.belongsToKafka(context)) {
+			throw new InvalidRequestException("application",
+					"Kafka stores its own data in %s. Give Roster a chroot, or the application another name."
+						.formatted(context));
+		}
 		PropertyNodes before = this.stored
 			.computeIfAbsent(context, (path) -> PropertyNodes.findBelow(this.snapshot, path))
 			.get(key.key());

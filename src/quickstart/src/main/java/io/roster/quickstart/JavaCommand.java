@@ -57,7 +57,8 @@ final class JavaCommand {
 		command.addAll(List.of("-Xms160m", "-Xmn96m", "-XX:MetaspaceSize=160m"));
 		command.addAll(archiveOptions(folder, application));
 		command.addAll(List.of("@" + folder.program(application.module()), "--server.port=" + application.port(),
-				"--server.address=127.0.0.1", "--spring.cloud.zookeeper.connect-string=" + connectString));
+				"--server.address=127.0.0.1", "--roster.zookeeper.own-ensemble=true",
+				"--spring.cloud.zookeeper.connect-string=" + connectString));
 		command.addAll(application.properties());
 		return command;
 	}

@@ -40,11 +40,13 @@ class AclConfiguration {
 	 * applications may read the configuration and write to the roots of instances,
 	 * services and locks, and each configured team owns its znode. If Roster has the
 	 * ensemble to itself, the plan also protects {@code /} and {@code /zookeeper}.
+	 * Otherwise the keeper leaves open what Kafka or Dubbo uses.
 	 * @throws InvalidConfigurationPropertyValueException if a team is invalid, or its
 	 * path overlaps a path of Roster or of another team
 	 */
 	@Bean
-	AclKeeper aclKeeper(Coordination coordination, AclProperties properties, ZnodeRoots roots) {
+	AclKeeper aclKeeper(Coordination coordination, AclProperties properties, ZnodeRoots roots,
+			NeighbourSearch neighbours) {
 		AclPlan plan = AclPlan.of(coordination.access())
 			.withTree(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE, AclPlan.ALL)
 			.withTree(ZnodeRoots.REFUSALS, ZnodeGrant.SHARED, 0)
@@ -73,7 +75,7 @@ class AclConfiguration {
 				.withNode("/zookeeper", ZnodeGrant.READABLE)
 				.withTree("/zookeeper/quota", ZnodeGrant.READABLE, AclPlan.ALL);
 		}
-		return new AclKeeper(coordination, plan);
+		return new AclKeeper(coordination, plan, neighbours);
 	}
 
 	private static AclPlan withTeam(AclPlan plan, String property, AclProperties.Team team, ReservedPaths reserved) {

@@ -11,11 +11,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the znodes that registry-server protects with ACLs. These
- * settings have no effect if {@code roster.zookeeper.username} is not set.
+ * Configuration properties for the znodes that registry-server protects with ACLs. No ACL
+ * is changed unless {@code roster.zookeeper.username} is set.
  *
- * @param ownEnsemble whether only Roster uses this ensemble. If true, / and /zookeeper
- * are protected too, so that no other program can create znodes there
+ * @param ownEnsemble whether only Roster uses this ensemble, or its chroot. If true, a
+ * restore writes all trees of a backup. With ZooKeeper users, / and /zookeeper are
+ * protected too, so that no other program can create znodes there
  * @param sharedRoots further root znodes that applications use, for example /root.
  * registry-server creates missing ones and protects them
  * @param teams the teams that have a part of this ensemble for themselves, each with

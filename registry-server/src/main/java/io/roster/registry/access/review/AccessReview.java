@@ -12,6 +12,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.http.access.AccessMode;
 import io.roster.registry.access.acl.AclProperties;
+import io.roster.registry.access.acl.NeighbourSearch;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.extern.slf4j.Slf4j;
 
@@ -47,11 +48,12 @@ class AccessReview {
 	 * znodes are logged after each of its checks.
 	 */
 	AccessReview(AccessMode mode, ServerProperties server, Coordination coordination, AclProperties acl,
-			ZnodeRoots roots, SslBundles bundles, Environment environment, ObjectProvider<AclKeeper> keeper) {
+			ZnodeRoots roots, SslBundles bundles, Environment environment, ObjectProvider<AclKeeper> keeper,
+			NeighbourSearch neighbours) {
 		Binder settings = Binder.get(environment);
 		this.http = new HttpReview(mode.isOpen(), server, settings);
 		this.zooKeeper = new ZooKeeperReview(coordination, acl, bundles, settings);
-		this.znodes = new ZnodeReview(coordination,
+		this.znodes = new ZnodeReview(coordination, neighbours,
 				List.of(ZnodeRoots.ROSTER, roots.config(), roots.instances(), roots.services(), roots.locks()));
 		// Review the znodes only after an ACL check, because the znodes of a new
 		// installation are unprotected until the first check.

@@ -11,6 +11,8 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.znode.Znodes;
+import io.roster.registry.access.acl.NeighbourSearch;
+import io.roster.registry.access.acl.NeighbourSearch.Neighbour;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
@@ -22,12 +24,16 @@ import org.apache.zookeeper.data.ACL;
  * manually, and another user may have replaced a root while {@code /} was unprotected.
  *
  * @param coordination the ZooKeeper connection
+ * @param neighbours the search for other products in the roots
  * @param roots the root znodes of Roster
  */
-record ZnodeReview(Coordination coordination, List<String> roots) {
+record ZnodeReview(Coordination coordination, NeighbourSearch neighbours, List<String> roots) {
 
 	static final Finding UNKNOWN = Finding.note("acls-unknown", "The ACLs are unknown: ZooKeeper does not answer.",
 			"Check again when ZooKeeper answers.");
+
+	private static final String USE_CHROOT = "Give Roster and its applications a chroot, such as "
+			+ "zk:2181/roster-prod. See \"Use an existing ZooKeeper\" in the manual.";
 
 	/**
 	 * Reads the ACLs without blocking, and completes with the findings on ZooKeeper's
@@ -46,7 +52,8 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 			reads.add(readState(znodes, path).thenAccept((state) -> states.put(path, state)));
 		}
 		return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> toFindings(states));
+			.thenCombine(this.neighbours.findNeighbours(znodes), (done, products) -> toFindings(states, products))
+			.exceptionally((lost) -> List.of(UNKNOWN));
 	}
 
 	private CompletableFuture<State> readState(Znodes znodes, String path) {
@@ -93,14 +100,22 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 		return entry.getId().equals(Ids.ANYONE_ID_UNSAFE);
 	}
 
-	private List<Finding> toFindings(Map<String, State> states) {
+	private List<Finding> toFindings(Map<String, State> states, List<Neighbour> products) {
 		List<Finding> found = new ArrayList<>();
+		for (Neighbour neighbour : products) {
+			found.add(sharedRoot(neighbour, states.get(neighbour.root()) == State.FOREIGN));
+			states.remove(neighbour.root());
+		}
 		if (states.containsValue(State.TOP_OPEN)) {
+			String action = "Set roster.zookeeper.own-ensemble=true. If other programs use the ensemble, give Roster a "
+					+ "chroot first, or give / an ACL with their users and Roster's.";
+			if (!products.isEmpty()) {
+				action = USE_CHROOT;
+			}
 			found.add(Finding.warning("root-open",
 					"The znode / is open: everybody who reaches ZooKeeper can create znodes there, and replace "
 							+ "empty ones, such as /config or a new team.",
-					"Set roster.zookeeper.own-ensemble=true. If other programs use the ensemble, give / an ACL with "
-							+ "their users and Roster's."));
+					action));
 		}
 		if (states.containsValue(State.OPEN)) {
 			boolean openByConfiguration = this.coordination.access().others().stream().anyMatch(ZnodeReview::isWorld);
@@ -121,6 +136,15 @@ record ZnodeReview(Coordination coordination, List<String> roots) {
 			found.add(UNKNOWN);
 		}
 		return found;
+	}
+
+	private static Finding sharedRoot(Neighbour neighbour, boolean isForeign) {
+		String consequence = "Roster leaves it open: whoever may write there can add znodes that applications use.";
+		if (isForeign) {
+			consequence = "Roster cannot change its ACL.";
+		}
+		return Finding.warning("znodes-shared",
+				"%s uses %s, too. %s".formatted(neighbour.product(), neighbour.root(), consequence), USE_CHROOT);
 	}
 
 	private static String joinPaths(Map<String, State> states, State state) {

@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.time.Clock;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.EmbeddedMember;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -27,6 +28,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -50,8 +52,11 @@ class BackupController {
 
 	private final String lockRoot;
 
-	BackupController(Coordination coordination, ZnodeRoots roots, AclProperties acl, ChangeLog changes) {
-		this.backups = new Backups(coordination, roots, acl.teams(), Clock.systemUTC());
+	BackupController(Coordination coordination, ZnodeRoots roots, AclProperties acl, ChangeLog changes,
+			ObjectProvider<EmbeddedMember> member) {
+		String connectString = coordination.client().getZookeeperClient().getCurrentConnectionString();
+		EnsembleUse use = EnsembleUse.of(connectString, member.getIfAvailable() != null, acl);
+		this.backups = new Backups(coordination, roots, acl.teams(), use, Clock.systemUTC());
 		this.changes = changes;
 		this.lockRoot = roots.locks();
 	}

@@ -46,6 +46,8 @@ final class Backups {
 
 	private final List<Team> configuredTeams;
 
+	private final EnsembleUse ensembleUse;
+
 	private final Clock clock;
 
 	private SeparateSession openSession() throws KeeperException, InterruptedException {
@@ -108,6 +110,9 @@ final class Backups {
 			int maxListedPaths = request.isAllListed() ? Integer.MAX_VALUE : DEFAULT_LISTED_PATHS;
 			RestoreWrites writes = new RestoreWrites(session.znodes(), changeRecord == null, maxListedPaths);
 			Restore restore = new Restore(session, this.roots, survey, writes);
+			if (this.ensembleUse.mayBeShared()) {
+				restore.leaveOutForeignTrees(this.ensembleUse.applicationRoots());
+			}
 			boolean isFullRestore = request.path() == null;
 			boolean isOtherEnsemble = isFullRestore && restore.isFromAnotherEnsemble();
 			Stat recorded = new Stat();

@@ -11,13 +11,14 @@ import java.util.stream.Collectors;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.NodeName;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.instances.registration.CheckedInstances;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.RequiredArgsConstructor;
@@ -69,6 +70,36 @@ final class Restore {
 			}
 		}
 		return !this.survey.topLevelZnodes.isEmpty();
+	}
+
+	/**
+	 * Leaves out each tree of another program that still exists, because that program
+	 * relies on its current data. Must be called before the first write.
+	 * @param applicationRoots the further roots that belong to Roster's applications
+	 */
+	void leaveOutForeignTrees(List<String> applicationRoots) throws KeeperException, InterruptedException {
+		RestoreScope scope = this.survey.scope;
+		Set<String> ownRoots = new HashSet<>(applicationRoots);
+		// lock-service may have another root than this server knows.
+		this.survey.floors.forEach((root, floor) -> {
+			if (!floor.equals(FencingFloor.NONE)) {
+				ownRoots.add(root);
+			}
+		});
+		Reply configFolders = BlockingReplies.requireReply(this.session.znodes().list(this.roots.config()));
+		scope.shareEnsemble(ownRoots, configFolders.nodes().stream().map(Node::path).toList());
+		Set<String> trees = new HashSet<>();
+		this.survey.read((znode) -> {
+			String tree = scope.unselectedForeignTree(znode.path());
+			if (tree != null && scope.includes(znode)) {
+				trees.add(tree);
+			}
+		});
+		for (String tree : trees) {
+			if (BlockingReplies.requireReply(this.session.stat(tree)).outcome() != RequestOutcome.NO_NODE) {
+				scope.leaveOut(tree);
+			}
+		}
 	}
 
 	/**
@@ -193,13 +224,14 @@ final class Restore {
 
 	/**
 	 * Returns the report of this restore: the backup's statistics, the created, changed
-	 * and refused znodes, and the paths of other installations of Roster in the backup,
-	 * which are not restored. Both flags are only copied into the report.
+	 * and refused znodes, and the paths of other installations and foreign trees in the
+	 * backup, which are not restored. Both flags are only copied into the report.
 	 */
 	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
 				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),
-				this.writes.reasons, this.survey.scope.installations(), areTokensRaised, isOtherEnsemble);
+				this.writes.reasons, this.survey.scope.installations(), this.survey.scope.leftOut(), areTokensRaised,
+				isOtherEnsemble);
 	}
 
 }

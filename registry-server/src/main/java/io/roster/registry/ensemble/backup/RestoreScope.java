@@ -1,8 +1,10 @@
 package io.roster.registry.ensemble.backup;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,8 +12,10 @@ import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.queue.LockConfig;
+import io.roster.neighbours.OtherProducts;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.jspecify.annotations.Nullable;
 
 import static io.roster.registry.shared.ZnodeRoots.isBelow;
@@ -22,7 +26,8 @@ import static io.roster.registry.shared.ZnodeRoots.isIn;
  * <p>
  * Instances and leases belong to the processes that are running now, and the records in
  * {@code /roster} describe the history of this ensemble. Both are therefore left
- * unchanged, as are other installations of Roster.
+ * unchanged, as are other installations of Roster. In a shared ensemble, the existing
+ * trees of other programs are left out, too.
  * <p>
  * The data of a team has a separate scope. The traffic shares of lanes are restored like
  * configuration. The record of a team and its empty znode are restored only if they are
@@ -70,6 +75,13 @@ final class RestoreScope {
 
 	private boolean hasSequentialTopLevel;
 
+	/** The paths of the direct children of the configuration's root. */
+	private final Set<String> configFolders = new HashSet<>();
+
+	private ForeignTrees foreignTrees = ForeignTrees.NONE;
+
+	private final Set<String> leftOut = new TreeSet<>();
+
 	/**
 	 * Records whether the given znode is the selected one, a team record, the marker of
 	 * another installation or a sequential top-level znode. Must be called for every
@@ -85,6 +97,10 @@ final class RestoreScope {
 		Matcher mark = INSTALLATION_MARKER.matcher(znode.path());
 		if (mark.matches() && !isConfiguration(znode.path()) && !isIn(znode.path(), ZnodeRoots.ROSTER)) {
 			this.installations.add(mark.group(1));
+		}
+		if (isBelow(znode.path(), this.roots.config())
+				&& znode.path().lastIndexOf('/') == this.roots.config().length()) {
+			this.configFolders.add(znode.path());
 		}
 		this.hasSequentialTopLevel |= SEQUENTIAL_TOP_LEVEL.matcher(znode.path()).matches();
 	}
@@ -104,6 +120,53 @@ final class RestoreScope {
 		if (hasPrivateData || isSelectedTeam(path)) {
 			this.installations.add(path);
 		}
+	}
+
+	/**
+	 * Treats all trees outside of Roster's roots and teams as foreign. Must be called
+	 * after the teams have been added.
+	 * @param furtherRoots the other roots that belong to this installation
+	 * @param currentConfigFolders the children that the root of the configuration has now
+	 */
+	void shareEnsemble(Collection<String> furtherRoots, Collection<String> currentConfigFolders) {
+		Set<String> own = new HashSet<>(furtherRoots);
+		own.addAll(this.teams);
+		own.addAll(List.of(ZnodeRoots.ROSTER, this.roots.instances(), this.roots.services(), this.roots.locks(),
+				this.roots.config()));
+		this.configFolders.addAll(currentConfigFolders);
+		this.foreignTrees = new ForeignTrees(own,
+				OtherProducts.kafkaFolders(this.roots.config(), this.configFolders::contains));
+	}
+
+	/**
+	 * Returns the foreign tree that contains the path, or {@code null} if there is none,
+	 * or if the operator has selected a path in that tree.
+	 */
+	@Nullable String unselectedForeignTree(String path) {
+		String tree = this.foreignTrees.treeOf(path);
+		if (tree != null && this.selectedPath != null && tree.equals(this.foreignTrees.treeOf(this.selectedPath))) {
+			return null;
+		}
+		return tree;
+	}
+
+	/** Excludes a foreign tree from the restore. */
+	void leaveOut(String tree) {
+		this.leftOut.add(tree);
+	}
+
+	/** Returns the sorted paths of the foreign trees that are not restored. */
+	List<String> leftOut() {
+		return List.copyOf(this.leftOut);
+	}
+
+	/**
+	 * Returns whether the znode is a root that was open in a shared ensemble. Kafka or
+	 * Dubbo may use it, so only the check of the ACLs may close it.
+	 */
+	boolean isOpenRoot(StoredZnode znode) {
+		boolean mayBeShared = znode.path().equals(this.roots.config()) || znode.path().equals(this.roots.services());
+		return mayBeShared && !this.foreignTrees.equals(ForeignTrees.NONE) && znode.acl().equals(Ids.OPEN_ACL_UNSAFE);
 	}
 
 	/**
@@ -148,7 +211,7 @@ final class RestoreScope {
 	 */
 	boolean includes(StoredZnode znode) {
 		String path = znode.path();
-		if (isExcluded(znode)) {
+		if (isExcluded(znode) || isLeftOut(path)) {
 			return false;
 		}
 		if (this.selectedPath == null || isOnSameBranch(path, this.selectedPath)) {
@@ -183,6 +246,11 @@ final class RestoreScope {
 			return true;
 		}
 		return isBelow(path, this.roots.locks()) && !isDeclaredLock(znode);
+	}
+
+	private boolean isLeftOut(String path) {
+		String tree = this.foreignTrees.treeOf(path);
+		return tree != null && this.leftOut.contains(tree);
 	}
 
 	private static boolean isOnSameBranch(String first, String second) {
@@ -236,13 +304,16 @@ final class RestoreScope {
 	 * applies to ZooKeeper's quota statistics, and to znodes outside the selected
 	 * subtree, such as its ancestors. It also applies to team records and to a team's
 	 * root znode that is empty in the backup, because these hold the team's current
-	 * passwords or roots.
+	 * passwords or roots. In a shared ensemble, a whole restore keeps the data of the
+	 * ancestors of Roster's roots.
 	 */
 	boolean keepsData(StoredZnode znode) {
 		String path = znode.path();
 		boolean isQuotaStatistics = isBelow(path, QUOTAS) && path.endsWith("/zookeeper_stats");
 		boolean isEmptyTeamZnode = isTeam(path) && znode.size() == 0;
-		return isQuotaStatistics || isInTeamRecords(path) || isEmptyTeamZnode || !isSelected(path);
+		boolean isUnselectedParent = this.foreignTrees.isCommonParent(path) && this.selectedPath == null;
+		return isQuotaStatistics || isInTeamRecords(path) || isEmptyTeamZnode || isUnselectedParent
+				|| !isSelected(path);
 	}
 
 	/**
@@ -272,7 +343,8 @@ final class RestoreScope {
 	 * are read-only for applications.
 	 */
 	boolean isConfiguration(String path) {
-		return isIn(path, this.roots.config()) || path.equals(Shares.PATH);
+		boolean isValue = isIn(path, this.roots.config()) && this.foreignTrees.treeOf(path) == null;
+		return isValue || path.equals(Shares.PATH);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param refused the znodes that could not be restored
  * @param reasons the reason for each listed refusal, by path
  * @param installations the paths of the other installations in the backup
+ * @param leftOut the existing trees of other programs, which are not restored
  * @param tokensRaised whether the fencing tokens were raised
  * @param otherEnsemble whether this is a full restore of a backup from a different
  * ensemble
@@ -29,6 +30,8 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 				example = "{}") Map<String, String> reasons,
 		@Schema(description = "The paths of other installations of Roster. Their own servers restore them.",
 				example = "[]") List<String> installations,
+		@Schema(description = "The existing trees of other programs in a shared ensemble. To restore one, name its path.",
+				example = "[]") List<String> leftOut,
 		@Schema(description = "Whether the fencing tokens are raised", example = "true") boolean tokensRaised,
 		@Schema(description = "Whether all of another ensemble is restored.",
 				example = "false") boolean otherEnsemble) {

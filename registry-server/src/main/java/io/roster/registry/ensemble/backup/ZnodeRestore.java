@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.queue.LockConfig;
@@ -190,6 +190,9 @@ final class ZnodeRestore {
 	 * permissions for Roster's users. Other znodes keep their saved ACL.
 	 */
 	private List<ACL> getFinalAcl(StoredZnode znode) {
+		if (this.scope.isOpenRoot(znode)) {
+			return znode.acl();
+		}
 		if (this.scope.isInTeamRecords(znode.path())) {
 			return this.writes.acl(ZnodeGrant.PRIVATE);
 		}

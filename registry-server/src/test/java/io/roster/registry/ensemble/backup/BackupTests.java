@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** A backup, and its restore into the same ensemble. */
-@TestPropertySource(properties = "test.own=backup")
+@TestPropertySource(properties = { "test.own=backup", "roster.zookeeper.own-ensemble=true" })
 @Tag("slow")
 class BackupTests extends AbstractServerTests {
 

@@ -198,20 +198,21 @@ final class Site implements AutoCloseable {
 	Path backUp() throws Exception {
 		Path file = Files.createTempFile(this.folder, "backup", ".snapshot");
 		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
-			connected((connection) -> new Backups(connection, ROOTS, TEAMS, this.clock).backUp(snapshot, false));
+			connected((connection) -> new Backups(connection, ROOTS, TEAMS, EnsembleUse.EXCLUSIVE, this.clock)
+				.backUp(snapshot, false));
 			snapshot.transferTo(out);
 		}
 		return file;
 	}
 
 	RestoreView restore(Path backup, boolean isDryRun) throws Exception {
-		return connected((connection) -> new Backups(connection, ROOTS, TEAMS, this.clock).restore(backup,
-				new Backups.Request(null, false, true), isDryRun ? null : record()));
+		return connected((connection) -> new Backups(connection, ROOTS, TEAMS, EnsembleUse.EXCLUSIVE, this.clock)
+			.restore(backup, new Backups.Request(null, false, true), isDryRun ? null : record()));
 	}
 
 	void raiseTokens() throws Exception {
 		connected((connection) -> {
-			new Backups(connection, ROOTS, TEAMS, this.clock).raiseTokens(record());
+			new Backups(connection, ROOTS, TEAMS, EnsembleUse.EXCLUSIVE, this.clock).raiseTokens(record());
 			return true;
 		});
 	}

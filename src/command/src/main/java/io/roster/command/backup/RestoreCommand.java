@@ -193,11 +193,19 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 			.forEach((path) -> terminal().print(Terminal.escape(path
 					+ " is another installation, and its data stays as it is. For a team, repeat "
 					+ "the restore with this path. Any other needs a restore at its own server, also for its tokens.")));
+		printLeftOut(result.getArray("leftOut", new JsonArray()));
 		printZnodes(result, "created", tense + " created");
 		printZnodes(result, "changed", tense + " changed, and lose what was written since");
 		printZnodes(result, "refused", "cannot be restored");
 		if (!writesZnodes(result) && count(result, "refused") == 0) {
 			terminal().print("No znode needs to be written.");
+		}
+	}
+
+	private void printLeftOut(JsonArray trees) {
+		if (!trees.isEmpty()) {
+			terminal().print("Left out, because other programs may use these trees. To restore one, name its path:");
+			trees.forEach((path) -> terminal().print("  " + Terminal.escape(path.toString())));
 		}
 	}
 

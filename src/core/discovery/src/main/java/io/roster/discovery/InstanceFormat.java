@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.roster.neighbours.OtherProducts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,13 +180,28 @@ public final class InstanceFormat {
 		}
 		ObjectNode root = parseJsonObject(bytes).orElse(null);
 		if (root != null) {
-			return new Content(fromJson(root), readId(root), readRegistrationTime(root), readUriSpec(root));
+			return new Content(fromJson(root), readId(root), readRegistrationTime(root), readUriSpec(root),
+					isDubboProvider(root));
 		}
 		Endpoint endpoint = parseEndpoint(bytes).orElse(null);
 		if (endpoint != null) {
-			return new Content(InstanceData.at(endpoint.address(), endpoint.port()), null, null, null);
+			return new Content(InstanceData.at(endpoint.address(), endpoint.port()), null, null, null, false);
 		}
 		return Content.NONE;
+	}
+
+	/**
+	 * Returns whether the data describes a provider of Dubbo. Such an entry has an RPC
+	 * port, so it is not an instance.
+	 * @param bytes the data of a znode, or {@code null} if there is none
+	 * @return {@code true} if the payload names a class of Dubbo
+	 */
+	public static boolean isDubboProvider(byte @Nullable [] bytes) {
+		return readContent(bytes).isDubboProvider();
+	}
+
+	private static boolean isDubboProvider(JsonNode root) {
+		return OtherProducts.isDubboPayload(root.path("payload").path("@class").asText(""));
 	}
 
 	private static @Nullable String readId(JsonNode root) {
@@ -311,11 +327,12 @@ public final class InstanceFormat {
 	 * @param registrationTime the start time of the registration, or {@code null} if the
 	 * data contains none
 	 * @param uriSpec the URI template, or {@code null} if it is missing or the default
+	 * @param isDubboProvider whether Dubbo has written the data
 	 */
 	record Content(InstanceData data, @Nullable String registrationId, @Nullable Instant registrationTime,
-			@Nullable String uriSpec) {
+			@Nullable String uriSpec, boolean isDubboProvider) {
 
-		private static final Content NONE = new Content(InstanceData.NONE, null, null, null);
+		private static final Content NONE = new Content(InstanceData.NONE, null, null, null, false);
 
 	}
 

@@ -40,6 +40,17 @@ class InstanceParserTests {
 		assertThat((place != null) ? place.layout() + " " + place.service() : null).isEqualTo(expected);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "org.apache.dubbo.registry.zookeeper.ZookeeperInstance,false",
+			"org.springframework.cloud.zookeeper.discovery.ZookeeperInstance,true", "com.example.dubbo.Details,true" })
+	void anEntryWithAnyPayloadButDubbosIsAnInstance(String payloadClass, boolean isInstance) {
+		String data = """
+				{"name":"orders","address":"10.0.0.1","port":20880,"payload":{"@class":"%s","metadata":{}}}"""
+			.formatted(payloadClass);
+		Node entry = Nodes.node("/services/orders/10.0.0.1:20880", 1, 0, data);
+		assertThat(Nodes.PARSER.parse(entry).isPresent()).isEqualTo(isInstance);
+	}
+
 	@Test
 	void aFolderIsNoInstance() {
 		InstanceParser apart = new InstanceParser("/servers", "/services");

@@ -11,6 +11,7 @@ import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.MirrorListener;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Subscription;
+import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
@@ -33,6 +34,8 @@ public final class AclKeeper {
 	private final Coordination coordination;
 
 	private final AclPlan plan;
+
+	private final SharedZnodes shared;
 
 	private final AclLog aclLog = new AclLog();
 
@@ -57,8 +60,19 @@ public final class AclKeeper {
 	 * @param plan the desired ACLs
 	 */
 	public AclKeeper(Coordination coordination, AclPlan plan) {
+		this(coordination, plan, SharedZnodes.NONE);
+	}
+
+	/**
+	 * Creates a keeper that leaves the znodes of other products open.
+	 * @param coordination the connection
+	 * @param plan the desired ACLs
+	 * @param shared the search for the znodes that other products use
+	 */
+	public AclKeeper(Coordination coordination, AclPlan plan, SharedZnodes shared) {
 		this.coordination = coordination;
 		this.plan = plan;
+		this.shared = shared;
 	}
 
 	/**
@@ -101,7 +115,8 @@ public final class AclKeeper {
 		if (recursive) {
 			watchMissingChroot(handle);
 		}
-		AclScan scan = new AclScan(handle, this.plan, this.aclLog, recursive);
+		Znodes znodes = Znodes.on(handle, this.coordination.access());
+		AclScan scan = new AclScan(handle, this.plan, () -> this.shared.find(znodes), this.aclLog, recursive);
 		return scan.start(paths).whenComplete((summary, failure) -> {
 			if (failure != null) {
 				this.fullScanNeeded = true;

@@ -106,6 +106,23 @@ public final class AclPlan {
 	}
 
 	/**
+	 * Returns whether an ACL reserves a znode for Roster and its applications. It must
+	 * name a configured user, and let neither everybody nor an unknown certificate,
+	 * principal or address create children. An unknown user with a password counts as a
+	 * former user.
+	 * @param acl the current ACL of a znode
+	 * @return {@code false} if another product may rely on the ACL
+	 */
+	public boolean isClosed(List<ACL> acl) {
+		return acl.stream().anyMatch(this::belongsToConfiguredUser) && acl.stream().noneMatch(this::letsStrangerCreate);
+	}
+
+	private boolean letsStrangerCreate(ACL entry) {
+		boolean isStranger = entry.getId().equals(Ids.ANYONE_ID_UNSAFE) || isForeign(entry);
+		return isStranger && (entry.getPerms() & Perms.CREATE) != 0;
+	}
+
+	/**
 	 * Returns the paths of all planned roots and single znodes.
 	 */
 	List<String> roots() {

@@ -5,6 +5,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.CreateMode;
@@ -36,6 +38,8 @@ final class AclScan {
 
 	private final AclPlan plan;
 
+	private final Supplier<CompletableFuture<Predicate<String>>> sharedSearch;
+
 	private final AclLog log;
 
 	private final boolean recursive;
@@ -45,6 +49,8 @@ final class AclScan {
 	private final CompletableFuture<AclKeeper.Summary> done = new CompletableFuture<>();
 
 	private final Queue<String> waiting = new ConcurrentLinkedQueue<>();
+
+	private @Nullable CompletableFuture<Predicate<String>> shared;
 
 	private int inFlight;
 
@@ -58,9 +64,11 @@ final class AclScan {
 	 * Creates a scan that has not started yet. Reads the maximum response size from the
 	 * handle's configuration.
 	 */
-	AclScan(ZooKeeper handle, AclPlan plan, AclLog log, boolean recursive) {
+	AclScan(ZooKeeper handle, AclPlan plan, Supplier<CompletableFuture<Predicate<String>>> sharedSearch, AclLog log,
+			boolean recursive) {
 		this.handle = handle;
 		this.plan = plan;
+		this.sharedSearch = sharedSearch;
 		this.log = log;
 		this.recursive = recursive;
 		this.maxResponseBytes = handle.getClientConfig()
@@ -102,16 +110,44 @@ final class AclScan {
 		this.handle.getACL(path, new Stat(), (rc, at, context, acl, stat) -> {
 			Code code = Code.get(rc);
 			List<ACL> correction = (code == Code.OK) ? this.plan.correction(path, acl) : null;
-			if (correction != null) {
+			if (correction != null && this.plan.isClosed(acl)) {
 				correct(path, acl, correction, stat);
 			}
+			else if (correction != null) {
+				unlessShared(path, stat, () -> correct(path, acl, correction, stat));
+			}
+			else if (code == Code.NOAUTH) {
+				unlessShared(path, null, () -> finish(path, code, null));
+			}
 			else if (code == Code.NONODE && this.plan.shouldCreate(path)) {
-				create(path, path);
+				unlessShared(path, null, () -> create(path, path));
 			}
 			else {
 				finish(path, code, stat);
 			}
 		}, null);
+	}
+
+	private void unlessShared(String path, @Nullable Stat stat, Runnable step) {
+		CompletableFuture<?> unused = findShared().whenComplete((isShared, failure) -> {
+			if (failure != null) {
+				this.done.completeExceptionally(failure);
+			}
+			else if (isShared.test(path)) {
+				finish(path, Code.OK, stat);
+			}
+			else {
+				step.run();
+			}
+		});
+	}
+
+	/** Most scans change nothing, and so need no search. */
+	private synchronized CompletableFuture<Predicate<String>> findShared() {
+		if (this.shared == null) {
+			this.shared = this.sharedSearch.get();
+		}
+		return this.shared;
 	}
 
 	private void correct(String path, List<ACL> before, List<ACL> after, Stat stat) {

@@ -45,6 +45,16 @@ public interface Znodes {
 	}
 
 	/**
+	 * Returns the operations for the session of the given handle.
+	 * @param handle the handle
+	 * @param access the settings that determine the ACLs of new znodes
+	 * @return the znode operations
+	 */
+	static Znodes on(ZooKeeper handle, ZnodeAccess access) {
+		return new SessionZnodes(handle, access);
+	}
+
+	/**
 	 * Returns operations on the handle on which the given mirrors are in sync. When a
 	 * reply arrives, each mirror already contains the znodes that the request created. A
 	 * mirror with data must read those znodes first, and so lags a few replies behind.

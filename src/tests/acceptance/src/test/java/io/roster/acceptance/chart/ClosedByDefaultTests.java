@@ -39,6 +39,12 @@ class ClosedByDefaultTests {
 	}
 
 	@Test
+	void theChartsMembersAreRostersOwnEnsembleAlsoWithoutUsers() {
+		Manifests manifests = Manifests.rendered("roster", "1.33", Map.of("ensembleAccess.enabled", "false"));
+		assertThat(variables(manifests, "registry-server")).containsEntry(OWN_ENSEMBLE, "true");
+	}
+
+	@Test
 	void theRootOfAnExternalEnsembleStaysAsItIs() {
 		Manifests manifests = Manifests.rendered("roster", "1.33", Map.of("externalEnsemble.connectString", "zk:2181"));
 		assertThat(variables(manifests, "registry-server")).doesNotContainKey(OWN_ENSEMBLE);
