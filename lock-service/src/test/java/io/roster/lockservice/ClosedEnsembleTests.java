@@ -76,6 +76,21 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
+	void missingChrootIsReportedInCallsAndHealthUntilItAppears() throws Exception {
+		roster.ensurePath("/company").get(30, TimeUnit.SECONDS);
+		try (Replica guest = Replica.start(ensemble.connectString() + "/company/roster")) {
+			await().atMost(BOUND).until(() -> guest.get("/actuator/health").text().contains("The chroot"));
+			assertThat(guest.get("/actuator/health/readiness").status()).isEqualTo(503);
+			Answer refused = guest.acquire("guest", UUID.randomUUID(), "30s", "0s");
+			assertThat(refused.status()).isEqualTo(503);
+			assertThat(refused.field("detail")).contains("chroot /company/roster does not exist");
+			roster.client().create().withACL(Ids.OPEN_ACL_UNSAFE).forPath("/company/roster");
+			guest.awaitReady();
+			assertThat(guest.acquire("guest", UUID.randomUUID(), "30s", "0s").status()).isEqualTo(200);
+		}
+	}
+
+	@Test
 	void lockWithADenyingAclReturns503WhileOtherLocksWork() throws Exception {
 		String alone = "alone" + UUID.randomUUID();
 		assertThat(replica.acquire(alone, UUID.randomUUID(), "30s", "0s").status()).isEqualTo(200);

@@ -1,5 +1,6 @@
 package io.roster.registry.instances.catalog;
 
+import io.roster.coordination.Coordination;
 import io.roster.discovery.directory.Directory;
 import lombok.RequiredArgsConstructor;
 
@@ -9,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * A {@link HealthIndicator} that reports {@code UP} once the directory has been loaded,
- * and {@code OUT_OF_SERVICE} until then.
+ * and {@code OUT_OF_SERVICE} until then, or while the chroot is missing.
  * <p>
  * A later ZooKeeper outage does not change the status. Outdated lists that are marked as
  * stale are better than none, and all replicas would go out of service at the same time.
@@ -20,9 +21,12 @@ class DirectoryHealthIndicator implements HealthIndicator {
 
 	private final Directory directory;
 
+	private final Coordination coordination;
+
 	@Override
 	public Health health() {
-		Health.Builder health = this.directory.loaded() ? Health.up() : Health.outOfService();
+		boolean isReady = this.directory.loaded() && this.coordination.missingChroot() == null;
+		Health.Builder health = isReady ? Health.up() : Health.outOfService();
 		String refusal = this.directory.refusal();
 		if (refusal != null) {
 			health.withDetail("refusal", refusal);

@@ -1,6 +1,7 @@
 package io.roster.coordination;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
@@ -9,6 +10,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * The chroot path at the end of a connect string, such as {@code /team-a} in
  * {@code host:2181/team-a}. While that path does not exist, every request fails with
  * {@code NoNode}. This class therefore creates the path, using a temporary client without
- * the chroot.
+ * the chroot. If that fails, the path is reported as missing until it appears.
  */
 final class Chroot {
 
@@ -25,6 +27,10 @@ final class Chroot {
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
 	private final Coordination coordination;
+
+	private final AtomicBoolean checking = new AtomicBoolean();
+
+	private volatile @Nullable String missingPath;
 
 	/**
 	 * Creates an instance for the given connection.
@@ -67,6 +73,42 @@ final class Chroot {
 		}
 	}
 
+	/**
+	 * Returns the chroot if it does not exist and could not be created, or {@code null}.
+	 */
+	@Nullable String missingPath() {
+		return this.missingPath;
+	}
+
+	/** Returns a description of the {@link #missingPath()}, or {@code null}. */
+	@Nullable String problem() {
+		String path = this.missingPath;
+		if (path == null) {
+			return null;
+		}
+		return "The chroot " + path + " does not exist in ZooKeeper, and could not be created. "
+				+ "Create it, or correct the connect string";
+	}
+
+	/**
+	 * Checks whether a missing chroot has appeared, with at most one request in flight.
+	 * Does not block.
+	 */
+	void checkIfMissing(ZooKeeper handle) {
+		String missing = this.missingPath;
+		if (missing == null || !this.checking.compareAndSet(false, true)) {
+			return;
+		}
+		handle.exists("/", false, (rc, path, context, stat) -> {
+			// Only an existing znode can deny access.
+			if (Code.get(rc) == Code.OK || Code.get(rc) == Code.NOAUTH) {
+				this.missingPath = null;
+				logger.info("The chroot {} exists now", missing);
+			}
+			this.checking.set(false);
+		}, null);
+	}
+
 	private void create() {
 		String connectString = connectString();
 		int chrootStart = connectString.indexOf('/');
@@ -85,6 +127,7 @@ final class Chroot {
 			logger.debug("Another process has created {}", path, ex);
 		}
 		catch (Exception ex) {
+			this.missingPath = path;
 			logger.error(
 					"The connect string {} ends in {}, which does not exist and could not be created: nothing "
 							+ "can be registered or locked. Create it by hand, or correct the connect string",

@@ -213,15 +213,30 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	/**
-	 * Returns why the client cannot connect to listening servers, if the cause is TLS, a
-	 * certificate or a JAAS login. The cause is available a few seconds after the
-	 * connection is lost.
-	 * @return a human-readable description without a final period, or {@code null} if the
-	 * client is connected or no such cause was found
+	 * Returns why the client cannot work with listening servers, if the cause is TLS, a
+	 * certificate, a JAAS login, a server that is too old, or a missing chroot. Finding
+	 * the cause can take a few seconds.
+	 * @return a human-readable description without a final period, or {@code null} if no
+	 * such cause was found
 	 */
 	public @Nullable String connectionProblem() {
-		String refusal = this.loginCheck.problem();
-		return (refusal != null) ? refusal : this.connectionCheck.problem();
+		String problem = this.loginCheck.problem();
+		if (problem == null) {
+			problem = this.connectionCheck.problem();
+		}
+		if (problem == null) {
+			problem = this.log.versionProblem();
+		}
+		return (problem != null) ? problem : this.chroot.problem();
+	}
+
+	/**
+	 * Returns the chroot of the connect string if it does not exist and could not be
+	 * created. Until it appears, mirrors are in sync but empty, and every write fails.
+	 * @return the path, or {@code null} if no chroot is known to be missing
+	 */
+	public @Nullable String missingChroot() {
+		return this.chroot.missingPath();
 	}
 
 	/**
@@ -318,6 +333,10 @@ public final class Coordination implements AutoCloseable {
 	 */
 	AtomicLong announcements() {
 		return this.announcements;
+	}
+
+	ConnectionLog log() {
+		return this.log;
 	}
 
 	Elections elections() {
@@ -436,6 +455,7 @@ public final class Coordination implements AutoCloseable {
 		try {
 			if (handle != null) {
 				this.heartbeat.tick(List.copyOf(this.mirrors), handle);
+				this.chroot.checkIfMissing(handle);
 			}
 		}
 		catch (RuntimeException | Error ex) {

@@ -113,7 +113,9 @@ public interface Mirror extends AutoCloseable {
 	/**
 	 * Returns why this process is not allowed to read the root: a wrong password, an ACL
 	 * that excludes this process, or a TLS problem. Meanwhile, the mirror keeps its last
-	 * good snapshot, is {@link #stale()}, and retries every few seconds.
+	 * good snapshot, is {@link #stale()}, and retries every few seconds. Also returns any
+	 * other {@linkplain Coordination#connectionProblem() problem of the connection}. A
+	 * missing chroot does not make the mirror stale.
 	 * @return a human-readable description that contains no password, or {@code null} if
 	 * access has not been denied since the root was last read
 	 */

@@ -399,6 +399,7 @@ final class SubtreeMirror implements Mirror {
 		elections.recordZxid(newest);
 		elections.recordLastResponse(source.handle());
 		this.retry.recordSuccess();
+		this.coordination.log().recordSupportedServer();
 		TreeSnapshot after = TreeSnapshot.of(this.root, newest, nodes);
 		this.snapshot = after;
 		source.enterSync();
@@ -503,6 +504,9 @@ final class SubtreeMirror implements Mirror {
 		}
 		boolean wasInSync = dropWatch(ended);
 		boolean connectionLost = code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED;
+		if (code == Code.UNIMPLEMENTED) {
+			this.coordination.log().recordOldServer();
+		}
 		if (!connectionLost) {
 			this.retry.recordFailure(code);
 		}

@@ -163,6 +163,20 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
+	void aChrootThatMayNotBeCreatedIsReportedUntilItAppears() throws Exception {
+		ensure(roster, "/company");
+		try (Coordination guest = Coordination.connect(ensemble.connectString() + "/company/guest",
+				Duration.ofSeconds(30), BRISK); Mirror mirror = guest.mirror("/r", MirrorOptions.withData())) {
+			Expect.soon(() -> assertThat(guest.missingChroot()).isEqualTo("/company/guest"));
+			assertThat(mirror.refusal()).contains("/company/guest does not exist");
+			create("/company/guest", Ids.OPEN_ACL_UNSAFE);
+			Expect.soon(() -> assertThat(mirror.refusal()).isNull());
+			ensure(guest, "/r/a");
+			Expect.names(mirror, "a");
+		}
+	}
+
+	@Test
 	void aNewSessionIsAuthenticatedAgain() throws Exception {
 		ensure(roster, "/again");
 		try (Coordination own = connect(ZnodeAccess.as(APPS));

@@ -6,12 +6,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.apache.curator.framework.state.ConnectionState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Logs once when the connection to the ensemble is lost and once when it is restored.
- * Also counts reconnects and lost sessions.
+ * Also counts reconnects and lost sessions. A server that is too old closes every
+ * connection, so that cause is logged once instead.
  */
 public final class ConnectionLog {
 
@@ -35,6 +37,8 @@ public final class ConnectionLog {
 
 	private long sessionsLost;
 
+	private volatile @Nullable String versionProblem;
+
 	public ConnectionLog(LongSupplier ticker, Supplier<String> ensemble) {
 		this.ensemble = ensemble;
 		this.ticker = ticker;
@@ -47,6 +51,36 @@ public final class ConnectionLog {
 	 */
 	public synchronized void recordInitialState(boolean connected) {
 		this.connected = this.connected || connected;
+	}
+
+	/**
+	 * Records that the server does not implement a request that ZooKeeper has had since
+	 * 3.6, such as {@code addWatch}. Logs an error unless this is already known.
+	 */
+	public synchronized void recordOldServer() {
+		if (this.versionProblem == null) {
+			this.versionProblem = "ZooKeeper at " + this.ensemble.get() + " is too old: 3.5 and older have no "
+					+ "persistent watches. Upgrade all members to 3.8 or newer";
+			logger.error("{}", this.versionProblem);
+		}
+	}
+
+	/**
+	 * Records that the server has answered all requests of a mirror.
+	 */
+	public synchronized void recordSupportedServer() {
+		if (this.versionProblem != null) {
+			this.versionProblem = null;
+			logger.info("Connected to a member that has persistent watches ({})", this.ensemble.get());
+		}
+	}
+
+	/**
+	 * Returns a description of a server that is too old, or {@code null} if there is
+	 * none.
+	 */
+	public @Nullable String versionProblem() {
+		return this.versionProblem;
 	}
 
 	public synchronized Summary summary() {
@@ -70,14 +104,19 @@ public final class ConnectionLog {
 		}
 		this.connected = state.isConnected();
 		long now = this.ticker.getAsLong();
-		if (lost) {
+		if (established && state != ConnectionState.CONNECTED) {
+			this.reconnects++;
+		}
+		if (this.versionProblem != null) {
+			logger.debug("The connection to the old server is {}", state);
+		}
+		else if (lost) {
 			logger.warn("Ensemble lost ({})", this.ensemble.get());
 		}
 		else if (state == ConnectionState.CONNECTED) {
 			logger.info("Connected to the ensemble ({})", this.ensemble.get());
 		}
 		else {
-			this.reconnects++;
 			logger.info("Ensemble back after {} s", TimeUnit.NANOSECONDS.toSeconds(now - this.since));
 		}
 		this.since = now;

@@ -244,7 +244,8 @@ final class Replica {
 	 */
 	@Nullable RuntimeException unavailableException() {
 		String refusal = this.store.refusal();
-		if (this.isInSync && !this.isClosed) {
+		// Below a missing chroot, the queues are in sync although nothing can be written.
+		if (this.isInSync && !this.isClosed && refusal == null) {
 			return null;
 		}
 		String reason = (refusal != null) ? refusal : "the ensemble cannot be reached";

@@ -155,7 +155,7 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return {@code true} if this replica can grant, renew and expire leases
 	 */
 	public boolean isAvailable() {
-		return this.replica.isInSync() && !this.mirror.stale() && this.timer.isRunning();
+		return this.replica.isInSync() && !this.mirror.stale() && unavailableReason() == null;
 	}
 
 	/**

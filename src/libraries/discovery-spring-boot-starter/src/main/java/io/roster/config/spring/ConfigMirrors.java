@@ -169,7 +169,12 @@ public final class ConfigMirrors {
 		ZooKeeper handle = this.coordination.currentHandle();
 		return this.mirrors.values()
 			.stream()
-			.allMatch((mirror) -> mirror.handle() == handle || mirror.refusal() != null);
+			.allMatch((mirror) -> mirror.handle() == handle || isDenied(mirror));
+	}
+
+	/** A missing chroot is no denial: the mirror still loads, without any values. */
+	private boolean isDenied(Mirror mirror) {
+		return mirror.refusal() != null && this.coordination.missingChroot() == null;
 	}
 
 	private Map<String, Snapshot> snapshots() {

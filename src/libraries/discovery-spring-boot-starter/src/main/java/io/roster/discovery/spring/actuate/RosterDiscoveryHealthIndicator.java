@@ -12,9 +12,9 @@ import org.springframework.boot.health.contributor.Health;
  * this application, without calling ZooKeeper.
  * <p>
  * The status is UP while the lists are current, and UNKNOWN before they have been read or
- * while ZooKeeper is unreachable. An outage is not reported as DOWN, because the
- * application continues with the last known lists, and DOWN would take all applications
- * out of service.
+ * while ZooKeeper is unreachable or the chroot is missing. An outage is not reported as
+ * DOWN, because the application continues with the last known lists, and DOWN would take
+ * all applications out of service.
  */
 public final class RosterDiscoveryHealthIndicator extends AbstractHealthIndicator {
 
@@ -28,7 +28,7 @@ public final class RosterDiscoveryHealthIndicator extends AbstractHealthIndicato
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		ServiceCatalog services = this.state.directory().services();
-		if (services.loaded() && !services.stale()) {
+		if (services.loaded() && !services.stale() && this.state.coordination().missingChroot() == null) {
 			builder.up();
 		}
 		else {
