@@ -152,15 +152,19 @@ function describeFaultTolerance({ serving, unknown, needed }) {
   return t('ensemble.nospare');
 }
 
+function describeVoters(counts) {
+  if (counts.all === 0) {
+    return nothing;
+  }
+  return html`${t('ensemble.there', counts)} ${describeFaultTolerance(counts)}`;
+}
+
 function renderHealth() {
   const counts = countVoters(ensemble.members);
   const observers = ensemble.members.filter((member) => !member.voter);
   return html`<p class="verdict ${ensemble.quorum ? 'good' : 'bad'}" role="status">
       ${t('ensemble.' + quorumKey(ensemble))}
-      <span
-        >${t('ensemble.there', counts)} ${describeFaultTolerance(counts)}
-        ${describeObservers(observers)}</span
-      >
+      <span>${describeVoters(counts)} ${describeObservers(observers)}</span>
     </p>
     ${ensembleFindings(ensemble).map(renderFinding)}`;
 }

@@ -132,7 +132,7 @@ function renderEnsembleFigures() {
   const { all, there, serving } = countVoters(members);
   const leader = members.find((member) => member.role === 'leader');
   const membersFigure = renderFigure(
-    t('overview.members', { there, all }),
+    all > 0 ? t('overview.members', { there, all }) : '?',
     t('overview.' + quorumKey(liveData.ensemble), { all }),
     ensembleTone(quorum, all, serving),
   );

@@ -17,7 +17,10 @@ addMessages({
     'finding.not-connected.do': '请暂时使用其他服务器，并修复本服务器所连接的成员，' +
       '或查看本服务器的日志。',
     'finding.server-refused': '本服务器无法读取 ZooKeeper：{reason}。',
-    'finding.server-refused.do': '请更正该设置并重启本服务器。',
+    'finding.server-refused.do': '请排除该原因。如果修改了本服务器的设置，请重启它。',
+    'finding.chroot-missing': 'ZooKeeper 中不存在 chroot {path}，且无法创建。目前无法注册或加锁。',
+    'finding.chroot-missing.do': '请创建它并授予 Roster 全部权限，无需重启；或更正 ' +
+      'spring.cloud.zookeeper.connect-string。',
     'finding.member-alone': 'ZooKeeper 成员 {member} 脱离集群单独运行，持有独立的数据和锁。',
     'finding.member-alone.do': '请立即停止它，为它配置成员列表，并替换它的数据。',
     'finding.member-down': 'ZooKeeper 成员 {member} 已停止：它拒绝连接。',
@@ -27,6 +30,8 @@ addMessages({
     'finding.member-waiting.do': '它报告的原因：{reason}',
     'finding.member-without-majority': 'ZooKeeper 成员 {member} 正在运行，等待过半数成员。',
     'finding.member-without-majority.do': '请先修复其他成员。',
+    'finding.member-read-only': 'ZooKeeper 成员 {member} 未达到法定人数，处于只读模式。',
+    'finding.member-read-only.do': '请检查过半数有投票权的成员是否在运行，以及该成员能否访问它们。',
     'finding.member-cannot-join': 'ZooKeeper 成员 {member} 正在运行，但未加入其他成员。',
     'finding.member-cannot-join.do': '如果持续如此，请查看它的日志，比较成员列表和 TLS 设置，' +
       '并检查各成员能否按名称互相访问 2888 和 3888 端口。',
@@ -51,6 +56,9 @@ addMessages({
     'finding.address-unlisted': 'ZooKeeper 未在 {member} 提供服务，且成员列表中没有这个地址。',
     'finding.address-unlisted.do': '如果它不是某个成员的别名，请将它从 ' +
       'spring.cloud.zookeeper.connect-string 中删除。',
+    'finding.voters-unknown': 'ZooKeeper 中有投票权的成员未知：本服务器只知道 Observer。',
+    'finding.voters-unknown.do': '如需查看，请将 conf 加入 Observer 的 4lw.commands.whitelist，' +
+      '或将有投票权的成员加入 spring.cloud.zookeeper.connect-string。',
     'finding.member-indirect': '本服务器无法访问 ZooKeeper 成员 {member}，但它在集群中仍有会话。',
     'finding.member-indirect.do': '如果持续如此，请在防火墙中向其他成员开放该端口。',
   },

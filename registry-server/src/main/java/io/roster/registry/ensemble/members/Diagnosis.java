@@ -53,6 +53,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			}
 			findings.addAll(diskFindings(member, name));
 		}
+		if (this.status.voters() == 0) {
+			findings.add(FindingType.VOTERS_UNKNOWN.toFinding(Map.of()));
+		}
 		findings.sort(Comparator.comparing(FindingType.Severity::of));
 		return new EnsembleView(quorum, views, findings);
 	}
@@ -81,6 +84,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			return List.of(FindingType.NO_QUORUM
 				.toFinding(Map.of("needed", String.valueOf(majority()), "all", String.valueOf(this.status.voters()))));
 		}
+		String chroot = this.server.missingChroot();
+		if (chroot != null) {
+			return List.of(FindingType.CHROOT_MISSING.toFinding(Map.of("path", chroot)));
+		}
 		String refusal = this.server.refusal();
 		if (refusal != null) {
 			return List.of(FindingType.SERVER_REFUSED.toFinding(Map.of("reason", refusal.replaceFirst("\\.$", ""))));
@@ -100,7 +107,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 			case SERVING -> List.of();
 			case ALONE -> List.of(FindingType.MEMBER_ALONE.toFinding(values));
 			case DOWN -> List.of(FindingType.MEMBER_DOWN.toFinding(values));
-			case LOOKING -> List.of(explainLooking(quorum).toFinding(values));
+			case LOOKING -> List.of(explainLooking(member, quorum).toFinding(values));
 			case WAITING -> List.of(FindingType.MEMBER_WAITING
 				.toFinding(Map.of("member", name, "reason", String.valueOf(member.reason()))));
 			case UNKNOWN -> List.of(explainUnknown(name, String.valueOf(member.problem())));
@@ -112,7 +119,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 * is known to be running, the member is unable to log in or, where the members use no
 	 * login, to join. Otherwise it is waiting for a majority.
 	 */
-	private FindingType explainLooking(@Nullable Boolean quorum) {
+	private FindingType explainLooking(MemberStatus member, @Nullable Boolean quorum) {
+		if (MemberStatus.READ_ONLY.equals(member.problem())) {
+			return FindingType.MEMBER_READ_ONLY;
+		}
 		long running = countVoters(EnumSet.of(MemberState.SERVING, MemberState.LOOKING));
 		boolean majorityRuns = Boolean.TRUE.equals(quorum) || (this.listsAllVoters && running >= majority());
 		if (!majorityRuns) {
@@ -215,8 +225,10 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 	 * @param refusal the reason why ZooKeeper refuses this server, such as a wrong
 	 * password, or {@code null}
 	 * @param membersLogIn whether the members log in to each other with Roster's password
+	 * @param missingChroot the chroot that could not be created, or {@code null}
 	 */
-	record ServerState(boolean isConnected, boolean sessionWorks, @Nullable String refusal, boolean membersLogIn) {
+	record ServerState(boolean isConnected, boolean sessionWorks, @Nullable String refusal, boolean membersLogIn,
+			@Nullable String missingChroot) {
 	}
 
 }

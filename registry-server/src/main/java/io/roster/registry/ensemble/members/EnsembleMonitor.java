@@ -230,7 +230,8 @@ public class EnsembleMonitor {
 		String refusal = (isConnected || this.embedded == null) ? this.mirror.refusal() : null;
 		boolean membersLogIn = this.embedded != null
 				&& this.coordination.access().own().stream().noneMatch(DigestCredentials::isCertificate);
-		return new Diagnosis.ServerState(isConnected, !this.mirror.stale(), refusal, membersLogIn);
+		return new Diagnosis.ServerState(isConnected, !this.mirror.stale(), refusal, membersLogIn,
+				this.coordination.missingChroot());
 	}
 
 	private static MemberReport ownReport(MemberConfig config, EnsembleStatus status) {

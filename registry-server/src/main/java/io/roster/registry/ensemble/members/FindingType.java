@@ -25,7 +25,11 @@ enum FindingType {
 			"Use another server meanwhile. Repair the member that this server connects to, or read this server's log."),
 
 	SERVER_REFUSED(Severity.CRITICAL, "This server cannot read from ZooKeeper: {reason}.",
-			"Correct the setting, and restart this server."),
+			"Remove the cause. If you change a setting of this server, restart it."),
+
+	CHROOT_MISSING(Severity.CRITICAL,
+			"The chroot {path} does not exist in ZooKeeper, and could not be created. Nothing can be registered or locked.",
+			"Create it, with all permissions for Roster: no restart is needed. Or correct spring.cloud.zookeeper.connect-string."),
 
 	MEMBER_ALONE(Severity.WARNING, "ZooKeeper member {member} runs alone, with data and locks of its own.",
 			"Stop it at once, give it the list of members, and replace its data."),
@@ -40,6 +44,9 @@ enum FindingType {
 
 	MEMBER_WITHOUT_MAJORITY(Severity.WARNING, "ZooKeeper member {member} runs, and waits for a majority.",
 			"First repair the other members."),
+
+	MEMBER_READ_ONLY(Severity.WARNING, "ZooKeeper member {member} is read-only, because it has no quorum.",
+			"Check that a majority of the voting members runs, and that this member reaches them."),
 
 	MEMBER_CANNOT_JOIN(Severity.WARNING, "ZooKeeper member {member} runs, but has not joined the other members.",
 			"If this lasts, read its log. Compare the list of members and the TLS settings. "
@@ -70,6 +77,10 @@ enum FindingType {
 	ADDRESS_UNLISTED(Severity.WARNING,
 			"ZooKeeper does not serve at {member}, and the members' own list does not have this address.",
 			"If it is not another name of a member, remove it from spring.cloud.zookeeper.connect-string."),
+
+	VOTERS_UNKNOWN(Severity.NOTICE, "The voting members of ZooKeeper are unknown: this server knows only observers.",
+			"To see them, add conf to the observers' 4lw.commands.whitelist, or add the voting members to "
+					+ "spring.cloud.zookeeper.connect-string."),
 
 	MEMBER_INDIRECT(Severity.NOTICE,
 			"ZooKeeper member {member} cannot be reached from this server, but still has a session in the ensemble.",

@@ -44,6 +44,9 @@ enum MemberState {
 		if (member.isServing()) {
 			return (member.role() == Role.STANDALONE && members > 1) ? ALONE : SERVING;
 		}
+		if (MemberStatus.READ_ONLY.equals(member.problem())) {
+			return LOOKING;
+		}
 		if (MemberStatus.LOOKING.equals(member.problem())) {
 			return (member.reason() != null) ? WAITING : LOOKING;
 		}

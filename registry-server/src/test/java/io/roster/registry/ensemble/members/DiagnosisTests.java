@@ -25,9 +25,9 @@ class DiagnosisTests {
 
 	private static final long EPOCH = 5;
 
-	private static final ServerState CONNECTED = new ServerState(true, true, null, true);
+	private static final ServerState CONNECTED = new ServerState(true, true, null, true, null);
 
-	private static final ServerState CUT_OFF = new ServerState(false, false, null, true);
+	private static final ServerState CUT_OFF = new ServerState(false, false, null, true, null);
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
@@ -47,6 +47,8 @@ class DiagnosisTests {
 					looking down silent      | false | false | no-quorum member-without-majority member-down member-unreachable
 					looking looking down     | false | false | no-quorum member-cannot-log-in member-cannot-log-in member-down
 					looking waiting waiting  | false | false | no-quorum member-without-majority member-waiting member-waiting
+					read-only down down      | false | false | no-quorum member-read-only member-down member-down
+					leader follower read-only | true | true  | member-read-only
 					alone down down          | true  | false | no-quorum member-alone member-down member-down
 					""")
 	void theQuorumIsFalseOnlyIfThisIsCertain(String members, boolean sessionWorks, @Nullable Boolean quorum,
@@ -62,14 +64,23 @@ class DiagnosisTests {
 	void onlyMembersThatLogInAreAskedForTheirPassword() {
 		EnsembleStatus status = status("leader follower looking");
 		assertThat(view(status, Map.of(), CONNECTED).findings().get(0).action()).contains("roster.zookeeper.password");
-		assertThat(codes(view(status, Map.of(), new ServerState(true, true, null, false))))
+		assertThat(codes(view(status, Map.of(), new ServerState(true, true, null, false, null))))
 			.isEqualTo("member-cannot-join");
+	}
+
+	@Test
+	void anObserverAloneLeavesTheVotersUnknown() {
+		MemberStatus observer = serving(new MemberAddress("zk4", 2181), Role.OBSERVER);
+		EnsembleStatus status = EnsembleStatus.evaluate(List.of(observer), 0);
+		EnsembleView view = new Diagnosis(status, false, Map.of(), CONNECTED, DiagnosisTests::name).view();
+		assertThat(view.quorum()).isTrue();
+		assertThat(codes(view)).isEqualTo("voters-unknown");
 	}
 
 	@Test
 	void aRefusalOfThisServerIsNamed() {
 		EnsembleView view = view(status("leader follower follower"), Map.of(),
-				new ServerState(true, false, "The password is wrong", false));
+				new ServerState(true, false, "The password is wrong", false, null));
 		assertThat(view.quorum()).isTrue();
 		assertThat(view.findings()).singleElement().asString().contains("The password is wrong");
 	}
@@ -159,6 +170,7 @@ class DiagnosisTests {
 			case "alone" -> serving(address, Role.STANDALONE);
 			case "looking" -> MemberStatus.notServing(address, null);
 			case "waiting" -> MemberStatus.notServing(address, "The disk is full. Make room.");
+			case "read-only" -> MemberStatus.unreachable(address, MemberStatus.READ_ONLY);
 			case "down" -> MemberStatus.unreachable(address, MemberStatus.REFUSING);
 			case "closing" -> MemberStatus.unreachable(address, MemberStatus.CLOSING);
 			case "hiding" -> MemberStatus.unreachable(address, MemberStatus.COMMANDS_DISABLED);
@@ -169,7 +181,7 @@ class DiagnosisTests {
 	}
 
 	private static MemberStatus serving(MemberAddress address, Role role) {
-		return new MemberStatus(null, address, role, true, EPOCH, EPOCH << 32, "3.10.0", 0, 0.0, null);
+		return new MemberStatus(null, address, role, role != Role.OBSERVER, EPOCH, EPOCH << 32, "3.10.0", 0, 0.0, null);
 	}
 
 }

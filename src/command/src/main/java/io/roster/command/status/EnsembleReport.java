@@ -42,9 +42,14 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	/**
 	 * Returns one line, such as "3 of 3 members answer, zk1:2181 leads". Counts only
 	 * voting members, and also mentions how many are not serving or unknown, if any.
+	 * Counts the observers if no voting member is known.
 	 */
 	String summary() {
 		List<JsonObject> voters = voters();
+		if (voters.isEmpty()) {
+			return "voting members unknown, %d of %d observers answer"
+				.formatted(members().stream().filter(EnsembleReport::isResponding).count(), members().size());
+		}
 		StringBuilder summary = new StringBuilder("%d of %d members answer"
 			.formatted(voters.stream().filter(EnsembleReport::isResponding).count(), voters.size()));
 		long idle = voters.stream().filter((voter) -> NOT_SERVING.contains(stateOrRole(voter))).count();

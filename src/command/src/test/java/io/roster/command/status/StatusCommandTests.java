@@ -45,6 +45,14 @@ class StatusCommandTests {
 	}
 
 	@Test
+	void observersAreCountedIfNoVoterIsKnown() {
+		this.server.answer("GET /ensemble",
+				"{'quorum':true,'members':[{'address':'zk4','role':'observer','voter':false}],'findings':[]}");
+		assertThat(this.server.run("status").lines())
+			.contains("ZooKeeper  voting members unknown, 1 of 1 observers answer");
+	}
+
+	@Test
 	void aHealthyInstallationExitsWith0() {
 		assertThat(this.server.run("status").lines()).containsExactly("ZooKeeper  1 of 1 members answer, zk1 leads",
 				"Services   1 service, 2 instances, 2 up", "Calls      unknown (the server has an older version)",

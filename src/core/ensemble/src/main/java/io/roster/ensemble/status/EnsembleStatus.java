@@ -178,6 +178,11 @@ public record EnsembleStatus(boolean quorum, int voters, List<MemberStatus> memb
 		List<MemberStatus> voting = this.members.stream().filter(MemberStatus::voter).toList();
 		long answering = voting.stream().filter(MemberStatus::answers).count();
 		int known = Math.max(voting.size(), this.voters);
+		if (known == 0) {
+			return this.members.stream()
+				.map(MemberStatus::describe)
+				.collect(Collectors.joining(", ", "the voting members are unknown (", ")"));
+		}
 		int needed = this.voters / 2 + 1;
 		String problems = this.members.stream()
 			.filter((member) -> !member.isServing())

@@ -148,6 +148,9 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 */
 	private MemberStatus createStatus(@Nullable String mode, @Nullable Long zxid, @Nullable String version,
 			String connections, String latency) {
+		if ("read-only".equals(mode)) {
+			return MemberStatus.unreachable(this.address, MemberStatus.READ_ONLY);
+		}
 		Role role = Stream.of(Role.values())
 			.filter((each) -> each.text().equalsIgnoreCase(mode))
 			.findFirst()

@@ -31,6 +31,8 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 
 	public static final String LOOKING = "answers, but has found no leader";
 
+	public static final String READ_ONLY = "is read-only, because it has no quorum";
+
 	public static final String COMMANDS_DISABLED = "answers, but allows neither srvr nor mntr";
 
 	public static final String REFUSING = "refuses connections";
@@ -84,11 +86,12 @@ public record MemberStatus(@Nullable Integer id, MemberAddress address, Role rol
 	/**
 	 * Returns whether the member's process responds to queries, even if it does not serve
 	 * clients.
-	 * @return {@code true} if the member serves, or its problem is {@link #LOOKING} or
-	 * {@link #COMMANDS_DISABLED}
+	 * @return {@code true} if the member serves, or its problem is {@link #LOOKING},
+	 * {@link #READ_ONLY} or {@link #COMMANDS_DISABLED}
 	 */
 	public boolean answers() {
-		return this.role != Role.UNREACHABLE || LOOKING.equals(this.problem) || COMMANDS_DISABLED.equals(this.problem);
+		return this.role != Role.UNREACHABLE || LOOKING.equals(this.problem) || READ_ONLY.equals(this.problem)
+				|| COMMANDS_DISABLED.equals(this.problem);
 	}
 
 	/**

@@ -77,7 +77,7 @@ public final class SettingsReview {
 					"There is one member: while it is stopped nothing can be written or read.",
 					"An ensemble of three members stays available while one member is down.");
 		}
-		else if (voters % 2 == 0) {
+		else if (voters > 0 && voters % 2 == 0) {
 			addFinding("even-members", Severity.WARNING, List.of(),
 					"%d members vote: a majority is %d, so no more of them may fail than of %d.".formatted(voters,
 							voters / 2 + 1, voters - 1),

@@ -122,6 +122,20 @@ class EnsembleStatusTests {
 	}
 
 	@Test
+	void aReadOnlyMemberAnswersAndHasNoQuorum() throws Exception {
+		MemberStatus member = statusOf("Zookeeper version: 3.9.5\nMode: read-only\n");
+		assertThat(member.problem()).isEqualTo(MemberStatus.READ_ONLY);
+		assertThat(member.answers()).isTrue();
+		assertThat(member.isServing()).isFalse();
+	}
+
+	@Test
+	void theDescriptionOfAnObserverAloneCountsNoVoters() {
+		assertThat(EnsembleStatus.evaluate(List.of(member(4, Role.OBSERVER, 1)), 0).describe())
+			.startsWith("the voting members are unknown (observer 4");
+	}
+
+	@Test
 	void anEmptyResponseIsReportedAsAClosedConnection() throws Exception {
 		assertThat(statusOf("").problem()).isEqualTo(MemberStatus.CLOSING);
 	}
@@ -136,7 +150,7 @@ class EnsembleStatusTests {
 	private static ServerSocket answering(String answer) throws IOException {
 		ServerSocket port = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
 		new Thread(() -> {
-			try (Socket socket = port.accept()) {
+			try (port; Socket socket = port.accept()) {
 				socket.getInputStream().readNBytes(4);
 				socket.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
 			}
