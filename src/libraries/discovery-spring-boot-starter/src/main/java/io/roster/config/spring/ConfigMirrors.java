@@ -167,9 +167,7 @@ public final class ConfigMirrors {
 
 	private boolean areLoadedOrDenied() {
 		ZooKeeper handle = this.coordination.currentHandle();
-		return this.mirrors.values()
-			.stream()
-			.allMatch((mirror) -> mirror.handle() == handle || isDenied(mirror));
+		return this.mirrors.values().stream().allMatch((mirror) -> mirror.handle() == handle || isDenied(mirror));
 	}
 
 	/** A missing chroot is no denial: the mirror still loads, without any values. */
