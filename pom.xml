@@ -80,6 +80,9 @@
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>4.0.0</mybatis-spring.version>
 
+    <!-- The old ZooKeeper that tests run as a server and as a client. -->
+    <zookeeper.old.version>3.8.6</zookeeper.old.version>
+
     <!-- The tests of src/tests/acceptance with real processes: a tag selects them, as in ./mvnw -Dsuite=faults. -->
     <acceptance.skip>true</acceptance.skip>
     <!-- Whether to skip the tests with other versions of Spring Boot and ShedLock, other BOM orders, and other HTTP clients. -->

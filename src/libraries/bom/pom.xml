@@ -119,6 +119,7 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <!-- Applications may name this jar without a version, so it must stay. If they choose an older zookeeper, ClientJars fails the start. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
         <artifactId>zookeeper-jute</artifactId>

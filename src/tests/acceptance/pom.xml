@@ -23,7 +23,6 @@
     <helm-java.version>0.0.21</helm-java.version>
     <commons-cli.version>1.5.0</commons-cli.version>
     <axe-core.version>4.10.2</axe-core.version>
-    <zookeeper.old.version>3.8.6</zookeeper.old.version>
     <!-- The duration of the lock fault tests, and whether members and replicas get separate hosts, which enables network partitions. -->
     <lock-faults.seconds>20</lock-faults.seconds>
     <lock-faults.hosts>false</lock-faults.hosts>

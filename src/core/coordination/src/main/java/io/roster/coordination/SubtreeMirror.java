@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 import io.roster.coordination.connection.Elections;
+import io.roster.coordination.handle.ClientJars;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +98,7 @@ final class SubtreeMirror implements Mirror {
 	 */
 	SubtreeMirror(Coordination coordination, String root, MirrorOptions options,
 			CoordinationOptions coordinationOptions) {
+		ClientJars.requireUsable();
 		this.coordination = coordination;
 		this.root = root;
 		this.options = options;

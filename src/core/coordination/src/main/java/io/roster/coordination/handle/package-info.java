@@ -1,6 +1,6 @@
 /**
- * Creates ZooKeeper handles. Not intended for use by applications. Begin with
- * {@code HandleFactory} and {@code JaasLogin}.
+ * Creates ZooKeeper handles, and checks the client's jars. Not intended for use by
+ * applications. Begin with {@code HandleFactory} and {@code JaasLogin}.
  */
 @NullMarked
 package io.roster.coordination.handle;

@@ -3,6 +3,7 @@ package io.roster.coordination.spring;
 import java.util.Locale;
 
 import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.handle.ClientJars;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
@@ -59,7 +60,10 @@ public final class ZookeeperAccessAutoConfiguration {
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	CuratorFrameworkCustomizer rosterZnodeAccessCustomizer(ZnodeAccess access) {
-		return access::applyTo;
+		return (builder) -> {
+			ClientJars.requireUsable();
+			access.applyTo(builder);
+		};
 	}
 
 	/**

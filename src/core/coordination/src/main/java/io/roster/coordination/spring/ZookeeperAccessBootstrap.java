@@ -4,6 +4,7 @@ import java.util.Objects;
 
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.handle.ClientJars;
 
 import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.bootstrap.BootstrapRegistry;
@@ -47,6 +48,7 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 		}
 
 		private static CuratorFrameworkCustomizer create(BootstrapContext context, BootstrapRegistry registry) {
+			ClientJars.requireUsable();
 			Binder binder = Objects.requireNonNull(context.get(Binder.class));
 			ZnodeAccess access = binder.bindOrCreate("roster.zookeeper", ZookeeperAccessProperties.class).toAccess();
 			registry.registerIfAbsent(ZnodeAccess.class, InstanceSupplier.of(access));
