@@ -5,6 +5,8 @@ import java.io.IOException;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ErrorReportValve;
+import org.apache.coyote.http11.Http11InputBuffer;
+import org.apache.tomcat.util.res.StringManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
 
 /**
  * Replaces Tomcat's HTML error page with a problem response. Applies to requests that
@@ -21,6 +24,10 @@ import org.springframework.http.MediaType;
 final class ProblemValve extends ErrorReportValve {
 
 	private static final Logger log = LoggerFactory.getLogger(ProblemValve.class);
+
+	/** Tomcat identifies this error only by a message, in the language of the JVM. */
+	private static final String HEADER_TOO_LARGE = StringManager.getManager(Http11InputBuffer.class)
+		.getString("iib.requestheadertoolarge.error");
 
 	private final ProblemCatalog catalog;
 
@@ -38,9 +45,14 @@ final class ProblemValve extends ErrorReportValve {
 				|| !response.setErrorReported()) {
 			return;
 		}
+		ProblemDetail problem = this.catalog.ofStatus(status);
+		if (throwable != null && HEADER_TOO_LARGE.equals(throwable.getMessage())) {
+			problem.setDetail("The URL and the headers are too large, for example because a token has many groups. "
+					+ "Send less, or raise server.max-http-request-header-size.");
+		}
 		try {
 			response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-			response.getOutputStream().write(this.json.writeValueAsBytes(this.catalog.ofStatus(status)));
+			response.getOutputStream().write(this.json.writeValueAsBytes(problem));
 			response.finishResponse();
 		}
 		catch (IOException ex) {
