@@ -77,6 +77,8 @@ public final class AccessAutoConfiguration {
 
 	private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
+	private static final String JWK_SET_URI = "spring.security.oauth2.resourceserver.jwt.jwk-set-uri";
+
 	/**
 	 * Creates the repository that keeps the authenticated caller in a request attribute,
 	 * and not in an HTTP session.
@@ -143,6 +145,18 @@ public final class AccessAutoConfiguration {
 	@SuppressWarnings("removal")
 	JwkSetUriJwtDecoderBuilderCustomizer issuerCertificates(IssuerConnection issuer) {
 		return (decoder) -> decoder.restOperations(issuer.restTemplate());
+	}
+
+	/**
+	 * Makes the JWT decoder outlast an outage of the issuer. As in Spring Boot,
+	 * {@code jws-algorithms} applies with a {@code jwk-set-uri}, and otherwise the
+	 * issuer's keys determine the algorithms.
+	 */
+	@Bean
+	@Lazy
+	SigningKeys signingKeys(Environment environment) {
+		boolean anyAlgorithm = environment.getProperty(JWK_SET_URI, "").isBlank();
+		return new SigningKeys(anyAlgorithm, SigningKeys.REFRESH_INTERVAL, SigningKeys.MAX_AGE);
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.roster.http.access;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.roster.http.client.IssuerDiscovery;
 import io.roster.http.client.IssuerUnreachableException;
 
 import org.springframework.security.oauth2.core.OAuth2Error;
@@ -24,6 +25,8 @@ final class JwtCallerResolver {
 
 	private final RoleClaims roles;
 
+	private final IssuerDiscovery discovery = new IssuerDiscovery(System::nanoTime);
+
 	JwtCallerResolver(JwtDecoder decoder, RoleClaims roles) {
 		this.decoder = decoder;
 		this.roles = roles;
@@ -31,7 +34,7 @@ final class JwtCallerResolver {
 
 	/**
 	 * Validates a token and returns its caller. Blocks while the issuer's keys are
-	 * fetched, which happens on first use and occasionally afterwards.
+	 * fetched, which happens on first use and for a token with an unknown key.
 	 * @param token the encoded token
 	 * @return the caller, with the token's subject and expiry and the highest role that
 	 * its claims grant, if any
@@ -75,7 +78,7 @@ final class JwtCallerResolver {
 
 	private Jwt decode(String token) {
 		try {
-			return this.decoder.decode(token);
+			return this.discovery.call(() -> this.decoder.decode(token));
 		}
 		catch (JwtValidationException ex) {
 			String reasons = ex.getErrors()
