@@ -1,11 +1,8 @@
 package io.roster.registry.access.signin;
 
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.http.client.IssuerConnection;
@@ -46,7 +43,7 @@ final class IdTokenDecoderFactory implements JwtDecoderFactory<ClientRegistratio
 		NimbusJwtDecoder.JwkSetUriJwtDecoderBuilder builder = NimbusJwtDecoder
 			.withJwkSetUri(Objects.requireNonNull(registration.getProviderDetails().getJwkSetUri(),
 					"The issuer has no jwk-set-uri"))
-			.jwsAlgorithms((accepted) -> accepted.addAll(acceptedAlgorithms(registration)));
+			.jwsAlgorithms((accepted) -> accepted.addAll(List.of(SignatureAlgorithm.values())));
 		if (this.issuer.hasBundle()) {
 			builder = builder.restOperations(this.issuer.restTemplate());
 		}
@@ -54,27 +51,6 @@ final class IdTokenDecoderFactory implements JwtDecoderFactory<ClientRegistratio
 		decoder.setJwtValidator(JwtValidators.createDefaultWithValidators(new OidcIdTokenValidator(registration)));
 		decoder.setClaimSetConverter(OidcIdTokenDecoderFactory.createDefaultClaimTypeConverter());
 		return decoder;
-	}
-
-	/**
-	 * Returns the accepted signature algorithms: the public-key algorithms that the
-	 * issuer announces, and RS256, which every issuer must support.
-	 */
-	private static Set<SignatureAlgorithm> acceptedAlgorithms(ClientRegistration registration) {
-		Object announced = registration.getProviderDetails()
-			.getConfigurationMetadata()
-			.get("id_token_signing_alg_values_supported");
-		Set<SignatureAlgorithm> accepted = new HashSet<>();
-		accepted.add(SignatureAlgorithm.RS256);
-		if (announced instanceof Collection<?> values) {
-			List<String> names = values.stream().map(String::valueOf).toList();
-			for (SignatureAlgorithm algorithm : SignatureAlgorithm.values()) {
-				if (names.contains(algorithm.getName())) {
-					accepted.add(algorithm);
-				}
-			}
-		}
-		return accepted;
 	}
 
 }

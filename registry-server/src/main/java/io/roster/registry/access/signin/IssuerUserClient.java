@@ -5,6 +5,7 @@ import java.util.Objects;
 
 import io.roster.http.access.Sessions;
 import io.roster.http.client.IssuerConnection;
+import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.converter.FormHttpMessageConverter;
@@ -19,6 +20,7 @@ import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserRequest;
 import org.springframework.security.oauth2.client.oidc.userinfo.OidcUserService;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.userinfo.DefaultOAuth2UserService;
+import org.springframework.security.oauth2.client.userinfo.OAuth2UserRequest;
 import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
 import org.springframework.security.oauth2.core.OAuth2RefreshToken;
@@ -29,7 +31,7 @@ import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResp
 import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
 import org.springframework.security.oauth2.core.oidc.OidcIdToken;
 import org.springframework.security.oauth2.core.oidc.endpoint.OidcParameterNames;
-import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.security.oauth2.core.user.OAuth2User;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.util.StringUtils;
@@ -57,6 +59,8 @@ final class IssuerUserClient {
 
 	private final OidcUserService userService = new OidcUserService();
 
+	private final DefaultOAuth2UserService userInfoService = new DefaultOAuth2UserService();
+
 	private final IdTokenDecoderFactory idTokens;
 
 	/**
@@ -64,8 +68,8 @@ final class IssuerUserClient {
 	 * indefinitely by default. This requires a {@code RestTemplate}, which Spring has
 	 * deprecated for removal.
 	 * <p>
-	 * The user info endpoint is called only if the issuer has one, and the ID token lacks
-	 * a claim that a session needs.
+	 * The user info endpoint is called only if the issuer has one, and the ID token is
+	 * missing or lacks a claim that a session needs.
 	 */
 	@SuppressWarnings("removal")
 	IssuerUserClient(IssuerConnection issuer, Sessions sessions) {
@@ -81,9 +85,8 @@ final class IssuerUserClient {
 		this.refreshClient.setRestClient(tokenEndpoint);
 		RestTemplate userInfo = issuer.restTemplate();
 		userInfo.setErrorHandler(new OAuth2ErrorResponseErrorHandler());
-		DefaultOAuth2UserService attributes = new DefaultOAuth2UserService();
-		attributes.setRestOperations(userInfo);
-		this.userService.setOauth2UserService(attributes);
+		this.userInfoService.setRestOperations(userInfo);
+		this.userService.setOauth2UserService(this.userInfoService);
 		this.userService.setRetrieveUserInfo((request) -> !sessions.hasAllClaims(request.getIdToken().getClaims())
 				&& hasUserInfo(request.getClientRegistration()));
 		this.idTokens = new IdTokenDecoderFactory(issuer);
@@ -117,13 +120,13 @@ final class IssuerUserClient {
 		OAuth2LoginAuthenticationToken authentication = (OAuth2LoginAuthenticationToken) Objects
 			.requireNonNull(this.codeAuthenticator.authenticate(new OAuth2LoginAuthenticationToken(registration,
 					new OAuth2AuthorizationExchange(request, response))));
-		return new TokenResult((OidcUser) authentication.getPrincipal(), authentication.getRefreshToken());
+		return new TokenResult(Objects.requireNonNull(authentication.getPrincipal()), authentication.getRefreshToken());
 	}
 
 	/**
 	 * Redeems a refresh token, which verifies that the issuer still accepts the user. The
-	 * result contains the current user if the issuer returns an ID token. Loading that
-	 * user may call the user info endpoint.
+	 * result contains the current user, from the ID token or the user info endpoint.
+	 * Fails with {@link Problem#SIGN_IN_REFUSED} if the issuer provides neither.
 	 */
 	TokenResult refresh(ClientRegistration registration, String refreshToken) {
 		// Spring Security requires the previous access token, but does not send it.
@@ -133,7 +136,13 @@ final class IssuerUserClient {
 		if (!(response.getAdditionalParameters().get(OidcParameterNames.ID_TOKEN) instanceof String text)) {
 			// OpenID Connect Core 1.0, section 12.2, allows a response without an ID
 			// token.
-			return new TokenResult(null, response.getRefreshToken());
+			if (!hasUserInfo(registration)) {
+				throw Problem.SIGN_IN_REFUSED.exception("The role cannot be checked, because the issuer sends "
+						+ "no new ID token and has no user info endpoint. Sign in again.");
+			}
+			OAuth2User user = this.userInfoService
+				.loadUser(new OAuth2UserRequest(registration, response.getAccessToken()));
+			return new TokenResult(user, response.getRefreshToken());
 		}
 		Jwt jwt = this.idTokens.createDecoder(registration).decode(text);
 		OidcIdToken idToken = new OidcIdToken(text, jwt.getIssuedAt(), jwt.getExpiresAt(), jwt.getClaims());
@@ -145,11 +154,12 @@ final class IssuerUserClient {
 	/**
 	 * The result of a token request to the issuer.
 	 *
-	 * @param user the user, or {@code null} if a refresh returned no ID token
+	 * @param user the user, which is an {@code OidcUser} unless a refresh returned no ID
+	 * token
 	 * @param refreshToken the token for the next refresh, or {@code null} if the issuer
 	 * provides none
 	 */
-	record TokenResult(@Nullable OidcUser user, @Nullable OAuth2RefreshToken refreshToken) {
+	record TokenResult(OAuth2User user, @Nullable OAuth2RefreshToken refreshToken) {
 	}
 
 }

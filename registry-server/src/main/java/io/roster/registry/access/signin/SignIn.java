@@ -10,6 +10,8 @@ import io.roster.http.access.AuditLog;
 import io.roster.http.access.Session;
 import io.roster.http.access.Sessions;
 import io.roster.http.access.SignOuts;
+import io.roster.http.client.IssuerDiscovery;
+import io.roster.http.client.IssuerUnreachableException;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.problem.Problem;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,6 +31,7 @@ import org.springframework.security.oauth2.core.endpoint.PkceParameterNames;
 import org.springframework.security.oauth2.core.oidc.endpoint.OidcParameterNames;
 import org.springframework.security.oauth2.core.oidc.user.OidcUser;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -56,6 +59,8 @@ final class SignIn {
 	private final Sessions sessions;
 
 	private final DefaultOAuth2AuthorizationRequestResolver requestResolver;
+
+	private final IssuerDiscovery discovery = new IssuerDiscovery(System::nanoTime);
 
 	private final FailureLog failures = new FailureLog(System::nanoTime);
 
@@ -105,7 +110,7 @@ final class SignIn {
 		ClientRegistration registration = registration();
 		IssuerUserClient.TokenResult result = callIssuer(() -> this.users.exchangeCode(registration, code, page,
 				Map.of(OidcParameterNames.NONCE, nonce, PkceParameterNames.CODE_VERIFIER, codeVerifier)));
-		OidcUser user = Objects.requireNonNull(result.user());
+		OidcUser user = (OidcUser) result.user();
 		Session session = createSessionOrRefuse(() -> this.sessions.begin(user.getClaims()));
 		http.setAttribute(AuditLog.SIGNED_IN, session.caller());
 		log.info("{} has signed in", session.name());
@@ -118,8 +123,8 @@ final class SignIn {
 	}
 
 	/**
-	 * Exchanges a renewal token for new session tokens. The role is updated if the issuer
-	 * returns current claims. Stores the user in the request for the audit log.
+	 * Exchanges a renewal token for new session tokens with the user's current role.
+	 * Stores the user in the request for the audit log.
 	 * <p>
 	 * The renewal is refused if the token is invalid, or if the issuer no longer accepts
 	 * the user or returns a different one.
@@ -137,14 +142,11 @@ final class SignIn {
 		ClientRegistration registration = registration();
 		IssuerUserClient.TokenResult result = callIssuer(() -> this.users.refresh(registration,
 				Objects.requireNonNull(renewal.issuerData().get(REFRESH_TOKEN))));
-		OidcUser user = result.user();
-		if (user != null && !subject.equals(user.getSubject())) {
+		Map<String, Object> claims = result.user().getAttributes();
+		if (!subject.equals(String.valueOf(claims.get(SUBJECT)))) {
 			throw Problem.SIGN_IN_REFUSED.exception("The issuer names another person than at the sign-in.");
 		}
-		Session session = renewal.session();
-		if (user != null) {
-			session = createSessionOrRefuse(() -> this.sessions.updateRole(renewal.session(), user.getClaims()));
-		}
+		Session session = createSessionOrRefuse(() -> this.sessions.updateRole(renewal.session(), claims));
 		return new SignedIn(issueTokens(session, subject, result), null);
 	}
 
@@ -178,13 +180,13 @@ final class SignIn {
 	 */
 	private ClientRegistration registration() {
 		try {
-			ClientRegistration first = this.registrations.iterator().next();
+			ClientRegistration first = this.discovery.call(() -> this.registrations.iterator().next());
 			if (this.issuerUnavailable.compareAndSet(true, false)) {
 				log.info("The description of the issuer can be read again.");
 			}
 			return first;
 		}
-		catch (IllegalArgumentException | IllegalStateException ex) {
+		catch (IllegalArgumentException | IllegalStateException | IssuerUnreachableException ex) {
 			if (this.issuerUnavailable.compareAndSet(false, true)) {
 				log.warn("The description of the issuer cannot be read, so nobody can sign in to the console", ex);
 			}
@@ -206,13 +208,18 @@ final class SignIn {
 		catch (AuthenticationException | OAuth2AuthorizationException | JwtException ex) {
 			this.failures.write(reason(ex));
 			for (Throwable cause = ex; cause != null; cause = cause.getCause()) {
-				if (cause instanceof ResourceAccessException || cause instanceof HttpServerErrorException) {
+				if (isTemporary(cause)) {
 					throw Problem.ISSUER_AWAY.exception("The issuer cannot be reached: "
 							+ reason(NestedExceptionUtils.getMostSpecificCause(cause)));
 				}
 			}
 			throw Problem.SIGN_IN_REFUSED.exception("The issuer says: " + reason(ex));
 		}
+	}
+
+	private static boolean isTemporary(Throwable failure) {
+		return failure instanceof ResourceAccessException || failure instanceof HttpServerErrorException
+				|| failure instanceof HttpClientErrorException.TooManyRequests;
 	}
 
 	private static Session createSessionOrRefuse(Supplier<Session> session) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import ch.qos.logback.classic.Level;
@@ -55,8 +56,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The sign-in at an issuer with the company's certificate, which signs with ES256, and
- * whose answers about users cannot be had.
+ * The sign-in at an issuer with the company's certificate, which signs with ES256. Its
+ * user info endpoint answers 404 by default.
  */
 @Tag("slow")
 class SignInTests {
@@ -151,6 +152,8 @@ class SignInTests {
 			assertThat(renew(one, session).statusCode()).as("disabled").isEqualTo(403);
 			this.tokenStatus = 502;
 			assertThat(renew(one, session).statusCode()).as("the issuer is away").isEqualTo(503);
+			this.tokenStatus = 429;
+			assertThat(renew(one, session).statusCode()).as("the issuer is busy").isEqualTo(503);
 			this.tokenStatus = 200;
 			this.idToken = sign(Map.of("sub", "7", "preferred_username", "ann", "groups", "others"));
 			assertThat(renew(one, session).body()).contains("no role");
@@ -170,6 +173,48 @@ class SignInTests {
 			assertThat(signIn(two, "ann", "readers").statusCode()).isEqualTo(200);
 			ensemble.start(1, false);
 			await().atMost(Duration.ofMinutes(1)).until(() -> caller(two, other).statusCode() == 401);
+		}
+		finally {
+			server.stop(0);
+		}
+	}
+
+	@Test
+	void aRefreshWithoutAnIdTokenChecksTheRoleAtTheUserInfoEndpoint(@TempDir Path folder) throws Exception {
+		TestCertificates company = TestCertificates.create(folder, "company");
+		HttpsServer server = startIssuer(company);
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				ConfigurableApplicationContext app = run(ensemble, company)) {
+			ApiClient api = new ApiClient(app.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+			JsonNode session = ApiClient.json(signIn(api, "ann", "platform-team"));
+			server.removeContext("/token");
+			answer(server, "/token", () -> Map.of("access_token", "opaque", "token_type", "Bearer"));
+			assertThat(renew(api, session).statusCode()).as("without user info").isEqualTo(403);
+
+			Map<String, Object> user = new ConcurrentHashMap<>(Map.of("sub", "7", "groups", "readers"));
+			answer(server, "/user", () -> user);
+			JsonNode renewed = ApiClient.json(renew(api, session));
+			assertThat(caller(api, renewed.get("token").asString()).body()).contains("ann", "viewer");
+			user.remove("groups");
+			assertThat(renew(api, renewed).body()).contains("no role");
+			user.putAll(Map.of("sub", "8", "groups", "readers"));
+			assertThat(renew(api, renewed).body()).contains("another person");
+		}
+		finally {
+			server.stop(0);
+		}
+	}
+
+	@Test
+	void theAnswerToATokenThatIsTooLargeNamesTheLimit(@TempDir Path folder) throws Exception {
+		TestCertificates company = TestCertificates.create(folder, "company");
+		HttpsServer server = startIssuer(company);
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				ConfigurableApplicationContext app = run(ensemble, company)) {
+			ApiClient api = new ApiClient(app.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+			HttpResponse<String> response = caller(api, sign(Map.of("sub", "7", "groups", "readers ".repeat(800))));
+			assertThat(response.statusCode()).isEqualTo(400);
+			assertThat(response.body()).contains("server.max-http-request-header-size");
 		}
 		finally {
 			server.stop(0);
@@ -241,7 +286,7 @@ class SignInTests {
 		this.issuer = "https://127.0.0.1:" + server.getAddress().getPort();
 		answer(server, "/.well-known/openid-configuration",
 				() -> Map.of("issuer", this.issuer, "authorization_endpoint", this.issuer + "/auth", "token_endpoint",
-						this.issuer + "/token", "userinfo_endpoint", this.issuer + "/missing", "jwks_uri",
+						this.issuer + "/token", "userinfo_endpoint", this.issuer + "/user", "jwks_uri",
 						this.issuer + "/keys", "response_types_supported", List.of("code"), "subject_types_supported",
 						List.of("public"), "id_token_signing_alg_values_supported", List.of("ES256")));
 		answer(server, "/keys", () -> new JWKSet(this.key).toJSONObject());
