@@ -19,7 +19,9 @@ class OwnLockService implements EnvironmentPostProcessor {
 
 	private static final String URL = "roster.console.lock-service";
 
-	private static final String HTTP_URL = "http://${server.address}:${server.port}";
+	private static final String PORT_AND_PATH = ":${server.port}${server.servlet.context-path:}";
+
+	private static final String HTTP_URL = "http://${server.address}" + PORT_AND_PATH;
 
 	/**
 	 * The name of the SSL bundle that is derived from {@code roster.embedded.tls-secret}.
@@ -48,7 +50,7 @@ class OwnLockService implements EnvironmentPostProcessor {
 		if (isIpv6WithoutBrackets(host)) {
 			host = "[" + host + "]";
 		}
-		return Map.of(URL, "https://" + host + ":${server.port}", URL + "-ssl-bundle", BUNDLE);
+		return Map.of(URL, "https://" + host + PORT_AND_PATH, URL + "-ssl-bundle", BUNDLE);
 	}
 
 	private static boolean isIpv6WithoutBrackets(String host) {
@@ -75,7 +77,7 @@ class OwnLockService implements EnvironmentPostProcessor {
 				return value;
 			}
 			String address = this.environment.resolvePlaceholders("${server.address}");
-			return isIpv6WithoutBrackets(address) ? "http://[${server.address}]:${server.port}" : HTTP_URL;
+			return isIpv6WithoutBrackets(address) ? "http://[${server.address}]" + PORT_AND_PATH : HTTP_URL;
 		}
 
 	}

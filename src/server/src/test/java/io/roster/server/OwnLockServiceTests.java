@@ -21,4 +21,16 @@ class OwnLockServiceTests {
 		assertThat(url).isEqualTo("http://" + host + ":8080");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "127.0.0.1, '', http://127.0.0.1", "::1, '', http://[::1]", "0.0.0.0, roster, https://127.0.0.1" })
+	void theUrlHasTheContextPath(String address, String bundle, String origin) {
+		MockEnvironment environment = new MockEnvironment().withProperty("server.address", address)
+			.withProperty("server.ssl.bundle", bundle)
+			.withProperty("server.port", "8080")
+			.withProperty("server.servlet.context-path", "/roster");
+		new OwnLockService().postProcessEnvironment(environment, new SpringApplication());
+		String url = Binder.get(environment).bind("roster.console.lock-service", String.class).get();
+		assertThat(url).isEqualTo(origin + ":8080/roster");
+	}
+
 }
