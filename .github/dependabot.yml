@@ -40,6 +40,7 @@ updates:
   # The samples are built with the newest Spring Boot.
   - package-ecosystem: maven
     directories:
+      - /src/samples/client-credentials
       - /src/samples/config-client
       - /src/samples/feign
       - /src/samples/first-caller

@@ -27,6 +27,7 @@
         </property>
       </activation>
       <modules>
+        <module>client-credentials</module>
         <module>config-client</module>
         <module>scheduled-task</module>
         <module>leader</module>
