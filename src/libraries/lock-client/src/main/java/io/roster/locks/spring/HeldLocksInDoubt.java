@@ -7,8 +7,8 @@ import java.util.Set;
  * session is lost, while the {@code LockRegistry} holds locks through that connection.
  * <p>
  * Roster publishes one event when the connection is suspended and another when the
- * session is lost. No event is published if no lock is held. Listeners run on Curator's
- * connection state thread, so they must not block.
+ * session is lost. No event is published if no lock is held. Listeners run on one thread
+ * of the registry, so a listener that blocks delays the next event.
  *
  * @param state whether the locks may still be held
  * @param locks the names of the locks that were held

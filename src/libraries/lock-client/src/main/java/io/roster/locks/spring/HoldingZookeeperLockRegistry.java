@@ -4,6 +4,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +42,10 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
 	private final QueuePath queuePath;
 
+	// Listeners may block, and Curator's thread must stay free to expire the session.
+	private final Executor listenerThread = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
+			new LinkedBlockingQueue<>(), daemonThreads("roster-lock-registry-listener-"));
+
 	private volatile AsyncTaskExecutor executor = createExecutor();
 
 	private final ConnectionStateListener listener = (connection, state) -> onConnectionStateChange(state);
@@ -58,10 +64,14 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
 	// Never shut down: idle threads end, and holders may outlive the registry.
 	private static AsyncTaskExecutor createExecutor() {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("roster-lock-registry-");
+		return new TaskExecutorAdapter(new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
+				new SynchronousQueue<>(), daemonThreads("roster-lock-registry-")));
+	}
+
+	private static CustomizableThreadFactory daemonThreads(String prefix) {
+		CustomizableThreadFactory threads = new CustomizableThreadFactory(prefix);
 		threads.setDaemon(true);
-		return new TaskExecutorAdapter(
-				new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), threads));
+		return threads;
 	}
 
 	@Override
@@ -96,15 +106,26 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		}
 		if (state == ConnectionState.SUSPENDED) {
 			log.warn("The ZooKeeper connection is suspended. These held locks may be lost: {}", names);
-			this.eventPublisher.accept(new HeldLocksInDoubt(HeldLocksInDoubt.State.SUSPENDED, names));
+			publish(new HeldLocksInDoubt(HeldLocksInDoubt.State.SUSPENDED, names));
 		}
 		else if (state == ConnectionState.LOST) {
 			log.error("The ZooKeeper session is lost. These locks are lost: {}", names);
-			this.eventPublisher.accept(new HeldLocksInDoubt(HeldLocksInDoubt.State.LOST, names));
+			publish(new HeldLocksInDoubt(HeldLocksInDoubt.State.LOST, names));
 		}
 		else if (state == ConnectionState.RECONNECTED) {
 			log.info("The ZooKeeper connection is back; held locks: {}", names);
 		}
+	}
+
+	private void publish(HeldLocksInDoubt event) {
+		this.listenerThread.execute(() -> {
+			try {
+				this.eventPublisher.accept(event);
+			}
+			catch (RuntimeException | Error ex) {
+				log.error("A listener for the loss of lock {} failed", String.join(", ", event.locks()), ex);
+			}
+		});
 	}
 
 	/**

@@ -136,6 +136,23 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
+	void blockedListenerDoesNotHoldUpCuratorsReportOfTheLostSession() {
+		CompletableFuture<Void> unblocked = new CompletableFuture<>();
+		var blocked = new HoldingZookeeperLockRegistry(this.client, "/locks", (doubt) -> unblocked.join());
+		List<String> states = new CopyOnWriteArrayList<>();
+		this.client.getConnectionStateListenable().addListener((connection, state) -> states.add(state.name()));
+		blocked.obtain("bike-1").lock();
+		try {
+			this.ensemble.stop(1);
+			Awaitility.await("the loss").atMost(BOUND).until(() -> states.contains("LOST"));
+		}
+		finally {
+			unblocked.complete(null);
+			blocked.destroy();
+		}
+	}
+
+	@Test
 	void lostConnectionIsNotPublishedWithoutHeldLocks() {
 		List<String> states = new CopyOnWriteArrayList<>();
 		this.registry.obtain("bike-1").lock();
