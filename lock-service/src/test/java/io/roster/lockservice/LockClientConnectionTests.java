@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -338,7 +339,10 @@ class LockClientConnectionTests {
 	}
 
 	@Test
-	void aLockIsRenewedWhileTheReaderOfTheConnectionIsHeldUp() throws Exception {
+	void aHangingTokenSupplierDoesNotHoldUpTheReaderOfTheConnection() throws Exception {
+		Thread caller = Thread.currentThread();
+		AtomicBoolean calledByReader = new AtomicBoolean();
+		AtomicInteger backgroundCalls = new AtomicInteger();
 		AtomicBoolean armed = new AtomicBoolean();
 		CompletableFuture<String> token = new CompletableFuture<>();
 		this.client.close();
@@ -347,13 +351,19 @@ class LockClientConnectionTests {
 			.answerTimeout(Duration.ofSeconds(1))
 			.patience(BOUND)
 			.defaults(PATIENT.withTtl(Duration.ofMinutes(5)))
-			.bearerToken(() -> (isReader() && armed.getAndSet(false)) ? token.join() : "")
+			.bearerToken(() -> {
+				calledByReader.compareAndSet(false, isReader());
+				// The first call may only announce the held lock.
+				boolean hangs = Thread.currentThread() != caller && backgroundCalls.incrementAndGet() > 1;
+				return (hangs && armed.getAndSet(false)) ? token.join() : "";
+			})
 			.build();
 		try (HeldLock held = connected()) {
 			armed.set(true);
-			// When the lease still waits, the reader sends the next call.
+			// When the lease still waits, the reader causes the next call.
 			var unused = this.client.tryAcquireAsync(this.lock, PATIENT.withTtl(Duration.ofSeconds(2)));
 			await().atMost(BOUND).untilFalse(armed);
+			assertThat(calledByReader).isFalse();
 			held.renew();
 			assertThat(held.isHeld()).isTrue();
 		}

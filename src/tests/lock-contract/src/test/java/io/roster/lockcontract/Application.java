@@ -32,6 +32,7 @@ final class Application {
 			.and(properties)
 			.applyTo(context);
 		context.registerBean(Settings.class, () -> settings);
+		context.registerBean(Credentials.class, settings::credentials);
 		context.register(Application.class, Work.class);
 		beans.forEach(context::register);
 		STARTING.lock();

@@ -48,6 +48,8 @@ class MutualExclusionTests {
 
 	private final List<Contender> contenders = new ArrayList<>();
 
+	private final Credentials holderCredentials = new Credentials();
+
 	private TcpProxy holderToService;
 
 	private TcpProxy holderToZooKeeper;
@@ -74,6 +76,7 @@ class MutualExclusionTests {
 
 	@AfterEach
 	void stopContenders() {
+		this.holderCredentials.resume();
 		try {
 			this.contenders.forEach(Contender::finish);
 			this.contenders.forEach(Contender::stop);
@@ -137,6 +140,20 @@ class MutualExclusionTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource(names = { "LOCK_CLIENT", "METHOD", "MONO", "HTTP_REGISTRY", "LEADER_ELECTION" })
+	void hangingCredentialsEndTheHold(Way way) throws IOException {
+		Contender holder = startHolder(way);
+		Contender next = startWaiter(way);
+		this.holderCredentials.hang();
+		Conditions.await(way + ": the lock expires").until(next::isWorking);
+		// This comes first, because a question to the holder also checks its deadline.
+		Conditions.await(way + ": the loss listener is called").until(this.holderCredentials::isLossReported);
+		assertThat(holder.reportsHeld()).as("%s: the former holder reports its lock", way).isFalse();
+		this.holderCredentials.resume();
+		assertLockPassesOn(way, holder, next);
+	}
+
+	@ParameterizedTest
 	@EnumSource
 	void cancelledWaiterLeavesAndCancelledHolderKeepsTheLockWhileItWorks(Way way) throws IOException {
 		Contender holder = startHolder(way);
@@ -184,7 +201,7 @@ class MutualExclusionTests {
 
 	private Contender startHolder(Way way) throws IOException {
 		Contender holder = start(way, URI.create("http://" + this.holderToService.connectString()),
-				this.holderToZooKeeper.connectString());
+				this.holderToZooKeeper.connectString(), this.holderCredentials);
 		Conditions.await(way + ": the first contender holds the lock").until(holder::reportsHeld);
 		return holder;
 	}
@@ -196,11 +213,11 @@ class MutualExclusionTests {
 	}
 
 	private Contender start(Way way) throws IOException {
-		return start(way, lockService.uri(""), ensemble.connectString());
+		return start(way, lockService.uri(""), ensemble.connectString(), new Credentials());
 	}
 
-	private Contender start(Way way, URI service, String zooKeeper) throws IOException {
-		Contender contender = way.start(new Settings(this.lock, service, zooKeeper, folder));
+	private Contender start(Way way, URI service, String zooKeeper, Credentials credentials) throws IOException {
+		Contender contender = way.start(new Settings(this.lock, service, zooKeeper, folder, credentials));
 		this.contenders.add(contender);
 		return contender;
 	}

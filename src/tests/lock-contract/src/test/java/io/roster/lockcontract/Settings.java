@@ -11,8 +11,9 @@ import java.time.Duration;
  * @param lockService the URL of the lock service
  * @param zooKeeper the connect string of ZooKeeper
  * @param folder a temporary folder
+ * @param credentials the credentials of an application's lock client
  */
-record Settings(String lock, URI lockService, String zooKeeper, Path folder) {
+record Settings(String lock, URI lockService, String zooKeeper, Path folder, Credentials credentials) {
 
 	/** The TTL of leases, and the timeout of sessions. */
 	static final Duration TTL = Duration.ofSeconds(20);

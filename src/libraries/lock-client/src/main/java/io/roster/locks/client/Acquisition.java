@@ -3,6 +3,7 @@ package io.roster.locks.client;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.roster.locks.Mode;
@@ -62,16 +63,16 @@ final class Acquisition {
 	CompletableFuture<Optional<HeldLock>> start() {
 		var unused = this.result.whenComplete((held, failure) -> {
 			if (failure instanceof CancellationException) {
-				var unusedRelease = cancelAndRelease();
+				var unusedRelease = cancelAndRelease(this.requests.caller());
 			}
 		});
-		sendAcquireRequest();
+		sendAcquireRequest(this.requests.caller());
 		return this.result;
 	}
 
-	private CompletableFuture<?> cancelAndRelease() {
+	private CompletableFuture<?> cancelAndRelease(Executor starter) {
 		this.currentRequest.cancel(true);
-		return this.requests.release();
+		return this.requests.release(starter);
 	}
 
 	/**
@@ -79,17 +80,17 @@ final class Acquisition {
 	 * nothing if the acquisition has already completed.
 	 * @return a future that completes when the release has finished
 	 */
-	CompletableFuture<?> abort(RuntimeException reason) {
+	CompletableFuture<?> abort(RuntimeException reason, Executor starter) {
 		boolean aborted = this.result.completeExceptionally(reason);
 		if (!aborted) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return cancelAndRelease();
+		return cancelAndRelease(starter);
 	}
 
-	private void sendAcquireRequest() {
+	private void sendAcquireRequest(Executor starter) {
 		if (!this.result.isDone()) {
-			CompletableFuture<ServiceResponse> sent = this.requests.acquire(this.waitUntil, this.giveUpAt);
+			CompletableFuture<ServiceResponse> sent = this.requests.acquire(this.waitUntil, this.giveUpAt, starter);
 			trackRequest(sent, this::handleResponse);
 			if (this.result.isDone()) {
 				// The acquisition was abandoned before this request was registered for
@@ -113,11 +114,11 @@ final class Acquisition {
 					responseHandler.accept(response);
 				}
 				else if (!this.result.isDone()) {
-					var unusedRelease = abort(LockClient.translateFailure(failure));
+					var unusedRelease = abort(LockClient.translateFailure(failure), this.requests.background());
 				}
 			}
 			catch (LockUnavailableException | Error ex) {
-				var unusedRelease = abort(LockClient.translateFailure(ex));
+				var unusedRelease = abort(LockClient.translateFailure(ex), this.requests.background());
 			}
 			catch (RuntimeException ex) {
 				// No release is needed: a refused request changes nothing, and a lost
@@ -147,7 +148,7 @@ final class Acquisition {
 		boolean isConflict = response.status() == ServiceResponse.CONFLICT;
 		boolean mayBeQueued = (isConflict || response.isRetryable()) && this.requests.mayHavePlace();
 		if (this.isQueued || mayBeQueued) {
-			var unused = this.requests.release();
+			var unused = this.requests.releaseInBackground();
 		}
 		boolean isReader = this.requests.options().mode() == Mode.SHARED;
 		if (isReader && response.hasProblemType(ServiceResponse.MODE_NOT_AVAILABLE)) {
@@ -170,17 +171,17 @@ final class Acquisition {
 		AcquireOptions exclusive = this.requests.options().withMode(Mode.EXCLUSIVE);
 		this.requests = new LeaseCalls(this.client, this.requests.locks(), false, exclusive);
 		this.isQueued = false;
-		sendAcquireRequest();
+		sendAcquireRequest(this.requests.background());
 	}
 
 	private void handleWaiting() {
 		if (this.requests.now() - this.waitUntil >= 0) {
-			var unused = this.requests.awaitReleaseAsync(this.requests.release())
+			var unused = this.requests.awaitReleaseAsync(this.requests.releaseInBackground())
 				.whenComplete((done, failure) -> this.result.complete(Optional.empty()));
 		}
 		else {
 			this.isQueued = true;
-			sendAcquireRequest();
+			sendAcquireRequest(this.requests.background());
 		}
 	}
 
@@ -199,12 +200,13 @@ final class Acquisition {
 		}
 		// The request may have waited in the queue for a long time, and the deadline is
 		// counted from when it was sent.
-		trackRequest(this.requests.renew(token, this.requests.now() + this.requests.ttl().toNanos()), (renewed) -> {
+		long renewUntil = this.requests.now() + this.requests.ttl().toNanos();
+		trackRequest(this.requests.renew(token, renewUntil, this.requests.background()), (renewed) -> {
 			if (renewed.status() == ServiceResponse.GONE) {
 				throw this.requests.leaseLostException(renewed);
 			}
 			if (renewed.status() != ServiceResponse.OK) {
-				var unused = this.requests.release();
+				var unused = this.requests.releaseInBackground();
 				throw renewed.toException();
 			}
 			completeWithLock(token, renewed);

@@ -12,16 +12,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The threads of a lock client. Regardless of the number of held locks, there is one
- * timer thread for renewals and deadlines, which must not block, and one thread for
- * listeners, which may block. Both are daemon threads and terminate when idle. Calls to
- * the lock service run on the {@link #workers() workers}.
+ * timer thread for deadlines, which must not block, and one thread for listeners, which
+ * may block. A few {@link #senders() senders} start the calls that no thread of the
+ * application starts, and HTTP exchanges run on the {@link #workers() workers}. All are
+ * daemon threads and terminate when idle.
  */
 final class ClientThreads implements Timer, Executor {
+
+	/** The most threads of a client that a hanging token supplier can occupy. */
+	static final int SENDERS = 4;
 
 	private static final Logger log = LoggerFactory.getLogger(ClientThreads.class);
 
@@ -35,18 +40,15 @@ final class ClientThreads implements Timer, Executor {
 	 */
 	private static final long TICK_MS = 200;
 
-	/**
-	 * Whether a tick is scheduled. A tick is a placeholder task that avoids wake-ups: a
-	 * new task wakes the timer thread only if no other task is due earlier. Without the
-	 * tick, every briefly held lock would wake the thread.
-	 */
-	private final AtomicBoolean tickScheduled = new AtomicBoolean();
+	private final Scheduler timer;
 
-	private final ScheduledThreadPoolExecutor timer;
+	private final Scheduler senders;
 
 	private final ThreadPoolExecutor listeners;
 
 	private final Executor workers;
+
+	private volatile @Nullable Thread listenerThread;
 
 	ClientThreads() {
 		this(ClientThreads::daemonThreadFactory);
@@ -57,18 +59,14 @@ final class ClientThreads implements Timer, Executor {
 	 * @param factories returns the thread factory for a given thread name
 	 */
 	ClientThreads(Function<String, ThreadFactory> factories) {
-		this.timer = new ScheduledThreadPoolExecutor(1, factories.apply("roster-locks-timer"),
-				new ThreadPoolExecutor.DiscardPolicy());
+		this.timer = new Scheduler(1, factories.apply("roster-locks-timer"));
+		this.senders = new Scheduler(SENDERS, factories.apply("roster-locks-sender"));
 		this.listeners = new ThreadPoolExecutor(1, 1, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				factories.apply("roster-locks-listener"),
 				(task, executor) -> log.debug("A listener was not called, the client is closed"));
 		Executor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
 				new SynchronousQueue<>(), factories.apply("roster-locks-http"));
 		this.workers = (task) -> runWithRetry(() -> pool.execute(task));
-		this.timer.setKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
-		this.timer.allowCoreThreadTimeOut(true);
-		this.timer.setRemoveOnCancelPolicy(true);
-		this.timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
 		this.listeners.allowCoreThreadTimeOut(true);
 	}
 
@@ -78,6 +76,24 @@ final class ClientThreads implements Timer, Executor {
 	 */
 	Executor workers() {
 		return this.workers;
+	}
+
+	/**
+	 * Returns the threads that start renewals, retries and other background calls. They
+	 * may block in the token supplier. Like the workers, they remain usable after the
+	 * lock client is closed.
+	 */
+	Scheduler senders() {
+		return this.senders;
+	}
+
+	/**
+	 * Returns the executor that starts a call of the application. This is the current
+	 * thread, because the token supplier may read its thread locals. Only the listener
+	 * thread passes its calls to a sender, because it must report further losses.
+	 */
+	Executor caller() {
+		return (Thread.currentThread() == this.listenerThread) ? this.senders : Runnable::run;
 	}
 
 	private static ThreadFactory daemonThreadFactory(String name) {
@@ -106,27 +122,11 @@ final class ClientThreads implements Timer, Executor {
 	}
 
 	/**
-	 * Schedules a task on the timer thread, together with a tick unless one is pending,
-	 * and returns an action that cancels the task. If the timer thread cannot be started,
-	 * keeps trying to start it and returns an action that does nothing. The task is
-	 * discarded after {@link #close()}.
+	 * Schedules a task on the timer thread. The task is discarded after {@link #close()}.
 	 */
 	@Override
 	public Runnable schedule(Duration delay, Runnable task) {
-		try {
-			var scheduled = this.timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-			if (!this.tickScheduled.getAndSet(true)) {
-				var unused = this.timer.schedule(() -> this.tickScheduled.set(false), TICK_MS, TimeUnit.MILLISECONDS);
-			}
-			return () -> scheduled.cancel(false);
-		}
-		catch (OutOfMemoryError ex) {
-			// The task is queued, but the timer thread could not be started. The task
-			// need not be cancellable, because it does nothing once its lock is closed.
-			runWithRetry(this.timer::prestartCoreThread);
-			return () -> {
-			};
-		}
+		return this.timer.schedule(delay, task);
 	}
 
 	/**
@@ -135,7 +135,10 @@ final class ClientThreads implements Timer, Executor {
 	 */
 	@Override
 	public void execute(Runnable listener) {
-		runWithRetry(() -> this.listeners.execute(listener));
+		runWithRetry(() -> this.listeners.execute(() -> {
+			this.listenerThread = Thread.currentThread();
+			listener.run();
+		}));
 	}
 
 	/**
@@ -150,8 +153,63 @@ final class ClientThreads implements Timer, Executor {
 	 * listeners that are already queued are still called.
 	 */
 	void close() {
-		this.timer.shutdown();
+		this.timer.pool.shutdown();
 		this.listeners.shutdown();
+	}
+
+	/**
+	 * A bounded pool that keeps a thread for as long as a task is scheduled. The task
+	 * therefore runs even if the process can no longer create threads by then.
+	 */
+	static final class Scheduler implements Timer, Executor {
+
+		/**
+		 * Whether a tick is scheduled. A tick is a placeholder task that avoids wake-ups:
+		 * a new task wakes a thread only if no other task is due earlier. Without the
+		 * tick, every briefly held lock would wake a thread.
+		 */
+		private final AtomicBoolean tickScheduled = new AtomicBoolean();
+
+		private final ScheduledThreadPoolExecutor pool;
+
+		private Scheduler(int threads, ThreadFactory factory) {
+			this.pool = new ScheduledThreadPoolExecutor(threads, factory, new ThreadPoolExecutor.DiscardPolicy());
+			this.pool.setKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
+			this.pool.allowCoreThreadTimeOut(true);
+			this.pool.setRemoveOnCancelPolicy(true);
+			this.pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+		}
+
+		@Override
+		public Runnable schedule(Duration delay, Runnable task) {
+			try {
+				var scheduled = this.pool.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+				if (!this.tickScheduled.getAndSet(true)) {
+					var unused = this.pool.schedule(() -> this.tickScheduled.set(false), TICK_MS,
+							TimeUnit.MILLISECONDS);
+				}
+				return () -> scheduled.cancel(false);
+			}
+			catch (OutOfMemoryError ex) {
+				// The task is queued, but no thread could be started. The task need not
+				// be cancellable, because it does nothing once its lock is closed.
+				runWithRetry(this::ensureThread);
+				return () -> {
+				};
+			}
+		}
+
+		private void ensureThread() {
+			if (this.pool.getPoolSize() == 0) {
+				this.pool.prestartCoreThread();
+			}
+		}
+
+		@Override
+		public void execute(Runnable task) {
+			var unused = schedule(Duration.ZERO, task);
+		}
+
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.roster.locks.client.LostLock.Reason;
@@ -193,7 +194,8 @@ public final class HeldLock implements AutoCloseable {
 	 * @throws IllegalStateException if this lock was closed
 	 */
 	public void renew() throws InterruptedException {
-		ServiceResponse response = LockClient.await(this.requests.renew(this.fencingToken, deadlineToRenew()));
+		ServiceResponse response = LockClient
+			.await(this.requests.renew(this.fencingToken, deadlineToRenew(), this.requests.caller()));
 		if (!applyRenewal(response)) {
 			throw toRenewalException(response);
 		}
@@ -205,7 +207,8 @@ public final class HeldLock implements AutoCloseable {
 	 * has ended, the lock is marked as lost with the reported reason.
 	 */
 	void verifyLease() {
-		var unused = this.requests.tryRenew(this.fencingToken).thenAccept(this::applyRenewal);
+		var unused = this.requests.tryRenew(this.fencingToken, this.requests.background())
+			.thenAccept(this::applyRenewal);
 	}
 
 	/**
@@ -259,24 +262,28 @@ public final class HeldLock implements AutoCloseable {
 	 * another holder. The original lease had then already ended, so this lock is marked
 	 * as lost and released
 	 */
-	private synchronized boolean applyExtension(Duration newTtl, ServiceResponse response) {
+	private boolean applyExtension(Duration newTtl, ServiceResponse response) {
 		boolean grantedAgain = response.status() == ServiceResponse.OK && response.fencingToken() != this.fencingToken;
 		boolean heldByOther = response.status() == ServiceResponse.CONFLICT
 				&& response.hasProblemType(ServiceResponse.LOCK_HELD);
 		if (grantedAgain || heldByOther) {
-			if (isHeld()) {
-				markLost(Reason.GONE, "the lease was already gone when a longer TTL was requested");
+			synchronized (this) {
+				if (isHeld()) {
+					markLost(Reason.GONE, "the lease was already gone when a longer TTL was requested");
+				}
+				closeWithoutRelease();
 			}
 			// The request may have created a new place, even if this lock was closed in
 			// the meantime.
-			closeWithoutRelease();
-			var unused = this.requests.release();
+			var unused = this.requests.release(this.requests.caller());
 			throw new LeaseLostException("lease %s of lock %s is gone".formatted(lease(), lock()));
 		}
-		if (response.status() == ServiceResponse.OK && isHeld()) {
-			this.requests.updateTtl(newTtl);
+		synchronized (this) {
+			if (response.status() == ServiceResponse.OK && isHeld()) {
+				this.requests.updateTtl(newTtl);
+			}
+			return applyRenewal(response);
 		}
-		return applyRenewal(response);
 	}
 
 	/**
@@ -415,18 +422,26 @@ public final class HeldLock implements AutoCloseable {
 	 * arranges for the lease to end at that time instead of now.
 	 * @return the future of the release, which is the same for all calls
 	 */
-	private synchronized CompletableFuture<?> startRelease() {
+	private CompletableFuture<?> startRelease() {
+		// The token supplier must run outside the monitor, which the timer needs.
+		List<Runnable> deferred = new ArrayList<>(1);
+		CompletableFuture<?> prepared = prepareRelease(deferred::add);
+		deferred.forEach(this.requests.caller()::execute);
+		return prepared;
+	}
+
+	private synchronized CompletableFuture<?> prepareRelease(Executor starter) {
 		this.closed = true;
 		if (this.release == null) {
 			boolean isKept = this.keptUntil - this.requests.now() > 0;
-			// Start the release before the callbacks unregister this lock, so that a
+			// Track the release before the callbacks unregister this lock, so that a
 			// client that is closed concurrently waits for the release. A renewal that
 			// runs in between finds this lock closed.
 			if (isKept) {
-				this.release = this.requests.endAt(this.fencingToken, this.keptUntil);
+				this.release = this.requests.endAt(this.fencingToken, this.keptUntil, starter);
 			}
 			else {
-				this.release = this.requests.release();
+				this.release = this.requests.release(starter);
 			}
 			runEndCallbacks();
 		}
@@ -449,9 +464,11 @@ public final class HeldLock implements AutoCloseable {
 	 * duration that may still be running.
 	 * @return a future that completes when the release, if any, has finished
 	 */
-	synchronized CompletableFuture<?> closeWithClient() {
-		if (isHeld()) {
-			markLost(Reason.CLIENT_CLOSED, "the client was closed");
+	CompletableFuture<?> closeWithClient() {
+		synchronized (this) {
+			if (isHeld()) {
+				markLost(Reason.CLIENT_CLOSED, "the client was closed");
+			}
 		}
 		if (!this.requests.options().renewed()) {
 			return CompletableFuture.completedFuture(null);

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +25,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the requests that acquire, renew and release a single lease. All points in time
  * are values of the client's ticker, in nanoseconds.
+ * <p>
+ * The {@code starter} of a request calls the token supplier, which may block. It must not
+ * do so on a thread that watches deadlines or reads responses, or under the monitor of a
+ * {@link HeldLock}.
  */
 final class LeaseCalls {
 
@@ -115,6 +120,14 @@ final class LeaseCalls {
 		return this.options;
 	}
 
+	Executor caller() {
+		return this.client.threads().caller();
+	}
+
+	Executor background() {
+		return this.client.threads().senders();
+	}
+
 	long now() {
 		return this.client.now();
 	}
@@ -136,13 +149,13 @@ final class LeaseCalls {
 	 * @param waitUntil the time at which the caller's maximum wait ends
 	 * @param giveUpAt the time after which a failed request is not retried
 	 */
-	CompletableFuture<ServiceResponse> acquire(long waitUntil, long giveUpAt) {
+	CompletableFuture<ServiceResponse> acquire(long waitUntil, long giveUpAt, Executor starter) {
 		return this.client.replicas().send(() -> {
 			this.acquireAttempts.incrementAndGet();
 			Duration maxWaitPerCall = shorter(this.ttl.dividedBy(2), MAX_WAIT_PER_CALL);
 			Duration wait = shorter(timeUntil(waitUntil), maxWaitPerCall);
 			return buildAcquireRequest(this.ttl, wait, null);
-		}, giveUpAt);
+		}, giveUpAt, starter);
 	}
 
 	/**
@@ -163,7 +176,7 @@ final class LeaseCalls {
 	 */
 	CompletableFuture<ServiceResponse> extend(Duration newTtl, long fencingToken, long giveUpAt) {
 		return this.client.replicas()
-			.send(() -> buildAcquireRequest(newTtl, Duration.ZERO, Long.toString(fencingToken)), giveUpAt);
+			.send(() -> buildAcquireRequest(newTtl, Duration.ZERO, Long.toString(fencingToken)), giveUpAt, caller());
 	}
 
 	/**
@@ -216,7 +229,7 @@ final class LeaseCalls {
 	 * {@code giveUpAt} is reached. The timeout of each request is a sixth of the TTL or
 	 * 200 ms, whichever is longer, but never exceeds the client's answer timeout.
 	 */
-	CompletableFuture<ServiceResponse> renew(long fencingToken, long giveUpAt) {
+	CompletableFuture<ServiceResponse> renew(long fencingToken, long giveUpAt, Executor starter) {
 		String body = Json.write(Map.of("fencingToken", Long.toString(fencingToken)));
 		Duration timeout = this.ttl.dividedBy(RENEWAL_TIMEOUTS_PER_TTL);
 		if (timeout.compareTo(MIN_RENEWAL_TIMEOUT) < 0) {
@@ -224,15 +237,15 @@ final class LeaseCalls {
 		}
 		timeout = shorter(timeout, this.client.answerTimeout());
 		Request renewal = new Request("POST", path("/renew"), body, timeout);
-		return this.client.replicas().send(() -> renewal, giveUpAt);
+		return this.client.replicas().send(() -> renewal, giveUpAt, starter);
 	}
 
 	/**
 	 * Renews the lease like {@link #renew}, but stops retrying after a sixth of the TTL,
 	 * which leaves the caller time to try again.
 	 */
-	CompletableFuture<ServiceResponse> tryRenew(long fencingToken) {
-		return renew(fencingToken, now() + this.ttl.toNanos() / RENEWAL_TIMEOUTS_PER_TTL);
+	CompletableFuture<ServiceResponse> tryRenew(long fencingToken, Executor starter) {
+		return renew(fencingToken, now() + this.ttl.toNanos() / RENEWAL_TIMEOUTS_PER_TTL, starter);
 	}
 
 	/**
@@ -250,14 +263,18 @@ final class LeaseCalls {
 	 * and closing the client waits for the release. The lease must not be used for
 	 * anything else afterwards.
 	 */
-	CompletableFuture<ServiceResponse> release() {
+	CompletableFuture<ServiceResponse> release(Executor starter) {
 		long giveUpAt = now() + Math.max(this.ttl.toNanos(), this.client.answerTimeout().toNanos());
 		Request release = new Request("DELETE", path(""), "", this.client.answerTimeout());
 		CompletableFuture<ServiceResponse> sent = this.client.replicas()
-			.send(() -> release, giveUpAt)
+			.send(() -> release, giveUpAt, starter)
 			.whenComplete(this::logFailedRelease);
 		this.client.trackRelease(sent);
 		return sent;
+	}
+
+	CompletableFuture<ServiceResponse> releaseInBackground() {
+		return release(background());
 	}
 
 	/**
@@ -271,14 +288,14 @@ final class LeaseCalls {
 	 * @return a future that completes normally when the request has finished, even if it
 	 * failed
 	 */
-	CompletableFuture<?> endAt(long fencingToken, long time) {
+	CompletableFuture<?> endAt(long fencingToken, long time, Executor starter) {
 		CompletableFuture<ServiceResponse> sent = this.client.replicas()
-			.send(() -> buildFinalRenewal(fencingToken, time), time);
+			.send(() -> buildFinalRenewal(fencingToken, time), time, starter);
 		this.client.trackRelease(sent);
 		return sent.handle((response, failure) -> {
 			if (response == null || !confirmsEnd(response)) {
 				this.client.schedule(timeUntil(time), () -> {
-					var unused = release();
+					var unused = releaseInBackground();
 				});
 			}
 			return true;

@@ -42,9 +42,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * All calls share one WebSocket connection to a replica. The first call opens the
  * connection. If that fails or takes long, each call is an HTTP request. Besides the
- * threads for HTTP, the client has one thread for timers and one for listeners. Both are
- * daemon threads, and end after 10 s without work. One more daemon thread for each URL
- * reads the answers of its connection. It ends with a garbage collection after the close.
+ * threads for HTTP, the client has one thread for deadlines, one for listeners, and up to
+ * four for renewals and retries. All are daemon threads, and end after 10 s without work.
+ * One more daemon thread for each URL reads the answers of its connection. It ends with a
+ * garbage collection after the close.
  */
 public final class LockClient implements AutoCloseable {
 
@@ -65,6 +66,8 @@ public final class LockClient implements AutoCloseable {
 	private final ClientThreads threads;
 
 	private final Timer timer;
+
+	private final Timer renewalTimer;
 
 	/**
 	 * The held locks, by lease id.
@@ -99,6 +102,7 @@ public final class LockClient implements AutoCloseable {
 		this.lossListeners = List.copyOf(builder.lossListeners);
 		this.threads = new ClientThreads();
 		this.timer = (builder.timer != null) ? builder.timer : this.threads;
+		this.renewalTimer = (builder.timer != null) ? builder.timer : this.threads.senders();
 		this.owner = (builder.owner != null) ? builder.owner : defaultOwner();
 		Function<Executor, HttpClient> httpClientFactory = (executor) -> HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
@@ -113,7 +117,7 @@ public final class LockClient implements AutoCloseable {
 		List<ReplicaEndpoint> endpoints = builder.urls.stream()
 			.map((url) -> new ReplicaEndpoint(url, httpClientFactory.apply(Runnable::run), context))
 			.toList();
-		this.replicas = new Replicas(endpoints, this.ticker, workers());
+		this.replicas = new Replicas(endpoints, this.ticker, this.threads.senders());
 	}
 
 	private static String defaultOwner() {
@@ -470,7 +474,7 @@ public final class LockClient implements AutoCloseable {
 		boolean awaitListeners = !this.held.isEmpty() && !this.threads.isListenerRunning();
 		List<CompletableFuture<?>> pending = new ArrayList<>();
 		for (Acquisition acquisition : this.acquisitions) {
-			pending.add(acquisition.abort(closedException()));
+			pending.add(acquisition.abort(closedException(), this.threads.caller()));
 		}
 		for (LockReference reference : this.held.values()) {
 			HeldLock lock = reference.lock();
@@ -536,6 +540,10 @@ public final class LockClient implements AutoCloseable {
 		return this.threads.workers();
 	}
 
+	ClientThreads threads() {
+		return this.threads;
+	}
+
 	Replicas replicas() {
 		return this.replicas;
 	}
@@ -572,7 +580,8 @@ public final class LockClient implements AutoCloseable {
 				new LossListeners(this.threads, this.lossListeners));
 		String lease = granted.lease().toString();
 		LockReference reference = new LockReference(granted);
-		Renewal renewal = new Renewal(reference, () -> this.held.remove(lease, reference), requests, this.timer);
+		Renewal renewal = new Renewal(reference, () -> this.held.remove(lease, reference), requests, this.timer,
+				this.renewalTimer);
 		renewal.start(response.sentAt());
 		this.held.put(lease, reference);
 		granted.onEnd(renewal::stop);

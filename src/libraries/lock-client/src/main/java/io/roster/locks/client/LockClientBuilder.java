@@ -99,12 +99,17 @@ public final class LockClientBuilder {
 	 * opened. A lease belongs to the principal of the token, so a new token must have the
 	 * same principal.
 	 * <p>
+	 * The thread that acquires, renews or closes a lock calls the supplier for its first
+	 * request. Up to four threads of the client call it for background renewals, retries
+	 * and the calls of loss listeners. A call waits for the supplier without a limit, so
+	 * give the supplier a timeout. If it blocks a renewal, the lock is reported as lost
+	 * at its deadline.
+	 * <p>
 	 * If the supplier throws an exception, the client tries again, as if no replica had
 	 * answered. If the token has a character that RFC 6750 does not allow, the call fails
 	 * with an {@link IllegalStateException}.
 	 * @param token returns the token. With {@code null} or an empty text, which is the
-	 * default, the client sends no token. The supplier must not block, because threads
-	 * that renew locks call it too
+	 * default, the client sends no token.
 	 * @return this builder
 	 */
 	public LockClientBuilder bearerToken(Supplier<? extends @Nullable String> token) {

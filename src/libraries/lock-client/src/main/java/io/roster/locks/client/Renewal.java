@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A renewal is due a third of the TTL after the last answered request was sent. This
  * interval is randomly shortened by up to a fifth, so that locks acquired together are
- * not renewed together. This class has no thread of its own and never blocks.
+ * not renewed together. A renewal may block in the token supplier, so the deadline has a
+ * timer of its own.
  */
 final class Renewal {
 
@@ -32,7 +33,9 @@ final class Renewal {
 
 	private final LeaseCalls requests;
 
-	private final Timer timer;
+	private final Timer deadlineTimer;
+
+	private final Timer renewalTimer;
 
 	/** Whether the last renewal failed. Each change is logged once. */
 	private final AtomicBoolean failing = new AtomicBoolean();
@@ -46,11 +49,13 @@ final class Renewal {
 
 	private boolean stopped;
 
-	Renewal(LockReference reference, Runnable unregister, LeaseCalls requests, Timer timer) {
+	Renewal(LockReference reference, Runnable unregister, LeaseCalls requests, Timer deadlineTimer,
+			Timer renewalTimer) {
 		this.reference = reference;
 		this.unregister = unregister;
 		this.requests = requests;
-		this.timer = timer;
+		this.deadlineTimer = deadlineTimer;
+		this.renewalTimer = renewalTimer;
 	}
 
 	/**
@@ -86,7 +91,7 @@ final class Renewal {
 			log.info("Lock {} is released, because its caller was cancelled just after the grant",
 					this.requests.lock());
 			stop();
-			var unused = this.requests.release();
+			var unused = this.requests.releaseInBackground();
 		}
 		return held;
 	}
@@ -98,7 +103,7 @@ final class Renewal {
 		Duration remaining = (held != null) ? held.remaining() : Duration.ZERO;
 		synchronized (this) {
 			if (!this.stopped && !remaining.isZero()) {
-				this.cancelDeadline = this.timer.schedule(remaining, this::watchDeadline);
+				this.cancelDeadline = this.deadlineTimer.schedule(remaining, this::watchDeadline);
 			}
 		}
 	}
@@ -115,14 +120,14 @@ final class Renewal {
 
 	private synchronized void scheduleRenewal(Duration delay) {
 		if (!this.stopped) {
-			this.cancelRenewal = this.timer.schedule(delay, this::renew);
+			this.cancelRenewal = this.renewalTimer.schedule(delay, this::renew);
 		}
 	}
 
 	private void renew() {
 		HeldLock held = getLockOrRelease();
 		if (held != null && held.isHeld()) {
-			var unused = this.requests.tryRenew(held.fencingToken())
+			var unused = this.requests.tryRenew(held.fencingToken(), Runnable::run)
 				.whenComplete((response, failure) -> handleResult(held, response, failure));
 		}
 	}

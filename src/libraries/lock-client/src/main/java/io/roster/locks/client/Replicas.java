@@ -67,8 +67,16 @@ final class Replicas {
 	 * Cancelling the future stops further attempts
 	 */
 	CompletableFuture<ServiceResponse> send(Supplier<Request> call, long giveUpAt) {
+		return send(call, giveUpAt, Runnable::run);
+	}
+
+	/**
+	 * Sends a call like {@link #send(Supplier, long)}, on the given executor.
+	 * @param starter runs the first attempt, which may block in the token supplier
+	 */
+	CompletableFuture<ServiceResponse> send(Supplier<Request> call, long giveUpAt, Executor starter) {
 		ResponseFuture result = new ResponseFuture();
-		runAttempt(new Attempt(call, giveUpAt, 0, result));
+		starter.execute(() -> runAttempt(new Attempt(call, giveUpAt, 0, result)));
 		return result;
 	}
 

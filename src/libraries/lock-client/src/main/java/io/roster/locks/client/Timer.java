@@ -3,7 +3,7 @@ package io.roster.locks.client;
 import java.time.Duration;
 
 /**
- * Schedules tasks to run after a delay. The tasks must not block.
+ * Schedules tasks to run after a delay.
  */
 @FunctionalInterface
 interface Timer {
