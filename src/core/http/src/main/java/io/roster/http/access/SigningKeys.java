@@ -3,9 +3,6 @@ package io.roster.http.access;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
@@ -19,7 +16,7 @@ import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.proc.ConfigurableJWTProcessor;
-import io.roster.coordination.thread.DaemonThreads;
+import io.roster.coordination.thread.TaskThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,12 +49,12 @@ final class SigningKeys implements JwkSetUriJwtDecoderBuilderCustomizer, AutoClo
 
 	private final Duration maxAge;
 
-	private final ScheduledExecutorService refresher;
+	private final TaskThread refresher = new TaskThread("roster-signing-keys");
 
 	private final AtomicBoolean refreshFails = new AtomicBoolean();
 
 	/**
-	 * Creates the customizer. Its thread starts when a decoder is built.
+	 * Creates the customizer and starts its thread.
 	 * @param anyAlgorithm whether to accept every algorithm that fits a current key of
 	 * the issuer, and not only the decoder's algorithms
 	 * @param refreshInterval the pause between two fetches of the keys
@@ -67,7 +64,6 @@ final class SigningKeys implements JwkSetUriJwtDecoderBuilderCustomizer, AutoClo
 		this.anyAlgorithm = anyAlgorithm;
 		this.refreshInterval = refreshInterval;
 		this.maxAge = maxAge;
-		this.refresher = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("roster-signing-keys"));
 	}
 
 	@Override
@@ -78,7 +74,6 @@ final class SigningKeys implements JwkSetUriJwtDecoderBuilderCustomizer, AutoClo
 		decoder.jwtProcessorCustomizer(this::cacheKeys);
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored")
 	private void cacheKeys(ConfigurableJWTProcessor<SecurityContext> processor) {
 		JWSVerificationKeySelector<SecurityContext> selector = (JWSVerificationKeySelector<SecurityContext>) processor
 			.getJWSKeySelector();
@@ -93,8 +88,9 @@ final class SigningKeys implements JwkSetUriJwtDecoderBuilderCustomizer, AutoClo
 			.filter(selector::isAllowed)
 			.collect(Collectors.toSet());
 		processor.setJWSKeySelector(new JWSVerificationKeySelector<>(algorithms, keys));
-		long interval = this.refreshInterval.toMillis();
-		this.refresher.scheduleWithFixedDelay(() -> refresh(keys), interval, interval, TimeUnit.MILLISECONDS);
+		// The first token causes the first fetch.
+		Duration interval = this.refreshInterval;
+		this.refresher.runAfter(interval, () -> this.refresher.repeat(() -> refresh(keys), interval));
 	}
 
 	private void refresh(JWKSource<SecurityContext> keys) {
@@ -104,8 +100,8 @@ final class SigningKeys implements JwkSetUriJwtDecoderBuilderCustomizer, AutoClo
 				log.info("The keys of the token issuer are refreshed again.");
 			}
 		}
-		catch (KeySourceException | RuntimeException ex) {
-			if (!this.refresher.isShutdown() && this.refreshFails.compareAndSet(false, true)) {
+		catch (KeySourceException ex) {
+			if (this.refreshFails.compareAndSet(false, true)) {
 				log.warn("The keys of the token issuer cannot be refreshed. Known keys stay usable for {} hours.",
 						this.maxAge.toHours(), ex);
 			}
@@ -118,7 +114,7 @@ final class SigningKeys implements JwkSetUriJwtDecoderBuilderCustomizer, AutoClo
 
 	@Override
 	public void close() {
-		this.refresher.shutdownNow();
+		this.refresher.close();
 	}
 
 }

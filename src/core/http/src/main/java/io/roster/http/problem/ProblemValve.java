@@ -5,8 +5,6 @@ import java.io.IOException;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ErrorReportValve;
-import org.apache.coyote.http11.Http11InputBuffer;
-import org.apache.tomcat.util.res.StringManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +23,8 @@ final class ProblemValve extends ErrorReportValve {
 
 	private static final Logger log = LoggerFactory.getLogger(ProblemValve.class);
 
-	/** Tomcat identifies this error only by a message, in the language of the JVM. */
-	private static final String HEADER_TOO_LARGE = StringManager.getManager(Http11InputBuffer.class)
-		.getString("iib.requestheadertoolarge.error");
+	/** Tomcat identifies this error only by a message. */
+	private static final String HEADER_TOO_LARGE = "Request header is too large";
 
 	private final ProblemCatalog catalog;
 
