@@ -133,6 +133,14 @@ final class RecentFailures {
 	}
 
 	/**
+	 * Returns whether the instance has failed each of its last 12 requests. An instance
+	 * that fails 30% of its requests does so once in two million.
+	 */
+	boolean failsNearlyAllRequests() {
+		return Long.numberOfTrailingZeros(~this.history) >= MANY_FAILURES;
+	}
+
+	/**
 	 * Returns whether the instance has failed at least 3 of its last 20 requests, the
 	 * latest of them within a minute.
 	 */

@@ -27,6 +27,8 @@ final class Simulation {
 
 	private static final double AT_ONCE = 0.001;
 
+	private static final double SLOW = 3;
+
 	final SplittableRandom random;
 
 	final List<Server> servers = new ArrayList<>();
@@ -47,6 +49,9 @@ final class Simulation {
 	/** Whether instances may process a request twice. */
 	boolean idempotent = true;
 
+	/** How long a caller waits for an answer. */
+	double timeout = Double.POSITIVE_INFINITY;
+
 	/** The instances in another centre. */
 	List<Server> reserve = List.of();
 
@@ -55,6 +60,9 @@ final class Simulation {
 	long requests;
 
 	long failed;
+
+	/** The successful requests that took over three seconds. */
+	long slow;
 
 	/** What weighted round robin would fail on the average. It ignores zones. */
 	double failedByRoundRobin;
@@ -101,6 +109,7 @@ final class Simulation {
 	Simulation run(double time, double perSecond) {
 		this.requests = 0;
 		this.failed = 0;
+		this.slow = 0;
 		this.failedByRoundRobin = 0;
 		this.servers.forEach((server) -> server.requests = 0);
 		double end = this.now + time;
@@ -166,7 +175,15 @@ final class Simulation {
 		boolean fails = full || route == BROKEN_ROUTE
 				|| this.random.nextDouble() < server.failure.applyAsDouble(this.now);
 		double time = fails ? server.timeToFail : server.latency * (0.5 + this.random.nextDouble());
+		if (!fails) {
+			time += server.enqueue(this.now);
+		}
+		if (time > this.timeout) {
+			fails = true;
+			time = this.timeout;
+		}
 		this.failed += fails ? 1 : 0;
+		this.slow += (!fails && time > SLOW) ? 1 : 0;
 		this.answers.add(new Answer(this.now + time, call,
 				full ? server.overload : fails ? server.error : AttemptOutcome.ANSWERED));
 	}
@@ -198,6 +215,11 @@ final class Simulation {
 		return this.failed / (double) this.requests;
 	}
 
+	/** Returns the part of the requests that failed, were shed or were slow. */
+	double harmedPart() {
+		return (this.failed + this.slow) / (double) this.requests;
+	}
+
 	double share(Server server) {
 		return server.requests / (double) this.requests;
 	}
@@ -226,6 +248,11 @@ final class Simulation {
 		/** How a request ends that the living instance fails. */
 		AttemptOutcome error = AttemptOutcome.FAILED;
 
+		/** The requests that the instance serves in a second. Further requests wait. */
+		double capacity = Double.POSITIVE_INFINITY;
+
+		private double busyUntil;
+
 		/** It sheds the requests in progress beyond this number. */
 		int room = Integer.MAX_VALUE;
 
@@ -246,6 +273,13 @@ final class Simulation {
 		Server(int weight, double latency) {
 			this.weight = weight;
 			this.latency = latency;
+		}
+
+		/** Accepts a request, and returns how long it waits for earlier requests. */
+		private double enqueue(double now) {
+			double wait = Math.max(0, this.busyUntil - now);
+			this.busyUntil = now + wait + 1 / this.capacity;
+			return wait;
 		}
 
 		void fails(double part) {
