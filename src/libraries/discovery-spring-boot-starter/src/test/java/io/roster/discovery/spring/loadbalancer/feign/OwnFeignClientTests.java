@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.MethodBeforeAdvice;
@@ -170,6 +171,20 @@ class OwnFeignClientTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true, 2", "false, 5" })
+	void onlyOneLoopRepeatsADroppedGet(boolean hasOwnRetry, int expectedExchanges) {
+		String dropping = "dropping-" + this.service;
+		context.getBean(Registrar.class)
+			.register(dropping, InstanceData.at("127.0.0.1", this.server.getAddress().getPort()));
+		await().until(() -> !context.getBean(ServiceLookup.class).routable(dropping).isEmpty());
+		Client client = asBean(hasOwnRetry ? new CountingClient() : new ClientWithoutRetry());
+		Request request = Request.create(Request.HttpMethod.GET, "http://" + dropping + "/drop", Map.of(), null,
+				StandardCharsets.UTF_8, null);
+		assertThatIOException().isThrownBy(() -> client.execute(request, new Request.Options()));
+		assertThat(this.exchanges).hasValue(expectedExchanges);
+	}
+
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void aFinalSubclassIsKeptWithAWarning(CapturedOutput log) {
@@ -269,6 +284,15 @@ class OwnFeignClientTests {
 		public Response execute(Request request, Request.Options options) throws IOException {
 			OwnFeignClientTests.this.ownCalls.incrementAndGet();
 			return super.execute(request, options);
+		}
+
+	}
+
+	class ClientWithoutRetry extends FeignBlockingLoadBalancerClient {
+
+		ClientWithoutRetry() {
+			super(OwnFeignClientTests.this::exchange, OwnFeignClientTests.this.balancer,
+					OwnFeignClientTests.this.factory, List.of());
 		}
 
 	}
