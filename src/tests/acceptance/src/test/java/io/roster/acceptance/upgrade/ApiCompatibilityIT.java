@@ -1,18 +1,34 @@
 package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.output.incompatible.IncompatibleErrorOutput;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.RecordComponentVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -63,6 +79,53 @@ class ApiCompatibilityIT {
 		new IncompatibleErrorOutput(options, comparator.compare(archives(Build.of(release)), archives(Build.present())),
 				comparator)
 			.generate();
+	}
+
+	/** japicmp accepts both changes, although they break patterns and switches. */
+	@Test
+	void recordsKeepTheirComponentsAndSealedTypesTheirSubtypes() throws IOException, InterruptedException {
+		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
+		Map<String, List<String>> released = shapes(Build.of(Release.last()));
+		assertThat(released).containsKeys("io.roster.discovery.Instance", "io.roster.locks.AcquireResult");
+		assertThat(shapes(Build.present())).containsAllEntriesOf(released);
+	}
+
+	private static Map<String, List<String>> shapes(Build build) throws IOException {
+		Map<String, List<String>> shapes = new TreeMap<>();
+		for (String module : LIBRARIES) {
+			try (JarFile jar = new JarFile(build.jar(module).toFile())) {
+				for (JarEntry entry : Collections.list(jar.entries())) {
+					if (entry.getName().endsWith(".class")) {
+						addShape(new ClassReader(jar.getInputStream(entry)), shapes);
+					}
+				}
+			}
+		}
+		return shapes;
+	}
+
+	private static void addShape(ClassReader type, Map<String, List<String>> shapes) {
+		String name = type.getClassName().replace('/', '.');
+		if (!Modifier.isPublic(type.getAccess()) || !PACKAGES.contains(ClassUtils.getPackageName(name))) {
+			return;
+		}
+		type.accept(new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+
+			@Override
+			public @Nullable RecordComponentVisitor visitRecordComponent(String component, String descriptor,
+					@Nullable String signature) {
+				shapes.computeIfAbsent(name, (key) -> new ArrayList<>()).add(component);
+				return null;
+			}
+
+			@Override
+			public void visitPermittedSubclass(String subtype) {
+				List<String> subtypes = shapes.computeIfAbsent(name, (key) -> new ArrayList<>());
+				subtypes.add(subtype);
+				Collections.sort(subtypes);
+			}
+
+		}, ClassReader.SKIP_CODE);
 	}
 
 	private static List<JApiCmpArchive> archives(Build build) {
