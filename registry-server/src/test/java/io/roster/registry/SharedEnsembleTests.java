@@ -77,6 +77,7 @@ class SharedEnsembleTests {
 		this.api = new ApiClient(this.port);
 		this.roster = this.server.getBean(Coordination.class).client();
 		await().atMost(Duration.ofMinutes(1)).until(() -> this.api.get("/api/v1/config").statusCode() == 200);
+		checkAcls();
 	}
 
 	@BeforeEach
@@ -164,8 +165,7 @@ class SharedEnsembleTests {
 		put("shop/price", "saved");
 		this.roster.create().forPath("/jobs/next");
 		this.others.write("/lost/entry", "saved");
-		byte[] backup = this.http.send(HttpRequest.newBuilder(uri("backup")).build(), BodyHandlers.ofByteArray())
-			.body();
+		byte[] backup = backUp();
 		put("shop/price", "newer");
 		this.roster.delete().forPath("/jobs/next");
 		this.others.write("/controller_epoch", "newer");
@@ -189,6 +189,35 @@ class SharedEnsembleTests {
 		assertThat(read(TOPIC)).isEqualTo("saved");
 		restore(backup, "/brokers");
 		assertThat(read("/brokers/topics/orders")).isEqualTo("saved");
+	}
+
+	@Test
+	void aFolderThatIsRestoredIntoAClosedRootIsClosed() throws Exception {
+		byte[] backup = backUp();
+		this.others.delete("/config/users");
+		this.roster.setACL().withACL(closedAcl()).forPath("/config");
+		restore(backup, "/config");
+		assertThat(acl("/config/users/alice")).isEqualTo(closedAcl());
+		this.roster.delete().deletingChildrenIfNeeded().forPath("/config/users");
+		this.roster.setACL().withACL(Ids.OPEN_ACL_UNSAFE).forPath("/config");
+	}
+
+	@Test
+	void anApplicationThatHasValuesInAFolderOfKafkaKeepsThem() throws Exception {
+		this.others.delete("/config/changes");
+		this.others.write("/config/clients/producer", "quota");
+		assertThat(put("clients/limit", "1").statusCode()).isLessThan(300);
+		writeOtherProducts();
+		assertThat(put("clients/limit", "2").statusCode()).isLessThan(300);
+		assertThat(put("clients/added", "3").statusCode()).isLessThan(300);
+		Problems.assertProblem(put("clients/producer", "4"), 400, "invalid-request");
+		assertThat(this.api.json("/api/v1/config/clients").path("properties").propertyNames()).containsExactly("added",
+				"limit");
+		this.roster.delete().deletingChildrenIfNeeded().forPath("/config/clients");
+	}
+
+	private byte[] backUp() throws Exception {
+		return this.http.send(HttpRequest.newBuilder(uri("backup")).build(), BodyHandlers.ofByteArray()).body();
 	}
 
 	private void checkAcls() throws Exception {

@@ -25,6 +25,8 @@ import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Znodes;
+import io.roster.neighbours.OtherProducts;
+import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.problem.Problem;
 import jakarta.annotation.PreDestroy;
@@ -52,10 +54,13 @@ public class ConfigTree {
 
 	private final Mirror records;
 
+	private final boolean isOwnEnsemble;
+
 	/**
 	 * Starts to mirror the values and the history records.
 	 */
-	ConfigTree(Coordination coordination, ZnodeRoots roots, JsonMapper json) {
+	ConfigTree(Coordination coordination, ZnodeRoots roots, AclProperties acl, JsonMapper json) {
+		this.isOwnEnsemble = acl.ownEnsemble();
 		this.json = json;
 		this.values = coordination.mirror(roots.config(), MirrorOptions.withData());
 		this.records = coordination.mirror(HISTORY_ROOT, MirrorOptions.withData());
@@ -83,12 +88,12 @@ public class ConfigTree {
 				return;
 			}
 			String prefix = root() + "/";
-			OwnValues own = OwnValues.of(event.snapshot(), root());
+			OwnValues own = withoutKafka(event.snapshot());
 			for (var change : event.changes()) {
 				String path = change.node().path();
-				if (path.startsWith(prefix) && !own.belongsToKafka(path)) {
+				if (path.startsWith(prefix)) {
 					String application = path.substring(prefix.length()).split("/", -1)[0];
-					if (notifiedApplications.add(application)) {
+					if (!own.belongsToKafka(pathOf(application)) && notifiedApplications.add(application)) {
 						listener.accept(application);
 					}
 				}
@@ -260,7 +265,15 @@ public class ConfigTree {
 	 * Returns a snapshot of the values, which may not be loaded yet.
 	 */
 	OwnValues values() {
-		return OwnValues.of(this.values.snapshot(), root());
+		return withoutKafka(this.values.snapshot());
+	}
+
+	private OwnValues withoutKafka(Snapshot all) {
+		Set<String> kafkaFolders = Set.of();
+		if (!this.isOwnEnsemble) {
+			kafkaFolders = OtherProducts.kafkaFolders(root(), (path) -> all.node(path).isPresent());
+		}
+		return new OwnValues(root(), all, records(), kafkaFolders);
 	}
 
 	/**

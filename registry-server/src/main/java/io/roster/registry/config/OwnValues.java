@@ -6,24 +6,32 @@ import java.util.Set;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
-import io.roster.neighbours.OtherProducts;
 import io.roster.registry.shared.ZnodeRoots;
 
 /**
- * A snapshot of the root of the configuration without Kafka's folders, which contain its
- * settings and credentials.
+ * A snapshot of the root of the configuration without Kafka's settings and credentials.
+ * An application may have the name of one of Kafka's folders, so a znode there stays
+ * visible if Roster has a history of it.
  *
+ * @param root the root of the configuration
  * @param all the snapshot of the whole root
- * @param kafkaFolders the paths of the hidden folders
+ * @param history the snapshot of the history records
+ * @param kafkaFolders the paths of Kafka's folders
  */
-record OwnValues(Snapshot all, Set<String> kafkaFolders) implements Snapshot {
+record OwnValues(String root, Snapshot all, Snapshot history, Set<String> kafkaFolders) implements Snapshot {
 
-	static OwnValues of(Snapshot all, String root) {
-		return new OwnValues(all, OtherProducts.kafkaFolders(root, (path) -> all.node(path).isPresent()));
+	/** Returns whether a write of the property would change Kafka's data. */
+	boolean isReservedForKafka(PropertyKey key) {
+		String folder = this.root + "/" + key.application();
+		String path = folder + "/" + key.znodeName();
+		return belongsToKafka(folder) || (this.all.node(path).isPresent() && belongsToKafka(path));
 	}
 
 	boolean belongsToKafka(String path) {
-		return this.kafkaFolders.stream().anyMatch((folder) -> ZnodeRoots.isIn(path, folder));
+		if (this.kafkaFolders.stream().noneMatch((folder) -> ZnodeRoots.isIn(path, folder))) {
+			return false;
+		}
+		return this.history.node(ConfigTree.HISTORY_ROOT + path.substring(this.root.length())).isEmpty();
 	}
 
 	@Override
@@ -52,15 +60,11 @@ record OwnValues(Snapshot all, Set<String> kafkaFolders) implements Snapshot {
 
 	@Override
 	public int size() {
-		int hidden = this.kafkaFolders.stream()
-			.flatMap((path) -> this.all.node(path).stream())
-			.mapToInt(this::sizeOf)
-			.sum();
-		return this.all.size() - hidden;
+		return countBelow(this.root);
 	}
 
-	private int sizeOf(Node tree) {
-		return 1 + this.all.children(tree.path()).stream().mapToInt(this::sizeOf).sum();
+	private int countBelow(String path) {
+		return children(path).stream().mapToInt((child) -> 1 + countBelow(child.path())).sum();
 	}
 
 }

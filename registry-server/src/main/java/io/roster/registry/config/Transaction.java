@@ -83,9 +83,9 @@ final class Transaction {
 	private void add(Edit edit) {
 		PropertyKey key = edit.key();
 		String context = this.tree.pathOf(key.application());
-		if (this.snapshot.belongsToKafka(context)) {
+		if (this.snapshot.isReservedForKafka(key)) {
 			throw new InvalidRequestException("application",
-					"Kafka stores its own data in %s. Give Roster a chroot, or the application another name."
+					"Kafka stores its own data in %s. Give Roster a chroot with own-ensemble=true, or the application another name."
 						.formatted(context));
 		}
 		PropertyNodes before = this.stored

@@ -107,8 +107,8 @@ record ZnodeReview(Coordination coordination, NeighbourSearch neighbours, List<S
 			states.remove(neighbour.root());
 		}
 		if (states.containsValue(State.TOP_OPEN)) {
-			String action = "Set roster.zookeeper.own-ensemble=true. If other programs use the ensemble, give Roster a "
-					+ "chroot first, or give / an ACL with their users and Roster's.";
+			String action = "If only Roster uses the ensemble or its chroot, set roster.zookeeper.own-ensemble=true. "
+					+ "Otherwise see \"Use an existing ZooKeeper\" in the manual, also if Kafka or Dubbo gets NoAuth.";
 			if (!products.isEmpty()) {
 				action = USE_CHROOT;
 			}

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.acl.AclPlan;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SeparateSession;
@@ -25,6 +26,7 @@ import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -87,7 +89,10 @@ final class Restore {
 			}
 		});
 		Reply configFolders = BlockingReplies.requireReply(this.session.znodes().list(this.roots.config()));
-		scope.shareEnsemble(ownRoots, configFolders.nodes().stream().map(Node::path).toList());
+		List<ACL> configAcl = new ArrayList<>();
+		BlockingReplies.requireReply(this.session.znodes().readAcl(this.roots.config(), configAcl::addAll));
+		boolean isConfigClosed = AclPlan.of(this.session.znodes().access()).isClosed(configAcl);
+		scope.shareEnsemble(ownRoots, configFolders.nodes().stream().map(Node::path).toList(), isConfigClosed);
 		Set<String> trees = new HashSet<>();
 		this.survey.read((znode) -> {
 			String tree = scope.unselectedForeignTree(znode.path());

@@ -80,6 +80,8 @@ final class RestoreScope {
 
 	private ForeignTrees foreignTrees = ForeignTrees.NONE;
 
+	private boolean isConfigClosed;
+
 	private final Set<String> leftOut = new TreeSet<>();
 
 	/**
@@ -127,8 +129,12 @@ final class RestoreScope {
 	 * after the teams have been added.
 	 * @param furtherRoots the other roots that belong to this installation
 	 * @param currentConfigFolders the children that the root of the configuration has now
+	 * @param isConfigClosed whether Roster has closed that root, so that Kafka's folders
+	 * get the ACL of configuration
 	 */
-	void shareEnsemble(Collection<String> furtherRoots, Collection<String> currentConfigFolders) {
+	void shareEnsemble(Collection<String> furtherRoots, Collection<String> currentConfigFolders,
+			boolean isConfigClosed) {
+		this.isConfigClosed = isConfigClosed;
 		Set<String> own = new HashSet<>(furtherRoots);
 		own.addAll(this.teams);
 		own.addAll(List.of(ZnodeRoots.ROSTER, this.roots.instances(), this.roots.services(), this.roots.locks(),
@@ -343,8 +349,10 @@ final class RestoreScope {
 	 * are read-only for applications.
 	 */
 	boolean isConfiguration(String path) {
-		boolean isValue = isIn(path, this.roots.config()) && this.foreignTrees.treeOf(path) == null;
-		return isValue || path.equals(Shares.PATH);
+		if (isIn(path, this.roots.config())) {
+			return this.isConfigClosed || this.foreignTrees.treeOf(path) == null;
+		}
+		return path.equals(Shares.PATH);
 	}
 
 	/**
