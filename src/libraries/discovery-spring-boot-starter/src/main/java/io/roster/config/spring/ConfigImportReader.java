@@ -175,9 +175,9 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values().contexts());
 		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
-		StartCheck check = new StartCheck(config, new ValueHistory(client),
-				new FallbackRule(config, new PeerReports(client)));
+		StartCheck check;
 		try {
+			check = new StartCheck(config, new ValueHistory(client), new FallbackRule(config, new PeerReports(client)));
 			config.bootstrapReaders().forEach(check::check);
 		}
 		catch (RuntimeException ex) {

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+import io.roster.config.spring.report.PeerReports;
 import io.roster.discovery.spring.Neighbours;
 import io.roster.ensemble.LocalEnsemble;
 import jakarta.annotation.PostConstruct;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -37,6 +39,7 @@ import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 /** An instance that starts has the same values as one that runs. */
 @Tag("slow")
@@ -121,6 +124,88 @@ class ConfigNextStartTests {
 		operator.write("shop.price=x");
 		try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
 			assertThat(state(fresh)).isEqualTo("2 {}{} 3");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "shop.pause, 5s", "logging.level.typo, info", "worker.threads, 5" })
+	void theFirstInstanceLeavesOutAStepWhoseTypoReplacesAGoodValue(String key, String good) throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "typo-" + good, true);
+		operator.write("limit.number=3", key + "=" + good);
+		operator.write("limit.number=4", key + "=5 sec");
+		try (ConfigurableApplicationContext fresh = operator
+			.run(key.startsWith("worker") ? Worker.class : Beans.class)) {
+			assertThat(fresh.getEnvironment().getProperty(key)).isEqualTo(good);
+			assertThat(fresh.getEnvironment().getProperty("limit.number")).isEqualTo("3");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "added, shop.pause, 5 sec", "unresolved, shop.price, ${PRICE_OF_SHOP}",
+			"encrypted, shop.price, {cipher}00", "rejected, limit.number, 250" })
+	void theFirstInstanceLeavesOutAnyOtherStepOnlyIfAsked(String name, String key, String bad) throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, name, true);
+		operator.write("database.url=retired", "shop.price=2", "limit.number=3");
+		operator.write("database.url=live", key + "=" + bad);
+		assertThatThrownBy(() -> operator.run(Beans.class).close()).hasMessageContainingAll("refuses " + key,
+				"no running instance");
+		try (ConfigurableApplicationContext fresh = operator.run(Beans.class, "roster.config.fallback=always")) {
+			assertThat(fresh.getEnvironment().getProperty("database.url")).isEqualTo("retired");
+		}
+	}
+
+	@Test
+	void anUnknownFallbackFailsTheStart() {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "unknown");
+		assertThatThrownBy(() -> operator.run(Mail.class, "roster.config.fallback=often").close())
+			.hasMessageContaining("roster.config.fallback");
+	}
+
+	@Test
+	void aWorkerThatDoesNotReadTheBadValueHasNoVetoWhileAnInstanceRefusesTheStep() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "worker", true);
+		operator.write("shop.price=2", "limit.number=3");
+		PeerReports peers = new PeerReports(client);
+		try (ConfigurableApplicationContext worker = operator.run(Worker.class)) {
+			try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
+				long step = operator.write("shop.price=x", "limit.number=4");
+				await().until(
+						() -> peers.read("worker").stream().filter((report) -> report.revision() >= step).count() == 2);
+				assertThat(worker.getEnvironment().getProperty("limit.number")).isEqualTo("4");
+				try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+					assertThat(state(fresh)).isEqualTo("2 {}{} 3").isEqualTo(state(running));
+				}
+			}
+			await().until(() -> peers.read("worker").size() == 1);
+			assertThatThrownBy(() -> operator.run(Beans.class).close()).hasMessageContaining("has accepted them");
+		}
+	}
+
+	@Test
+	void aStartWithoutTheVariableOfASingleNewValueFails() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "secret", true);
+		operator.write("mail.key=${MAIL_SECRET}");
+		assertThatThrownBy(() -> operator.run(Mail.class).close()).rootCause()
+			.hasMessageContainingAll("MAIL_SECRET", "no running instance");
+		try (ConfigurableApplicationContext running = operator.run(Mail.class, "MAIL_SECRET=new")) {
+			assertThat(running.getBean(Mail.class).key).isEqualTo("new");
+			assertThatThrownBy(() -> operator.run(Mail.class).close()).rootCause()
+				.hasMessageContainingAll("MAIL_SECRET", "has accepted them");
+		}
+	}
+
+	@Test
+	void aStartTakesThePredecessorOfASinglePlaceholderUntilAnInstanceResolvesIt() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "rotated", true);
+		operator.write("mail.key=old");
+		operator.write("mail.key=${MAIL_SECRET}");
+		try (ConfigurableApplicationContext refusing = operator.run(Mail.class);
+				ConfigurableApplicationContext using = operator.run(Mail.class, "MAIL_SECRET=new")) {
+			assertThat(refusing.getBean(Mail.class).key).isEqualTo("old");
+			assertThat(using.getBean(Mail.class).key).isEqualTo("new");
+			await().until(() -> new PeerReports(client).read("rotated").size() == 2);
+			assertThatThrownBy(() -> operator.run(Mail.class).close()).rootCause()
+				.hasMessageContainingAll("MAIL_SECRET", "has accepted them");
 		}
 	}
 
@@ -248,6 +333,13 @@ class ConfigNextStartTests {
 
 		@Value("${mail.key:none}")
 		String key;
+
+	}
+
+	static class Worker {
+
+		@Value("${worker.threads:1}")
+		int threads;
 
 	}
 

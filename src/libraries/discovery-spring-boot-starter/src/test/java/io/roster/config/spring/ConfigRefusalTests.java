@@ -83,13 +83,11 @@ class ConfigRefusalTests {
 			ride.seats       | many      | 'many' is not a whole number
 			ride.pause       | soon      | 'soon' is not a duration such as 30s
 			ride.color       | PURPLE    | 'PURPLE' is not one of RED, GREEN
-			ride.price       | ${basis}  | a placeholder in '${basis}' has no value
 			ride.stops[1]    | Harbour   | a list must be written as a whole
 			tariff.night     | 3,20      | '3,20' is not a number
 			tariff.night     | -1        | no negative tariff
 			tariff.zones[1]  | B         | a list must be written as a whole
 			sign.distance    | far       | 'far' is not a whole number
-			sign.distance    | ${basis}  | the placeholder ${basis} has no value
 			own.basis        | 3,20      | '3,20' is not a whole number
 			""")
 	void anApplicationStartsWithABadValueAndUsesItsOwn(String property, String value, String reason,
@@ -103,6 +101,17 @@ class ConfigRefusalTests {
 				.asString()
 				.contains("ERROR", "/config/" + name, reason);
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			ride.price       | ${basis}  | a placeholder in '${basis}' has no value
+			sign.distance    | ${basis}  | the placeholder ${basis} has no value
+			""")
+	void aNewValueWithAMissingVariableFailsTheStart(String property, String value, String reason) throws Exception {
+		String name = "missing-" + property.replace('.', '-');
+		write(name, property, value);
+		assertThatThrownBy(() -> run(name).close()).rootCause().hasMessageContainingAll("refuses " + property, reason);
 	}
 
 	@Test

@@ -12,16 +12,23 @@ import io.roster.config.spring.report.UsageReport;
 import io.roster.config.spring.trial.ConfigState;
 import io.roster.config.spring.trial.ConfigState.CheckResult;
 import io.roster.config.spring.trial.ConfigState.Refusal;
+import io.roster.config.spring.trial.Reasons;
+import io.roster.config.spring.values.Placeholders;
 import io.roster.config.spring.values.PropertyChange;
+import io.roster.config.spring.values.PropertyReader;
 import io.roster.config.spring.values.ValueAddress;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.ReportOnConfig;
+import io.roster.discovery.report.ReportOnConfig.Kind;
+
+import org.springframework.boot.context.properties.bind.Binder;
 
 /**
  * Decides whether an instance may leave out values that were stored before its start. A
- * bad value may always be left out. Values that may be good, such as the URL of a
- * database, may be left out only if the running instances have refused their transaction,
- * too.
+ * bad value may always be left out. The other values of its transaction may be good, and
+ * so may a value with a placeholder. Their predecessors may name a retired database, so
+ * the running instances must have refused the transaction, too. While no instance runs, a
+ * typo in a value that was good before is sufficient.
  */
 public final class FallbackRule {
 
@@ -33,17 +40,26 @@ public final class FallbackRule {
 
 	private final long startRevision;
 
+	private final Fallback fallback;
+
 	public FallbackRule(ConfigState config, PeerReports peers) {
 		this.config = config;
 		this.peers = peers;
 		this.startRevision = config.stored().revision();
+		this.fallback = Binder.get(config.environment())
+			.bind("roster.config.fallback", Fallback.class)
+			.orElse(Fallback.SAFE);
 	}
 
 	/**
 	 * Returns a message that explains why the result must not be used, or empty if it may
 	 * be used. Reads the reports only if the result newly leaves out good values.
+	 * @param readers the readers that accept the result
 	 */
-	Optional<String> findViolation(CheckResult result) {
+	Optional<String> findViolation(CheckResult result, List<PropertyReader> readers) {
+		if (this.fallback == Fallback.ALWAYS) {
+			return Optional.empty();
+		}
 		Map<Long, List<Refusal>> byTransaction = result.refusals()
 			.values()
 			.stream()
@@ -56,17 +72,60 @@ public final class FallbackRule {
 		List<ReportOnConfig> reports = readPeerReports();
 		for (List<Refusal> step : byTransaction.values()) {
 			List<ReportOnConfig> current = reports.stream().filter((report) -> hasRead(report, step)).toList();
-			if (current.isEmpty()) {
-				return Optional.of(describe(result, step.get(0), "no running instance reports the same refusal"));
-			}
+			boolean isConfirmed = replacesOneValue(step)
+					|| current.stream().anyMatch((report) -> refuses(report, step));
 			for (ReportOnConfig report : current) {
-				if (!refuses(report, step)) {
+				boolean hasVeto = !isConfirmed || mayUseBadValue(report, step);
+				if (hasVeto && !refuses(report, step)) {
 					return Optional
 						.of(describe(result, step.get(0), "the instance " + report.instance() + " has accepted them"));
 				}
 			}
+			if (!isConfirmed && step.stream().noneMatch((refusal) -> isTypo(refusal.change(), result, readers))) {
+				return Optional.of(describe(result, step.get(0), "no running instance reports the same refusal"));
+			}
 		}
 		return Optional.empty();
+	}
+
+	private static boolean replacesOneValue(List<Refusal> step) {
+		Refusal cause = step.get(0);
+		return step.size() == 1 && !cause.mayBeGood() && cause.change().before() != null;
+	}
+
+	/**
+	 * Tries the change alone, because the failure of a whole step may name no property.
+	 */
+	private boolean isTypo(PropertyChange change, CheckResult result, List<PropertyReader> readers) {
+		if (change.before() == null || change.after() == null || dependsOnInstance(change)) {
+			return false;
+		}
+		return readers.stream()
+			.filter((reader) -> reader.reads(change.names()))
+			.anyMatch((reader) -> Reasons
+				.isMalformed(this.config.values().runTrial(result.values(), List.of(change), reader)));
+	}
+
+	private static boolean dependsOnInstance(PropertyChange change) {
+		return hasPlaceholder(change) || String.valueOf(change.after()).startsWith(ConfigState.CIPHER);
+	}
+
+	private static boolean hasPlaceholder(PropertyChange change) {
+		return change.after() != null && !Placeholders.namesIn(change.after()).isEmpty();
+	}
+
+	private static boolean mayUseBadValue(ReportOnConfig report, List<Refusal> step) {
+		return step.stream()
+			.filter((refusal) -> refusal.reason().equals(step.get(0).reason()))
+			.map(Refusal::change)
+			.anyMatch((change) -> change.after() != null && !ignores(report, change.key()));
+	}
+
+	private static boolean ignores(ReportOnConfig report, ValueAddress key) {
+		return report.notes()
+			.stream()
+			.filter((note) -> key.equals(new ValueAddress(note.context(), note.property())))
+			.anyMatch((note) -> note.kind() == Kind.UNREAD || note.kind() == Kind.OVERRIDDEN);
 	}
 
 	/** The instances without a lane serve the requests of a lane that is empty. */
@@ -82,7 +141,8 @@ public final class FallbackRule {
 	private boolean needsConfirmation(Refusal refusal) {
 		PropertyChange change = refusal.change();
 		boolean isNew = !this.config.refusals().containsKey(change.key());
-		return refusal.mayBeGood() && isNew && change.zxid() <= this.startRevision;
+		boolean mayBeGood = refusal.mayBeGood() || hasPlaceholder(change);
+		return mayBeGood && isNew && change.zxid() <= this.startRevision;
 	}
 
 	private static boolean hasRead(ReportOnConfig report, List<Refusal> step) {
@@ -110,8 +170,14 @@ public final class FallbackRule {
 			names += " and " + (suspects.size() - MAX_NAMED_VALUES) + " more";
 		}
 		return "The application refuses " + names + ": " + cause.reason().logged()
-				+ ". It would have to leave out other stored values, too, but " + peerState
+				+ ". It would have to leave out stored values that may be good, but " + peerState
 				+ ". Correct the value, or give this instance what the value needs, such as an environment variable.";
+	}
+
+	enum Fallback {
+
+		SAFE, ALWAYS
+
 	}
 
 }

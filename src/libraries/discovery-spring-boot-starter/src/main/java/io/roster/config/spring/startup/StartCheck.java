@@ -136,7 +136,7 @@ public final class StartCheck {
 			}
 		}
 		CheckResult result = replay(readers);
-		String violation = (result != null) ? this.rule.findViolation(result).orElse(null) : null;
+		String violation = (result != null) ? this.rule.findViolation(result, readers).orElse(null) : null;
 		if (violation != null && !this.started) {
 			this.startFailure = violation;
 		}

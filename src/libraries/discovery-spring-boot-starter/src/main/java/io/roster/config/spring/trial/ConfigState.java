@@ -40,7 +40,8 @@ public final class ConfigState {
 
 	private static final Logger log = LoggerFactory.getLogger(ConfigState.class);
 
-	private static final String CIPHER = "{cipher}";
+	/** The prefix of an encrypted value. */
+	public static final String CIPHER = "{cipher}";
 
 	private final ImportedValues values;
 

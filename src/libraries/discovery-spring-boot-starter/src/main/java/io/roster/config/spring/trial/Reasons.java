@@ -79,6 +79,27 @@ public final class Reasons {
 	}
 
 	/**
+	 * Returns whether a trial has failed because a value does not fit its type or a
+	 * standard constraint. Any other failure may have a cause outside the value.
+	 * @param failure the exception of the trial, or {@code null} if the trial has
+	 * succeeded
+	 */
+	public static boolean isMalformed(@Nullable Throwable failure) {
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			if (cause instanceof ConversionFailedException || cause instanceof TypeMismatchException) {
+				return true;
+			}
+			if (cause instanceof BindValidationException invalid) {
+				return invalid.getValidationErrors()
+					.getAllErrors()
+					.stream()
+					.anyMatch((error) -> CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches());
+			}
+		}
+		return false;
+	}
+
+	/**
 	 * Describes the first unresolved placeholder, unbound property, validation error or
 	 * conversion error in the chain of causes. The reason of an
 	 * {@link InvalidConfigurationPropertyValueException} also counts, but for the report
