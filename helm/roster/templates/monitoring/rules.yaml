@@ -120,6 +120,14 @@ spec:
             (printf "min by (service, exported_service) (min_over_time(roster_reserve_used{%s}[1d])) == 0" $registry))
           "summary" "{{ or $labels.exported_service $labels.service }} lives on its reserve: no instance is up here."
           "description" "Its requests go to another data centre.") }}
+        {{- include "roster.alert" (dict
+          "root" $
+          "name" "RosterConfigRefused"
+          "severity" "warning"
+          "for" "5m"
+          "expr" (printf "max(roster_config_refused{%s}) > 0" $registry)
+          "summary" "Instances refuse stored configuration values."
+          "description" "They run with the last good values, but their next start may fail.") }}
         {{- if include "roster.tls" (dict "root" $ "atLeast" "offered") }}
         {{- include "roster.alert" (dict
           "root" $

@@ -3,6 +3,7 @@ package io.roster.acceptance.chart;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,10 +18,16 @@ import com.sun.net.httpserver.HttpServer;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.discovery.report.ReportOnConfig;
+import io.roster.discovery.report.ReportOnConfig.Refused;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import io.roster.ensemble.TestCertificates;
 import io.roster.locks.client.LockClient;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -138,6 +145,22 @@ class AlertsIT {
 		Http.delete(this.instanceWithReserve);
 		Scrape during = awaitMetric("roster_reserve_used", (services) -> services == 2);
 		Situation.once(this.healthy, during).assertFires("RosterServiceOnReserve", ofMinutes(1));
+	}
+
+	@Test
+	void anInstanceRefusesAValue() throws Exception {
+		ReportOnConfig report = new ReportOnConfig("shop", "shop-1", 1, List.of("/config/shop"),
+				List.of(new Refused("/config/shop", "pause", "'5 sec' is not a duration")), List.of(), List.of(), true);
+		try (CuratorFramework instance = CuratorFrameworkFactory.newClient(this.network.connectString(),
+				new RetryOneTime(100))) {
+			instance.start();
+			instance.create()
+				.creatingParentsIfNeeded()
+				.withMode(CreateMode.EPHEMERAL)
+				.forPath("/roster/reports/a/shop-1", report.toJson().getBytes(StandardCharsets.UTF_8));
+			Scrape during = awaitMetric("roster_config_refused", (values) -> values == 1);
+			Situation.once(this.healthy, during).assertFires("RosterConfigRefused", ofMinutes(5));
+		}
 	}
 
 	@Test
