@@ -1,6 +1,7 @@
 package io.roster.http.access;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.http.client.IssuerUnreachableException;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.springframework.security.oauth2.server.resource.authentication.Bearer
  */
 final class BearerAuthenticator implements AuthenticationManager {
 
+	private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
+
 	private static final Logger log = LoggerFactory.getLogger(BearerAuthenticator.class);
 
 	private final ApiKeys keys;
@@ -26,7 +29,7 @@ final class BearerAuthenticator implements AuthenticationManager {
 
 	private final @Nullable Sessions sessions;
 
-	private final AtomicBoolean issuerUnreachable = new AtomicBoolean();
+	private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
 
 	/**
 	 * Creates an authenticator for the given kinds of credentials.
@@ -63,19 +66,24 @@ final class BearerAuthenticator implements AuthenticationManager {
 			throw new InvalidBearerTokenException("Only API keys are known here, which begin with " + ApiKeys.PREFIX);
 		}
 		try {
-			Caller caller = this.tokens.resolve(token);
-			if (this.issuerUnreachable.compareAndSet(true, false)) {
-				log.info("The keys of the token issuer can be fetched again.");
-			}
-			return caller;
+			return this.tokens.resolve(token);
 		}
 		catch (IssuerUnreachableException ex) {
-			if (this.issuerUnreachable.compareAndSet(false, true)) {
-				log.warn("The keys of the token issuer cannot be fetched. Requests with tokens fail with status 503.",
+			if (isWarningDue()) {
+				log.warn("The keys of the token issuer cannot be fetched. Tokens with an unknown key get status 503.",
 						ex);
 			}
 			throw ex;
 		}
+	}
+
+	/**
+	 * An accepted token does not show the end of an outage, because its key is cached.
+	 */
+	private boolean isWarningDue() {
+		long now = System.nanoTime();
+		long due = this.nextWarning.get();
+		return now - due >= 0 && this.nextWarning.compareAndSet(due, now + WARNING_INTERVAL.toNanos());
 	}
 
 }
