@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.function.SingletonSupplier;
@@ -37,6 +38,9 @@ import org.springframework.util.function.SingletonSupplier;
 public final class LockInterceptor implements MethodInterceptor {
 
 	private static final Logger log = LoggerFactory.getLogger(LockInterceptor.class);
+
+	private static final String ADVICE_FOR_TESTS = "In a test, use @EmbeddedRoster. To run without locks, "
+			+ "see \"Tests without @EmbeddedRoster\" in Roster's guide how-to/test-applications.md";
 
 	private final Set<LockedMethod> warnedMethods = ConcurrentHashMap.newKeySet();
 
@@ -60,10 +64,18 @@ public final class LockInterceptor implements MethodInterceptor {
 		this.annotation = annotation;
 		this.detector = new TaskDetector(annotation);
 		BeanFactory beans = annotation.beans();
-		this.runningCalls = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class))::obtain;
+		this.runningCalls = SingletonSupplier.of(() -> findRunningCalls(beans))::obtain;
 		this.tasks = SingletonSupplier.of(() -> beans.getBean(LockedTasks.class))::obtain;
 		this.observations = SingletonSupplier.of(() -> beans.getBeanProvider(ObservationRegistry.class)
 			.getIfUnique(() -> ObservationRegistry.NOOP))::obtain;
+	}
+
+	private static RunningCalls findRunningCalls(BeanFactory beans) {
+		if (beans.getBeanProvider(LockClient.class).stream().findAny().isEmpty()) {
+			throw new NoSuchBeanDefinitionException(LockClient.class,
+					"@WithLock needs a LockClient. Check roster.locks.client.enabled. " + ADVICE_FOR_TESTS);
+		}
+		return beans.getBean(RunningCalls.class);
 	}
 
 	/**
@@ -125,6 +137,10 @@ public final class LockInterceptor implements MethodInterceptor {
 						+ "To run tasks in a lane, set roster.locks.client.lead-in-lane=true");
 			}
 			return null;
+		}
+		if (client.defaults() == null) {
+			throw new IllegalStateException(
+					"@WithLock on " + method + " cannot work with a mock of LockClient. " + ADVICE_FOR_TESTS);
 		}
 		warnIfMayRunInEveryInstance(method, origin);
 		boolean isFirstTaskAttempt = false;
