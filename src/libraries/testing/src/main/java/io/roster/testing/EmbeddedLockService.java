@@ -13,41 +13,49 @@ import io.roster.coordination.Coordination;
 import io.roster.locks.replica.LockOptions;
 import io.roster.locks.replica.ZooKeeperLocks;
 
-import org.springframework.boot.SpringApplication;
-
 /**
  * A lock service for tests, which serves Roster's real lock queues from the embedded
  * ensemble through a small HTTP server.
  */
-final class EmbeddedLockService {
+final class EmbeddedLockService implements AutoCloseable {
 
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
-	private EmbeddedLockService() {
-	}
+	private static final SharedFloor floor = new SharedFloor();
+
+	private final ExecutorService threads = Executors.newCachedThreadPool();
+
+	private final HttpServer server = bindServer();
+
+	private final Coordination coordination;
+
+	private final ZooKeeperLocks queues;
 
 	/**
-	 * Starts a lock service on a free loopback port, and blocks until it is ready. The
-	 * service runs until the JVM shuts down.
-	 * @param connectString the connect string of the ensemble that stores the locks
-	 * @return the base URL of the service
+	 * Starts a lock service on a free loopback port, and blocks until it is ready.
+	 * @param connectString the connect string of a root in the embedded ensemble
 	 */
-	static String start(String connectString) {
-		Coordination coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
-		ZooKeeperLocks queues = ZooKeeperLocks.create(coordination, LockOptions.defaults());
-		ExecutorService threads = Executors.newCachedThreadPool();
-		HttpServer server = bindServer();
-		server.setExecutor(threads);
-		server.createContext("/api/v1/", new LockHandler(queues));
-		queues.started().join();
-		server.start();
-		SpringApplication.getShutdownHandlers().add(() -> {
-			server.stop(0);
-			threads.shutdownNow();
-			queues.close();
-			coordination.close();
-		});
-		return "http://127.0.0.1:" + server.getAddress().getPort();
+	EmbeddedLockService(String connectString) {
+		this.coordination = Coordination.connect(connectString, SESSION_TIMEOUT);
+		this.queues = ZooKeeperLocks.create(this.coordination, LockOptions.defaults());
+		this.server.setExecutor(this.threads);
+		this.server.createContext("/api/v1/", new LockHandler(this.queues));
+		this.queues.started().join();
+		floor.join(this.coordination.client());
+		this.server.start();
+	}
+
+	String url() {
+		return "http://127.0.0.1:" + this.server.getAddress().getPort();
+	}
+
+	@Override
+	public void close() {
+		floor.leave(this.coordination.client());
+		this.server.stop(0);
+		this.threads.shutdownNow();
+		this.queues.close();
+		this.coordination.close();
 	}
 
 	private static HttpServer bindServer() {

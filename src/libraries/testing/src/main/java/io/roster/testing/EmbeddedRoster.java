@@ -15,13 +15,16 @@ import org.springframework.test.context.TestPropertySource;
  * <p>
  * The ZooKeeper server starts when the first application context reads its address, and
  * stops with the JVM. Its data is stored in a temporary directory. The lock service
- * starts only if the application has a {@code LockClient}.
+ * starts only if the application has a {@code LockClient}, and stops with the application
+ * context.
  * <p>
  * Each application context has its own root znode and its own lock service, so it does
- * not see the instances, configuration or locks of other contexts.
+ * not see the instances, configuration or locks of other contexts. Fencing tokens rise
+ * across all contexts, so they can share a database.
  * <p>
- * The embedded addresses override those in configuration files. Properties that the test
- * itself sets take precedence over both.
+ * The embedded servers replace the addresses, the SSL bundles and the token in
+ * configuration files. They are used even if a profile switches Roster off. Properties
+ * that the test itself sets take precedence.
  * <p>
  * To start a second application that discovers the application under test, copy the
  * {@code spring.cloud.zookeeper.connect-string} property from the environment of the

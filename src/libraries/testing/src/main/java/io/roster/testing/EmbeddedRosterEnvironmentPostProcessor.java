@@ -3,10 +3,13 @@ package io.roster.testing;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import org.apache.curator.ensemble.EnsembleProvider;
+import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.annotation.Order;
@@ -14,7 +17,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.test.context.support.TestPropertySourceUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Adds the properties of the embedded servers to the environment of an
@@ -29,34 +31,43 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 
 	static final String ENABLED = "roster.test.embedded";
 
-	/**
-	 * Adds the lazy property source directly after the test's inlined properties, which
-	 * must be present, if {@code roster.test.embedded} is {@code true}. Does nothing
-	 * during AOT processing, or if the source is already present.
-	 */
+	private static final String TEST_PROPERTIES = TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME;
+
+	private final ConfigurableBootstrapContext bootstrap;
+
+	EmbeddedRosterEnvironmentPostProcessor(ConfigurableBootstrapContext bootstrap) {
+		this.bootstrap = bootstrap;
+	}
+
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		MutablePropertySources sources = environment.getPropertySources();
+		if (!environment.getProperty(ENABLED, boolean.class, false) || sources.contains(ReplacedSettings.NAME)) {
+			return;
+		}
+		ReplacedSettings settings = new ReplacedSettings(environment);
+		sources.addAfter(TEST_PROPERTIES, settings);
 		// Start nothing during AOT processing: the threads of the ZooKeeper server would
 		// keep the build process alive.
 		if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
 			return;
 		}
-		boolean isEnabled = environment.getProperty(ENABLED, boolean.class, false);
-		if (isEnabled && !sources.contains(LazyProperties.NAME)) {
-			sources.addAfter(TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME,
-					new LazyProperties(createProperties()));
+		EmbeddedServers servers = new EmbeddedServers();
+		sources.addAfter(TEST_PROPERTIES, new LazyProperties(createProperties(servers)));
+		application.addInitializers(servers::stopWith);
+		if (!settings.testImportsFromOwnAddress()) {
+			// A provider takes precedence over an address in spring.config.import.
+			this.bootstrap.registerIfAbsent(EnsembleProvider.class, (context) -> new FixedEnsembleProvider(
+					environment.getRequiredProperty(ReplacedSettings.CONNECT_STRING), false));
 		}
 	}
 
-	private static Map<String, Supplier<String>> createProperties() {
-		Supplier<String> ensemble = SingletonSupplier.of(EmbeddedEnsemble::createRoot);
-		return Map.of("spring.cloud.zookeeper.connect-string", ensemble,
+	private static Map<String, Supplier<String>> createProperties(EmbeddedServers servers) {
+		return Map.of(ReplacedSettings.CONNECT_STRING, servers::connectString,
 				"spring.cloud.zookeeper.discovery.instance-host", () -> "127.0.0.1",
 				// No drain is needed, because an application receives no calls after its
 				// test has ended.
-				"roster.discovery.drain-grace", () -> "0s", "roster.locks.client.urls",
-				SingletonSupplier.of(() -> EmbeddedLockService.start(ensemble.get())),
+				"roster.discovery.drain-grace", () -> "0s", ReplacedSettings.LOCK_URLS, servers::lockServiceUrl,
 				// The ZooKeeper server would otherwise log its entire configuration.
 				"logging.level.org.apache.zookeeper", () -> "warn");
 	}

@@ -43,7 +43,7 @@ class EmbeddedContractTests {
 
 	private static final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-	private static String url;
+	private static EmbeddedLockService service;
 
 	private static Coordination coordination;
 
@@ -52,7 +52,7 @@ class EmbeddedContractTests {
 	@BeforeAll
 	static void start() {
 		String connectString = EmbeddedEnsemble.createRoot();
-		url = EmbeddedLockService.start(connectString);
+		service = new EmbeddedLockService(connectString);
 		coordination = Coordination.connect(connectString, Duration.ofSeconds(30));
 		ZooKeeperLocks second = ZooKeeperLocks.create(coordination, LockOptions.defaults());
 		second.started().join();
@@ -63,10 +63,11 @@ class EmbeddedContractTests {
 	static void stop() {
 		embedded.close();
 		coordination.close();
+		service.close();
 	}
 
 	private static CompletableFuture<HttpLocks.Response> send(String method, String path, String body) {
-		HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
+		HttpRequest request = HttpRequest.newBuilder(URI.create(service.url() + path))
 			.header("Content-Type", "application/json")
 			.method(method, BodyPublishers.ofString(body))
 			.build();
