@@ -49,6 +49,7 @@ updates:
       - /src/samples/leader
       - /src/samples/locked-write
       - /src/samples/scheduled-task
+      - /src/samples/test-suite
       - /src/samples/without-bom
     schedule:
       interval: daily

@@ -13,6 +13,7 @@
     <module>first-service</module>
     <module>first-caller</module>
     <module>locked-write</module>
+    <module>test-suite</module>
     <!-- Copies of samples with another pom: see prebuild.groovy. -->
     <module>target/more.xml</module>
   </modules>

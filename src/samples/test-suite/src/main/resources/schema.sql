@@ -1,0 +1,1 @@
+create table if not exists payment (invoice bigint, token bigint);
