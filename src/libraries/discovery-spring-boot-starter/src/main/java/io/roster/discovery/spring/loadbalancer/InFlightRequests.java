@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.micrometer.observation.ObservationRegistry;
-import io.roster.discovery.balance.Call;
 import io.roster.discovery.balance.AttemptOutcome;
+import io.roster.discovery.balance.Call;
 import io.roster.discovery.balance.Routing;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +85,9 @@ final class InFlightRequests implements LoadBalancerLifecycle<Object, Object, Se
 			ServiceInstance instance = this.balancers.unwrap(response.getServer());
 			RequestData data = ServiceBalancers.requestData(request);
 			Attempt attempt = Attempt.of(data);
+			if (!attempt.hasAdapter()) {
+				Attempt.countClientRetry();
+			}
 			if (data != null && data.getHeaders() != null) {
 				HttpHeaders headers = data.getHeaders();
 				boolean streamed = headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);

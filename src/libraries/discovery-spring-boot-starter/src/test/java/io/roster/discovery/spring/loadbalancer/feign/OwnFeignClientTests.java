@@ -172,8 +172,8 @@ class OwnFeignClientTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, 2", "false, 5" })
-	void onlyOneLoopRepeatsADroppedGet(boolean hasOwnRetry, int expectedExchanges) {
+	@CsvSource({ "true, 6", "false, 5" })
+	void theClientsOwnRetriesCountAsAttempts(boolean hasOwnRetry, int expectedExchanges) {
 		String dropping = "dropping-" + this.service;
 		context.getBean(Registrar.class)
 			.register(dropping, InstanceData.at("127.0.0.1", this.server.getAddress().getPort()));
