@@ -2,7 +2,7 @@ apiVersion: v2
 name: roster
 description: Service discovery and distributed locks for Spring Boot teams, on Apache ZooKeeper
 type: application
-# Both versions must equal the version in the root pom, which is also the tag of the applications' images.
+# Both versions must equal the version in the root pom, which is also the default tag of the applications' images.
 version: 0.1.0-SNAPSHOT
 appVersion: 0.1.0-SNAPSHOT
 home: https://github.com/example/roster

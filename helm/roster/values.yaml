@@ -207,7 +207,18 @@ zookeeper:
 
   # Additional environment variables, as a map from name to value. Flags in SERVER_JVMFLAGS are appended to the chart's
   # flags.
+  #
+  # By default, a member that has lost its volumes still votes, so the ensemble can lose writes. To prevent this, set
+  # the following flag after the first installation is ready. Never set it in a new installation, or with only one
+  # member: members that are all empty never elect a leader with it.
+  #   env:
+  #     JVMFLAGS: -Dzookeeper.db.autocreate=false
   env: {}
+
+  # Seconds for which a new pod of a member or an observer is not ready, or 0 for no delay. An upgrade or a drain waits
+  # this long before it stops the next server. Set it higher than the time for which the cluster's DNS caches a pod's
+  # old address, which is often 30 s. A member does not wait if no other member is ready.
+  readinessDelaySeconds: 35
 
   # Heap size of each member and observer, in MiB. ZooKeeper keeps all znodes in memory. Set the container's memory
   # about 300 MiB higher than the heap.
@@ -230,7 +241,8 @@ zookeeper:
     # StorageClass of the volume. If empty, the cluster's default class is used.
     className: ""
 
-  # Resource requests and limits of each pod.
+  # Resource requests and limits of each pod. For production, request 500m of CPU. With less, an election on a busy node
+  # can take so long that holders lose their locks.
   resources:
     requests:
       cpu: 100m
@@ -266,7 +278,7 @@ registryServer:
   # Secrets or ConfigMaps whose keys all become environment variables, in the format of Kubernetes' envFrom.
   envFrom: []
 
-  # Resource requests and limits of each pod.
+  # Resource requests and limits of each pod. A CPU limit also applies to the pods of "helm test".
   resources:
     requests:
       cpu: 100m

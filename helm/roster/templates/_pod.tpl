@@ -17,6 +17,8 @@ Arguments: pod, key.
 {{/* Renders a pod's metadata. The chart's own "labels" and "annotations" take precedence over the user's. */}}
 {{- define "roster.podMetadata" -}}
 {{- $labels := include "roster.labels" (dict "root" .root "part" .part) | fromYaml -}}
+{{- /* With this label, each new version of the chart would restart all pods. */ -}}
+{{- $labels = omit $labels "helm.sh/chart" -}}
 {{- $userLabels := include "roster.podValue" (dict "pod" . "key" "podLabels") | fromYaml -}}
 {{- $userAnnotations := include "roster.podValue" (dict "pod" . "key" "podAnnotations") | fromYaml -}}
 labels: {{- merge $labels (.labels | default dict) $userLabels | toYaml | nindent 2 }}

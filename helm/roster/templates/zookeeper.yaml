@@ -49,6 +49,7 @@ ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-
 {{- end }}
 {{/*
 Fails if the number of members could cause data loss, or if the users that own the stored znodes would be lost.
+Also fails if the members of a new installation could not elect a leader.
 Arguments: root, members (the requested number).
 
 During a rolling restart, old members count a majority of the old list, and new members a majority of the new list. A
@@ -78,6 +79,15 @@ include the volumes of removed members.
 {{- $pods := $statefulSet.replicas | default $before | int -}}
 {{- $selector := printf "app.kubernetes.io/instance=%s,app.kubernetes.io/name=zookeeper" $root.Release.Name -}}
 {{- $deleteHint := printf "If the data are not needed: kubectl -n %s delete pvc -l %s" $namespace $selector -}}
+
+{{- if and $root.Release.IsInstall (not $volumes) (include "roster.emptyMembersWait" $root) -}}
+{{- /* Without a cluster, the volumes are unknown. Only a cluster returns "items", even for an empty list. */ -}}
+{{- if hasKey (lookup "apps/v1" "StatefulSet" $namespace "") "items" -}}
+{{- fail (cat
+  "zookeeper.env has -Dzookeeper.db.autocreate=false, so the empty members of a new installation would never elect a"
+  "leader. Install without this flag, and set it when the members are ready.") -}}
+{{- end -}}
+{{- end -}}
 
 {{- if and $volumes $record.users -}}
 {{- $users := include "roster.users" $root -}}

@@ -1,7 +1,6 @@
 {{/* Renders a pod for "helm test". Arguments: root, name, image, environment (variables as YAML), script. */}}
 {{- define "roster.test" -}}
 {{- $https := include "roster.https" .root -}}
-{{- $memory := empty $https | ternary "192Mi" "384Mi" -}}
 {{- $certificate := dict "root" .root "kind" "applications" -}}
 {{- $client := dict "root" .root "https" (and $https "caller") "certificate" $certificate -}}
 {{- $programsMount := and $https "- {name: programs, mountPath: /usr/local/bin}" -}}
@@ -35,7 +34,7 @@ spec:
         "image" (include "roster.testImage" .root)
         "mounts" "- {name: programs, mountPath: /programs}") | nindent 6 }}
       command: [cp, /usr/local/bin/roster, /usr/local/share/roster/roster-command.jar, /programs]
-      resources: {{- include "roster.testResources" $memory | nindent 8 }}
+      resources: {{- include "roster.testResources" .root | nindent 8 }}
   {{- end }}
   containers:
     - name: test
@@ -44,7 +43,7 @@ spec:
         - bash
         - -c
         - | {{- .script | nindent 10 }}
-      resources: {{- include "roster.testResources" $memory | nindent 8 }}
+      resources: {{- include "roster.testResources" .root | nindent 8 }}
   {{- include "roster.volumes" $pod | nindent 2 }}
 {{- end }}
 
@@ -52,13 +51,17 @@ spec:
 {{ include "roster.image" (dict "root" . "image" .Values.registryServer.image) }}
 {{- end }}
 
-{{/* Renders the resources of a test container. Takes the amount of memory, such as "192Mi". */}}
+{{/* Renders the resources of a test container. It has registry-server's CPU limit, because a quota may require one. */}}
 {{- define "roster.testResources" -}}
+{{- $memory := empty (include "roster.https" .) | ternary "192Mi" "384Mi" -}}
 requests:
   cpu: 50m
-  memory: {{ . }}
+  memory: {{ $memory }}
 limits:
-  memory: {{ . }}
+  memory: {{ $memory }}
+  {{- with ((.Values.registryServer.resources).limits).cpu }}
+  cpu: {{ . | quote }}
+  {{- end }}
 {{- end }}
 
 {{/*

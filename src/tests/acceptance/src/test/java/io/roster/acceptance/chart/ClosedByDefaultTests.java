@@ -27,7 +27,7 @@ class ClosedByDefaultTests {
 	void bothServicesHaveKeysAndUsersAndTheRootIsClosed() {
 		Map<String, String> values = VALUE.matcher(PageCommands.read("kubernetes.md").block("Install", "helm install"))
 			.results()
-			.collect(Collectors.toMap((value) -> value.group(1), (value) -> value.group(2)));
+			.collect(Collectors.toMap((value) -> value.group(1), (value) -> value.group(2).replace("$TAG", "build-1")));
 		Manifests manifests = Manifests.rendered("roster", "1.33", values);
 		for (String service : new String[] { "registry-server", "lock-service" }) {
 			assertThat(variables(manifests, service))

@@ -84,6 +84,13 @@ final class Manifests {
 		return render(copy, "roster", namespace, "1.33", values);
 	}
 
+	static Manifests withChartVersion(String version, Map<String, ?> values) throws IOException {
+		Path copy = withoutCluster(ChartTests.CHART);
+		Path file = copy.resolve("Chart.yaml");
+		Files.writeString(file, Files.readString(file).replaceFirst("(?m)^version: .*", "version: " + version));
+		return render(copy, "roster", "team", "1.33", values);
+	}
+
 	private static Manifests render(Path chart, String release, String namespace, String kubeVersion,
 			Map<String, ?> values) {
 		TemplateCommand command = new Helm(chart).template()

@@ -71,6 +71,34 @@ class PlatformTests {
 		assertThat(notes(Map.of())).doesNotContain("global.imageRegistry");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "zookeeper.resources.requests.cpu, 500m, requests.cpu=500m",
+			"zookeeper.resources.requests.cpu, 2, requests.cpu=500m",
+			"zookeeper.env.JVMFLAGS, -Dzookeeper.db.autocreate=false, autocreate=false",
+			"zookeeper.members, 1, autocreate=false", "externalEnsemble.connectString, zk:2181, --set zookeeper",
+			"tls.mode, required, --set tls.mode=" })
+	void theNotesListAStepToProductionOnlyWhileItIsNeeded(String key, String value, String command) throws IOException {
+		assertThat(notes(Map.of())).contains(command);
+		assertThat(notes(Map.of(key, value))).doesNotContain(command);
+	}
+
+	@Test
+	void theStepsToProductionFitThePresentValues() throws IOException {
+		assertThat(notes(Map.of("zookeeper.env.JVMFLAGS", "-Da=b -Dzookeeper.db.autocreate=true", "tls.mode", "offered",
+				"zookeeper.resources.limits.cpu", "200m")))
+			.containsPattern("JVMFLAGS=-Da=b +-Dzookeeper.db.autocreate=false'")
+			.contains("tls.mode=preferred", "requests.cpu=500m,zookeeper.resources.limits.cpu=500m");
+	}
+
+	@Test
+	void theTestPodsHaveTheCpuLimitOfRegistryServer() {
+		assertThat(rendered(Map.of("registryServer.resources.limits.cpu", "700m", "tls.mode", "required")).all("Pod"))
+			.hasSize(3)
+			.allSatisfy((pod) -> assertThat(List.of("containers", "initContainers"))
+				.map((kind) -> text(pod, "spec", kind, 0, "resources", "limits", "cpu"))
+				.containsOnly("700m"));
+	}
+
 	private static String notes(Map<String, ?> values) throws IOException {
 		return text(Manifests.withNotes("team", values).object("ConfigMap", "notes"), "data", "text");
 	}
@@ -147,8 +175,8 @@ class PlatformTests {
 			"livenessProbe, 'not currently serving requests\n', true", "livenessProbe, , false" })
 	void aProbeEndsByItselfAlsoIfTheMemberIsFrozen(String probe, @Nullable String answer, boolean passes)
 			throws Exception {
-		Object command = at(rendered(Map.of()).object("StatefulSet", "zookeeper"), "spec", "template", "spec",
-				"containers", 0, probe, "exec", "command", 2);
+		Object command = at(rendered(Map.of("zookeeper.readinessDelaySeconds", 0)).object("StatefulSet", "zookeeper"),
+				"spec", "template", "spec", "containers", 0, probe, "exec", "command", 2);
 		try (ServerSocket member = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Process process = new ProcessBuilder("bash", "-c",
 					String.valueOf(command).replace("2181", String.valueOf(member.getLocalPort())))

@@ -1,0 +1,44 @@
+{{/* Renders what the installation lacks for production, with a command for each step, or nothing. */}}
+{{- define "roster.productionSteps" -}}
+{{- $options := "--reset-then-reuse-values --wait --timeout 15m" -}}
+{{- $upgrade := printf "helm upgrade %s helm/roster -n %s %s" .Release.Name .Release.Namespace $options -}}
+{{- if not .Values.externalEnsemble.connectString }}
+{{- $zookeeper := .Values.zookeeper }}
+{{- /* Without a request, Kubernetes requests the limit. */}}
+{{- $limit := (($zookeeper.resources).limits).cpu }}
+{{- $request := (($zookeeper.resources).requests).cpu | default $limit | default 0 }}
+{{- if include "roster.tooLittleCpu" $request }}
+
+- The members request too little CPU for a busy node, so holders can lose their locks during an election.
+
+  {{ $upgrade }} \
+    --set zookeeper.resources.requests.cpu=500m
+    {{- if and $limit (include "roster.tooLittleCpu" $limit) }},zookeeper.resources.limits.cpu=500m{{ end }}
+{{- end }}
+{{- if and (gt (int $zookeeper.members) 1) (not (include "roster.emptyMembersWait" .)) }}
+{{- $otherFlags := ($zookeeper.env).JVMFLAGS | default "" | replace "-Dzookeeper.db.autocreate=true" "" }}
+{{- $flags := cat $otherFlags "-Dzookeeper.db.autocreate=false" | trim | replace "," "\\," }}
+
+- A member that has lost its volumes still votes, so the ensemble can lose writes.
+
+  {{ $upgrade }} \
+    --set 'zookeeper.env.JVMFLAGS={{ $flags }}'
+{{- end }}
+{{- end }}
+{{- $nextModes := dict "none" "offered" "offered" "preferred" "preferred" "required" }}
+{{- with get $nextModes (include "roster.tlsMode" .) }}
+
+- All servers still accept connections without TLS, until tls.mode is "required". This command takes the next step.
+  Switch all applications to TLS before the step to "required": see src/docs/how-to/kubernetes-tls.md.
+
+  {{ $upgrade }} \
+    --set tls.mode={{ . }}
+{{- end }}
+{{- end }}
+
+{{/* Tests whether the given quantity, such as "100m" or 2, is less CPU than a member needs on a busy node. */}}
+{{- define "roster.tooLittleCpu" -}}
+{{- $cpu := toString . -}}
+{{- $millicores := mulf (trimSuffix "m" $cpu) (hasSuffix "m" $cpu | ternary 1 1000) -}}
+{{- if lt $millicores 500.0 }}true{{ end -}}
+{{- end }}
