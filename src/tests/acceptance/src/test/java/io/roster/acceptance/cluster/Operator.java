@@ -11,7 +11,8 @@ import io.roster.acceptance.Repository;
 
 /**
  * Runs commands from the pages in a shell, in the folder of the checkout. The commands
- * are changed in what the pages leave to the reader: the namespace and the images.
+ * are changed in what the pages leave to the reader: the namespace and the images, which
+ * are built beforehand.
  */
 final class Operator {
 
@@ -53,8 +54,9 @@ final class Operator {
 	String run(String... commands) {
 		String script = (UP + String.join("\n", commands)).replace("-n roster", "-n " + this.settings.namespace())
 			.replaceAll(" \\\\\\R *--set \\w+\\.image\\.repository=\\S+", "")
+			.replaceAll("(?m)^(TAG=|\\./mvnw -Pimages ).*\\R", "")
 			.replace(" --create-namespace", this.settings.valueOptions());
-		String whole = this.preparation + "cd " + Repository.root() + "\n" + script;
+		String whole = this.preparation + "cd " + Repository.root() + "\nTAG=" + Settings.tag() + "\n" + script;
 		return OutsideCommand.run(List.of("bash", "-c", whole),
 				Map.of("KUBECONFIG", this.settings.kubeConfig().toString()));
 	}

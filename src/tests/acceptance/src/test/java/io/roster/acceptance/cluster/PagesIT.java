@@ -259,6 +259,30 @@ class PagesIT {
 		assertThat(this.operator.run(begin, "roster config get cluster-test kept")).contains("before");
 	}
 
+	@Test
+	@Order(9)
+	void aLostNamespaceIsRebuiltFromTheFilesOfABackup() {
+		String heading = "In a new cluster or namespace";
+		String roster = OPERATE.block("Look first", "ROSTER_KEY");
+		String begin = "NS=%s; cd %s; ln -sfn %s helm".formatted(this.cluster.namespace(), Operator.file(""),
+				Repository.root().resolve("helm"));
+		String voting = KUBERNETES.block("Keep empty members from voting", "up");
+		this.operator.run(voting);
+		this.operator.run(begin, roster, "roster config set cluster-test kept rebuilt",
+				BACKUP.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot");
+		Map<String, Map<String, String>> secrets = this.cluster.secrets();
+		this.cluster.deleteNamespace();
+		this.cluster.createNamespace();
+		this.operator.run(begin, RECOVER.block(heading, "roster-secrets.yaml"));
+		this.operator.run(begin, RECOVER.block(heading, "helm install"));
+		this.operator.run(begin, roster, RECOVER.block(heading, "roster restore"));
+		this.operator.run(begin, RECOVER.block(heading, "helm upgrade"));
+		assertThat(this.cluster.secrets()).isEqualTo(secrets);
+		assertThat(this.operator.run(roster, "roster config get cluster-test kept")).contains("rebuilt");
+		// The next step adds members, which must be able to vote.
+		this.operator.run(voting.replace("false", "true"));
+	}
+
 	private String zkCli(String login, String command) {
 		Pod member = this.cluster.pods(Cluster.ENSEMBLE).get(0);
 		return this.cluster
@@ -269,7 +293,7 @@ class PagesIT {
 	}
 
 	@Test
-	@Order(9)
+	@Order(10)
 	void theEnsembleGrowsAndShrinks() {
 		assertThatThrownBy(() -> this.operator.run(UPGRADE.strip() + " --set zookeeper.members=5"))
 			.hasMessageContaining("two majorities");
@@ -298,7 +322,7 @@ class PagesIT {
 	}
 
 	@Test
-	@Order(10)
+	@Order(11)
 	void theUninstallCommandsLeaveNoPodsOrSecrets() {
 		this.operator.run(KUBERNETES.block("Uninstall", "helm uninstall"));
 		this.operator.run(KUBERNETES.block("Uninstall", "k delete pvc"));

@@ -1,5 +1,6 @@
 package io.roster.acceptance.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,6 +27,10 @@ class RecoveryIT {
 	private static final PageCommands TLS = PageCommands.read("kubernetes-tls.md");
 
 	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
+
+	private static final PageCommands RECOVER = PageCommands.read("recover.md");
+
+	private static final String NO_EMPTY_VOTES = " --set zookeeper.env.JVMFLAGS=-Dzookeeper.db.autocreate=false";
 
 	private static final String NO_PODS = " --set nodeSelector.node=none";
 
@@ -74,6 +80,60 @@ class RecoveryIT {
 			.hasMessageContaining("ensembleAccess.enabled cannot become false");
 		run("k delete secret roster-zookeeper");
 		assertThatThrownBy(() -> install(seven)).hasMessageContaining("The Secret roster-zookeeper is missing");
+	}
+
+	@Test
+	void anInstallationNeedsVolumesToKeepEmptyMembersFromVoting() {
+		assertThatThrownBy(() -> install(NO_PODS + NO_EMPTY_VOTES)).hasMessageContaining("never elect a leader");
+		install(NO_PODS);
+		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-zookeeper-2"));
+		run("helm uninstall roster -n roster");
+		install(NO_PODS + NO_EMPTY_VOTES);
+	}
+
+	@Test
+	void replacingTheEnsembleLetsEmptyMembersVoteAndKeepsOtherVolumes() {
+		install(NO_PODS);
+		up(NO_EMPTY_VOTES);
+		run("helm install other helm/roster -n roster" + NO_PODS);
+		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-other-zookeeper-2"));
+		run("helm uninstall other -n roster");
+		run(RECOVER.block("On Kubernetes", "k delete pvc").replaceAll("k rollout status.*", ""));
+		assertThat(run("k get pvc")).contains("data-other-zookeeper-2");
+		assertThat(run("k get statefulset zookeeper -o yaml")).contains("autocreate=true");
+		up("");
+		assertThat(run("k get statefulset zookeeper -o yaml")).contains("autocreate=false");
+	}
+
+	@Test
+	void theSavedSecretsAndValuesOfAnotherNamespaceAreInstalled(@TempDir Path folder) {
+		String heading = "In a new cluster or namespace";
+		String begin = "set -e; NS=%s; ln -sfn \"$PWD/helm\" %s; cd %2$s".formatted(this.cluster.namespace(), folder);
+		install(NO_PODS + " --set tls.mode=required");
+		up(NO_EMPTY_VOTES);
+		Map<String, String> users = this.cluster.secrets().get("roster-zookeeper");
+		run(begin, PageCommands.read("backup.md").block("Back up", "helm get values").replaceAll("roster backup.*", ""),
+				"sed -i.bak 's/namespace: .*/namespace: lost/' roster-secrets.yaml");
+		this.cluster.deleteNamespace();
+		this.cluster.createNamespace();
+		for (String step : List.of("roster-secrets.yaml", "delete secret", "helm install", "helm upgrade")) {
+			run(begin, RECOVER.block(heading, step).replaceAll(" --wait|helm test.*", ""));
+		}
+		assertThat(this.cluster.secrets()).containsEntry("roster-zookeeper", users);
+		assertThat(run("k get statefulset zookeeper -o yaml")).contains("autocreate=false");
+		assertThat(run("k get deployment lock-service -o jsonpath={.spec.replicas}")).isEqualTo("2");
+	}
+
+	@Test
+	void aRenderingKeepsTheSecretsThatThePageCreates() {
+		PageCommands page = PageCommands.read("../reference/chart.md");
+		String heading = "`helm template` and Argo CD";
+		run(page.block(heading, "create secret").replace("kubectl create namespace roster", "set -e"));
+		String read = "k get secret roster-access roster-zookeeper -o jsonpath={..data}";
+		String secrets = run(read);
+		assertThat(secrets).contains("operator-hash", "session-key", "client-password");
+		run(page.block(heading, "helm template").replace(" -f my-values.yaml", NO_PODS));
+		assertThat(run(read)).isEqualTo(secrets);
 	}
 
 	@Test

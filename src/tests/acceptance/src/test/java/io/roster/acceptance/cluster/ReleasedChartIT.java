@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.Repository;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("cluster")
 class ReleasedChartIT {
 
+	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
+
 	@ParameterizedTest
 	@MethodSource("io.roster.acceptance.upgrade.Release#all")
 	void aReleaseIsUpgradedUnderLoad(io.roster.acceptance.upgrade.Release old, @TempDir Path folder) throws Exception {
@@ -35,12 +38,23 @@ class ReleasedChartIT {
 			scene.release().install(folder.resolve("helm/roster").toString(), images(old.name()));
 			scene.cluster().awaitReady();
 			Map<String, Map<String, String>> secrets = scene.cluster().secrets();
-			underLoad(scene, "upgrade from " + old.name(), () -> scene.release().up(images("")));
-			assertThat(scene.cluster().pods("lock-service"))
-				.noneMatch((pod) -> pod.getSpec().getContainers().get(0).getImage().endsWith(old.name()));
+			Operator operator = new Operator(settings.orElseThrow(), scene.cluster().version());
+			List<String> oldImages = runningImages(scene);
+			underLoad(scene, "upgrade from " + old.name(),
+					() -> operator.run(UPGRADES.block("Upgrade and roll back", "up ")));
+			assertThat(runningImages(scene)).isNotEmpty().doesNotContainAnyElementsOf(oldImages);
 			secrets.forEach((name, data) -> assertThat(scene.cluster().secrets().get(name)).containsAllEntriesOf(data));
-			underLoad(scene, "rollback to " + old.name(), scene.release()::rollback);
+			underLoad(scene, "rollback to " + old.name(),
+					() -> operator.run(UPGRADES.block("Upgrade and roll back", "helm rollback")));
+			assertThat(runningImages(scene)).hasSameElementsAs(oldImages);
 		}
+	}
+
+	private static List<String> runningImages(Scene scene) {
+		return Stream.of("registry-server", "lock-service")
+			.flatMap((part) -> scene.cluster().pods(part).stream())
+			.map((pod) -> pod.getStatus().getContainerStatuses().get(0).getImageID())
+			.toList();
 	}
 
 	private static void underLoad(Scene scene, String what, Runnable change) throws Exception {

@@ -66,6 +66,14 @@ record Settings(Path kubeConfig, String namespace, List<Path> values, Duration t
 		return property("releases").isPresent();
 	}
 
+	/**
+	 * Returns the tag that the pages' commands use for the images of this build:
+	 * {@code cluster.tag}. An empty tag selects the chart's default.
+	 */
+	static String tag() {
+		return property("tag").orElse("");
+	}
+
 	private static Optional<String> property(String name) {
 		return Optional.ofNullable(System.getProperty(PREFIX + name)).filter((value) -> !value.isBlank());
 	}
