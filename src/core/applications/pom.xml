@@ -36,6 +36,7 @@
     <images.base>docker.io/library/eclipse-temurin:25.0.3_9-jre</images.base>
     <!-- The prefix of the image names. If it is set, the images are pushed: see the profile "push". -->
     <images.registry/>
+    <images.tag>${project.version}</images.tag>
     <images.goal>buildTar</images.goal>
     <!-- Modules with an image set this to roster-command. Setting it here would create a cycle: the command's tests need roster-http. -->
     <images.built-first>roster</images.built-first>
@@ -290,7 +291,7 @@
                 </permissions>
               </extraDirectories>
               <to>
-                <image>${images.registry}roster/${project.artifactId}:${project.version}</image>
+                <image>${images.registry}roster/${project.artifactId}:${images.tag}</image>
               </to>
               <container>
                 <!-- A numeric ID lets Kubernetes verify that the user is not root. -->
