@@ -36,6 +36,13 @@ class InterleavingTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	void aNewLockCostsThreeWritesAndNoReads() throws Exception {
+		this.a.held(this.lock, this.lease);
+		this.a.release(this.lock, this.lease);
+		assertThat(this.a.link.takeRequests()).containsExactly(Link.CREATE, Link.CREATE, Link.DELETE);
+	}
+
+	@Test
 	void aWaiterIsGrantedWithoutARead() throws Exception {
 		// What the lock was declared as is read once.
 		this.a.held(this.lock, UUID.randomUUID());

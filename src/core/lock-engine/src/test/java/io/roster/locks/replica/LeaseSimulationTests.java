@@ -29,7 +29,7 @@ class LeaseSimulationTests {
 	private static final long FIRST_WITH_A_FAULT = 3_000;
 
 	/** The rarest fault shows in one of some 5,000 histories, and soon after this one. */
-	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 7_900;
+	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 200;
 
 	@Test
 	void mutualExclusionHoldsDespiteLagsAndCrashes() {
