@@ -80,6 +80,9 @@ final class Replica {
 
 	private int resyncCount;
 
+	private Runnable tickRequest = () -> {
+	};
+
 	/**
 	 * Creates and connects the components. No events are received until {@link #open()}
 	 * is called.
@@ -113,6 +116,17 @@ final class Replica {
 		this.counters.resetEmptyQueues();
 		this.watches.publishPendingChanges();
 		this.leaseEndNotifier.notifyEndedLeases(queues(), this.executor);
+		if (this.executor.timerCount() > 0 || this.watches.needsTick()) {
+			this.tickRequest.run();
+		}
+	}
+
+	/**
+	 * Sets the callback that runs after each task that leaves work for {@link #tick()}.
+	 * The callback runs in the serial executor. Thread-safe.
+	 */
+	void onTickNeeded(Runnable callback) {
+		this.executor.execute(() -> this.tickRequest = callback);
 	}
 
 	/**

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * to {@link #afterUnlock(Runnable)}.
  * <p>
  * The executor also manages timers, based on a monotonic clock that its owner reads. The
- * {@link TimerThreads} run the due timers every 20 ms through {@link Replica#tick}.
+ * {@link TimerThreads} run the due timers through {@link Replica#tick}, every 20 ms while
+ * a timer is set.
  */
 final class SerialExecutor implements Executor {
 

@@ -3,7 +3,9 @@ package io.roster.locks.replica;
 import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.coordination.thread.DaemonThreads;
 import io.roster.locks.deadlock.DeadlockSearch;
@@ -16,9 +18,15 @@ import io.roster.locks.deadlock.DeadlockSearch;
 final class TimerThreads implements AutoCloseable {
 
 	/**
-	 * The interval at which timers are checked, and thus how late a timer may fire.
+	 * The interval at which timers are checked while any is set, and thus how late a
+	 * timer may fire.
 	 */
 	private static final Duration TICK = Duration.ofMillis(20);
+
+	/**
+	 * The interval of the ticks that run even without work, for {@link #isRunning()}.
+	 */
+	private static final Duration IDLE_TICK = Duration.ofSeconds(1);
 
 	/**
 	 * The time without a tick after which the timers are considered to have stopped.
@@ -26,6 +34,10 @@ final class TimerThreads implements AutoCloseable {
 	private static final Duration STALL_TIMEOUT = Duration.ofSeconds(5);
 
 	private final ScheduledThreadPoolExecutor threads;
+
+	private final Replica replica;
+
+	private final AtomicBoolean isTickScheduled = new AtomicBoolean();
 
 	/**
 	 * The time of the last tick, from {@link System#nanoTime()} rather than the replica's
@@ -38,14 +50,28 @@ final class TimerThreads implements AutoCloseable {
 	 * cleanups of idle locks.
 	 */
 	TimerThreads(Replica replica) {
-		this.threads = new ScheduledThreadPoolExecutor(2, new DaemonThreads("roster-locks-timer"));
+		this.replica = replica;
+		// The replica may still ask for a tick after close().
+		this.threads = new ScheduledThreadPoolExecutor(2, new DaemonThreads("roster-locks-timer"), new DiscardPolicy());
 		IdleLockCleaner idleLocks = new IdleLockCleaner(replica);
-		schedulePeriodically(TICK, () -> {
-			replica.tick();
-			this.lastTick = System.nanoTime();
-		});
+		schedulePeriodically(IDLE_TICK, this::tick);
 		schedulePeriodically(DeadlockSearch.SCAN_INTERVAL, replica.deadlocks::scan);
 		schedulePeriodically(IdleLockCleaner.INTERVAL, () -> replica.executor.execute(idleLocks::cleanUp));
+		replica.onTickNeeded(this::scheduleTick);
+	}
+
+	private void scheduleTick() {
+		if (this.isTickScheduled.compareAndSet(false, true)) {
+			ScheduledFuture<?> unused = this.threads.schedule(() -> {
+				this.isTickScheduled.set(false);
+				SerialExecutor.runLoggingFailure(this::tick);
+			}, TICK.toMillis(), TimeUnit.MILLISECONDS);
+		}
+	}
+
+	private void tick() {
+		this.replica.tick();
+		this.lastTick = System.nanoTime();
 	}
 
 	/**

@@ -315,8 +315,16 @@ public final class QueueWatches {
 	}
 
 	/**
+	 * Returns whether changes were discarded, so that {@link #tick} has work to do.
+	 */
+	public boolean needsTick() {
+		return this.needsSnapshots;
+	}
+
+	/**
 	 * Starts new snapshots for all watchers if changes were discarded, once earlier
-	 * events have been delivered and the queues are in sync. Must be called periodically.
+	 * events have been delivered and the queues are in sync. Must be called periodically
+	 * while {@link #needsTick()} is true.
 	 * @param isInSync whether the queues are in sync with the ensemble
 	 */
 	public void tick(boolean isInSync) {

@@ -78,6 +78,26 @@ class LeaseDriverTests {
 		assertThat(this.replica.state.find(BROKEN)).isNull();
 	}
 
+	@Test
+	void ticksAreRequestedOnlyWhileATimerIsSet() {
+		AtomicInteger requests = new AtomicInteger();
+		this.time.stop();
+		this.replica.open();
+		this.replica.onTickNeeded(requests::incrementAndGet);
+		this.replica.tick();
+		assertThat(requests).hasValue(0);
+		UUID lease = new UUID(0, 2);
+		assertThat(this.replica.driver.submit(lease, acquire("a", lease))).isCompleted();
+		assertThat(requests.getAndSet(0)).isPositive();
+		this.replica.tick();
+		assertThat(requests).hasPositiveValue();
+		this.time.advance(Duration.ofMinutes(1));
+		this.replica.tick();
+		requests.set(0);
+		this.replica.tick();
+		assertThat(requests).hasValue(0);
+	}
+
 	/** Another replica knows that the id is in use. This one learns it too late. */
 	@Test
 	void aCallWhoseLeaseIsOneOfAnotherLockFailsAndLeavesNothingBehind() {
