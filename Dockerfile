@@ -9,6 +9,7 @@ FROM --platform=$BUILDPLATFORM docker.io/library/eclipse-temurin:25-jre AS archi
 ARG APPLICATION
 RUN --mount=type=bind,from=build,source=/roster,target=/roster \
     java -Djarmode=tools -jar /roster/$APPLICATION/target/$APPLICATION-*.jar extract --destination /app --application-filename app.jar && \
+    cp /roster/src/server/src/packages/jvm.flags /app && \
     chmod -R a+rX /app && mkdir /links && ln -s /app/app.jar /links/app.jar && \
     bash /roster/src/release/class-archive "$JAVA_HOME/bin/java" /app/classes.jsa $APPLICATION /actuator/info -jar /app/app.jar
 
@@ -21,4 +22,4 @@ COPY --from=build /roster/src/command/target/roster-command.jar /usr/local/share
 # Nothing runs in this stage, so that the image for another processor needs no emulation.
 COPY --from=build --chown=1000:1000 /data /data
 USER 1000:1000
-ENTRYPOINT ["java", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/app/classes.jsa", "-jar", "/app/app.jar"]
+ENTRYPOINT ["java", "-XX:+ExitOnOutOfMemoryError", "-XX:Flags=/app/jvm.flags", "-XX:SharedArchiveFile=/app/classes.jsa", "-jar", "/app/app.jar"]

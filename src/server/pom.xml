@@ -179,6 +179,11 @@
                     </data>
                     <data>
                       <type>file</type>
+                      <src>${project.basedir}/src/packages/jvm.flags</src>
+                      <dst>/usr/share/roster/jvm.flags</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
                       <src>${project.basedir}/src/packages/fast-start</src>
                       <dst>/usr/share/roster/fast-start</dst>
                       <mapper>

@@ -274,6 +274,11 @@
                     <into>/app</into>
                   </path>
                   <path>
+                    <from>${maven.multiModuleProjectDirectory}/src/server/src/packages</from>
+                    <includes>jvm.flags</includes>
+                    <into>/app</into>
+                  </path>
+                  <path>
                     <from>${maven.multiModuleProjectDirectory}/src/command/src/main/scripts</from>
                     <into>/usr/local/bin</into>
                   </path>
@@ -299,6 +304,7 @@
                 <jvmFlags>
                   <!-- After an OutOfMemoryError, a process could appear alive without serving requests. -->
                   <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
+                  <jvmFlag>-XX:Flags=/app/jvm.flags</jvmFlag>
                   <jvmFlag>-XX:SharedArchiveFile=/app/classes.jsa</jvmFlag>
                   <!-- Jib starts the main class, so no manifest applies. The class archive is written with this flag too. -->
                   <jvmFlag>--enable-native-access=ALL-UNNAMED</jvmFlag>

@@ -13,6 +13,9 @@
       <source>target/classes.txt</source>
     </file>
     <file>
+      <source>src/packages/jvm.flags</source>
+    </file>
+    <file>
       <source>src/packages/fast-start</source>
       <fileMode>0755</fileMode>
     </file>
