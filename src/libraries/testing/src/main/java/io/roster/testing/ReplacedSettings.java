@@ -37,8 +37,9 @@ final class ReplacedSettings extends EnumerablePropertySource<Object> {
 	private static final List<String> LOCK_ACCESS = List.of("roster.locks.client.ssl.bundle",
 			"roster.locks.client.token");
 
-	private static final List<String> SWITCHES = List.of("spring.cloud.zookeeper.enabled",
-			"roster.locks.client.enabled");
+	private static final String ZOOKEEPER_ENABLED = "spring.cloud.zookeeper.enabled";
+
+	private static final List<String> SWITCHES = List.of(ZOOKEEPER_ENABLED, "roster.locks.client.enabled");
 
 	private static final String EXCLUDE = "spring.autoconfigure.exclude";
 
@@ -81,7 +82,9 @@ final class ReplacedSettings extends EnumerablePropertySource<Object> {
 		if (ZOOKEEPER_ACCESS.contains(name)) {
 			return replacesZooKeeperAccess() ? "" : null;
 		}
-		if (!isForProfile(origin)) {
+		// A profile that switches off only the locks is a variant of the application.
+		boolean switchesRosterOff = "false".equalsIgnoreCase(String.valueOf(origin.getProperty(ZOOKEEPER_ENABLED)));
+		if (!switchesRosterOff || !isForProfile(origin)) {
 			return null;
 		}
 		return SWITCHES.contains(name) ? "true" : otherExclusions(origin);

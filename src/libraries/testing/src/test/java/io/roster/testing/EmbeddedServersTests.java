@@ -58,6 +58,13 @@ class EmbeddedServersTests {
 		}
 	}
 
+	@Test
+	void aProfileThatSwitchesOffOnlyTheLocksStillApplies() {
+		try (var context = start("spring.profiles.active=without-locks")) {
+			assertThat(context.getBeanNamesForType(LockClient.class)).isEmpty();
+		}
+	}
+
 	private static ConfigurableApplicationContext start(String... properties) {
 		StandardEnvironment environment = new StandardEnvironment();
 		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
